@@ -23,6 +23,8 @@ export interface WatchedTarget {
   readonly up: boolean;
   /** Whether any daemon, such as a Ceph monitor, responded. If so, a down target is left to the source's checks. */
   readonly hasAnswered?: boolean;
+  /** Set if a TLS connection failed in the last cycle. `pin`: the certificate is not the pinned one. */
+  readonly tlsError?: { readonly kind: 'pin' | 'other'; readonly message: string };
   /** Collectors that failed completely in the last cycle. */
   readonly failed: readonly string[];
   /** Collectors that could not read some of their items. */

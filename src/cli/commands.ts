@@ -42,6 +42,15 @@ const definitions = {
     optionNames: ['config', 'for'],
     needsConfig: true,
   },
+  trust: {
+    help: 'show the new certificate of the LXD or Incus cluster, and trust it after a confirmation',
+    extraHelp:
+      'It replaces the old pin in every source. If a CA has issued the certificate, as with ACME, it offers verification by CA and name instead.',
+    failureCondition:
+      'the certificate is not confirmed, no endpoint answers, or the endpoints have different certificates',
+    optionNames: ['config'],
+    needsConfig: true,
+  },
   check: {
     help: 'validate a configuration and the files that it refers to, without network access',
     failureCondition: 'there is a problem; each is printed as FILE:line:column: path: message',

@@ -1,9 +1,7 @@
 import { existsSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import { loadConfig } from '../config/load.ts';
-import { migrateKeys } from '../config/old-keys.ts';
-import { readYaml, validate } from '../config/problems.ts';
-import { type Config, configSchema } from '../config/schema.ts';
+import type { Config } from '../config/schema.ts';
 import { insights } from '../insights/index.ts';
 import { readText } from '../protocols/text-file.ts';
 import { sources } from '../sources/index.ts';
@@ -14,19 +12,27 @@ import { describeSite } from './configure/site.ts';
 import { describeOutcomes } from './configure/written-files.ts';
 import { DEFAULT_CONFIG, SERVICE_FOLDER } from './default-config.ts';
 import { chooseAccess } from './init/access.ts';
+import { offerAdditions } from './init/additions.ts';
 import { askForReceivers } from './init/ask-notify.ts';
-import { discover, offerOvnKeys, offerRoles } from './init/discover.ts';
+import { discover, offerOvnKeys, offerRoles, preferAuthority } from './init/discover.ts';
 import { expandAddressRange } from './init/discover-bmc.ts';
-import { checkWritable, copyKeys, createSecretsFolder, prepareStateFile, saveSecret } from './init/files.ts';
+import {
+  checkWritable,
+  copyKeys,
+  createSecretsFolder,
+  prepareStateFile,
+  saveConfig,
+  saveSecret,
+} from './init/files.ts';
 import { describeLogin, offerLogin } from './init/login.ts';
 import { mergeConfig } from './init/merge.ts';
 import { askForOwnAddress } from './init/own-address.ts';
+import { setPendingKey } from './init/pending-key.ts';
 import { type Probes, systemProbes } from './init/probes.ts';
 import { acceptDefaults, askUser, type Prompt } from './init/prompt.ts';
 import { type Discovery, renderConfig, type Settings } from './init/render.ts';
 import { describeDiscovery } from './init/summary.ts';
 import type { CliOptions } from './options.ts';
-import { replaceFile } from './replace-file.ts';
 import { suggestCommand } from './suggest-command.ts';
 
 /** Discovers an LXD or Incus cluster with its Ceph, OVN, routers and BMCs, and writes or extends a configuration. */
@@ -49,6 +55,7 @@ export async function setUp(options: CliOptions, prompt: Prompt, probes: Probes)
   const bmcAddresses = options.bmc === undefined ? [] : expandAddressRange(options.bmc);
   const access = await chooseAccess(options, prompt, folder, old);
   let discovery = await discover({ access, bmcAddresses, folder, probes });
+  discovery = await preferAuthority(discovery);
   if (!old?.sources['ovn']) discovery = await offerOvnKeys(discovery, prompt, folder);
   if (!old?.sources['frr']) discovery = await offerRoles(discovery, prompt);
   const needsStateFile = !old || (access.isNew && old.expectations.state_file === undefined);
@@ -56,7 +63,8 @@ export async function setUp(options: CliOptions, prompt: Prompt, probes: Probes)
     ...(await askForNotifications(prompt, probes, folder, old)),
     ...(needsStateFile && { expectations: { state_file: prepareStateFile(folder) } }),
   };
-  const result = writeConfig(file, copyKeys(discovery, folder), settings);
+  const result = await writeConfig(file, copyKeys(discovery, folder), settings, prompt);
+  setPendingKey(folder, undefined);
   const config = loadConfig(file, sources, insights);
   return [
     ...describeDiscovery(discovery, config, file),
@@ -84,18 +92,17 @@ async function askForNotifications(
 }
 
 /** @returns a sentence about the change */
-function writeConfig(file: string, discovery: Discovery, settings: Settings): string {
-  const newText = renderConfig(discovery, settings);
-  const merged = existsSync(file) ? mergeConfig(readText(file), newText, settings, discovery) : undefined;
-  if (merged?.added.length === 0) return `${file} already has these sources and was not changed.`;
-  const text = merged?.text ?? newText;
-  // The file may use the keys of earlier releases.
-  const yaml = readYaml(text, file);
-  validate(configSchema(sources, insights), yaml, migrateKeys(yaml.value).value);
-  replaceFile(file, text);
-  if (merged) return `Added to ${file}: ${merged.added.join(', ')}.`;
-  createSecretsFolder(dirname(file));
-  return `Written: ${file}.`;
+async function writeConfig(file: string, discovery: Discovery, settings: Settings, prompt: Prompt): Promise<string> {
+  if (!existsSync(file)) {
+    createSecretsFolder(dirname(file));
+    saveConfig(file, renderConfig(discovery, settings));
+    return `Written: ${file}.`;
+  }
+  const additions = await offerAdditions(readText(file), discovery, prompt);
+  const { added, text } = mergeConfig(readText(file), discovery, settings, additions);
+  if (added.length === 0) return `${file} already has these sources and was not changed.`;
+  saveConfig(file, text);
+  return `Added to ${file}: ${added.join(', ')}.`;
 }
 
 /** Writes the files of the other programs, unless the folder has some from elsewhere. @returns the next steps */

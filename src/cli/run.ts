@@ -28,6 +28,7 @@ const loaders: Readonly<Record<CommandName, () => Promise<CommandHandler>>> = {
   rehearse: async () => (await import('./rehearse.ts')).rehearse,
   rules: async () => (await import('./rules.ts')).rules,
   status: async () => (await import('./status.ts')).status,
+  trust: async () => (await import('./trust.ts')).trust,
   'upgrade-check': async () => (await import('./upgrade-check.ts')).upgradeCheck,
   help: async () => help,
   version: async () => showVersion,

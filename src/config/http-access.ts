@@ -38,7 +38,7 @@ export const tokenKeys = {
 };
 
 const accessSchema = z.object({ ...serverTrustKeys, ...identityKeys, ...passwordKeys, ...tokenKeys });
-export type AccessConfig = Readonly<z.output<typeof accessSchema>>;
+export type AccessConfig = Readonly<z.output<typeof accessSchema> & { server_name?: string | undefined }>;
 
 type Key = keyof AccessConfig;
 
@@ -71,13 +71,16 @@ export const loadTrustOptions = ({ ca_file, server_certificate, server_fingerpri
 });
 
 /** Reads the certificates and returns the options of an HTTP client. @throws an error with the name of the file */
-export function loadHttpOptions(config: AccessConfig): Pick<HttpOptions, 'identity' | 'ca' | 'pin' | 'authorization'> {
+export function loadHttpOptions(
+  config: AccessConfig,
+): Pick<HttpOptions, 'identity' | 'ca' | 'pin' | 'serverName' | 'authorization'> {
   const { certificate, key_file, user } = config;
   const password = config.password_file ?? config.password;
   const token = config.token_file ?? config.token;
   return {
     identity: certificate && key_file ? readIdentity(certificate, key_file) : undefined,
     ...loadTrustOptions(config),
+    serverName: config.server_name,
     ...(user !== undefined && password ? { authorization: () => basic(user, password.reveal()) } : {}),
     ...(token ? { authorization: () => bearer(token.reveal()) } : {}),
   };

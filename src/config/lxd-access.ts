@@ -23,6 +23,13 @@ export const lxdAccessKeys = {
   key_file: identityKeys.key_file,
   ...tokenKeys,
   ca_file: serverTrustKeys.ca_file,
+  server_name: z
+    .string()
+    .regex(/^(?![\d.]+$)\w[\w.-]*$/, 'not a host name')
+    .optional()
+    .describe(
+      'Name that the certificate of every member must have, instead of its address: `acme.domain`. Also sent as SNI.',
+    ),
   server_certificate: serverTrustKeys.server_certificate.describe(
     'Pinned certificate (PEM) of the cluster: cluster.crt of any member.',
   ),

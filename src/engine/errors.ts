@@ -75,3 +75,11 @@ function messageOf(thrown: unknown): string {
     return 'unknown error';
   }
 }
+
+const MISMATCH = 'is not the pinned one';
+
+export const describePinMismatch = (seen: string | undefined, pin: string | undefined): string =>
+  `the server's certificate (SHA-256 ${seen}) ${MISMATCH} (${pin})`;
+
+/** Uses the message, because the error codes are a released set of label values. */
+export const isPinMismatch = (message: string): boolean => message.includes(MISMATCH);

@@ -40,6 +40,7 @@ const found: Discovery = {
   ovn: { northbound: [], southbound: [], answers: false, tls: undefined },
   bmcs: [],
   links: [],
+  missed: new Map(),
 };
 
 let rack: DemoRack;
@@ -113,7 +114,7 @@ test('keeps existing entries and adds new ones', async () => {
     '# Mine.\nlisten: "[::1]:0" # and why\nsources:\n  ovn: { northbound: ["tcp:192.0.2.1:6641"] } # only this\n';
   const file = configFile(existing);
   const first = await runInit({ ...access, config: file });
-  expect(first.output).toContain(`Added to ${file}: lxd.\n`);
+  expect(first.output).toContain(`Added to ${file}: lxd, frr (commented out).\n`);
   const text = readFileSync(file, 'utf8');
   for (const line of existing.trimEnd().split('\n'))
     expect(text.replaceAll(/[ "]/g, '')).toContain(line.replaceAll(/[ "]/g, ''));

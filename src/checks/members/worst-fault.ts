@@ -8,6 +8,7 @@ import type { MemberFacts } from '../../sources/lxd/facts.ts';
 import type { Find } from '../check.ts';
 import type { Fault } from '../finding.ts';
 import { thingId } from '../things.ts';
+import { describeTlsError } from '../watching/unreachable.ts';
 
 /** The worst fault of a member, and the check that reports it. */
 type MemberFault = Pick<Fault, 'state' | 'text' | 'plural' | 'planned' | 'isOutOfService' | 'possibleCauses'> & {
@@ -101,7 +102,12 @@ export const serversInMaintenance = (facts: FactsView, only?: 'running'): readon
   memberFaults(facts).flatMap(({ planned, thing }) => (planned && planned === (only ?? planned) ? thing : []));
 
 /** Reports the members whose worst fault belongs to the running check. */
-export const findMemberFaults: Find = ({ check, facts }) =>
-  memberFaults(facts).flatMap(({ check: name, ...fault }) =>
-    name === check ? [{ ...fault, part: 'members' as const }] : [],
-  );
+export const findMemberFaults: Find = ({ check, facts, targets }) =>
+  memberFaults(facts).flatMap(({ check: name, ...fault }) => {
+    if (name !== check) return [];
+    const own = targets.find(
+      ({ profile, target }) => target === fault.name && profile.unreachableAlert(target) === check,
+    );
+    const tlsProblem = own && describeTlsError(own);
+    return [{ ...fault, part: 'members' as const, ...(tlsProblem && { text: `${fault.name} ${tlsProblem}` }) }];
+  });

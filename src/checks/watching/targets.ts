@@ -1,4 +1,5 @@
 import type { ClusterPart, SourceProfile } from '../../engine/cluster-part.ts';
+import { isPinMismatch } from '../../engine/errors.ts';
 import type { TargetView } from '../../engine/target.ts';
 import type { WatchedTarget } from '../check.ts';
 
@@ -19,6 +20,7 @@ export const toWatchedTarget =
     const withCode = (...codes: readonly string[]) =>
       failures.flatMap(({ collector, failure }) => (codes.includes(failure?.code ?? '') ? collector : []));
     const profile = profiles.get(source) ?? unknownSource;
+    const message = failures.find(({ failure }) => failure?.code === 'tls')?.failure?.message;
     return {
       source,
       target,
@@ -27,6 +29,7 @@ export const toWatchedTarget =
       ...(isOutdated && { isOutdated }),
       hasAnswered: snapshot !== undefined && profile.hasAnswered?.(snapshot.facts) === true,
       up: up && snapshot !== undefined,
+      ...(message !== undefined && { tlsError: { kind: isPinMismatch(message) ? 'pin' : 'other', message } }),
       failed: failedCollectors(false),
       partial: failedCollectors(true),
       timedOut: withCode('timeout'),

@@ -26,16 +26,30 @@ function listCauses({ source, target }: WatchedTarget, facts: FactsView): Causes
   };
 }
 
-function describeUnreachable(watched: WatchedTarget, { dependsOn, possibleCauses }: Causes): readonly Finding[] {
-  const { isOutdated, isPending, profile, source, target } = watched;
-  const name = target === 'cluster' || target === source ? profile.title : `${profile.title} ${target}`;
+/** Completes a sentence about a target that answers, but not with an acceptable TLS connection. */
+export function describeTlsError({ source, tlsError }: WatchedTarget): string | undefined {
+  if (tlsError?.kind !== 'pin') return tlsError && 'fails the TLS handshake or the check of its certificate';
+  const remedy = ['lxd', 'incus'].includes(source) ? ' (run "rackwatch trust")' : '';
+  return `has another certificate than the pinned one${remedy}`;
+}
+
+function describeProblem(watched: WatchedTarget, name: string): string {
+  const { isOutdated, isPending, profile, target } = watched;
   // The target `instances` is a list that the server returns.
   const subject = target === 'instances' ? `the list of instances of ${profile.title}` : name;
-  const problem = isOutdated ? 'has not been read recently' : 'has not been read yet';
-  const text = `${subject} ${isPending ? problem : target === 'instances' ? 'cannot be read' : 'does not answer'}`;
+  if (isPending) return `${subject} ${isOutdated ? 'has not been read recently' : 'has not been read yet'}`;
+  const tlsProblem = describeTlsError(watched);
+  if (tlsProblem) return `${target === 'instances' ? profile.title : name} ${tlsProblem}`;
+  return `${subject} ${target === 'instances' ? 'cannot be read' : 'does not answer'}`;
+}
+
+function describeUnreachable(watched: WatchedTarget, { dependsOn, possibleCauses }: Causes): readonly Finding[] {
+  const { isOutdated, isPending, profile, source, target, tlsError } = watched;
+  const name = target === 'cluster' || target === source ? profile.title : `${profile.title} ${target}`;
+  const text = describeProblem(watched, name);
   // A member, a BMC and a switch have the name of their target.
   const labels = { source, target, member: target, switch: target };
-  const common = { name, text, isPending, possibleCauses, labels };
+  const common = { name, text, isPending, possibleCauses, labels, ...(tlsError && { details: [tlsError.message] }) };
   const thing = thingId('target', source, target);
   // If the LXD target `cluster` is unreachable, it counts as the cause for the other unreachable LXD targets.
   const clusterTargetId = thingId('target', source, 'cluster');

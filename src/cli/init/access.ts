@@ -3,14 +3,14 @@ import { homedir } from 'node:os';
 import { join, resolve } from 'node:path';
 import type { Config } from '../../config/schema.ts';
 import { fingerprintOfFile, normalizeFingerprint } from '../../protocols/tls/fingerprint.ts';
+import { shakeHands } from '../../protocols/tls/handshake.ts';
 import { readIdentity } from '../../protocols/tls/identity.ts';
 import type { LxdConfig } from '../../sources/lxd/config.ts';
 import { SERVICE_FOLDER } from '../default-config.ts';
 import type { CliOptions } from '../options.ts';
-import { enrol } from './enrol.ts';
+import { enrol, resumeEnrolment } from './enrol.ts';
 import type { LxdAccess } from './lxd-access.ts';
 import type { Prompt } from './prompt.ts';
-import { readFingerprint } from './server-fingerprint.ts';
 import { containsToken, newTokenHint, parseToken } from './token.ts';
 
 const socketPaths = [
@@ -45,7 +45,8 @@ export async function chooseAccess(
   const useToken = (text: string, endpoint?: string) => accessByToken(text, endpoint, folder, known);
   if (options.token !== undefined) return useToken(await tokenOf(options, prompt), options.endpoint);
   const hasOptions = (options.endpoint ?? options.certificate ?? options.key) !== undefined;
-  if (known && !hasOptions) return known;
+  const existing = hasOptions ? undefined : ((await resumeEnrolment(folder)) ?? known);
+  if (existing) return existing;
   const token = prompt.isInteractive && !hasOptions ? await askForToken(prompt) : '';
   if (token !== '') return useToken(token);
   const answer = options.endpoint ?? (await prompt.ask('LXD or Incus endpoint', proposeEndpoint(), '--endpoint'));
@@ -63,7 +64,7 @@ function proposeEndpoint(): string {
   return socket ? `unix://${socket}` : 'https://127.0.0.1:8443';
 }
 
-/** Undefined if the configuration has neither LXD nor Incus, or uses a CA or a bearer token. */
+/** Undefined if the configuration has neither LXD nor Incus, or uses a bearer token. */
 function configuredAccess({ sources }: Config): LxdAccess | undefined {
   const source = (sources['lxd'] ?? sources['incus']) as LxdConfig | undefined;
   const [endpoint] = source?.endpoints ?? [];
@@ -71,7 +72,8 @@ function configuredAccess({ sources }: Config): LxdAccess | undefined {
   if (endpoint.startsWith('unix://')) return { endpoint };
   const { certificate, key_file: keyFile, server_certificate: pinned, server_fingerprint: pin } = source;
   const fingerprint = pinned ? fingerprintOfFile(pinned) : pin && normalizeFingerprint(pin);
-  return certificate && keyFile && fingerprint ? { endpoint, certificate, keyFile, fingerprint } : undefined;
+  const trust = { fingerprint, serverName: source.server_name, caFile: source.ca_file };
+  return certificate && keyFile ? { endpoint, certificate, keyFile, ...trust } : undefined;
 }
 
 async function askForToken(prompt: Prompt): Promise<string> {
@@ -88,10 +90,15 @@ async function readToken(prompt: Prompt): Promise<string> {
   return isTokenHeading(line) ? readToken(prompt) : line;
 }
 
-function accessByToken(text: string, endpoint: string | undefined, folder: string, known: LxdAccess | undefined) {
+async function accessByToken(text: string, endpoint: string | undefined, folder: string, known: LxdAccess | undefined) {
   const token = parseToken(text);
-  if (known?.fingerprint !== undefined && known.fingerprint !== token.fingerprint)
-    throw new Error('the token is for another server certificate than the configured one: use another --config');
+  if (
+    known?.certificate &&
+    (known.fingerprint ?? (await shakeHands(known.endpoint, known)).fingerprint) !== token.fingerprint
+  )
+    throw new Error(
+      'the token is for another server certificate than the configured one: use another --config, or run "rackwatch trust" if it was replaced',
+    );
   return enrol(token, (endpoint === undefined ? token.addresses : [endpoint]).map(parseEndpoint), folder);
 }
 
@@ -107,7 +114,7 @@ async function accessByCertificate(endpoint: string, options: CliOptions, prompt
     throw new Error(`${certificate} does not exist: the commands above create it`);
   }
   readIdentity(certificate, keyFile);
-  const fingerprint = await readFingerprint(endpoint);
+  const { fingerprint } = await shakeHands(endpoint);
   const question = `The certificate of ${endpoint} has the SHA-256 fingerprint\n  ${fingerprint}\nCompare it with "lxc info" or "incus info" on a member. Is it correct?`;
   if (!(await prompt.confirm(question, 'Accepted without a check (--yes).')))
     throw new Error(`the certificate of ${endpoint} was not confirmed`);

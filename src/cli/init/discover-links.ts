@@ -1,6 +1,7 @@
-import type { LxdCluster, Topology } from '../../protocols/lxd/cluster.ts';
+import type { Topology } from '../../protocols/lxd/cluster.ts';
 import { type Network, type NetworkState, networkNamesOf } from '../../protocols/lxd/network-api.ts';
 import { stripBrackets } from '../listen-address.ts';
+import type { Read } from './progress.ts';
 import type { Host } from './propose-links.ts';
 
 /** LXD network types that are network devices of a host. */
@@ -13,18 +14,16 @@ const pathOf = (name: string): string => `/1.0/networks/${encodeURIComponent(nam
 
 /** Reads the unmanaged devices of every member with their addresses. Unreadable devices are left out. */
 export function readHosts(
-  cluster: LxdCluster,
+  readAny: Read,
   { clustered, info, members }: Topology,
   networks: readonly Network[],
-  signal: AbortSignal,
 ): Promise<readonly Host[]> {
   const isDevice = (name: string) => {
     const network = networks.find((known) => known.name === name);
     return network ? !network.managed && hostDeviceTypes.includes(network.type) : !virtualDevices.test(name);
   };
   const readHost = async (member: string, url: string): Promise<Host> => {
-    const read = <T>(path: string) =>
-      cluster.get<T>(path, signal, clustered ? { target: member } : {}).catch(() => undefined);
+    const read = <T>(path: string) => readAny<T>(path, clustered ? { target: member } : {});
     // Members with other hardware have other names.
     const ownNames = clustered ? networkNamesOf((await read<unknown[]>('/1.0/networks')) ?? []) : [];
     const devices = new Map<string, NetworkState>();
@@ -46,17 +45,16 @@ async function readDevice(name: string, read: (path: string) => Promise<NetworkS
 
 /** The devices below the uplink networks. In a cluster, only the request for one network on one member returns them. */
 export async function findUplinks(
-  cluster: LxdCluster,
+  read: Read,
   { clustered, members }: Topology,
   networks: readonly Network[],
-  signal: AbortSignal,
 ): Promise<readonly string[]> {
   const isOvnUplink = ({ config }: Network) => Object.keys(config ?? {}).some((key) => key.endsWith('.ovn.ranges'));
   const uplinks = networks.filter(
     (network) => network.managed && (network.type === 'physical' || isOvnUplink(network)),
   );
   const requests = (clustered ? members : []).flatMap(({ server_name: target }) =>
-    uplinks.map((network) => cluster.get<Network>(pathOf(network.name), signal, { target }).catch(() => network)),
+    uplinks.map(async (network) => (await read<Network>(pathOf(network.name), { target })) ?? network),
   );
   const devicesOf = ({ config }: Network): readonly string[] => {
     const { 'bridge.external_interfaces': ports = '', parent, vlan } = config ?? {};

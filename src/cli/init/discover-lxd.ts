@@ -1,7 +1,7 @@
 import { isIP } from 'node:net';
-import { codeOf } from '../../engine/errors.ts';
 import type { LayerUsers } from '../../model/layers.ts';
-import type { Instance, Resources, ServerName, StoragePool } from '../../protocols/lxd/api.ts';
+import { acmeDomainsOf, usesAcme } from '../../protocols/lxd/acme.ts';
+import type { Instance, Project, Resources, ServerName, StoragePool } from '../../protocols/lxd/api.ts';
 import type { LxdCluster, Topology } from '../../protocols/lxd/cluster.ts';
 import { listInstances } from '../../protocols/lxd/instance-list.ts';
 import { hasBgpPeers, type Network, type NetworkState, type ProjectNetwork } from '../../protocols/lxd/network-api.ts';
@@ -9,6 +9,7 @@ import type { Machine } from './discover-ceph.ts';
 import { findUplinks, readHosts } from './discover-links.ts';
 import { connectTo, type LxdAccess } from './lxd-access.ts';
 import { type OvnKeys, readServerKeys } from './ovn-keys.ts';
+import { deadline, type Progress, type Read } from './progress.ts';
 import type { Host } from './propose-links.ts';
 import { type Rights, readRights } from './rights.ts';
 
@@ -18,6 +19,8 @@ export interface FoundLxd {
   readonly platform: 'MicroCloud' | 'IncusOS' | undefined;
   readonly clustered: boolean;
   readonly version: string;
+  /** Undefined without ACME, and empty if the server hides its configuration. */
+  readonly acmeDomains: readonly string[] | undefined;
   readonly members: readonly Member[];
   readonly rights: Rights | undefined;
   readonly layerUsers: LayerUsers;
@@ -48,56 +51,70 @@ interface CephInstance extends Machine, Pick<Instance, 'location' | 'name' | 'pr
 /** LXD starts a process for each file request to a container. */
 const MAX_CONCURRENT_FILE_REQUESTS = 4;
 
+/** Nothing works without the members, so they get more time than other requests. */
+const TOPOLOGY_TIMEOUT_MS = 120_000;
+
 /** Reads members, pools, networks and routers from LXD, with GET requests only. @throws SourceError */
-export async function discoverLxd(access: LxdAccess, signal: AbortSignal, needsBoardUuids = false): Promise<FoundLxd> {
+export async function discoverLxd(access: LxdAccess, progress: Progress, needsBoardUuids = false): Promise<FoundLxd> {
   const cluster = connectTo(access);
   try {
-    const topology = await cluster.topology(signal);
+    const topology = await progress.watch('members', cluster.topology(deadline(TOPOLOGY_TIMEOUT_MS)));
     const { clustered, info } = topology;
     const config = info.config ?? {};
-    const pools = await listPools(cluster, signal);
-    const allNetworks = await listNetworks(cluster, signal);
-    const networks = allNetworks.filter(({ project }) => project === 'default').map(({ network }) => network);
-    const instances = await listInstances(cluster, { signal, brief: true });
-    const cephInstances = await findCephInstances(cluster, instances, signal);
-    const hosts = await readHosts(cluster, topology, networks, signal);
+    const [pools = [], { allNetworks, networks, ...links }, instances, rights, membersByBoardUuid] = await Promise.all([
+      progress.step('storage pools', cluster, (read) => read<StoragePool[]>('/1.0/storage-pools', { recursion: 1 })),
+      discoverNetworks(cluster, topology, progress),
+      discoverInstances(cluster, progress),
+      progress.step('rights', cluster, (read) => readRights(read, cluster, info)),
+      needsBoardUuids ? progress.step('boards', cluster, (read) => readBoardUuids(read, topology)) : new Map(),
+    ]);
     return {
       server: info.environment?.server === 'incus' ? 'incus' : 'lxd',
       platform: recognisePlatform(topology, pools, networks),
       clustered,
       version: info.environment?.server_version ?? '',
-      members: describeMembers(topology, hosts, cephInstances),
-      rights: await readRights(cluster, signal),
+      acmeDomains: usesAcme(info) ? acmeDomainsOf(info) : undefined,
+      members: describeMembers(topology, links.hosts, instances.cephInstances),
+      rights,
       layerUsers: describeLayerUsers(cluster, pools, allNetworks),
       northbound: String(config['network.ovn.northbound_connection'] ?? '') || undefined,
       ovnKeys: readServerKeys(config),
       cephPools: pools.flatMap(cephPoolsOf),
-      cephInstances,
-      uplinks: await findUplinks(cluster, topology, networks, signal),
-      hosts,
-      routers: await findRouters(cluster, instances, signal),
-      membersByBoardUuid: needsBoardUuids ? await readBoardUuids(cluster, topology, signal) : new Map(),
+      ...links,
+      ...instances,
+      membersByBoardUuid,
     };
   } finally {
     await cluster.close();
   }
 }
 
-/** Incus 6.0 shows no pools to a certificate that is restricted to projects. */
-const listPools = (cluster: LxdCluster, signal: AbortSignal): Promise<readonly StoragePool[]> =>
-  cluster.get<readonly StoragePool[]>('/1.0/storage-pools', signal, { recursion: 1 }).catch(unlessForbidden);
-
-function unlessForbidden(error: unknown): [] {
-  if (codeOf(error) === 'forbidden') return [];
-  throw error;
+async function discoverNetworks(cluster: LxdCluster, topology: Topology, progress: Progress) {
+  const allNetworks = await progress.step('networks', cluster, listNetworks);
+  const networks = allNetworks.filter(({ project }) => project === 'default').map(({ network }) => network);
+  const [hosts, uplinks] = await Promise.all([
+    progress.step('links', cluster, (read) => readHosts(read, topology, networks)),
+    progress.step('uplinks', cluster, (read) => findUplinks(read, topology, networks)),
+  ]);
+  return { allNetworks, networks, hosts, uplinks };
 }
 
-async function listNetworks(cluster: LxdCluster, signal: AbortSignal): Promise<readonly ProjectNetwork[]> {
-  const projects = await cluster.projects(signal).catch(() => []);
+async function discoverInstances(cluster: LxdCluster, progress: Progress) {
+  const list = progress.attempt('instances', (signal) => listInstances(cluster, { signal, brief: true }));
+  const instances = (await progress.watch('instances', list)) ?? [];
+  const [cephInstances, routers] = await Promise.all([
+    progress.step('instances of Ceph', cluster, (read) => findCephInstances(read, instances)),
+    progress.step('routers', cluster, (read) => findRouters(read, instances)),
+  ]);
+  return { cephInstances, routers };
+}
+
+async function listNetworks(read: Read): Promise<readonly ProjectNetwork[]> {
+  const projects = (await read<Project[]>('/1.0/projects', { recursion: 1 })) ?? [];
   const withOwnNetworks = projects.filter(({ config }) => config?.['features.networks'] === 'true');
   const list = async (project: string) => {
     const query = { recursion: 1, project };
-    const networks = await cluster.get<readonly Network[]>('/1.0/networks', signal, query).catch(() => []);
+    const networks = (await read<readonly Network[]>('/1.0/networks', query)) ?? [];
     return networks.map((network) => ({ project, network }));
   };
   return (await Promise.all([...new Set(['default', ...withOwnNetworks.map(({ name }) => name)])].map(list))).flat();
@@ -162,11 +179,11 @@ function describeMembers({ members }: Topology, hosts: readonly Host[], instance
   });
 }
 
-function findCephInstances(cluster: LxdCluster, instances: readonly Instance[], signal: AbortSignal) {
+function findCephInstances(read: Read, instances: readonly Instance[]) {
   type State = { readonly network?: Readonly<Record<string, Pick<NetworkState, 'addresses'>>> | null };
   const describe = async ({ location, name, project }: Instance): Promise<CephInstance> => {
     const path = `/1.0/instances/${encodeURIComponent(name)}/state`;
-    const state = await cluster.get<State | null>(path, signal, { project }).catch(() => undefined);
+    const state = await read<State | null>(path, { project });
     return {
       location,
       name,
@@ -181,14 +198,10 @@ function findCephInstances(cluster: LxdCluster, instances: readonly Instance[], 
 }
 
 /** Members whose UUID cannot be read are left out; their BMCs are listed without a member. */
-async function readBoardUuids(
-  cluster: LxdCluster,
-  { clustered, members }: Topology,
-  signal: AbortSignal,
-): Promise<ReadonlyMap<string, string>> {
+async function readBoardUuids(read: Read, { clustered, members }: Topology): Promise<ReadonlyMap<string, string>> {
   const readUuid = async (member: string) => {
     const query = clustered ? { target: member } : {};
-    const resources = await cluster.get<Resources>('/1.0/resources', signal, query).catch(() => undefined);
+    const resources = await read<Resources>('/1.0/resources', query);
     return [resources?.system?.uuid?.toLowerCase() ?? '', member] as const;
   };
   const boards = await Promise.all(members.map(({ server_name: name }) => readUuid(name)));
@@ -197,20 +210,17 @@ async function readBoardUuids(
   return new Map(boards.filter(([uuid]) => uuid !== '' && isUnique(uuid)));
 }
 
-async function findRouters(cluster: LxdCluster, instances: readonly Instance[], signal: AbortSignal) {
+async function findRouters(read: Read, instances: readonly Instance[]) {
   const pending = instances.filter(({ status, type }) => status === 'Running' && type === 'container');
   const routers: Instance[] = [];
   const checkPending = async (): Promise<void> => {
     for (let container = pending.pop(); container; container = pending.pop())
-      if (await hasFolder(cluster, container, '/etc/frr', signal)) routers.push(container);
+      if (await hasFolder(read, container, '/etc/frr')) routers.push(container);
   };
   await Promise.all(Array.from({ length: MAX_CONCURRENT_FILE_REQUESTS }, checkPending));
   return routers.map(({ name, project }) => ({ project, name })).sort((a, b) => a.name.localeCompare(b.name));
 }
 
 /** For a directory, the LXD file API returns its entries. */
-const hasFolder = (cluster: LxdCluster, { name, project }: Instance, path: string, signal: AbortSignal) =>
-  cluster.get(`/1.0/instances/${encodeURIComponent(name)}/files`, signal, { project, path }).then(
-    (entries) => Array.isArray(entries),
-    () => false,
-  );
+const hasFolder = async (read: Read, { name, project }: Instance, path: string) =>
+  Array.isArray(await read(`/1.0/instances/${encodeURIComponent(name)}/files`, { project, path }));

@@ -1,13 +1,17 @@
+import { describeError, isPinMismatch } from '../../engine/errors.ts';
 import { listLayersOf } from '../../model/layers.ts';
 import { serverTitles } from '../../protocols/lxd/api.ts';
+import { shakeHands } from '../../protocols/tls/handshake.ts';
 import { printable } from '../printable.ts';
+import { findAuthority } from '../trust/authority.ts';
 import { discoverBmcs } from './discover-bmc.ts';
 import { discoverCeph } from './discover-ceph.ts';
 import { discoverLxd } from './discover-lxd.ts';
 import { discoverOvn, needsKeys } from './discover-ovn.ts';
+import { saveOvnKeys } from './files.ts';
 import type { LxdAccess } from './lxd-access.ts';
-import { saveOvnKeys } from './ovn-keys.ts';
 import type { Probes } from './probes.ts';
+import { deadline, Progress } from './progress.ts';
 import type { Prompt } from './prompt.ts';
 import { proposeLinks } from './propose-links.ts';
 import { readRoles } from './read-roles.ts';
@@ -24,17 +28,34 @@ export interface Search {
 }
 
 export async function discover({ access, bmcAddresses, folder, probes }: Search): Promise<Discovery> {
-  const lxd = await discoverLxd(access, AbortSignal.timeout(TIMEOUT_MS), bmcAddresses.length > 0);
+  process.stdout.write(`Reading the cluster at ${access.endpoint}.\n`);
+  const progress = new Progress();
+  const lxd = await discoverLxd(access, progress, bmcAddresses.length > 0).catch((error: unknown) => {
+    const reason = describeError(error);
+    throw isPinMismatch(reason) ? new Error(`${reason}: run "rackwatch trust"`) : error;
+  });
   const { cephInstances, members, northbound: connection } = lxd;
   const layers = listLayersOf(lxd.layerUsers, { notMonitored: [], sources: [] }).map(({ layer }) => layer);
-  const signal = AbortSignal.timeout(TIMEOUT_MS);
+  const signal = deadline(TIMEOUT_MS);
   const [ceph, ovn, bmcs] = await Promise.all([
-    discoverCeph([...members, ...cephInstances], layers.includes('ceph'), probes, signal),
-    discoverOvn({ connection, isInUse: layers.includes('ovn'), members, folder }, probes),
-    discoverBmcs(bmcAddresses, lxd.membersByBoardUuid, signal),
+    progress.watch('Ceph', discoverCeph([...members, ...cephInstances], layers.includes('ceph'), probes, signal)),
+    progress.watch('OVN', discoverOvn({ connection, isInUse: layers.includes('ovn'), members, folder }, probes)),
+    progress.watch('BMCs', discoverBmcs(bmcAddresses, lxd.membersByBoardUuid, signal)),
   ]);
-  const links = proposeLinks({ ...lxd, storage: ceph.addresses, bmcs: bmcs.map(({ address }) => address) });
-  return { access, lxd, ceph, ovn, bmcs, links };
+  const { missed } = progress;
+  // Roles that are derived from a part of the devices can be wrong, and a later run would keep them.
+  const hosts = missed.has('networks') || missed.has('links') || missed.has('uplinks') ? [] : lxd.hosts;
+  const links = proposeLinks({ ...lxd, hosts, storage: ceph.addresses, bmcs: bmcs.map(({ address }) => address) });
+  return { access, lxd, ceph, ovn, bmcs, links, missed };
+}
+
+/** Replaces the pin of a cluster with ACME by its CA and name, if they verify the pinned certificate. */
+export async function preferAuthority(discovery: Discovery): Promise<Discovery> {
+  const { access, lxd } = discovery;
+  if (!lxd.acmeDomains || access.fingerprint === undefined) return discovery;
+  const present = await shakeHands(access.endpoint);
+  const authority = present.fingerprint === access.fingerprint && (await findAuthority(present, lxd.acmeDomains));
+  return authority ? { ...discovery, access: { ...access, ...authority, fingerprint: undefined } } : discovery;
 }
 
 /** Takes the keys for OVN from the configuration of the server. They allow changes, so the user is asked first. */
@@ -52,5 +73,5 @@ export async function offerRoles(discovery: Discovery, prompt: Prompt): Promise<
   const names = printable(discovery.lxd.routers.map(({ name }) => name).join(', '));
   const question = `Run vtysh in ${names} (show commands only) to propose roles for their BGP peers?`;
   if (!(await prompt.offer(question, 'Yes (--yes).'))) return discovery;
-  return { ...discovery, roles: await readRoles(frrSettings(discovery)) };
+  return { ...discovery, roles: await new Progress().watch('BGP peers', readRoles(frrSettings(discovery))) };
 }

@@ -1,12 +1,14 @@
-import { existsSync, renameSync, writeFileSync } from 'node:fs';
+import { createHash } from 'node:crypto';
 import { join } from 'node:path';
 import { codeOf, describeError } from '../../engine/errors.ts';
 import type { ServerInfo } from '../../protocols/lxd/api.ts';
 import { LxdServer } from '../../protocols/lxd/server.ts';
+import { shakeHands } from '../../protocols/tls/handshake.ts';
 import { type Identity, readIdentity } from '../../protocols/tls/identity.ts';
 import { createIdentity } from '../../self-signed.ts';
+import { createKeyFile, hasOtherText, keepAsOld } from './files.ts';
 import { type LxdAccess, MAX_BODY_BYTES } from './lxd-access.ts';
-import { readFingerprint } from './server-fingerprint.ts';
+import { type PendingKey, readPendingKey, setPendingKey } from './pending-key.ts';
 import { newTokenHint, type TrustToken } from './token.ts';
 
 const TIMEOUT_MS = 30_000;
@@ -16,27 +18,53 @@ const TIMEOUT_MS = 30_000;
  * If the token is used up, a trusted key of an earlier run in `folder` takes its place.
  */
 export async function enrol(token: TrustToken, endpoints: readonly string[], folder: string): Promise<LxdAccess> {
-  const { fingerprint } = token;
-  const endpoint = await findServer(endpoints, fingerprint);
-  const identity = createIdentity({ commonName: 'rackwatch', usage: 'client' });
-  try {
-    const { environment } = await withServer(endpoint, fingerprint, identity, (server) => redeem(token, server));
-    const files = keyFiles(folder, environment?.server === 'incus' ? 'incus' : 'lxd');
-    save(files.keyFile, identity.key, 0o640);
-    save(files.certificate, identity.certificate, 0o644);
-    return { endpoint, fingerprint, ...files, isNew: true };
-  } catch (error) {
-    const files = await findTrustedKey(endpoint, fingerprint, folder);
-    if (!files) throw error;
-    process.stdout.write(`The token was not accepted, but the server already trusts ${files.certificate}.\n`);
-    return { endpoint, fingerprint, ...files };
+  const { fingerprint: pin } = token;
+  const endpoint = await findServer(endpoints, pin);
+  const tokenDigest = createHash('sha256').update(token.text).digest('hex');
+  const earlier = readPendingKey(folder);
+  const isRepeated = earlier?.tokenDigest === tokenDigest;
+  const identity = isRepeated ? earlier.identity : createIdentity({ commonName: 'rackwatch', usage: 'client' });
+  const key: PendingKey = { version: 1, endpoint, pin, tokenDigest, identity };
+  setPendingKey(folder, key);
+  const refusal = await withServer(endpoint, pin, identity, (server) => redeem(token, server));
+  // The server also refuses the token if an interrupted run has spent it on this key.
+  const access = await installIfTrusted(key, folder);
+  if (access) return access;
+  if (refusal === undefined) throw new Error('the server has accepted the token, but does not trust the new key');
+  setPendingKey(folder, earlier);
+  const files = await findTrustedKey(endpoint, pin, folder);
+  if (!files) throw new Error(refusal);
+  process.stdout.write(`The token was not accepted, but the server already trusts ${files.certificate}.\n`);
+  return { endpoint, fingerprint: pin, ...files };
+}
+
+/** The access of a run that was interrupted after the server had accepted its token. */
+export async function resumeEnrolment(folder: string): Promise<LxdAccess | undefined> {
+  const key = readPendingKey(folder);
+  return key && installIfTrusted(key, folder);
+}
+
+async function installIfTrusted(
+  { endpoint, identity, pin }: PendingKey,
+  folder: string,
+): Promise<LxdAccess | undefined> {
+  const { auth, environment } = await withServer(endpoint, pin, identity, readInfo);
+  if (auth !== 'trusted') return undefined;
+  const files = keyFiles(folder, environment?.server === 'incus' ? 'incus' : 'lxd');
+  for (const [file, text] of [
+    [files.keyFile, identity.key],
+    [files.certificate, identity.certificate],
+  ] as const) {
+    if (hasOtherText(file, text)) keepAsOld(file);
+    createKeyFile(file, text);
   }
+  return { endpoint, fingerprint: pin, ...files, isNew: true };
 }
 
 /** The first address at which the server with this certificate answers. */
 async function findServer(endpoints: readonly string[], fingerprint: string): Promise<string> {
   const verify = async (endpoint: string) => {
-    const actual = await readFingerprint(endpoint);
+    const { fingerprint: actual } = await shakeHands(endpoint);
     if (actual === fingerprint) return endpoint;
     const [seen, expected] = [actual, fingerprint].map((text) => text.slice(0, 12));
     throw new Error(`${endpoint} has the certificate ${seen}, but the token is for the fingerprint ${expected}`);
@@ -65,7 +93,8 @@ async function withServer<T>(
 
 const readInfo = (server: LxdServer) => server.get<ServerInfo>('/1.0', AbortSignal.timeout(TIMEOUT_MS));
 
-async function redeem(token: TrustToken, server: LxdServer): Promise<ServerInfo> {
+/** @returns the reason if the server refuses the token */
+async function redeem(token: TrustToken, server: LxdServer): Promise<string | undefined> {
   // Incus 7.5 shows no extensions to an untrusted client.
   const extensions = (await readInfo(server)).api_extensions ?? [];
   // Incus has always used `trust_token`, and has no extension for it. LXD 5.0 takes the token as the password.
@@ -77,12 +106,15 @@ async function redeem(token: TrustToken, server: LxdServer): Promise<ServerInfo>
         path: '/1.0/certificates',
         body: { type: 'client', ...Object.fromEntries(keys.map((key) => [key, token.text])) },
       };
-  await server.send({ method: 'POST', ...request }, AbortSignal.timeout(TIMEOUT_MS)).catch((error: unknown) => {
-    throw new Error(explainRefusal(token, error));
-  });
-  const info = await readInfo(server);
-  if (info.auth !== 'trusted') throw new Error('the server has accepted the token, but does not trust the new key');
-  return info;
+  try {
+    await server.send({ method: 'POST', ...request }, AbortSignal.timeout(TIMEOUT_MS));
+    return undefined;
+  } catch (error) {
+    // Without an answer, the server may have taken the key.
+    if (['timeout', 'connect'].includes(codeOf(error)))
+      throw new Error(`the server did not answer the token: ${describeError(error)}; run the same command again`);
+    return explainRefusal(token, error);
+  }
 }
 
 function explainRefusal({ expiresAtMs }: TrustToken, error: unknown): string {
@@ -100,17 +132,6 @@ const keyFiles = (folder: string, name: string) => ({
   certificate: join(folder, `${name}.crt`),
   keyFile: join(folder, `${name}.key`),
 });
-
-/** Keeps an existing file as `NAME.old`, or `NAME.old.old`. */
-function save(file: string, text: string, mode: number): void {
-  const moveAside = (path: string): void => {
-    if (!existsSync(path)) return;
-    moveAside(`${path}.old`);
-    renameSync(path, `${path}.old`);
-  };
-  moveAside(file);
-  writeFileSync(file, text, { flag: 'wx', mode });
-}
 
 async function findTrustedKey(endpoint: string, fingerprint: string, folder: string) {
   for (const files of ['lxd', 'incus'].map((name) => keyFiles(folder, name))) {

@@ -1,8 +1,49 @@
-import { accessSync, constants, existsSync, mkdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { accessSync, constants, existsSync, mkdirSync, renameSync, statSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
+import { tryReadText } from '../../config/configured-file.ts';
+import { migrateKeys } from '../../config/old-keys.ts';
+import { readYaml, validate } from '../../config/problems.ts';
+import { configSchema } from '../../config/schema.ts';
+import { insights } from '../../insights/index.ts';
+import { readText } from '../../protocols/text-file.ts';
+import { sources } from '../../sources/index.ts';
 import { SERVICE_FOLDER } from '../default-config.ts';
-import { ovnKeyNames } from './ovn-keys.ts';
+import { replaceFile } from '../replace-file.ts';
+import { copiesIn, type OvnKeys, ovnKeyNames, ovnKeyParts } from './ovn-keys.ts';
 import type { Discovery } from './render.ts';
+
+/** @throws ConfigError if the text is not a valid configuration */
+export function saveConfig(file: string, text: string): void {
+  const yaml = readYaml(text, file);
+  // The file may use the keys of earlier releases.
+  validate(configSchema(sources, insights), yaml, migrateKeys(yaml.value).value);
+  replaceFile(file, text);
+}
+
+/** A file with the same text is no obstacle, because an interrupted run may have written it. */
+export const hasOtherText = (file: string, text: string): boolean =>
+  existsSync(file) && tryReadText(file).text?.replaceAll('\r', '') !== text.replaceAll('\r', '');
+
+/** Writes a key, a secret or a certificate completely or not at all. Keeps an existing file. */
+export function createKeyFile(file: string, text: string): void {
+  if (!existsSync(file))
+    replaceFile(file, text, file.endsWith('.crt') && !text.includes('PRIVATE KEY') ? 0o644 : 0o640);
+}
+
+/** Renames an existing file to `NAME.old`, and that one to `NAME.old.old`. */
+export function keepAsOld(file: string): void {
+  if (!existsSync(file)) return;
+  keepAsOld(`${file}.old`);
+  renameSync(file, `${file}.old`);
+}
+
+/** Returns the files, or undefined if one of them exists with another key. */
+export function saveOvnKeys(keys: OvnKeys, folder: string): OvnKeys | undefined {
+  const files = copiesIn(folder);
+  if (ovnKeyParts.some((part) => hasOtherText(files[part], keys[part]))) return undefined;
+  for (const part of ovnKeyParts) createKeyFile(files[part], keys[part]);
+  return files;
+}
 
 /** Copies certificates and keys into the configuration folder, so that the folder is self-contained. */
 export function copyKeys(discovery: Discovery, folder: string): Discovery {
@@ -25,10 +66,10 @@ function copyInto(folder: string, file: string, name: string): string {
   if (!relativePath.startsWith('..')) return relativePath;
   const destination = join(folder, name);
   try {
-    const bytes = readFileSync(file);
-    if (!existsSync(destination))
-      writeFileSync(destination, bytes, { flag: 'wx', mode: name.endsWith('.key') ? 0o640 : 0o644 });
-    return readFileSync(destination).equals(bytes) ? name : file;
+    const text = readText(file);
+    if (hasOtherText(destination, text)) return file;
+    createKeyFile(destination, text);
+    return name;
   } catch {
     return file;
   }
@@ -38,13 +79,13 @@ export function createSecretsFolder(folder: string): void {
   mkdirSync(join(folder, 'secrets'), { mode: 0o750, recursive: true });
 }
 
-/** Saves a secret under a name that is still free. @returns its path relative to the folder */
+/** Saves a secret under a name that no other secret has. @returns its path relative to the folder */
 export function saveSecret(folder: string, name: string, value: string): string {
   createSecretsFolder(folder);
   for (let number = 1; ; number++) {
     const path = `secrets/${number === 1 ? name : name.replace('.', `-${number}.`)}`;
-    if (existsSync(join(folder, path))) continue;
-    writeFileSync(join(folder, path), `${value}\n`, { flag: 'wx', mode: 0o640 });
+    if (hasOtherText(join(folder, path), `${value}\n`)) continue;
+    createKeyFile(join(folder, path), `${value}\n`);
     return path;
   }
 }

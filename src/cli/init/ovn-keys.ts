@@ -1,4 +1,3 @@
-import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { faultOfCertificates, faultOfKey, faultOfPair } from '../../protocols/tls/pem.ts';
 import type { Probes } from './probes.ts';
@@ -31,7 +30,7 @@ export const microovnKeys = (name = 'client'): OvnKeys => ({
   key_file: `${MICROOVN_DATA}/pki/${name}-privkey.pem`,
 });
 
-const copiesIn = (folder: string): OvnKeys => ({
+export const copiesIn = (folder: string): OvnKeys => ({
   authority: join(folder, ovnKeyNames.authority),
   certificate: join(folder, ovnKeyNames.certificate),
   key_file: join(folder, ovnKeyNames.key_file),
@@ -68,13 +67,4 @@ export function readServerKeys(config: Readonly<Record<string, unknown>>): OvnKe
   const read = (key: string) => String(config[`network.ovn.${key}`] ?? '');
   const keys = { authority: read('ca_cert'), certificate: read('client_cert'), key_file: read('client_key') };
   return areValid(keys) ? keys : undefined;
-}
-
-/** Returns the files, or undefined if one of them exists. */
-export function saveOvnKeys(keys: OvnKeys, folder: string): OvnKeys | undefined {
-  const files = copiesIn(folder);
-  if (ovnKeyParts.some((part) => existsSync(files[part]))) return undefined;
-  for (const part of ovnKeyParts)
-    writeFileSync(files[part], keys[part], { flag: 'wx', mode: part === 'key_file' ? 0o640 : 0o644 });
-  return files;
 }

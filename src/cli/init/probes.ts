@@ -34,11 +34,16 @@ const localBridges = /^(docker|lxdbr|incusbr|virbr|lxdfan|br-[\da-f]{12}$)/;
 const isInImage = packageFolder === '/app';
 
 const TIMEOUT_MS = 3000;
+/** A busy manager needs seconds for its metrics. */
+const MANAGER_TIMEOUT_MS = 10_000;
 
 export const systemProbes: Probes = {
   async readManager(url) {
     try {
-      const response = await fetch(`${url}/metrics`, { signal: AbortSignal.timeout(TIMEOUT_MS), redirect: 'error' });
+      const response = await fetch(`${url}/metrics`, {
+        signal: AbortSignal.timeout(MANAGER_TIMEOUT_MS),
+        redirect: 'error',
+      });
       const body = await response.text();
       return response.ok && (body === '' || body.includes('ceph_health_status')) ? body : undefined;
     } catch {

@@ -10,6 +10,7 @@ import type { FoundLxd } from './discover-lxd.ts';
 import { type FoundOvn, needsKeys } from './discover-ovn.ts';
 import type { LxdAccess } from './lxd-access.ts';
 import { ovnKeyNames } from './ovn-keys.ts';
+import type { Subject } from './progress.ts';
 import type { ProposedLink } from './propose-links.ts';
 import type { FoundRoles } from './read-roles.ts';
 
@@ -21,15 +22,11 @@ export interface Discovery {
   readonly links: readonly ProposedLink[];
   /** BMCs found in the range of --bmc. */
   readonly bmcs: readonly FoundBmc[];
+  /** What could not be read completely, with the reason. */
+  readonly missed: ReadonlyMap<Subject, string>;
   /** Absent if the user did not allow vtysh. */
   readonly roles?: FoundRoles;
 }
-
-/** Folder that contains `cluster.crt` on a member. */
-const clusterFolders: Readonly<Record<FoundLxd['server'], string>> = {
-  lxd: '/var/snap/lxd/common/lxd',
-  incus: '/var/lib/incus',
-};
 
 const schemaFile = fileURLToPath(new URL('../../../src/config/rackwatch.schema.json', import.meta.url));
 
@@ -49,7 +46,7 @@ export function renderConfig(discovery: Discovery, { listen, ...settings }: Sett
   return [
     // Some rackwatch packages do not include the schema file.
     ...(existsSync(schemaFile) ? [`# yaml-language-server: $schema=${schemaFile}`] : []),
-    '# Written by `rackwatch init`. Running it again adds new sources and keeps existing lines.',
+    '# Written by `rackwatch init`. Running it again adds what is new and keeps existing lines.',
     '# Paths are relative to the folder of this file.',
     ...(listen
       ? yamlLines({ listen })
@@ -64,15 +61,23 @@ export function renderConfig(discovery: Discovery, { listen, ...settings }: Sett
 const yamlLines = (value: object): string[] => stringify(value, { lineWidth: 0 }).trimEnd().split('\n');
 const commentOut = (lines: readonly string[]): string[] => lines.map((line) => `# ${line}`);
 
+/** YAML omits the undefined ones, which are all of them for a unix socket. */
+const accessKeys = ({ caFile, certificate, fingerprint, keyFile, serverName }: LxdAccess) => ({
+  certificate,
+  key_file: keyFile,
+  server_fingerprint: fingerprint,
+  server_name: serverName,
+  ca_file: caFile,
+});
+
 function renderLxd({ access, links, lxd }: Discovery): string[] {
-  const { certificate, endpoint, fingerprint, keyFile } = access;
+  const { endpoint } = access;
   const memberUrls = endpoint.startsWith('unix:') || !lxd.clustered ? [] : lxd.members.map(({ url }) => url);
   // The members may talk to each other on a network that this host does not reach.
   const endpoints = memberUrls.includes(endpoint) ? memberUrls : [endpoint, ...memberUrls];
-  const identity = { certificate, key_file: keyFile, server_fingerprint: fingerprint };
   return [
     `# ${serverTitles[lxd.server]} ${printable(`${lxd.version}: ${lxd.members.map(({ name }) => name).join(', ')}`)}.`,
-    ...yamlLines({ [lxd.server]: { endpoints, ...identity, ...(links.length > 0 && { links }) } }),
+    ...yamlLines({ [lxd.server]: { endpoints, ...accessKeys(access), ...(links.length > 0 && { links }) } }),
     ...(links.length > 0 ? ['  # Check the roles: they are derived from addresses and VLANs.'] : []),
     '  # Add other links, such as { device: bond0.50, role: wan }, to monitor their traffic and bonds.',
   ];
@@ -102,25 +107,18 @@ function renderOvn({ ovn }: Discovery): string[] {
 
 /** Settings of the source `frr` for the discovered routers, with the client certificate that `init` used. */
 export function frrSettings({ access, lxd: { routers } }: Discovery): object {
-  const { certificate, endpoint, fingerprint, keyFile } = access;
-  // With a unix socket, certificate, key and fingerprint are undefined, and YAML omits them.
-  const lxd = { endpoints: [endpoint], certificate, key_file: keyFile, server_fingerprint: fingerprint };
+  const lxd = { endpoints: [access.endpoint], ...accessKeys(access) };
   return { lxd, routers: routers.map(({ name, project }) => ({ name, lxd: { project, instance: name } })) };
 }
 
-function renderFrr(discovery: Discovery): string[] {
-  const { access, lxd } = discovery;
+export function renderFrr(discovery: Discovery): string[] {
+  const { lxd } = discovery;
   if (lxd.routers.length === 0) return [];
   const { comments, roles } = renderRoles(discovery.roles);
   return [
     '',
     '# Containers with a folder /etc/frr. rackwatch runs vtysh in them, which needs exec permission. The README of',
     `# the source frr describes the minimum rights, and access without ${serverTitles[lxd.server]}.`,
-    ...(access.endpoint.startsWith('unix://')
-      ? []
-      : [
-          `# To pin the certificate of the cluster, set server_certificate to a copy of ${clusterFolders[discovery.lxd.server]}/cluster.crt.`,
-        ]),
     ...commentOut(comments),
     ...commentOut(yamlLines({ frr: { ...frrSettings(discovery), ...roles } })),
   ];
@@ -143,7 +141,7 @@ function renderRoles(found: FoundRoles | undefined): { comments: readonly string
   };
 }
 
-function renderBmc({ bmcs, lxd: { members, server } }: Discovery): string[] {
+export function renderBmc({ bmcs, lxd: { members, server } }: Discovery): string[] {
   const addressOf = (member: string) => bmcs.find((bmc) => bmc.member === member)?.address ?? 'ADDRESS';
   const targets = members.map(({ name }) => ({ member: name, address: addressOf(name) }));
   const defaults = { user: 'monitor', password_file: 'secrets/bmc.password' };

@@ -1,7 +1,8 @@
 import { X509Certificate } from 'node:crypto';
-import type { ServerName } from '../../protocols/lxd/api.ts';
+import type { ServerInfo, ServerName } from '../../protocols/lxd/api.ts';
 import type { LxdCluster } from '../../protocols/lxd/cluster.ts';
 import { normalizeFingerprint } from '../../protocols/tls/fingerprint.ts';
+import type { Read } from './progress.ts';
 
 /** What the client certificate may do on the server. */
 export interface Rights {
@@ -25,13 +26,12 @@ interface TrustedCertificate {
 }
 
 /** Undefined for a unix socket. */
-export async function readRights(cluster: LxdCluster, signal: AbortSignal): Promise<Rights | undefined> {
+export async function readRights(read: Read, cluster: LxdCluster, info: ServerInfo): Promise<Rights | undefined> {
   if (cluster.clientCertificate === undefined) return undefined;
   const fingerprint = normalizeFingerprint(new X509Certificate(cluster.clientCertificate).fingerprint256);
   const hasGroups = cluster.hasExtension('access_management_tls');
   const hasScriptlet = cluster.hasExtension('authorization_scriptlet');
   const common = { fingerprint, readOnlyBy: hasGroups ? 'group' : hasScriptlet ? 'scriptlet' : undefined } as const;
-  const read = <T>(path: string) => cluster.get<T>(path, signal).catch(() => undefined);
   const identity = hasGroups ? await read<CurrentIdentity>('/1.0/auth/identities/current') : undefined;
   if (identity?.fine_grained) {
     const permissions = identity.effective_permissions ?? [];
@@ -42,7 +42,6 @@ export async function readRights(cluster: LxdCluster, signal: AbortSignal): Prom
   const trusted = await read<TrustedCertificate>(`/1.0/certificates/${fingerprint}`);
   if (trusted?.restricted === undefined) return { ...common, scope: 'unknown', names: [] };
   if (trusted.restricted) return { ...common, scope: 'projects', names: trusted.projects ?? [] };
-  const { info } = await cluster.topology(signal);
   return { ...common, scope: info.config?.['authorization.scriptlet'] ? 'scriptlet' : 'full', names: [] };
 }
 

@@ -1,10 +1,13 @@
 import { dirname } from 'node:path';
 import { plural } from '../../checks/finding.ts';
+import type { AccessConfig } from '../../config/http-access.ts';
 import type { Config } from '../../config/schema.ts';
 import { type Layer, listLayersOf } from '../../model/layers.ts';
+import { pinnedAcmeAdvice } from '../../protocols/lxd/acme.ts';
 import { serverTitles } from '../../protocols/lxd/api.ts';
 import { printable } from '../printable.ts';
 import { suggestCommand } from '../suggest-command.ts';
+import { describeAuthority } from '../trust/authority.ts';
 import { MANAGER_PORT } from './discover-ceph.ts';
 import { NORTHBOUND_PORT } from './discover-ovn.ts';
 import { copyOvnKeys, enableCephMetrics } from './remedies.ts';
@@ -27,13 +30,18 @@ interface Input extends Discovery {
 
 /** Lists what the written configuration reads, and the commands for what the cluster uses besides. */
 export function describeDiscovery(discovery: Discovery, config: Config, file: string): readonly string[] {
-  const { lxd } = discovery;
+  const { lxd, missed } = discovery;
   const sources = Object.keys(config.sources).filter((name) => config.sources[name]);
   const layers = listLayersOf(lxd.layerUsers, { notMonitored: config.not_monitored, sources });
   const input = { ...discovery, file, layers, isConfigured: (source: string) => sources.includes(source) };
   const product = `${serverTitles[lxd.server]} ${lxd.version}${lxd.platform ? ` on ${lxd.platform}` : ''}`;
   const rows: readonly Row[] = [
-    { mark: '✓', name: lxd.server, text: `${plural(lxd.members.length, 'member')}, ${product}` },
+    {
+      mark: '✓',
+      name: lxd.server,
+      text: `${plural(lxd.members.length, 'member')}, ${product}`,
+      steps: describeTrust(discovery, config),
+    },
     ...[describeCeph, describeOvn, describeFrr, describeBmc].map((describe) => describe(input)),
     ...layers.filter(({ coverage, source }) => coverage === 'unread' && !source).map(describeUnsupported),
   ];
@@ -47,15 +55,39 @@ export function describeDiscovery(discovery: Discovery, config: Config, file: st
     ...(unread.length > 0
       ? [`To leave a layer unread on purpose, list it in the file: not_monitored: [${declared}]`]
       : []),
-    '',
-    ...describeRights(lxd.rights, lxd.server, suggestCommand('init --token -', file)),
+    ...[...missed].map(([subject, reason]) => `! The ${subject} were not read completely: ${reason}`),
+    ...(missed.size > 0
+      ? [
+          `To add what is missing, run again: ${suggestCommand(missed.has('boards') ? 'init --bmc RANGE' : 'init', file)}`,
+        ]
+      : []),
+    ...(missed.has('rights')
+      ? []
+      : ['', ...describeRights(lxd.rights, lxd.server, suggestCommand('init --token -', file))]),
   ].map(printable);
 }
 
+function describeTrust({ lxd }: Discovery, { sources }: Config): readonly string[] {
+  const access: AccessConfig = sources[lxd.server] ?? {};
+  if (access.server_certificate ?? access.server_fingerprint) return lxd.acmeDomains ? [`! ${pinnedAcmeAdvice}.`] : [];
+  const { ca_file: caFile, server_name: serverName } = access;
+  return serverName
+    ? [`Verified by ${describeAuthority({ serverName, caFile })}, so a renewed certificate needs nothing.`]
+    : [];
+}
+
+const notKnown = (name: string): Row => ({ mark: '!', name, text: 'unknown, because a request has failed' });
+
 /** The row of a layer without a source. @param problem why it has none */
-function describeUnread(name: string, { file, layers, lxd }: Input, problem: string, steps: readonly string[]): Row {
+function describeUnread(
+  name: string,
+  { file, layers, lxd, missed }: Input,
+  problem: string,
+  steps: readonly string[],
+): Row {
   const layer = layers.find(({ source }) => source === name);
   const scope = lxd.rights?.scope === 'projects' ? 'what the certificate can see' : 'the cluster';
+  if (!layer && missed.has(name === 'ceph' ? 'storage pools' : 'networks')) return notKnown(name);
   if (!layer) return { mark: '–', name, text: `not used by ${scope}` };
   if (layer.coverage === 'declared') return { mark: '–', name, text: 'listed in not_monitored' };
   const again = `Then run: ${suggestCommand('init', file)}`;
@@ -101,6 +133,7 @@ function describeFrr(input: Input): Row {
   const routers = input.lxd.routers.map(({ name }) => name).join(', ');
   if (routers !== '')
     return { mark: '!', name: 'frr', text: `${routers}; commented out in the file: read the comments there` };
+  if (input.missed.has('instances') || input.missed.has('routers')) return notKnown('frr');
   const text = 'no readable /etc/frr in any running container';
   const layer = input.layers.find(({ coverage, source }) => source === 'frr' && coverage === 'unread');
   if (!layer) return { mark: '–', name: 'frr', text };

@@ -1,5 +1,6 @@
 import { codeOf, type SourceError } from '../../engine/errors.ts';
 import { type ErrorTtl, Memo } from '../memo.ts';
+import { ConnectionGroup } from '../tls/connection-group.ts';
 import { faultOfValidity } from '../tls/identity.ts';
 import { maxAge } from './ages.ts';
 import { AnyServer } from './any-server.ts';
@@ -67,7 +68,7 @@ export class LxdCluster extends AnyServer implements MemberContext {
 
   constructor(options: ClusterOptions) {
     const server = options.server ?? 'lxd';
-    const serverOptions = { ...options, title: serverTitles[server] };
+    const serverOptions = { ...options, title: serverTitles[server], group: new ConnectionGroup() };
     super(options.endpoints.map((endpoint) => new LxdServer({ ...serverOptions, endpoint })));
     this.server = server;
     this.#options = options;
@@ -81,6 +82,10 @@ export class LxdCluster extends AnyServer implements MemberContext {
   /** Client certificate in PEM. */
   get clientCertificate(): string | undefined {
     return this.#options.identity?.certificate;
+  }
+
+  get isPinned(): boolean {
+    return this.#options.pin !== undefined;
   }
 
   /** Name of the product as reported by the server, or as configured before the first response. */

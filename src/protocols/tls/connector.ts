@@ -1,6 +1,7 @@
 import { createSecureContext, type TLSSocket } from 'node:tls';
 import { buildConnector } from 'undici';
-import { SourceError } from '../../engine/errors.ts';
+import { describePinMismatch, SourceError } from '../../engine/errors.ts';
+import type { ConnectionGroup } from './connection-group.ts';
 import { normalizeFingerprint } from './fingerprint.ts';
 import type { Identity } from './identity.ts';
 import { readCertificate, type ServerCertificate } from './server-certificate.ts';
@@ -12,6 +13,9 @@ export interface TlsOptions {
   readonly ca?: string | undefined;
   /** SHA-256 of the server's certificate. Replaces the verification of CA, name and validity period. */
   readonly pin?: string | undefined;
+  /** Name for SNI and for the verification, instead of the host of the endpoint. */
+  readonly serverName?: string | undefined;
+  readonly group?: ConnectionGroup | undefined;
   /** Called for each new connection. */
   readonly onCertificate?: ((certificate: ServerCertificate) => void) | undefined;
 }
@@ -25,7 +29,7 @@ const CONNECT_TIMEOUT_MS = 5000;
  */
 export function createConnector(
   endpoint: string,
-  { ca, identity, onCertificate, pin }: TlsOptions = {},
+  { ca, group, identity, onCertificate, pin, serverName }: TlsOptions = {},
 ): buildConnector.connector {
   const socketPath = socketPathOf(endpoint);
   if (endpoint.startsWith('http:') && (pin !== undefined || identity !== undefined)) return rejectPlainHttp(endpoint);
@@ -47,14 +51,15 @@ export function createConnector(
   return (options, callback) => {
     // Built lazily, so that an invalid certificate throws when connecting, not when the client is created.
     connect ??= build();
-    connect(options, (...[error, socket]) => {
+    connect(serverName ? { ...options, servername: serverName } : options, (...[error, socket]) => {
       if (error) return callback(error, null);
       const fingerprint = normalizedPin === undefined ? undefined : fingerprintOf(socket as TLSSocket);
       if (fingerprint !== normalizedPin) {
         socket.destroy();
-        const message = `the server's certificate (SHA-256 ${fingerprint}) is not the pinned one (${normalizedPin})`;
-        return callback(new SourceError('tls', message), null);
+        group?.refuse(endpoint);
+        return callback(new SourceError('tls', describePinMismatch(fingerprint, normalizedPin)), null);
       }
+      group?.add(endpoint, socket);
       const certificate = onCertificate && readCertificate(socket);
       if (certificate) onCertificate(certificate);
       callback(null, socket);

@@ -9,6 +9,7 @@ import {
   type OpenSource,
   type TargetSpec,
 } from '../../engine/source.ts';
+import { pinnedAcmeAdvice, usesAcme } from '../../protocols/lxd/acme.ts';
 import { type ServerInfo, type ServerName, serverTitles } from '../../protocols/lxd/api.ts';
 import { LxdCluster } from '../../protocols/lxd/cluster.ts';
 import type { LxdMember } from '../../protocols/lxd/member.ts';
@@ -107,6 +108,7 @@ const defineServerSource = (server: ServerName, conflictsWith: ServerName) =>
         clockOffsetSeconds,
         unreached: (await cluster?.probeEndpoints(signal)) ?? [],
         advice: [
+          ...(cluster?.isPinned && usesAcme(info) ? [pinnedAcmeAdvice] : []),
           ...(cluster ? await adviseOnPermissions(cluster, info, signal) : []),
           ...('sampleFaults' in client ? describeSampleFaults(client) : []),
         ],

@@ -21,7 +21,14 @@ export interface Platform {
   readonly networks?: readonly Network[];
   /** States of the devices of the member with this number. Those with `_` are not listed, as on IncusOS. */
   readonly devices?: (number: number) => Readonly<Record<string, object>>;
-  readonly instances?: readonly { readonly name: string; readonly location: string; readonly address: string }[];
+  readonly instances?: readonly {
+    readonly name: string;
+    readonly location: string;
+    readonly address: string;
+    readonly type?: string;
+  }[];
+  /** Whether the server is too busy for this request. */
+  readonly fails?: (url: string) => boolean;
 }
 
 export const withAddresses = (...addresses: readonly string[]) => ({
@@ -32,6 +39,8 @@ export const withAddresses = (...addresses: readonly string[]) => ({
 /** The requests of `init` to a cluster of three, on a unix socket. @returns the endpoint */
 export async function startPlatform(platform: Platform): Promise<string> {
   const { close, endpoint } = await httpOnSocket((request, response) => {
+    if (platform.fails?.(request.url ?? ''))
+      return void response.writeHead(500).end('{"type":"error","error":"context deadline exceeded","error_code":500}');
     const { pathname, searchParams } = new URL(request.url ?? '', 'http://lxd');
     const metadata = answerNetworks(platform, pathname, searchParams) ?? answer(platform, pathname);
     response.statusCode = metadata === undefined ? 404 : 200;
@@ -53,6 +62,7 @@ function answer(
       url: `https://${apiHosts[i]}:8443`,
       status: 'Online',
     })),
+    '/1.0/instances/frr1/files': ['frr.conf'],
     '/1.0/storage-pools': pools,
     '/1.0/projects': networks.flatMap(({ project }) =>
       project ? { name: project, config: { 'features.networks': 'true' } } : [],

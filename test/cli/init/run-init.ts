@@ -4,9 +4,10 @@ import { PassThrough, Readable } from 'node:stream';
 import { vi } from 'vitest';
 import { parse } from 'yaml';
 import type { Probes } from '../../../src/cli/init/probes.ts';
-import { acceptDefaults, askUser } from '../../../src/cli/init/prompt.ts';
+import { acceptDefaults, askUser, type Prompt } from '../../../src/cli/init/prompt.ts';
 import { setUp } from '../../../src/cli/init.ts';
 import type { CliOptions } from '../../../src/cli/options.ts';
+import { updatePins } from '../../../src/cli/trust.ts';
 import { temporaryFile } from '../../support/temporary.ts';
 
 /** What `init` finds on the network and on this host. */
@@ -49,6 +50,17 @@ function tryRead(file: string): string | undefined {
 /** Runs `init` in this process. Without `answers`, it runs as with --yes. */
 export async function runInit(options: CliOptions, surroundings: Surroundings = {}, answers?: readonly string[]) {
   const file = options.config ?? temporaryFile('rackwatch.yaml');
+  const probes = fakeProbes(surroundings, dirname(file));
+  const { output, result } = await converse(answers, (prompt) => setUp({ ...options, config: file }, prompt, probes));
+  const text = readFileSync(file, 'utf8');
+  return { file, folder: dirname(file), text, config: parse(text), output: `${output}${result.join('\n')}\n` };
+}
+
+/** Runs `trust` in this process, and returns its output. */
+export const runTrust = async (file: string, answers: readonly string[]): Promise<string> =>
+  (await converse(answers, (prompt) => updatePins(file, prompt))).output;
+
+async function converse<T>(answers: readonly string[] | undefined, run: (prompt: Prompt) => Promise<T>) {
   let output = '';
   const collect = (text: unknown) => {
     output += String(text);
@@ -58,9 +70,7 @@ export async function runInit(options: CliOptions, surroundings: Surroundings = 
   const prompt = (answers ? askUser : acceptDefaults)(input, new PassThrough().on('data', collect));
   const spy = vi.spyOn(process.stdout, 'write').mockImplementation(collect);
   try {
-    const lines = await setUp({ ...options, config: file }, prompt, fakeProbes(surroundings, dirname(file)));
-    const text = readFileSync(file, 'utf8');
-    return { file, folder: dirname(file), text, config: parse(text), output: `${output}${lines.join('\n')}\n` };
+    return { result: await run(prompt), output };
   } finally {
     spy.mockRestore();
     prompt.close();

@@ -85,8 +85,12 @@ test.each([
   const cluster = connectTo(await enrol(parseToken(text), [endpoint], temporaryFolder()));
   onTestFinished(() => cluster.close());
   expect(posts).toEqual([post]);
-  await cluster.topology(generousTimeout());
-  expect(describeRights(await readRights(cluster, generousTimeout()), 'lxd', 'init').join('\n')).toMatch(rights);
+  const { info } = await cluster.topology(generousTimeout());
+  expect(
+    describeRights(await readRights((path) => cluster.get(path, generousTimeout()), cluster, info), 'lxd', 'init').join(
+      '\n',
+    ),
+  ).toMatch(rights);
 });
 
 test('a server with another certificate does not get the token', async () => {

@@ -37,6 +37,7 @@ export function testTokens(
     const token = await newToken();
     const { file, output } = await runInit({ token: '-' }, {}, ['Client rackwatch certificate add token:', token]);
     expect(output).toContain(hasScriptlet ? 'the authorization scriptlet of the server grants' : 'has full access');
+    expect(output).not.toContain('not read completely');
     expect(output).not.toContain(token.slice(0, 20));
     expect(await runCommand('check', '--strict', '--config', file)).toMatchObject({ code: 0, stderr: '' });
     expect(await runCommand('dump', '--config', file)).toMatchObject({ code: 0, stderr: '' });

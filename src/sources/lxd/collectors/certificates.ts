@@ -1,6 +1,7 @@
 import { X509Certificate } from 'node:crypto';
 import { codeOf } from '../../../engine/errors.ts';
 import { gauge } from '../../../engine/metric.ts';
+import { hasAcmeLifetime } from '../../../protocols/lxd/acme.ts';
 import type { AuthIdentity, TrustedCertificate } from '../../../protocols/lxd/api.ts';
 import type { CertificateFacts } from '../../../protocols/tls/certificate-facts.ts';
 import { normalizeFingerprint, shortFingerprint } from '../../../protocols/tls/fingerprint.ts';
@@ -11,9 +12,6 @@ const expiry = gauge('lxd_certificate_expiry_timestamp_seconds', {
   help: 'Expiry of a certificate, in seconds since the epoch.',
   labels: ['kind', 'name', 'fingerprint'],
 });
-
-/** A cluster certificate with at most this lifetime is assumed to be renewed by ACME (`acme.domain`). */
-const MAX_ACME_LIFETIME_MS = 100 * 86_400_000;
 
 type Parsed = Pick<X509Certificate, 'fingerprint256' | 'validFrom' | 'validTo'>;
 
@@ -33,7 +31,7 @@ export const certificates: ClusterCollector = {
       try {
         const { fingerprint256, validFrom, validTo } = previous?.get(pem) ?? new X509Certificate(pem);
         parsed.set(pem, { fingerprint256, validFrom, validTo });
-        const isAcme = kind === 'cluster' && Date.parse(validTo) - Date.parse(validFrom) <= MAX_ACME_LIFETIME_MS;
+        const isAcme = kind === 'cluster' && hasAcmeLifetime({ validFrom, validTo });
         const name = isAcme ? 'acme' : givenName;
         const fingerprint = shortFingerprint({ fingerprint: normalizeFingerprint(fingerprint256) });
         const key = JSON.stringify([kind, name, fingerprint]);
