@@ -1,4 +1,5 @@
 import { createHash } from 'node:crypto';
+import { WebUrl } from '../protocols/http/web-url.ts';
 import { Secret } from '../protocols/secret.ts';
 import { tryReadText } from './configured-file.ts';
 import { fileKindOf } from './file-paths.ts';
@@ -9,6 +10,7 @@ export function fingerprintOf(values: Readonly<Record<string, unknown>>): string
   const text = JSON.stringify(values, function (this: Readonly<Record<string, unknown>>, key, value: unknown) {
     const original = this[key];
     if (original instanceof Secret) return tryReveal(original);
+    if (original instanceof WebUrl) return original.reveal();
     if (original instanceof Map) return [...original];
     return typeof value === 'string' && fileKindOf(key) !== undefined ? [value, tryReadText(value)] : value;
   });

@@ -3,6 +3,7 @@ import { type VerdictState, verdictStates } from '../checks/finding.ts';
 import { loadHttpOptions } from '../config/http-access.ts';
 import type { Config } from '../config/schema.ts';
 import { describeError } from '../engine/errors.ts';
+import type { WebUrl } from '../protocols/http/web-url.ts';
 import {
   type FiringAlert,
   JsonApi,
@@ -67,7 +68,7 @@ export class MonitoringReader {
     void this.close();
     this.#appliedLinks = links;
     this.#requestedAtMs = Number.NEGATIVE_INFINITY;
-    const createClient = (url: string | undefined) =>
+    const createClient = (url: WebUrl | undefined) =>
       url === undefined ? undefined : new JsonApi({ url, ...loadHttpOptions(links) });
     this.#prometheus = createClient(links.prometheus);
     this.#alertmanager = createClient(links.alertmanager);

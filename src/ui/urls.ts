@@ -100,7 +100,10 @@ interface ExternalLinks {
   readonly cluster?: string | undefined;
 }
 
-export const linksOf = ({ app }: Visit): ExternalLinks => ({ ...app.config.links, dashboards: app.dashboards });
+export function linksOf({ app }: Pick<Visit, 'app'>): ExternalLinks {
+  const { alertmanager, cluster, grafana } = app.config.links;
+  return { alertmanager: alertmanager?.href, cluster, grafana: grafana?.href, dashboards: app.dashboards };
+}
 
 export interface Dashboard {
   readonly kind: string;

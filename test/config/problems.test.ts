@@ -221,7 +221,8 @@ test('ignores invisible characters of a web page', () => {
 
 test('adds the scheme to the addresses of Prometheus and Alertmanager', () => {
   const links = 'links: { prometheus: localhost:9090, alertmanager: 10.0.0.5:9093, grafana: https://g.example.net }\n';
-  expect(parseConfig(configSchema(sources), links + oneSource, 'f.yaml').links).toEqual({
+  const config = parseConfig(configSchema(sources), links + oneSource, 'f.yaml');
+  expect(JSON.parse(JSON.stringify(config.links))).toEqual({
     prometheus: 'http://localhost:9090',
     alertmanager: 'http://10.0.0.5:9093',
     grafana: 'https://g.example.net',

@@ -4,6 +4,7 @@ import pino from 'pino';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { MonitoringReader, spansOf } from '../../src/http/monitoring.ts';
 import { buildServer } from '../../src/http/server.ts';
+import { WebUrl } from '../../src/protocols/http/web-url.ts';
 import { appOf } from './fake-source.ts';
 
 /** Responses of the server by path. A number is a status without a body. */
@@ -64,7 +65,7 @@ test('uses the path prefix of a proxy and the label of the cluster', async () =>
       { ...alert('', ''), labels: { alertname: 'OfAnotherCluster', cluster: 'office' } },
     ],
   };
-  const links = { prometheus: `${origin}/prom/`, alertmanager: origin, cluster: 'a"b' };
+  const links = { prometheus: new WebUrl(`${origin}/prom/`), alertmanager: new WebUrl(origin), cluster: 'a"b' };
   const reader = new MonitoringReader(() => links, pino({ level: 'silent' }));
   reader.read(at(10));
   await reader.refresh(at(10));
@@ -87,7 +88,7 @@ test.each([
   const log = pino({ level: 'warn' }, { write: (line: string) => void lines.push(line) });
   answers = { '/api/v1/query_range': answer, '/api/v2/alerts': [] };
   const reader = new MonitoringReader(() => links, log);
-  const links = { prometheus: origin, alertmanager: origin };
+  const links = { prometheus: new WebUrl(origin), alertmanager: new WebUrl(origin) };
   reader.read(0);
   await reader.refresh(0);
   expect(reader.read(0)).toEqual({ alerts: [] });

@@ -21,8 +21,8 @@ export const NODE_IMAGE = 'node:24.21.0-slim';
 /** A service of the shipped docker-compose.yml, with the defaults of its variables and the configured addresses. */
 export function shippedService(name: string, { links }: Config): Service {
   const values: Readonly<Record<string, string | undefined>> = {
-    PROMETHEUS_URL: links.prometheus && withoutCredentials(links.prometheus),
-    ALERTMANAGER_URL: links.alertmanager && withoutCredentials(links.alertmanager),
+    PROMETHEUS_URL: links.prometheus && withoutCredentials(links.prometheus.href),
+    ALERTMANAGER_URL: links.alertmanager && withoutCredentials(links.alertmanager.href),
   };
   const resolveVariables = (_key: unknown, value: unknown) =>
     typeof value === 'string'

@@ -17,8 +17,8 @@ export function describeSite({ links, listen, sources }: Config): Site {
   return {
     cluster: links.cluster ?? ['lxd', 'incus'].find((name) => sources[name]) ?? 'rackwatch',
     address,
-    url: toBaseUrl(links.rackwatch ?? `http://${address}`),
-    grafanaUrl: links.grafana && toBaseUrl(links.grafana),
+    url: toBaseUrl(links.rackwatch?.href ?? `http://${address}`),
+    grafanaUrl: links.grafana && toBaseUrl(links.grafana.href),
   };
 }
 

@@ -5,6 +5,7 @@ import { createConnector, socketPathOf, type TlsOptions } from '../tls/connector
 import { credentialTypeOf } from './authorization.ts';
 import { detectTlsRequired, throwIfTlsRequired } from './requires-tls.ts';
 import { ByteBudget, type HttpResponse, ResponseReader } from './response.ts';
+import type { WebUrl } from './web-url.ts';
 
 export interface HttpOptions extends TlsOptions {
   /** `https://HOST:PORT`, `http://HOST:PORT` or `unix:///PATH`. */
@@ -22,6 +23,8 @@ export interface HttpOptions extends TlsOptions {
 
 export interface HttpRequest {
   readonly path: string;
+  /** The configured URL. Its query is sent, and so is its login unless the client has one. No error shows them. */
+  readonly url?: Pick<WebUrl, 'authorization' | 'query'>;
   readonly signal: AbortSignal;
   /** Default: GET. */
   readonly method?: Dispatcher.HttpMethod;
@@ -80,7 +83,8 @@ export class HttpClient {
   }
 
   /** Uses undici's `dispatch`, because the streams of its `request` are too expensive at about 60 requests a scrape. */
-  #exchange({ body, headers, method = 'GET', path, signal }: HttpRequest, progress: Progress): Promise<HttpResponse> {
+  #exchange(request: HttpRequest, progress: Progress): Promise<HttpResponse> {
+    const { body, headers, method = 'GET', path, signal, url } = request;
     const { maxBodyBytes } = this.#options;
     return new Promise((resolve, reject) => {
       if (signal.aborted) return reject(signal.reason);
@@ -95,13 +99,13 @@ export class HttpClient {
         settle(() => reject(signal.reason));
       };
       signal.addEventListener('abort', onAbort);
-      const authorization = this.#options.authorization?.();
+      const authorization = (this.#options.authorization ?? url?.authorization)?.();
       const credentials = authorization ? credentialTypeOf(authorization) : undefined;
       const reader = new ResponseReader({ path, credentials, maxBodyBytes, budget: this.#budget });
       const credentialHeaders = authorization === undefined ? {} : { authorization };
       const allHeaders = { 'user-agent': 'rackwatch', ...credentialHeaders, ...headers };
       this.#pool.dispatch(
-        { method, path, body: body ?? null, headers: allHeaders },
+        { method, path: fullPath(request), body: body ?? null, headers: allHeaders },
         {
           onRequestStart(requestController) {
             controller = requestController;
@@ -132,6 +136,9 @@ export class HttpClient {
     });
   }
 }
+
+const fullPath = ({ path, url }: HttpRequest): string =>
+  url?.query ? `${path}${path.includes('?') ? '&' : '?'}${url.query.reveal()}` : path;
 
 function keepAliveOptions(ms: number | undefined): Pool.Options {
   if (ms === undefined) return {};

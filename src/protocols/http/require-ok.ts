@@ -17,10 +17,13 @@ export function requireOk(
   if (status >= 300 && status < 400)
     throw new SourceError(
       'protocol',
-      `it redirects to ${headers['location'] ?? 'nowhere'} (${status}): configure that address`,
+      `it redirects to ${withoutQuery(String(headers['location'] ?? 'nowhere'))} (${status}): configure that address`,
     );
   throw new SourceError('unavailable', explainBody?.(body) ?? `status ${status}`);
 }
+
+/** A redirect repeats the query of the request, which can contain a token. */
+const withoutQuery = (location: string): string => location.replace(/\?.*/, '');
 
 /** @param service name of the expected service, such as `HAProxy` */
 export function notMetricsError(body: Buffer, service: string): SourceError {

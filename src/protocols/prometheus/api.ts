@@ -2,11 +2,12 @@ import { z } from 'zod';
 import { SourceError } from '../../engine/errors.ts';
 import { explainUnauthorized } from '../http/authorization.ts';
 import { HttpClient, type HttpOptions } from '../http/client.ts';
+import { WebUrl } from '../http/web-url.ts';
 import { parseJson } from '../json.ts';
 
 export interface ApiOptions extends Omit<HttpOptions, 'endpoint' | 'maxBodyBytes'> {
   /** Base URL, which can include the path prefix of a reverse proxy: `https://example.net/prometheus`. */
-  readonly url: string;
+  readonly url: WebUrl | string;
 }
 
 /** Enough for one day of state history of forty clusters, or for a thousand alerts. */
@@ -15,17 +16,19 @@ const MAX_BODY_BYTES = 8 * 1024 * 1024;
 /** Client of the HTTP API of Prometheus or Alertmanager. */
 export class JsonApi {
   readonly #http: HttpClient;
+  readonly #url: WebUrl;
   readonly #prefix: string;
 
   constructor({ url, ...options }: ApiOptions) {
-    const { origin, pathname } = new URL(url);
-    this.#prefix = pathname.replace(/\/+$/, '');
-    this.#http = new HttpClient({ ...options, endpoint: origin, maxBodyBytes: MAX_BODY_BYTES });
+    this.#url = typeof url === 'string' ? new WebUrl(url) : url;
+    this.#prefix = this.#url.path.replace(/\/+$/, '');
+    this.#http = new HttpClient({ ...options, endpoint: this.#url.origin, maxBodyBytes: MAX_BODY_BYTES });
   }
 
   /** @throws SourceError unless the response has status 200 and contains JSON */
   async get(path: string, signal: AbortSignal): Promise<unknown> {
-    const { body, credentials, headers, status } = await this.#http.request({ path: this.#prefix + path, signal });
+    const request = { url: this.#url, path: this.#prefix + path, signal };
+    const { body, credentials, headers, status } = await this.#http.request(request);
     const [resource] = path.split('?');
     if (status === 401)
       throw new SourceError('auth', `${this.#http.endpoint}${resource}: ${explainUnauthorized(credentials)}`);

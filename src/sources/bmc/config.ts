@@ -2,6 +2,7 @@ import { isIP } from 'node:net';
 import { z } from 'zod';
 import { passwordKeys, serverTrustKeys } from '../../config/http-access.ts';
 import { secretFile } from '../../config/secret.ts';
+import { withoutLogin } from '../../config/web-url.ts';
 
 const flag = (description: string) => z.boolean().optional().describe(description);
 
@@ -79,7 +80,11 @@ export const bmcConfig = z
       .array(
         z.strictObject({
           member: z.string().min(1).describe('Name of the server in the cluster, used as the label `member`.'),
-          address: z.string().min(1).describe('Address or host name of the BMC, without a port.'),
+          address: z
+            .string()
+            .min(1)
+            .overwrite(withoutLogin)
+            .describe('Address or host name of the BMC, without a port.'),
           ...loginKeys,
         }),
       )
@@ -102,7 +107,11 @@ export const bmcConfig = z
           .array(
             z.strictObject({
               member: z.string().min(1).describe('Value of the label `member`.'),
-              address: z.string().min(1).describe('Address or host name of the BMC, as in the probe.'),
+              address: z
+                .string()
+                .min(1)
+                .overwrite(withoutLogin)
+                .describe('Address or host name of the BMC, as in the probe.'),
               module: z.string().default('default').describe('Name of the credentials in `modules`.'),
             }),
           )

@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import { duration } from '../../config/duration.ts';
 import { checkAccess, identityKeys, passwordKeys, serverTrustKeys } from '../../config/http-access.ts';
+import { webUrl } from '../../config/web-url.ts';
 import { SourceError } from '../../engine/errors.ts';
 import { listAt } from '../../engine/list-at.ts';
 import type { TargetSettings } from '../../engine/source.ts';
@@ -15,7 +16,7 @@ import type { Monitor } from '../../protocols/ceph/monitor/probe.ts';
 import { requiredCapabilities } from '../../protocols/ceph-monitor/commands.ts';
 import { readText } from '../../protocols/text-file.ts';
 
-const httpUrl = () => z.url({ protocol: /^https?$/, error: 'not a URL such as http://10.0.0.11:9283' });
+const httpUrl = () => webUrl('http://10.0.0.11:9283');
 
 const addressSchema = () =>
   z.string().transform((text, context): readonly MonitorAddress[] => {

@@ -2,11 +2,11 @@ import { codeOf, type ErrorCode } from '../../engine/errors.ts';
 import { decodePerfDump } from '../../protocols/ceph/admin-socket/osd-counters.ts';
 import { explainFetchError } from '../../protocols/ceph/manager/cause.ts';
 import { countCommits, isDecodedFamily } from '../../protocols/ceph/manager/cluster.ts';
-import { metricsUrl } from '../../protocols/ceph/manager/managers.ts';
 import { PERF_COUNTER_FAMILY } from '../../protocols/ceph/manager/osds.ts';
 import { mergeSamples, parseSamples, type Samples } from '../../protocols/ceph/manager/samples.ts';
 import { notMetricsError, requireOk } from '../../protocols/http/require-ok.ts';
 import type { HttpResponse } from '../../protocols/http/response.ts';
+import type { WebUrl } from '../../protocols/http/web-url.ts';
 
 interface ExporterFailure {
   readonly code: ErrorCode;
@@ -14,14 +14,14 @@ interface ExporterFailure {
 }
 
 interface PerfCounterAccess {
-  readonly exporters: readonly string[];
-  readonly fetch: (url: string) => Promise<HttpResponse>;
+  readonly exporters: readonly WebUrl[];
+  readonly fetch: (url: WebUrl) => Promise<HttpResponse>;
   /** Sends a command to the local OSDs. Returns responses by OSD number. */
   readonly queryOsds: (command: string) => Promise<ReadonlyMap<string, unknown>>;
 }
 
 interface ExporterAnswer {
-  readonly url: string;
+  readonly url: WebUrl;
   readonly metrics?: { readonly body: Buffer; readonly samples: Samples };
   readonly failure?: ExporterFailure;
 }
@@ -40,16 +40,16 @@ export async function readPerfCounters(
   if (isNeeded && !samples.some((byFamily) => byFamily.has(PERF_COUNTER_FAMILY)))
     samples.push(await readPerfDumps(queryOsds));
   return {
-    exporters: new Map(answers.map(({ failure, url }) => [url, failure])),
+    exporters: new Map(answers.map(({ failure, url }) => [url.href, failure])),
     commits: answers.flatMap(({ metrics }) => (metrics ? [{ commits: countCommits(metrics.samples) }] : [])),
     bodies: answers.flatMap(({ metrics }) => metrics?.body ?? []),
     samples,
   };
 }
 
-async function readExporter(url: string, fetch: PerfCounterAccess['fetch']): Promise<ExporterAnswer> {
+async function readExporter(url: WebUrl, fetch: PerfCounterAccess['fetch']): Promise<ExporterAnswer> {
   try {
-    const response = await fetch(metricsUrl(url));
+    const response = await fetch(url);
     requireOk(response);
     const { body } = response;
     // An exporter on a host without daemons can return an empty body.

@@ -4,6 +4,7 @@ import { hasCredentials, lxdAccessKeys } from '../../config/lxd-access.ts';
 import { hasValidPort, invalidPortMessage } from '../../config/port.ts';
 import { secretFile } from '../../config/secret.ts';
 import { socketPath } from '../../config/services.ts';
+import { withoutLogin } from '../../config/web-url.ts';
 import { daemons } from '../../protocols/vty/commands.ts';
 import type { VtyAddress } from '../../protocols/vty/dial.ts';
 
@@ -40,7 +41,7 @@ const lxdAccess = {
 };
 
 const sshAccess = z.strictObject({
-  address: z.string().min(1),
+  address: z.string().min(1).overwrite(withoutLogin),
   port: z.int().min(1).max(65535).default(22),
   user: z.string().min(1).describe('User in the group frrvty of the router.'),
   key_file: secretFile(),

@@ -8,6 +8,7 @@ import {
   serviceKeys,
   socketPath,
 } from '../../config/services.ts';
+import { webUrl } from '../../config/web-url.ts';
 
 const absolutePath = z.string().regex(/^\//, 'not an absolute path');
 
@@ -30,8 +31,7 @@ const balancerSchema = z
       .optional()
       .describe('Address of a `stats socket` with a TCP port. It has neither authentication nor encryption.'),
     port: z.int().min(1).max(65535).optional().describe('TCP port of the `stats socket` at `address`.'),
-    metrics: z
-      .url({ protocol: /^https?$/, error: 'not a URL such as https://10.0.0.5:8404/metrics' })
+    metrics: webUrl('https://10.0.0.5:8404/metrics')
       .optional()
       .describe(
         'URL of the HAProxy metrics, such as `https://10.0.0.5:8404/metrics`, if no socket is accessible. The metrics have less information than a socket.',

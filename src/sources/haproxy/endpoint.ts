@@ -2,6 +2,7 @@ import { codeOf, describeError } from '../../engine/errors.ts';
 import { HttpTextClient, type HttpTextOptions } from '../../protocols/ceph/manager/http-text.ts';
 import type { ControlChannel, Reply } from '../../protocols/control/channel.ts';
 import { notMetricsError, requireOk } from '../../protocols/http/require-ok.ts';
+import type { WebUrl } from '../../protocols/http/web-url.ts';
 import { withTimeout } from '../../protocols/with-timeout.ts';
 import { isMetricsText, usedFamilies } from './metrics-text.ts';
 
@@ -14,17 +15,18 @@ const QUERY = `scope=global&scope=frontend&scope=backend&scope=server&metrics=${
 
 /** Client for HAProxy's built-in Prometheus exporter. */
 export class HaproxyEndpoint implements ControlChannel {
-  readonly #url: string;
+  readonly #url: WebUrl;
   readonly #client: HttpTextClient;
 
-  constructor(url: string, access: HttpTextOptions) {
-    this.#url = `${url}${url.includes('?') ? '&' : '?'}${QUERY}`;
+  constructor(url: WebUrl, access: HttpTextOptions) {
+    this.#url = url;
     this.#client = new HttpTextClient({ ...access, maxBodyBytes: MAX_BYTES });
   }
 
   async ask(signal: AbortSignal): Promise<Reply> {
+    const path = `${this.#url.path}?${QUERY}`;
     try {
-      const response = await this.#client.fetch(this.#url, withTimeout(signal, TIMEOUT_MS));
+      const response = await this.#client.fetch(this.#url, withTimeout(signal, TIMEOUT_MS), path);
       requireOk(response);
       const text = response.body.toString('utf8');
       if (!isMetricsText(text)) throw notMetricsError(response.body, 'HAProxy');

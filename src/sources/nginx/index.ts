@@ -8,11 +8,13 @@ import {
   serviceLabels,
   serviceOf,
 } from '../../config/services.ts';
+import { webUrl } from '../../config/web-url.ts';
 import { SourceError } from '../../engine/errors.ts';
 import type { Metric, MetricType } from '../../engine/metric.ts';
 import { type Collector, defineSource } from '../../engine/source.ts';
 import { HttpClient } from '../../protocols/http/client.ts';
 import { requireOk } from '../../protocols/http/require-ok.ts';
+import type { WebUrl } from '../../protocols/http/web-url.ts';
 
 const nginxConfig = z
   .strictObject({
@@ -21,9 +23,7 @@ const nginxConfig = z
         z
           .strictObject({
             ...serviceKeys,
-            url: z
-              .url({ protocol: /^https?$/, error: 'not a URL such as http://10.0.0.8/stub_status' })
-              .describe('URL of `stub_status`: `http://10.0.0.8/stub_status`.'),
+            url: webUrl('http://10.0.0.8/stub_status').describe('URL of `stub_status`: `http://10.0.0.8/stub_status`.'),
             ...passwordKeys,
             ...identityKeys,
             ...serverTrustKeys,
@@ -38,7 +38,7 @@ const nginxConfig = z
 
 interface NginxClient {
   readonly service: Service;
-  readonly path: string;
+  readonly url: WebUrl;
   readonly http: HttpClient;
 }
 
@@ -68,8 +68,8 @@ const connections: Collector<NginxClient, object> = {
   name: 'connections',
   help: 'Connections and requests of each server.',
   metrics: families,
-  async collect({ client: { http, path, service }, emit, signal }) {
-    const response = await http.request({ path, signal });
+  async collect({ client: { http, service, url }, emit, signal }) {
+    const response = await http.request({ url, path: url.path, signal });
     requireOk(response);
     const [, ...values] = statusPattern.exec(response.body.toString('latin1')) ?? [];
     if (values.length === 0) throw new SourceError('protocol', 'the response is not in the format of stub_status');
@@ -90,16 +90,16 @@ export const nginx = defineSource<typeof nginxConfig, NginxClient, object>({
   defaults: { min_age: '15s' },
   open({ servers }) {
     const targets = servers.map((server) => {
-      const { origin, pathname, search } = new URL(server.url);
+      const { url } = server;
       const http = new HttpClient({
         ...loadHttpOptions(server),
-        endpoint: origin,
+        endpoint: url.origin,
         maxBodyBytes: 64 * 1024,
         connections: 1,
       });
       const service = serviceOf(server);
       const name = [service.project, service.name, service.member].filter(Boolean).join('/');
-      return { name, client: { service, path: pathname + search, http } };
+      return { name, client: { service, url, http } };
     });
     return {
       targets: () => targets,

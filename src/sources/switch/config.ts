@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { secretEnv, secretFile } from '../../config/secret.ts';
+import { withoutLogin } from '../../config/web-url.ts';
 
 /**
  * A regular expression that serializes to its source text instead of `{}`. This is needed because a reload compares
@@ -24,7 +25,7 @@ const patternSchema = () =>
 const targetSchema = z
   .strictObject({
     name: z.string().min(1).describe('Value of the label `switch`.'),
-    address: z.string().min(1).describe('Address or host name of the switch, without a port.'),
+    address: z.string().min(1).overwrite(withoutLogin).describe('Address or host name of the switch, without a port.'),
     port: z.int().min(1).max(65535).default(161).describe('UDP port of the SNMP agent.'),
     user: z.string().min(1).max(32).optional().describe('SNMPv3 user.'),
     authentication: z

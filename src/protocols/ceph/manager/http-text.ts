@@ -1,12 +1,16 @@
 import { HttpClient, type HttpOptions } from '../../http/client.ts';
 import type { HttpResponse } from '../../http/response.ts';
+import type { WebUrl } from '../../http/web-url.ts';
 import type { ServerCertificate } from '../../tls/server-certificate.ts';
 
 /** The largest known metrics text is 30 MB, for a thousand OSDs. Up to three copies of a body are in memory. */
 const MAX_BODY_BYTES = 48 * 1024 * 1024;
 
-/** Sends a GET request. Resolves for every HTTP status, and throws a SourceError if there is no complete response. */
-export type FetchText = (url: string, signal: AbortSignal) => Promise<HttpResponse>;
+/**
+ * Sends a GET request. Resolves for every HTTP status, and throws a SourceError if there is no complete response.
+ * @param path by default that of the URL, or `/metrics` if it has none
+ */
+export type FetchText = (url: WebUrl, signal: AbortSignal, path?: string) => Promise<HttpResponse>;
 
 /** Credentials, TLS settings and limits for all servers. */
 export type HttpTextOptions = Partial<Omit<HttpOptions, 'endpoint'>>;
@@ -26,10 +30,8 @@ export class HttpTextClient {
   }
 
   /** Does not follow redirects: a standby manager redirects to the active one, which is also requested directly. */
-  readonly fetch: FetchText = async (url, signal) => {
-    const { origin, pathname, search } = new URL(url);
-    return this.#clientFor(origin).request({ path: pathname + search, signal, headers: { accept: 'text/plain' } });
-  };
+  readonly fetch: FetchText = async (url, signal, path = url.path === '/' ? '/metrics' : url.path) =>
+    this.#clientFor(url.origin).request({ url, path, signal, headers: { accept: 'text/plain' } });
 
   async close(): Promise<void> {
     await Promise.all([...this.#clients.values()].map((client) => client.close()));

@@ -4,6 +4,7 @@ import { codeOf, type ErrorCode, SourceError } from '../../../engine/errors.ts';
 import { clockOffsetOf } from '../../http/client.ts';
 import { notMetricsError, requireOk } from '../../http/require-ok.ts';
 import type { HttpResponse } from '../../http/response.ts';
+import type { WebUrl } from '../../http/web-url.ts';
 import { explainFetchError, explainSlowCollection } from './cause.ts';
 import type { FetchText } from './http-text.ts';
 
@@ -41,11 +42,11 @@ const STANDBY_MAX_AGE_MS = 55_000;
  * a standby's empty response is as expensive for Ceph as the active manager's full one.
  */
 export class Managers {
-  readonly #managers: readonly string[];
+  readonly #managers: readonly WebUrl[];
   readonly #fetchText: FetchText;
-  readonly #standbyCache = new Map<string, { readonly answer: ManagerAnswer; readonly expiresAtMs: number }>();
+  readonly #standbyCache = new Map<WebUrl, { readonly answer: ManagerAnswer; readonly expiresAtMs: number }>();
 
-  constructor(managers: readonly string[], fetchText: FetchText) {
+  constructor(managers: readonly WebUrl[], fetchText: FetchText) {
     this.#managers = managers;
     this.#fetchText = fetchText;
   }
@@ -55,14 +56,15 @@ export class Managers {
    * @param refreshStandbys whether to query the standbys even if their responses are cached
    */
   async read(signal: AbortSignal, nowMs: number, refreshStandbys: boolean): Promise<readonly ManagerAnswer[]> {
-    const cached = new Map<string, ManagerAnswer>();
+    const cached = new Map<WebUrl, ManagerAnswer>();
     for (const [manager, { answer, expiresAtMs }] of this.#standbyCache)
       if (!refreshStandbys && nowMs < expiresAtMs) cached.set(manager, answer);
     const answers = await this.#query(signal, cached);
-    for (const answer of answers) {
-      if (answer.state !== 'standby') this.#standbyCache.delete(answer.manager);
-      else if (cached.get(answer.manager) !== answer)
-        this.#standbyCache.set(answer.manager, { answer, expiresAtMs: nowMs + STANDBY_MAX_AGE_MS });
+    for (const [index, manager] of this.#managers.entries()) {
+      const answer = answers[index];
+      if (answer?.state !== 'standby') this.#standbyCache.delete(manager);
+      else if (cached.get(manager) !== answer)
+        this.#standbyCache.set(manager, { answer, expiresAtMs: nowMs + STANDBY_MAX_AGE_MS });
     }
     return answers;
   }
@@ -71,12 +73,12 @@ export class Managers {
    * Queries all managers at once, because any of them can be the active one after a failover. Standbys with a cached
    * response are only queried if no other manager is active.
    */
-  async #query(signal: AbortSignal, cached: ReadonlyMap<string, ManagerAnswer>): Promise<readonly ManagerAnswer[]> {
+  async #query(signal: AbortSignal, cached: ReadonlyMap<WebUrl, ManagerAnswer>): Promise<readonly ManagerAnswer[]> {
     const graceController = new AbortController();
     const deadline = AbortSignal.any([signal, graceController.signal]);
     setMaxListeners(0, deadline);
     let timer: NodeJS.Timeout | undefined;
-    const request = async (manager: string) => {
+    const request = async (manager: WebUrl) => {
       const answer = await readManager(manager, this.#fetchText, deadline);
       if (answer.state === 'active') timer ??= setTimeout(() => graceController.abort(graceTimeoutError()), GRACE_MS);
       return answer;
@@ -106,20 +108,14 @@ const hasActive = (answers: readonly Promise<ManagerAnswer>[]): Promise<boolean>
 
 const graceTimeoutError = (): SourceError => new SourceError('timeout', 'timed out after another manager had answered');
 
-async function readManager(manager: string, fetchText: FetchText, signal: AbortSignal): Promise<ManagerAnswer> {
+async function readManager(url: WebUrl, fetchText: FetchText, signal: AbortSignal): Promise<ManagerAnswer> {
+  const manager = url.href;
   try {
-    return { manager, ...classify(manager, await fetchText(metricsUrl(manager), signal)) };
+    return { manager, ...classify(manager, await fetchText(url, signal)) };
   } catch (error) {
     return { manager, state: 'unavailable', code: codeOf(error), cause: explainFetchError(error) };
   }
 }
-
-/** Adds the path `/metrics` if the configured address has none. */
-export const metricsUrl = (base: string): string => {
-  const url = new URL(base);
-  if (url.pathname === '/') url.pathname = '/metrics';
-  return url.href;
-};
 
 /**
  * A standby returns 200 with an empty body, or redirects to the active manager if configured. An active manager that is

@@ -4,6 +4,7 @@ import { afterEach, expect, test } from 'vitest';
 import { HttpTextClient, type HttpTextOptions } from '../../../../src/protocols/ceph/manager/http-text.ts';
 import { Managers } from '../../../../src/protocols/ceph/manager/managers.ts';
 import { basic } from '../../../../src/protocols/http/authorization.ts';
+import { WebUrl } from '../../../../src/protocols/http/web-url.ts';
 import { createIdentity } from '../../../../src/self-signed.ts';
 import { generousTimeout } from '../../../support/eventually.ts';
 import { startFakeManager } from '../../../support/fakes/ceph-manager.ts';
@@ -18,7 +19,7 @@ afterEach(async () => {
 async function readManager(url: string, access: HttpTextOptions = {}) {
   const http = new HttpTextClient(access);
   closers.push(() => http.close());
-  const [answer] = await new Managers([url], http.fetch).read(generousTimeout(), 0, false);
+  const [answer] = await new Managers([new WebUrl(url)], http.fetch).read(generousTimeout(), 0, false);
   return answer;
 }
 

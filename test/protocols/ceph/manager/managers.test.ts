@@ -3,6 +3,7 @@ import type { AddressInfo } from 'node:net';
 import { afterEach, expect, test } from 'vitest';
 import { HttpTextClient } from '../../../../src/protocols/ceph/manager/http-text.ts';
 import { Managers } from '../../../../src/protocols/ceph/manager/managers.ts';
+import { WebUrl } from '../../../../src/protocols/http/web-url.ts';
 import { generousTimeout } from '../../../support/eventually.ts';
 import { type FakeManager, type ManagerBehaviour, startFakeManager } from '../../../support/fakes/ceph-manager.ts';
 
@@ -23,7 +24,8 @@ async function startManagers(...behaviours: ManagerBehaviour[]): Promise<FakeMan
 async function readManagers(urls: readonly string[], timeoutMs = 10_000) {
   const http = new HttpTextClient();
   closers.push(() => http.close());
-  const answers = await new Managers(urls, http.fetch).read(AbortSignal.timeout(timeoutMs), 0, false);
+  const managers = urls.map((url) => new WebUrl(url));
+  const answers = await new Managers(managers, http.fetch).read(AbortSignal.timeout(timeoutMs), 0, false);
   return answers.map(({ manager: _, ...answer }) => answer);
 }
 
@@ -120,7 +122,7 @@ test('rejects an endless page at the size limit', async () => {
     async () => void server.close(),
   );
   const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}/metrics`;
-  await expect(http.fetch(url, generousTimeout())).rejects.toMatchObject({ code: 'too_large' });
+  await expect(http.fetch(new WebUrl(url), generousTimeout())).rejects.toMatchObject({ code: 'too_large' });
 });
 
 test('returns the clock offset of the active manager in seconds', async () => {
@@ -142,7 +144,7 @@ test('a standby is read once a minute, unless the active manager does not answer
   ];
   const http = new HttpTextClient();
   closers.push(() => http.close());
-  const managers = new Managers([active.url, standby.url], http.fetch);
+  const managers = new Managers([new WebUrl(active.url), new WebUrl(standby.url)], http.fetch);
   /** Responses, and whether the standby was read for them. */
   const read = async (seconds: number, refreshStandbys = false) => {
     const before = standby.requests;
