@@ -53,11 +53,12 @@ test.each([
   expect(scrape(serverWith('1', '3'))).toEqual(['supply.a.3']);
 });
 
-test('accepts a fault while it is away', async () => {
+test('accepts a fault while it is away only with its check', async () => {
   const { accept, scrape } = install();
   scrape(serverWith('3'));
   scrape(serverWith());
-  expect(await accept('PS3 of a', ...until)).toMatchObject({ code: 0, stderr: '' });
+  expect(await accept('PS3 of a', ...until)).toMatchObject({ code: 1, stderr: expect.stringContaining('supply.a.3') });
+  expect(await accept('BmcPsuFailed', 'PS3 of a', ...until)).toMatchObject({ code: 0, stderr: '' });
   expect(scrape(serverWith('3'))).toEqual(['supply.a.3']);
 });
 
@@ -97,7 +98,7 @@ test('after a stop, resolves the names of the last faults, and refuses no others
   scrape(serverWith('3'));
   await assessment.close();
   const unverified = { code: 0, stderr: expect.stringContaining('could not be verified') };
-  expect(await accept('PS3 of a', ...until)).toMatchObject({
+  expect(await accept('BmcPsuFailed', 'PS3 of a', ...until)).toMatchObject({
     ...unverified,
     stdout: expect.stringContaining('supply.a.3'),
   });

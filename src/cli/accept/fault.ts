@@ -28,6 +28,9 @@ export async function acceptFault(installation: Installation, query: FaultQuery,
     return print(dated.map((acceptance) => `accepted until ${until}: ${formatId(acceptance)}`));
   };
   const { faults, isAmbiguous } = select(recent.seen, query);
+  const offers = offersIfOver(recent, query);
+  if (offers.length > 0)
+    return refuse(`${formatQuery(query)} names no current fault; add a check:`, listSome(offers, installation, until));
   if (faults.length > 0 && !isAmbiguous)
     return store(faults.map(({ check, items, state, thing }) => ({ check, thing, state, items, unread: [] })));
   const candidates = isAmbiguous ? faults : recent.gap ? findByQuery(recent.known, query) : [];
@@ -41,10 +44,21 @@ export async function acceptFault(installation: Installation, query: FaultQuery,
   return 0;
 }
 
+const isCurrent = ({ endedMs }: SeenFault): boolean => endedMs === undefined;
+
+const mentions = ({ name, thing }: SeenFault, word: string): boolean =>
+  `${name} ${thing}`.toLowerCase().includes(word.toLowerCase());
+
+/** If a name without a check only fits faults that are over, returns them after the current ones that mention it. */
+function offersIfOver({ known, seen }: RecentFaults, query: FaultQuery): readonly SeenFault[] {
+  const fitting = findByQuery(known, query);
+  if (query.check !== undefined || fitting.length === 0 || fitting.some(isCurrent)) return [];
+  return [...seen.filter((fault) => isCurrent(fault) && mentions(fault, query.word)), ...fitting];
+}
+
 /** A former id means all findings that have it now. Anything else must name one fault, and one that lasts comes first. */
 function select(seen: readonly SeenFault[], query: FaultQuery) {
   const named = findByQuery(seen, query);
-  const isCurrent = ({ endedMs }: SeenFault) => endedMs === undefined;
   const renamed = seen
     .filter(isCurrent)
     .filter(({ formerId }) => formerId?.check === query.check && formerId?.thing === query.word);
