@@ -12,7 +12,7 @@ import type { Emit } from './engine/metric.ts';
 import type { DiscoveredAddress } from './engine/source.ts';
 import type { DescribedTarget } from './engine/source-runtime.ts';
 import type { TargetView } from './engine/target.ts';
-import { allTargets, type PoolOptions, type TargetFilter, TargetPool } from './engine/target-pool.ts';
+import { allTargets, type FreshRead, type PoolOptions, type TargetFilter, TargetPool } from './engine/target-pool.ts';
 import { expose } from './engine/text/exposition.ts';
 import { SampleBuffer } from './engine/text/sample-buffer.ts';
 import type { InsightResult } from './insights/run-insight.ts';
@@ -175,11 +175,16 @@ export class App {
   }
 
   /** Like `preflight`, but confirms a yes with data that are collected after this call. */
-  async confirmedPreflight(member: string): Promise<Preflight> {
+  async confirmedPreflight(member: string, read = () => this.readForPreflight()): Promise<Preflight> {
     const preliminary = this.preflight(member);
     if (preliminary.answer !== 'yes') return preliminary;
-    const { failures, views } = await this.#pool.readAfresh(neededSources);
+    const { failures, views } = await read();
     return this.#assessment.preflight(views, this.#clock.now(), member, failures);
+  }
+
+  /** Reads the sources that a preflight needs, regardless of `min_age`. */
+  readForPreflight(): Promise<FreshRead> {
+    return this.#pool.readAfresh(neededSources);
   }
 
   /** Dashboard UIDs by kind of thing, as declared by the sources. */

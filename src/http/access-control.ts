@@ -21,6 +21,9 @@ const anyHostRoutes: ReadonlySet<string | undefined> = new Set([
   '/-/ready',
 ]);
 
+/** Routes that can start a read of the cluster. */
+const readingRoutes: ReadonlySet<string | undefined> = new Set(['/metrics', '/probe', '/api/preflight', '/-/ready']);
+
 /** Checks `Host` and `Origin` of every request. `getHosts` is a function because a reload can change the list. */
 export function controlAccess(server: FastifyInstance, getHosts: () => readonly string[]): void {
   server.addHook('onRequest', async (request, reply) => {
@@ -45,7 +48,10 @@ function findRefusal(request: FastifyRequest, hosts: readonly string[]): Refusal
   if (host !== '' && !acceptsAnyHost && !isKnownHost(host, hosts))
     return { status: 403, reason: describeUnknownHost(host, hosts) };
   const isWrite = method !== 'GET' && method !== 'HEAD' && method !== 'OPTIONS';
-  if (isWrite && !isSameOrigin(headers, host))
+  // A person may follow a link, such as that to /metrics on the page of Prometheus.
+  const isClick = headers['sec-fetch-user'] === '?1' && headers['sec-fetch-dest'] === 'document';
+  const causesRead = readingRoutes.has(request.routeOptions.url) && !isClick;
+  if ((isWrite || causesRead) && !isSameOrigin(headers, host))
     return { status: 403, reason: 'Another web site sent this request: Origin and Host differ.' };
   return undefined;
 }

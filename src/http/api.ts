@@ -1,6 +1,7 @@
 import type { FastifyInstance, FastifyReply } from 'fastify';
 import type { App } from '../app.ts';
 import { codeOf, describeError, type ErrorCode } from '../engine/errors.ts';
+import { shareReads } from '../engine/shared-read.ts';
 import { summariseServers } from '../verdict/servers.ts';
 import { toTargetGroupResponse } from './responses/discovery.ts';
 import { toPreflightResponse } from './responses/preflight.ts';
@@ -68,18 +69,22 @@ export function verdictRoute(server: FastifyInstance, app: App): void {
   });
 }
 
+/** Minimum interval of the reads that confirm a yes, which ignore `min_age`. */
+const PREFLIGHT_INTERVAL_MS = 5000;
+
 interface PreflightQuery {
   readonly member?: string | readonly string[];
 }
 
 /** `GET /api/preflight?member=NAME`: reads the targets, then reports whether the member can be rebooted now. */
 export function preflightRoute(server: FastifyInstance, app: App): void {
+  const read = shareReads(() => app.readForPreflight(), PREFLIGHT_INTERVAL_MS);
   server.get<{ Querystring: PreflightQuery }>('/api/preflight', async ({ query: { member = '' } }, reply) => {
     if (typeof member !== 'string' || member === '')
       return reply.code(400).send('name one member: /api/preflight?member=NAME\n');
     await app.read(app.deadline());
     try {
-      const result = await app.confirmedPreflight(member);
+      const result = await app.confirmedPreflight(member, read);
       return await reply.header('cache-control', 'no-store').send(toPreflightResponse(result, app.demo !== undefined));
     } catch (error) {
       return sendSourceError(reply, error);

@@ -25,9 +25,13 @@ export function limitRequests(server: FastifyInstance, idleMs = IDLE_TIMEOUT_MS)
 }
 
 function limitInFlight(server: FastifyInstance): void {
-  const inFlight = new Set<FastifyRequest>();
+  // These routes wait for targets. Each has its own limit, so that it cannot starve a scrape.
+  const byRoute = new Map(['/api/preflight', '/probe', '/-/ready'].map((url) => [url, new Set<FastifyRequest>()]));
+  const others = new Set<FastifyRequest>();
+  const groupOf = ({ routeOptions }: FastifyRequest) => byRoute.get(routeOptions.url ?? '') ?? others;
   server.addHook('onRequest', async (request, reply) => {
     if (unlimitedRoutes.has(request.routeOptions.url)) return;
+    const inFlight = groupOf(request);
     if (inFlight.size >= MAX_IN_FLIGHT) {
       await reply.code(503).header('retry-after', '1').send('Too many concurrent requests.\n');
       return;
@@ -37,7 +41,7 @@ function limitInFlight(server: FastifyInstance): void {
   });
   // limitSending counts the response from here on.
   server.addHook('onSend', async (request) => {
-    inFlight.delete(request);
+    groupOf(request).delete(request);
   });
 }
 

@@ -65,5 +65,15 @@ test('`rackwatch preflight --config` returns the same without a running rackwatc
   expect([code, stderr]).toEqual([0, '']);
   // The free memory of the demo changes all the time.
   const parse = (json: string): unknown => JSON.parse(json.replace(/[\d.]+ GiB/, ''));
+  // A new server does not wait for the minimum interval.
+  app.registry.clear();
+  server = buildServer(app);
   expect(parse(stdout)).toEqual(parse((await ask('?member=langara')).body));
 });
+
+test.each(['/api/preflight?member=langara', '/metrics', '/probe', '/-/ready'])(
+  'another site cannot load %s',
+  async (url) => {
+    expect((await server.inject({ url, headers: { 'sec-fetch-site': 'cross-site' } })).statusCode).toBe(403);
+  },
+);
