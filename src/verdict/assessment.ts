@@ -63,7 +63,7 @@ type InsightFacts = Pick<InsightInput, 'facts' | 'nowMs'>;
  */
 export class Assessment {
   readonly records: Records;
-  readonly rebootAnswers = new RebootAnswers();
+  readonly rebootAnswers: RebootAnswers;
   readonly acceptedAlerts = new AcceptedAlerts();
   readonly #expectations: Expectations;
   readonly #acceptances: AcceptanceStore;
@@ -80,7 +80,8 @@ export class Assessment {
     this.#acceptances = new AcceptanceStore(options.log, options.writesStateFile);
     this.records = new Records(options.log);
     this.#seenFaults = new SeenFaults(options.log);
-    this.#verdictFile = new LastVerdict(options.log);
+    this.#verdictFile = new LastVerdict(options.log, options.writesStateFile);
+    this.rebootAnswers = new RebootAnswers(options.clock);
     this.#expectations = new Expectations({ config: settings.expectations, ...options });
   }
 

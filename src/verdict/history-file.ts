@@ -2,11 +2,11 @@ import type { Logger } from 'pino';
 import { z } from 'zod';
 import { verdictStates } from '../checks/finding.ts';
 import { clusterParts } from '../engine/cluster-part.ts';
-import { describeError } from '../engine/errors.ts';
 import type { Past } from './history.ts';
 import { MAX_ENTRIES } from './incident-log.ts';
-import { readIfExists, replaceFile } from './line-file.ts';
+import { replaceFile } from './line-file.ts';
 import { FileFailures } from './stored-file.ts';
+import { readOrMoveAside, readVersioned } from './versioned-file.ts';
 
 /** The times that `Date` can represent. */
 const time = z.number().min(0).max(8.64e15);
@@ -49,13 +49,8 @@ export class HistoryFile {
   }
 
   read(stateFile: string): Past | undefined {
-    try {
-      const text = readIfExists(historyFile(stateFile));
-      return text === '' ? undefined : fileSchema.parse(JSON.parse(text));
-    } catch (error) {
-      this.#log.warn({ reason: describeError(error) }, 'cannot read the history');
-      return undefined;
-    }
+    const file = historyFile(stateFile);
+    return readOrMoveAside(file, () => readVersioned(file, fileSchema), this.#log);
   }
 
   /** Writes the history if an incident or a state has changed, and every five minutes. */

@@ -2,10 +2,10 @@ import type { Logger } from 'pino';
 import { z } from 'zod';
 import { type DatedFinding, findingStates, verdictStates } from '../checks/finding.ts';
 import { clusterParts } from '../engine/cluster-part.ts';
-import { describeError } from '../engine/errors.ts';
-import { isNotFound, replaceFile } from './line-file.ts';
-import { FileFailures, readStored } from './stored-file.ts';
+import { replaceFile } from './line-file.ts';
+import { FileFailures } from './stored-file.ts';
 import { findingsOf, type PreviousVerdict, type Verdict } from './verdict.ts';
+import { readOrMoveAside, readVersioned } from './versioned-file.ts';
 
 // The schemas only check the fields that the next verdict requires. `looseObject` keeps the others.
 const findingSchema = z.looseObject({
@@ -60,26 +60,24 @@ const verdictFile = (stateFile: string): string => `${stateFile}.verdict`;
  */
 export class LastVerdict {
   readonly #log: Logger;
+  readonly #isWriter: boolean;
   /** Keys and states of the findings in the file. */
   #writtenFindings = '';
   #writtenAtMs = 0;
   readonly failures: FileFailures;
 
-  constructor(log: Logger) {
+  constructor(log: Logger, isWriter = true) {
+    this.#isWriter = isWriter;
     this.#log = log;
     this.failures = new FileFailures(log);
   }
 
   read(stateFile: string | undefined, nowMs: number): PreviousVerdict | undefined {
     if (stateFile === undefined) return undefined;
-    try {
-      const { atMs, verdict } = fileSchema.parse(JSON.parse(readStored(verdictFile(stateFile))));
-      if (Math.abs(nowMs - atMs) >= MAX_AGE_MS) return undefined;
-      return { ...(renameFields(verdict, internalNames) as PreviousVerdict), isStored: true };
-    } catch (error) {
-      if (!isNotFound(error)) this.#log.warn({ reason: describeError(error) }, 'cannot read the last verdict');
-      return undefined;
-    }
+    const file = verdictFile(stateFile);
+    const stored = readOrMoveAside(file, () => readVersioned(file, fileSchema), this.#log, this.#isWriter);
+    if (!stored || Math.abs(nowMs - stored.atMs) >= MAX_AGE_MS) return undefined;
+    return { ...(renameFields(stored.verdict, internalNames) as PreviousVerdict), isStored: true };
   }
 
   /** Writes the verdict if its findings have changed, and every ten minutes. */
@@ -88,7 +86,7 @@ export class LastVerdict {
     const findings = findingsOf(verdict)
       .map(({ key, state }) => `${key} ${state}`)
       .join('\n');
-    const isDue = findings !== this.#writtenFindings || nowMs - this.#writtenAtMs >= WRITE_INTERVAL_MS;
+    const isDue = findings !== this.#writtenFindings || Math.abs(nowMs - this.#writtenAtMs) >= WRITE_INTERVAL_MS;
     if (stateFile === undefined || !isDue) return;
     this.#writtenFindings = findings;
     this.#writtenAtMs = nowMs;

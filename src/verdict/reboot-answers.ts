@@ -1,3 +1,4 @@
+import { type Clock, systemClock } from '../engine/clock.ts';
 import { yieldIfNeeded } from '../engine/event-loop.ts';
 import { membersByName } from '../model/index-of-members.ts';
 import { type Preflight, preparePreflight } from './preflight/preflight.ts';
@@ -12,6 +13,8 @@ const MAX_AGE_MS = 60_000;
 interface Run {
   readonly answers: Promise<AnswersByMember>;
   readonly atMs: number;
+  /** Number of targets that had not been read yet. */
+  readonly unread: number;
   readonly situation: string;
 }
 
@@ -25,12 +28,18 @@ const situationOf = ({ input, verdict }: Evaluation): string =>
 export class RebootAnswers {
   #run: Run | undefined;
   #finished: Run | undefined;
+  readonly #clock: Pick<Clock, 'monotonic'>;
+
+  constructor(clock: Pick<Clock, 'monotonic'> = systemClock) {
+    this.#clock = clock;
+  }
 
   /** Answers that are at most a minute old. */
   recent(evaluation: Evaluation): Promise<AnswersByMember> {
-    const { nowMs } = evaluation.input;
-    if (this.#run && nowMs - this.#run.atMs < MAX_AGE_MS) return this.#run.answers;
-    const run = { answers: this.#askAll(evaluation), atMs: nowMs, situation: situationOf(evaluation) };
+    const nowMs = this.#clock.monotonic();
+    const unread = evaluation.input.targets.filter(({ isPending }) => isPending).length;
+    if (this.#run && unread >= this.#run.unread && nowMs - this.#run.atMs < MAX_AGE_MS) return this.#run.answers;
+    const run = { answers: this.#askAll(evaluation), atMs: nowMs, unread, situation: situationOf(evaluation) };
     this.#run = run;
     // The callers handle a failure.
     run.answers
@@ -47,7 +56,7 @@ export class RebootAnswers {
     if (this.#run?.situation !== situation) this.#run = undefined;
     const answers = this.recent(evaluation);
     const earlier = this.#finished;
-    const isUsable = earlier?.situation === situation && evaluation.input.nowMs - earlier.atMs < 2 * MAX_AGE_MS;
+    const isUsable = earlier?.situation === situation && this.#clock.monotonic() - earlier.atMs < 2 * MAX_AGE_MS;
     return isUsable ? earlier.answers : answers;
   }
 

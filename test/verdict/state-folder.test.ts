@@ -1,4 +1,4 @@
-import { mkdirSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
 import { readState } from '../../src/verdict/expectations/state-file.ts';
@@ -33,4 +33,15 @@ test.each([
   const assessment = start(file);
   expect(watch(assessment)(lxd(), 2).sentence).toContain(`${file}.accepted ${fault}`);
   await assessment.close();
+});
+
+test.each(['{"cut', '{"version":2,"atMs":1,"entries":[],"spans":{}}'])('files with %s are kept', async (text) => {
+  const folder = temporaryFolder();
+  const suffixes = ['', '.missed', '.verdict', '.seen', '.history', '.accept'];
+  for (const suffix of suffixes) writeFileSync(join(folder, `state${suffix}`), text);
+  const assessment = start(join(folder, 'state'));
+  watch(assessment)(lxd(), 2);
+  await assessment.close();
+  const kept = readdirSync(folder).filter((name) => name.includes('.unreadable-'));
+  expect(kept.map((name) => readFileSync(join(folder, name), 'utf8'))).toEqual(suffixes.map(() => text));
 });

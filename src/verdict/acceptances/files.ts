@@ -1,7 +1,8 @@
-import { statSync } from 'node:fs';
+import { copyFileSync, statSync } from 'node:fs';
 import { z } from 'zod';
 import { findingKey, findingStates } from '../../checks/finding.ts';
 import { appendLines, compactLines, parseLines, readIfExists, splitLines } from '../line-file.ts';
+import { unreadableName } from '../versioned-file.ts';
 import type { Acceptance, AcceptanceList } from './acceptance.ts';
 
 /** Says what is accepted, and until when. The last line of a finding counts. Earlier releases reject other fields. */
@@ -98,7 +99,11 @@ export function compactIfDue(stateFile: string, { entries, scopes }: AcceptanceL
   ) => {
     const select = (all: readonly Acceptance[]) => [...latest(all).values()].filter(({ untilMs }) => nowMs < untilMs);
     if (lines.length > MAX_OBSOLETE_LINES && lines.length - select(lines).length > MAX_OBSOLETE_LINES)
-      compactLines(file, (text) => select(parseLines(schema, text)));
+      compactLines(file, (text) => {
+        const valid = parseLines(schema, text);
+        if (valid.length < splitLines(text).length) copyFileSync(file, unreadableName(file));
+        return select(valid);
+      });
   };
   compact(entryFile(stateFile), entries, entrySchema);
   compact(scopeFile(stateFile), scopes, scopeSchema, latestScopes);

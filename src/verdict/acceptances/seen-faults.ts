@@ -3,9 +3,9 @@ import { hostname } from 'node:os';
 import type { Logger } from 'pino';
 import { z } from 'zod';
 import { type DatedFinding, findingKey, findingStates } from '../../checks/finding.ts';
-import { describeError } from '../../engine/errors.ts';
 import { parseJson, readIfExists, replaceFile } from '../line-file.ts';
 import { FileFailures } from '../stored-file.ts';
+import { readOrMoveAside, readVersioned } from '../versioned-file.ts';
 import type { Situation } from './settle.ts';
 
 type Observed = Omit<Situation, 'previousFindings'>;
@@ -25,6 +25,7 @@ const faultSchema = findingId.extend({
 });
 
 const fileSchema = z.object({
+  version: z.literal(1).optional(),
   atMs: z.number(),
   /** Absent after the process has stopped. */
   process: z.object({ pid: z.number().int().positive(), namespace: z.string() }).optional(),
@@ -46,7 +47,10 @@ const seenFile = (stateFile: string): string => `${stateFile}.seen`;
 /** Returns undefined if the file does not exist or is invalid. */
 export function readSeenFaults(stateFile: string, nowMs: number): SeenFile | undefined {
   const { data } = fileSchema.safeParse(parseJson(readIfExists(seenFile(stateFile))));
-  if (!data) return undefined;
+  return data && recentPart(data, nowMs);
+}
+
+function recentPart(data: SeenFile, nowMs: number): SeenFile {
   const isRunning = isAlive(data, nowMs);
   const faults = data.faults
     .map((fault) => (isRunning ? fault : { endedMs: data.atMs, ...fault }))
@@ -127,11 +131,11 @@ export class SeenFaults {
     this.close();
     this.#file = stateFile;
     this.#writtenText = '';
-    try {
-      this.#faults = (stateFile === undefined ? undefined : readSeenFaults(stateFile, nowMs))?.faults ?? [];
-    } catch (error) {
-      this.#log.warn({ reason: describeError(error) }, 'cannot read the recent faults');
-    }
+    this.#faults = [];
+    if (stateFile === undefined) return;
+    const file = seenFile(stateFile);
+    const stored = readOrMoveAside(file, () => readVersioned(file, fileSchema), this.#log);
+    if (stored) this.#faults = recentPart(stored, nowMs).faults;
   }
 
   #write(content: SeenFile): boolean {

@@ -5,8 +5,9 @@ import { z } from 'zod';
 import { cleanTexts } from '../../engine/clean-text.ts';
 import { describeError } from '../../engine/errors.ts';
 import type { KnownThing } from '../../model/inventories/things.ts';
-import { appendLines, parseJson, parseLines } from '../line-file.ts';
+import { appendLines, parseLines, splitLines } from '../line-file.ts';
 import { readStored } from '../stored-file.ts';
+import { readVersioned, unreadableName } from '../versioned-file.ts';
 import type { Pattern } from './memory.ts';
 import type { MissingPeriod } from './missing-timer.ts';
 
@@ -20,7 +21,7 @@ const thingSchema = thingKey.extend({
 });
 
 const stateSchema = z.strictObject({
-  version: z.literal(1),
+  version: z.literal(1).optional(),
   /** Digest of each source's settings. Targets that disappear when the digest changes were removed on purpose. */
   sources: z.record(z.string(), z.string()),
   things: z.array(thingSchema),
@@ -36,10 +37,9 @@ export interface State {
  * @throws Error with the name of the file if it is unreadable or invalid
  */
 export function readState(file: string): State {
-  if (!existsSync(file)) return { sources: {}, things: [] };
   try {
     // Earlier releases stored names as the systems reported them.
-    return cleanTexts(stateSchema.parse(JSON.parse(readStored(file))));
+    return cleanTexts(readVersioned(file, stateSchema) ?? { sources: {}, things: [] });
   } catch (error) {
     throw new Error(`${file}: cannot read the state file: ${describeError(error).slice(0, 200)}`, { cause: error });
   }
@@ -69,29 +69,21 @@ async function syncDirectory(directory: string): Promise<void> {
   await handle?.close();
 }
 
-/** Renames an unreadable file, so that the next write does not replace it. @returns the new name */
-export function renameUnreadable(file: string): string {
-  const newName = `${file}.unreadable-${new Date().toISOString().replaceAll(':', '')}`;
-  renameSync(file, newName);
-  return newName;
-}
-
 const periodsSchema = z.object({
-  version: z.literal(1),
+  version: z.literal(1).optional(),
   missed: z.array(thingKey.extend({ missingSinceMs: z.number(), observedMs: z.number() })),
 });
 
 /** A separate file, because earlier releases reject a state file with additional fields. */
-const periodFile = (file: string): string => `${file}.missed`;
+export const periodFile = (file: string): string => `${file}.missed`;
 
 export async function writeMissingPeriods(file: string, missed: readonly MissingPeriod[]): Promise<void> {
   if (missed.length > 0 || existsSync(periodFile(file))) await replaceFile(periodFile(file), { version: 1, missed });
 }
 
-/** If the file is missing or invalid, the durations restart at 0, so things are reported as missing for longer. */
+/** Without the file, the durations restart at 0, so things are reported as missing for longer. */
 export function readMissingPeriods(file: string): readonly MissingPeriod[] {
-  if (!existsSync(periodFile(file))) return [];
-  return periodsSchema.safeParse(parseJson(readStored(periodFile(file)))).data?.missed ?? [];
+  return readVersioned(periodFile(file), periodsSchema)?.missed ?? [];
 }
 
 /** Separate state file for a process that reads only some sources, because two processes must not share a file. */
@@ -112,13 +104,15 @@ const acceptFile = (file: string): string => `${file}.accept`;
 export const appendAcceptances = (file: string, patterns: readonly Pattern[]): void =>
   appendLines(acceptFile(file), patterns, file);
 
-/** Reads and removes the entries that `rackwatch accept` has written. Ignores invalid lines. */
+/** Reads and removes the entries that `rackwatch accept` has written. Keeps a file with invalid lines. */
 export function takeAcceptances(file: string): readonly Pattern[] {
   if (!existsSync(acceptFile(file))) return [];
   // Renames the file first, so that entries written in the meantime go to a new file.
   const takenFile = `${file}.accept.taken`;
   renameSync(acceptFile(file), takenFile);
   const text = readStored(takenFile);
-  unlinkSync(takenFile);
-  return parseLines(thingKey.partial(), text);
+  const patterns = parseLines(thingKey.partial(), text);
+  if (patterns.length < splitLines(text).length) renameSync(takenFile, unreadableName(acceptFile(file)));
+  else unlinkSync(takenFile);
+  return patterns;
 }

@@ -1,11 +1,12 @@
 import type { Logger } from 'pino';
 import { describeError } from '../../engine/errors.ts';
+import { readOrMoveAside } from '../versioned-file.ts';
 import type { ThingMemory } from './memory.ts';
 import type { MissingPeriod, MissingTimer } from './missing-timer.ts';
 import {
+  periodFile,
   readMissingPeriods,
   readState,
-  renameUnreadable,
   type State,
   writeMissingPeriods,
   writeState,
@@ -50,13 +51,9 @@ export class StateStore {
     this.#file = file;
     this.#savedFile = file;
     if (file === undefined) return emptyContent;
-    try {
-      return { state: readState(file), periods: readMissingPeriods(file) };
-    } catch (error) {
-      const kept = this.#isWriter ? this.#renameUnreadable(file) : undefined;
-      this.#log.warn({ reason: describeError(error), kept }, 'state_file cannot be read: relearning expectations');
-      return emptyContent;
-    }
+    const state = readOrMoveAside(file, () => readState(file), this.#log, this.#isWriter);
+    const periods = readOrMoveAside(periodFile(file), () => readMissingPeriods(file), this.#log, this.#isWriter);
+    return { state: state ?? emptyContent.state, periods: periods ?? [] };
   }
 
   markSaved(memory: ThingMemory): void {
@@ -100,15 +97,6 @@ export class StateStore {
       if (this.lastSaveSucceeded !== false) this.#log.warn({ reason: describeError(error) }, 'cannot write state_file');
       this.lastSaveSucceeded = false;
       this.errors = [`cannot write state_file: ${describeError(error)}`];
-    }
-  }
-
-  /** Returns the new name, or undefined if the file cannot be renamed. Such a file cannot be overwritten either. */
-  #renameUnreadable(file: string): string | undefined {
-    try {
-      return renameUnreadable(file);
-    } catch {
-      return undefined;
     }
   }
 }
