@@ -2,12 +2,13 @@ import { z } from 'zod';
 import { LxdCluster } from '../protocols/lxd/cluster.ts';
 import { type AccessConfig, identityKeys, loadHttpOptions, serverTrustKeys, tokenKeys } from './http-access.ts';
 import { hasValidPort, invalidPortMessage } from './port.ts';
+import { withoutLogin } from './web-url.ts';
 
 const endpoint = z
   .string()
   .regex(/^(https:\/\/[^\s/]+\/?|unix:\/\/\/\S+)$/, 'not an endpoint: https://HOST:PORT or unix:///PATH/unix.socket')
   .refine(hasValidPort, invalidPortMessage)
-  .transform((url) => url.replace(/\/$/, ''))
+  .transform((url) => withoutLogin(url).replace(/\/$/, ''))
   .describe('https://HOST:PORT, or unix:///PATH for the socket of a member on this host.');
 
 export const lxdAccessKeys = {
