@@ -1,5 +1,6 @@
 # Runs rackwatch, Prometheus, Alertmanager and Grafana on one Linux host. Choose one profile:
-#   docker compose --profile demo up       simulated cluster, no configuration, no notifications
+#   docker compose -p rackwatch-demo --profile demo up
+#                                          simulated cluster, no configuration, no notifications
 #   docker compose --profile cluster up    your cluster; needs ./rackwatch/rackwatch.yaml and its keys
 #   docker compose --profile ha up         the same with two replicas of rackwatch, Prometheus and Alertmanager
 # Steps for a cluster, updates and other commands: docs/deployment.md.
@@ -85,9 +86,9 @@ services:
     profiles: [demo]
     command: [demo, --listen, "127.0.0.1:9947"]
 
-  prometheus:
+  prometheus: &single-prometheus
     <<: *prometheus
-    profiles: [demo, cluster]
+    profiles: [cluster]
     command:
       - --config.file=/etc/prometheus/prometheus.yml
       - --storage.tsdb.path=/prometheus
@@ -99,6 +100,12 @@ services:
       - --web.route-prefix=/
     volumes: ["${ALERTS_FOLDER:-./alerts}:/etc/prometheus:ro", "prometheus:/prometheus"]
     healthcheck: { test: [CMD, promtool, check, healthy, "--url=http://127.0.0.1:9090"] }
+
+  # The demo has its own services and volumes, so it leaves a real installation alone even within the same project.
+  prometheus-demo:
+    <<: *single-prometheus
+    profiles: [demo]
+    volumes: ["./alerts:/etc/prometheus:ro", "prometheus-demo:/prometheus"]
 
   prometheus-a:
     <<: *prometheus
@@ -139,7 +146,7 @@ services:
       - --storage.path=/alertmanager
       - --web.listen-address=127.0.0.1:9093
       - --cluster.listen-address=
-    volumes: ["./alerts:/etc/alertmanager:ro", "alertmanager:/alertmanager"]
+    volumes: ["./alerts:/etc/alertmanager:ro", "alertmanager-demo:/alertmanager"]
     healthcheck: { test: [CMD, amtool, "--alertmanager.url=http://127.0.0.1:9093", cluster, show] }
 
   alertmanager:
@@ -151,6 +158,7 @@ services:
       - --web.listen-address=127.0.0.1:9093
       - --web.external-url=${ALERTMANAGER_URL:-http://127.0.0.1:9093}
       - --web.route-prefix=/
+      - --enable-feature=receiver-name-in-metrics
       - --cluster.listen-address=
     volumes: ["${ALERTS_FOLDER:-./alerts}:/etc/alertmanager:ro", "alertmanager:/alertmanager"]
     healthcheck: { test: [CMD, amtool, "--alertmanager.url=http://127.0.0.1:9093", cluster, show] }
@@ -164,6 +172,7 @@ services:
       - --web.listen-address=127.0.0.1:9093
       - --web.external-url=${ALERTMANAGER_URL:-http://127.0.0.1:9093}
       - --web.route-prefix=/
+      - --enable-feature=receiver-name-in-metrics
       - --cluster.listen-address=127.0.0.1:9094
       - --cluster.peer=127.0.0.1:9096
     volumes: ["${ALERTS_FOLDER:-./alerts}:/etc/alertmanager:ro", "alertmanager:/alertmanager"]
@@ -178,6 +187,7 @@ services:
       - --web.listen-address=127.0.0.1:9095
       - --web.external-url=${ALERTMANAGER_URL:-http://127.0.0.1:9093}
       - --web.route-prefix=/
+      - --enable-feature=receiver-name-in-metrics
       - --cluster.listen-address=127.0.0.1:9096
       - --cluster.peer=127.0.0.1:9094
     volumes: ["${ALERTS_FOLDER:-./alerts}:/etc/alertmanager:ro", "alertmanager-b:/alertmanager"]
@@ -185,11 +195,19 @@ services:
 
   grafana:
     <<: *grafana
-    profiles: [demo, cluster]
+    profiles: [cluster]
     volumes:
       - ./dashboards/provisioning:/etc/grafana/provisioning:ro
       - ./dashboards:/var/lib/grafana/dashboards:ro
       - grafana:/var/lib/grafana
+
+  grafana-demo:
+    <<: *grafana
+    profiles: [demo]
+    volumes:
+      - ./dashboards/provisioning:/etc/grafana/provisioning:ro
+      - ./dashboards:/var/lib/grafana/dashboards:ro
+      - grafana-demo:/var/lib/grafana
 
   grafana-ha: # has a data source for each Prometheus server
     <<: *grafana
@@ -208,3 +226,6 @@ volumes:
   alertmanager:
   alertmanager-b:
   grafana:
+  prometheus-demo:
+  alertmanager-demo:
+  grafana-demo:

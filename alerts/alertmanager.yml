@@ -207,6 +207,7 @@ receivers:
   #      channel: '#alerts'
   #      send_resolved: true
   #      title: '{{ template "rackwatch.title" . }}'
+  #      fallback: '{{ template "rackwatch.title" . }}'
   #      title_link: '{{ template "rackwatch.runbook" . }}'
   #      text: '{{ template "rackwatch.page" . }}'
 
@@ -225,10 +226,12 @@ receivers:
   #      title: '{{ template "rackwatch.title" . }}'
   #      message: '{{ template "rackwatch.page" . }}'
 
-  # ntfy needs no account and formats Alertmanager's JSON itself. Anyone who knows the topic can read it.
+  # ntfy needs no account, and takes title and text from a message for Discord. Anyone who knows the topic can read it.
   #- name: ntfy
-  #  webhook_configs:
-  #    - url: https://ntfy.sh/TOPIC?template=alertmanager
+  #  discord_configs:
+  #    - webhook_url: https://ntfy.sh/TOPIC?template=yes&title=%7B%7B(index+.embeds+0).title%7D%7D&message=%7B%7Bprintf+%22%25.999s%22+(index+.embeds+0).description%7D%7D
+  #      title: '{{ template "rackwatch.title" . }}'
+  #      message: '{{ template "rackwatch.page" . }}'
 
   # Matrix: generic webhook of matrix-hookshot in the room.
   #- name: matrix

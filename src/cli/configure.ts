@@ -17,15 +17,15 @@ interface Result {
   readonly instructions: readonly string[];
 }
 
-const inFolder = (file: string, config: Config) => ({
+const inFolder = (file: string, config: Config, isShared = false) => ({
   folder: dirname(resolve(file)),
-  outcomes: configureFolder(file, config),
+  outcomes: configureFolder(file, config, isShared),
 });
 
 const setups: Readonly<Record<string, (file: string, config: Config) => Result>> = {
   compose: (file, config) => ({ ...inFolder(file, config), instructions: describeWaysToStart(file) }),
   existing: (file, config) => ({
-    ...inFolder(file, config),
+    ...inFolder(file, config, true),
     instructions: describeAdditions(file, describeSite(config)),
   }),
   debian(_file, config) {

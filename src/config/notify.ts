@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { hasValidPort, invalidPortMessage } from './port.ts';
+import { quietHours } from './quiet-hours.ts';
 import { secretFile } from './secret.ts';
 import { webUrl } from './web-url.ts';
 
@@ -21,9 +22,11 @@ const mail = z
     user: z.string().min(1).optional().describe('User name at the mail server.'),
     password_file: secretFile().optional().describe('File with the password of this user.'),
     tls: z
-      .boolean()
+      .union([z.boolean(), z.literal('implicit')], { error: 'not one of true, false, implicit' })
       .optional()
-      .describe('Require STARTTLS. By default it is required, except on this host and on port 465, which uses TLS.'),
+      .describe(
+        'Require STARTTLS. By default it is required, except on this host. Port 465 always starts with TLS; `implicit` does that on another port, from Alertmanager 0.31.',
+      ),
   })
   .refine(({ password_file, user }) => (user === undefined) === (password_file === undefined), {
     message: 'user and password_file belong together',
@@ -89,6 +92,7 @@ export const notifyEntry = z
       .describe(
         'Severities that this receiver gets. By default, critical and warning; mail also gets info. PagerDuty and Pushover only get warnings if no other receiver does.',
       ),
+    quiet_hours: quietHours.optional(),
   })
   .refine(
     (entry) => receiverKinds.filter((kind) => entry[kind] !== undefined).length === 1,
@@ -97,6 +101,10 @@ export const notifyEntry = z
   .refine(({ heartbeat, severities }) => !(heartbeat && severities), {
     message: 'a heartbeat gets no alerts',
     path: ['severities'],
+  })
+  .refine(({ heartbeat, quiet_hours }) => !(heartbeat && quiet_hours), {
+    message: 'a heartbeat must not pause',
+    path: ['quiet_hours'],
   });
 
 export type NotifyEntry = z.output<typeof notifyEntry>;

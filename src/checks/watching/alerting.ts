@@ -1,29 +1,7 @@
 import { defineFault, type FaultDefinition } from '../definition.ts';
-import { countLimit, inPercent, ratioLimit } from '../limit.ts';
 import { heldPerInstance } from '../recordings.ts';
 import { cluster, delay, promql, template } from '../template.ts';
-
-const watchdog = defineFault({
-  name: 'Watchdog',
-  alert: {
-    file: 'rackwatch',
-    component: 'rackwatch',
-    severity: 'none',
-    comment: [
-      "Immediate and permanent. A dead man's switch outside of the cluster raises an alarm if it no longer receives",
-      'this alert.',
-    ],
-    expr: 'vector(1)',
-    keepFiringFor: false,
-    summary: 'Alerting works',
-    description: template`
-      This alert always fires. If the dead man's switch does not receive it any more, Prometheus, Alertmanager or the
-      connection to that service has failed.
-    `,
-    hasVerdict: false,
-    dashboard: ['rackwatch-self'],
-  },
-});
+import { alertmanagerNotificationsFailing, watchdog } from './delivery.ts';
 
 const prometheusRulesFailing = defineFault({
   name: 'PrometheusRulesFailing',
@@ -41,47 +19,6 @@ const prometheusRulesFailing = defineFault({
       show the error.
     `,
     dashboard: ['rackwatch-self', 'Dropped alerts and failed rules'],
-  },
-});
-
-const maxFailedRatio = ratioLimit(0.5, 'Failed notifications of a receiver within 15 minutes, as a ratio.');
-
-const maxFailedCount = countLimit(1.5, 'Number of these failures up to which they are ignored.');
-
-const alertmanagerNotificationsFailedIncrease15m = heldPerInstance(
-  'instance:alertmanager_notifications_failed:increase15m',
-  'increase(alertmanager_notifications_failed_total[15m]) and alertmanager_notifications_failed_total',
-);
-
-const alertmanagerNotificationsFailing = defineFault({
-  name: 'AlertmanagerNotificationsFailing',
-  limit: maxFailedRatio,
-  otherLimits: { count: maxFailedCount },
-  alert: {
-    file: 'rackwatch',
-    component: 'rackwatch',
-    severity: 'critical',
-    comment: [
-      'Alertmanager repeats a failed notification with the next one of its group, so only repeated failures in more',
-      'than half of all attempts count. Aggregated over the reasons, and over the Alertmanagers, which use the same',
-      'receivers. There is one alert per receiver if Alertmanager runs with',
-      "--enable-feature=receiver-name-in-metrics. Without this flag, the frequent notifications to the dead man's",
-      'switch hide a failing webhook.',
-    ],
-    expr: promql`
-      sum by (${cluster}, integration, receiver_name) (${alertmanagerNotificationsFailedIncrease15m}) > ${maxFailedCount}
-      and sum by (${cluster}, integration, receiver_name) (${alertmanagerNotificationsFailedIncrease15m})
-      / sum by (${cluster}, integration, receiver_name) (increase(alertmanager_notifications_total[15m])) > ${maxFailedRatio}
-    `,
-    for: ['1m', 'the range of the query already delays the alert'],
-    keepFiringFor: ['15m', 'there may be no notifications to send for a while'],
-    summary: 'Notifications by {{ $labels.integration }} fail',
-    description: template`
-      More than ${inPercent(maxFailedRatio)} of Alertmanager's notifications through {{ $labels.integration }}{{ with $labels.receiver_name }}
-      ({{ . }}){{ end }} in the last 15 minutes have failed. Read the log of Alertmanager, then test the receiver
-      yourself.
-    `,
-    dashboard: ['rackwatch-self', 'Failed notifications'],
   },
 });
 

@@ -1,24 +1,18 @@
 import { parse } from 'yaml';
-import { type Severity, severities } from '../../config/notify.ts';
 import { describeError } from '../../engine/errors.ts';
-import { type IntegrationContext, renderIntegration } from './integrations.ts';
+import { type IntegrationContext, listVersionNeeds, renderIntegration } from './integrations.ts';
 import type { Receiver } from './receivers.ts';
+import { type Channel, listChannels, NOBODY, type Route, renderRoute, renderTimeIntervals } from './routes.ts';
 import { generatedNotice, listShipped, readShipped, toYamlFile } from './shipped.ts';
 import type { Site } from './site.ts';
 import type { GeneratedFile } from './written-files.ts';
 
-interface Route {
-  readonly receiver?: string;
-  readonly matchers?: readonly string[];
-  readonly continue?: boolean;
-  readonly routes?: readonly Route[];
-}
-
-interface AlertmanagerConfig {
+export interface AlertmanagerConfig {
   readonly global: Readonly<Record<string, unknown>>;
   readonly templates: readonly string[];
   readonly route: Route;
-  readonly inhibit_rules: readonly object[];
+  readonly time_intervals?: readonly { readonly name: string }[];
+  readonly inhibit_rules: readonly Readonly<Record<'source_matchers' | 'target_matchers', readonly string[]>>[];
   readonly receivers: readonly ({ readonly name: string } & Readonly<Record<string, unknown>>)[];
 }
 
@@ -27,47 +21,6 @@ export interface AlertmanagerTarget {
   readonly folder: string;
   /** 25 for Alertmanager 0.25. By default, a version that reads all secrets from files. */
   readonly minorVersion?: number | undefined;
-}
-
-/** A receiver of Alertmanager: the part of a `Receiver` that uses one of the shipped routes. */
-interface Channel {
-  readonly name: string;
-  readonly receiver: Receiver;
-  /** The receiver of this route in the shipped alertmanager.yml. */
-  readonly shippedRoute: string;
-  readonly severities: readonly Severity[];
-}
-
-const NOBODY = 'nobody';
-
-/** Mail gets critical alerts in the large groups of warnings. All others get them as fast as a pager. */
-function listChannels(receiver: Receiver): readonly Channel[] {
-  const { kind, name } = receiver;
-  if (kind === 'heartbeat') return [{ name, receiver, shippedRoute: 'deadmansswitch', severities: [] }];
-  const routes = { critical: kind === 'mail' ? 'mail' : 'pager', warning: 'mail', info: 'digest' };
-  const wanted = severities.filter((severity) => receiver.severities.includes(severity));
-  return [...new Set(wanted.map((severity) => routes[severity]))].map((shippedRoute) => {
-    const routed = wanted.filter((severity) => routes[severity] === shippedRoute);
-    return { name: [name, ...routed].join('-'), receiver, shippedRoute, severities: routed };
-  });
-}
-
-/** Repeats each shipped route for each channel that uses it. Alerts that nobody wants end at the receiver `nobody`. */
-function renderRoute({ routes = [], ...root }: Route, channels: readonly Channel[]): Route {
-  const copies = routes.flatMap((route): Route[] => {
-    const users = channels.filter(({ shippedRoute }) => shippedRoute === route.receiver);
-    if (route.receiver === NOBODY) return [route];
-    return users.map(({ name, severities }) => ({
-      ...route,
-      ...(severities.length > 0 && { matchers: [`severity=~"${severities.join('|')}"`] }),
-      receiver: name,
-      continue: true,
-    }));
-  });
-  const unwanted = severities.filter((severity) => channels.every((channel) => !channel.severities.includes(severity)));
-  const rest = unwanted.length > 0 ? [{ matchers: [`severity=~"${unwanted.join('|')}"`], receiver: NOBODY }] : [];
-  const fallback = channels.find(({ severities }) => severities.includes('warning'))?.name ?? NOBODY;
-  return { ...root, receiver: fallback, routes: [...copies, ...rest] };
 }
 
 function renderReceiver(channel: Channel, shipped: AlertmanagerConfig, site: Site, target: AlertmanagerTarget) {
@@ -104,13 +57,17 @@ function shippedIntegration({ receivers }: AlertmanagerConfig, receiver: string)
 
 /** alertmanager.yml with the routes and inhibition rules of the shipped one, its templates and its secrets. */
 export function renderAlertmanager(receivers: readonly Receiver[], site: Site, target: AlertmanagerTarget) {
+  const [need] = listVersionNeeds(receivers, target.minorVersion ?? Number.POSITIVE_INFINITY);
+  if (need) throw new Error(`${need}; this is 0.${target.minorVersion}`);
   const shipped = parse(readShipped('alerts/alertmanager.yml')) as AlertmanagerConfig;
   const channels = receivers.flatMap(listChannels);
   const rendered = channels.map((channel) => renderReceiver(channel, shipped, site, target));
+  const intervals = receivers.flatMap(renderTimeIntervals);
   const config: AlertmanagerConfig = {
     ...shipped,
     global: Object.fromEntries(Object.entries(shipped.global).filter(([key]) => !key.startsWith('smtp_'))),
     route: renderRoute(shipped.route, channels),
+    ...(intervals.length > 0 && { time_intervals: intervals }),
     receivers: [{ name: NOBODY }, ...rendered.map(({ receiver }) => receiver)],
   };
   const hasInlineSecrets = rendered.some(({ hasInlineSecret }) => hasInlineSecret);
@@ -120,22 +77,6 @@ export function renderAlertmanager(receivers: readonly Receiver[], site: Site, t
     ...rendered.flatMap(({ secretFiles }) => secretFiles),
   ];
   return { config, files, hasInlineSecrets };
-}
-
-/** The entries for an Alertmanager that also serves others. They only match the alerts of this cluster. */
-export function renderAdditions(config: AlertmanagerConfig, { cluster }: Site, { folder }: AlertmanagerTarget): string {
-  const rename = ({ receiver, routes, ...keys }: Route): Route => ({
-    ...keys,
-    ...(receiver && { receiver: `rackwatch-${receiver}` }),
-    ...(routes && { routes: routes.map(rename) }),
-  });
-  const additions = {
-    templates: config.templates.map((pattern) => `${folder}/${pattern}`),
-    route: { routes: [{ matchers: [`cluster=${JSON.stringify(cluster)}`], ...rename(config.route) }] },
-    inhibit_rules: config.inhibit_rules,
-    receivers: config.receivers.map(({ name, ...keys }) => ({ name: `rackwatch-${name}`, ...keys })),
-  };
-  return `# Add these entries to the lists of your own alertmanager.yml, the route as the first one.\n${toYamlFile(additions)}`;
 }
 
 /** Without Grafana, the link to the dashboard leads to the page of rackwatch. */

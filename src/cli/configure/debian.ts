@@ -4,8 +4,9 @@ import { join } from 'node:path';
 import type { Config } from '../../config/schema.ts';
 import { renderAlertmanager } from './alertmanager.ts';
 import { shippedService } from './compose.ts';
-import { renderPrometheus, renderRules } from './prometheus.ts';
+import { renderPrometheus } from './prometheus.ts';
 import { listReceivers } from './receivers.ts';
+import { renderRules } from './rules.ts';
 import { generatedNotice } from './shipped.ts';
 import { describeSite } from './site.ts';
 import { type Destination, type GeneratedFile, readChecksums, writeFiles } from './written-files.ts';
@@ -40,7 +41,7 @@ export function configureDebian(config: Config, root = '/') {
     ...[renderPrometheus('prometheus.yml', config, site), ...renderRules(config, site), ...alertmanager.files].map(
       (file) => ({ ...file, path: `prometheus/${file.path}` }),
     ),
-    ...Object.entries(packages).map(([service, name]) => renderArguments(service, name, config)),
+    ...Object.entries(packages).map(([service, name]) => renderArguments(service, name, config, minorVersion)),
   ];
   const note = `Alertmanager 0.${minorVersion} cannot read all secrets from files. They are in prometheus/alertmanager.yml, which only root and the group prometheus can read.`;
   return { folder, outcomes: writeFiles(files, destination), notes: alertmanager.hasInlineSecrets ? [note] : [] };
@@ -74,8 +75,11 @@ function rejectForeignConfiguration(destination: Destination): void {
 }
 
 /** The flags of the container, without the paths, for which Debian has its own defaults. */
-function renderArguments(service: string, name: string, config: Config): GeneratedFile {
+function renderArguments(service: string, name: string, config: Config, minorVersion: number): GeneratedFile {
   const { command = [] } = shippedService(service, config);
-  const flags = command.filter((flag) => !/^--(config\.file|storage\.(tsdb\.)?path)=/.test(flag));
+  const flags = command
+    .filter((flag) => !/^--(config\.file|storage\.(tsdb\.)?path)=/.test(flag))
+    // Older versions of Alertmanager do not start with this flag.
+    .filter((flag) => minorVersion >= 27 || !flag.includes('receiver-name-in-metrics'));
   return { path: `default/${name}`, text: `# ${generatedNotice}\nARGS="${flags.join(' ')}"\n` };
 }

@@ -1,11 +1,13 @@
-import { existsSync, realpathSync, statSync } from 'node:fs';
+import { existsSync, readFileSync, realpathSync, statSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import type { Config } from '../../config/schema.ts';
-import { renderAdditions, renderAlertmanager } from './alertmanager.ts';
+import { ownLabel, renderAdditions } from './additions.ts';
+import { renderAlertmanager } from './alertmanager.ts';
 import { renderCompose } from './compose.ts';
 import { renderGrafana } from './grafana.ts';
-import { renderPrometheus, renderRules } from './prometheus.ts';
+import { renderPrometheus } from './prometheus.ts';
 import { listReceivers } from './receivers.ts';
+import { renderRules } from './rules.ts';
 import { packageFolder } from './shipped.ts';
 import { describeSite } from './site.ts';
 import { type Outcomes, writeFiles } from './written-files.ts';
@@ -13,29 +15,36 @@ import { type Outcomes, writeFiles } from './written-files.ts';
 const CHECKSUM_FILE = '.checksums.json';
 const SET_GROUP_ID = 0o2000;
 
-/** Where the containers mount `alerts/`, and where the manual copies it to. */
-export const ALERTMANAGER_FOLDER = '/etc/alertmanager';
-export const ADDITIONS_FILE = 'alertmanager-additions.yml';
+/** Where the containers mount `alerts/`. */
+const ALERTMANAGER_FOLDER = '/etc/alertmanager';
 
 /** Whether the folder has an `alerts/` that `configure` has not written, such as that of an earlier release. */
 export const hasForeignAlerts = (folder: string): boolean =>
   existsSync(join(folder, 'alerts')) && !existsSync(join(folder, CHECKSUM_FILE));
 
-/** Writes `alerts/`, `dashboards/` and `compose.yaml` next to the configuration. */
-export function configureFolder(configFile: string, config: Config): Outcomes {
+/** The label stays after one `--for existing`. Other setups lack it, because a new label restarts all firing alerts. */
+function hasOwnLabel(folder: string): boolean {
+  const file = join(folder, 'alerts/rules/rackwatch.yml');
+  return existsSync(file) && readFileSync(file, 'utf8').includes(`ruleset: ${ownLabel.ruleset}`);
+}
+
+/**
+ * Writes `alerts/`, `dashboards/` and `compose.yaml` next to the configuration.
+ * @param isShared whether Prometheus and Alertmanager also serve others
+ */
+export function configureFolder(configFile: string, config: Config, isShared = false): Outcomes {
   const file = resolve(configFile);
   const folder = dirname(file);
   if (realpathSync(folder) === realpathSync(packageFolder))
     throw new Error(`${folder} has the shipped alerts/ and dashboards/: move ${configFile} to a folder of its own`);
   const site = describeSite(config);
   const group = chooseGroup(folder);
-  const target = { folder: ALERTMANAGER_FOLDER };
-  const alertmanager = renderAlertmanager(listReceivers(config.notify), site, target);
+  const receivers = listReceivers(config.notify);
   const alertFiles = [
     ...['prometheus.yml', 'prometheus-ha.yml'].map((name) => renderPrometheus(name, config, site)),
-    ...renderRules(config, site),
-    ...alertmanager.files,
-    { path: ADDITIONS_FILE, text: renderAdditions(alertmanager.config, site, target) },
+    ...renderRules(config, site, isShared || hasOwnLabel(folder)),
+    ...renderAlertmanager(receivers, site, { folder: ALERTMANAGER_FOLDER }).files,
+    renderAdditions(receivers, site),
   ];
   const files = [
     ...alertFiles.map((alertFile) => ({ ...alertFile, path: `alerts/${alertFile.path}` })),

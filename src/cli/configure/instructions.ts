@@ -1,9 +1,9 @@
 import { dirname, join, resolve } from 'node:path';
 import { shellWord } from '../../verdict/acceptances/command.ts';
 import { suggestCommand } from '../suggest-command.ts';
+import { ADDITIONS_FILE, ADDITIONS_FOLDER } from './additions.ts';
 import { runsRackwatch } from './compose.ts';
 import { installCommand, restartCommand } from './debian.ts';
-import { ADDITIONS_FILE, ALERTMANAGER_FOLDER } from './folder.ts';
 import { grafanaAdditions } from './grafana.ts';
 import { prometheusAdditions } from './prometheus.ts';
 import { toYaml } from './shipped.ts';
@@ -40,8 +40,9 @@ export function describeAdditions(file: string, site: Site): readonly string[] {
     '',
     `Alertmanager: copy templates and secrets, add the entries of ${inFolder(`alerts/${ADDITIONS_FILE}`)}, and reload it.`,
     'It needs version 0.28 for ntfy and Discord, and 0.26 for Telegram, Pushover, webhooks and heartbeats.',
-    `  sudo install -D -m 644 -t ${ALERTMANAGER_FOLDER}/templates ${inFolder('alerts/templates')}/*`,
-    `  sudo install -D -m 640 -g prometheus -t ${ALERTMANAGER_FOLDER}/secrets ${inFolder('alerts/secrets')}/*`,
+    'To notice a failing receiver, Prometheus must scrape it. From 0.27, start it with --enable-feature=receiver-name-in-metrics.',
+    `  sudo install -D -m 644 -t ${ADDITIONS_FOLDER}/templates ${inFolder('alerts/templates')}/*`,
+    `  sudo install -D -m 640 -g prometheus -t ${ADDITIONS_FOLDER}/secrets ${inFolder('alerts/secrets')}/*`,
     '',
     'Grafana: copy the dashboards, save these lines as /etc/grafana/provisioning/dashboards/rackwatch.yml, and restart it.',
     'The dashboards use your default data source, and have a menu for the others.',

@@ -1,7 +1,7 @@
 import type { ReceiverKind, ReceiverSettings, Severity } from '../../config/notify.ts';
 import type { Secret } from '../../protocols/secret.ts';
 import { splitAddress } from '../listen-address.ts';
-import type { Receiver } from './receivers.ts';
+import { integrationOf, type Receiver } from './receivers.ts';
 
 type Keys = Readonly<Record<string, unknown>>;
 
@@ -16,85 +16,81 @@ export interface IntegrationContext {
   secret(key: string, value: string, minorVersion: number): Keys;
 }
 
-/** The name of an integration in Alertmanager, such as `email`, and its settings. */
-type Integration = readonly [type: string, keys: Keys];
-
 const title = '{{ template "rackwatch.title" . }}';
 const text = '{{ template "rackwatch.page" . }}';
 const runbook = '{{ template "rackwatch.runbook" . }}';
 
+/** Every Alertmanager starts with TLS on this port. Before 0.31, `require_tls` would demand STARTTLS inside of it. */
 const IMPLICIT_TLS_PORT = 465;
 
+const forcesImplicitTls = ({ server, tls }: ReceiverSettings['mail']): boolean =>
+  tls === 'implicit' && splitAddress(server).port !== IMPLICIT_TLS_PORT;
+
+/** The receivers that do not work with Alertmanager 0.x of this version, or with every version if it is unknown. */
+export const listVersionNeeds = (receivers: readonly Receiver[], minorVersion = 0): readonly string[] =>
+  receivers
+    .filter(({ settings }) => minorVersion < 31 && 'server' in settings && forcesImplicitTls(settings))
+    .map(({ name }) => `notify: ${name}: implicit TLS needs port ${IMPLICIT_TLS_PORT}, or Alertmanager 0.31 or newer`);
+
 const builders: {
-  readonly [Kind in ReceiverKind]: (settings: ReceiverSettings[Kind], context: IntegrationContext) => Integration;
+  readonly [Kind in ReceiverKind]: (settings: ReceiverSettings[Kind], context: IntegrationContext) => Keys;
 } = {
-  mail({ from, password_file: password, server, tls, to, user }, { secret, severity, shipped }) {
+  mail(settings, { secret, severity, shipped }) {
+    const { from, password_file: password, server, tls, to, user } = settings;
     const { host, port } = splitAddress(server);
     const isLocal = /^(localhost|127(\.\d+){3}|::1)$/.test(host);
-    const keys = {
+    return {
       ...shipped(severity === 'info' ? 'digest' : 'mail'),
       to: to.join(', '),
       from,
       smarthost: server,
-      require_tls: tls ?? !(isLocal || port === IMPLICIT_TLS_PORT),
+      require_tls: tls !== 'implicit' && port !== IMPLICIT_TLS_PORT && (tls ?? !isLocal),
+      ...(forcesImplicitTls(settings) && { force_implicit_tls: true }),
       ...(password && { auth_username: user, ...secret('auth_password', password.reveal(), 25) }),
     };
-    return ['email', keys];
   },
   pagerduty({ routing_key_file: key, url }, { secret, severity, shipped }) {
     // Always resolves, or the incident would stay open.
     const keys = { ...shipped('pager'), ...(url && { url }), severity, send_resolved: true };
-    return ['pagerduty', { ...keys, ...secret('routing_key', key.reveal(), 25) }];
+    return { ...keys, ...secret('routing_key', key.reveal(), 25) };
   },
-  // The webhook of Alertmanager has no templates. Its integration for Discord posts the finished title and text.
-  ntfy: ({ token_file: token, url_file: topic }, context) => [
-    'discord',
-    {
-      ...context.secret('webhook_url', ntfyUrl(revealUrl(topic), context), 28),
-      ...bearer(token, context),
-      title,
-      message: text,
-    },
-  ],
-  slack: ({ url_file: url }, { secret }) => [
-    'slack',
-    // Without `text` in mrkdwn_in, Slack does not read `_` and `*` in names as markup.
-    { ...secret('api_url', revealUrl(url), 25), title, title_link: runbook, text, mrkdwn_in: ['fallback'] },
-  ],
-  telegram: ({ chat_id, token_file: token, url }, { secret }) => [
-    'telegram',
-    {
-      ...secret('bot_token', token.reveal(), 26),
-      ...(url && { api_url: url }),
-      chat_id,
-      parse_mode: '',
-      message: `${title}\n\n${text}`,
-    },
-  ],
-  discord: ({ url_file: url }, { secret }) => [
-    'discord',
-    { ...secret('webhook_url', revealUrl(url), 28), title, message: text },
-  ],
-  pushover: ({ token_file: token, user_key_file: user }, { secret, severity }) => [
-    'pushover',
-    {
-      ...secret('user_key', user.reveal(), 26),
-      ...secret('token', token.reveal(), 26),
-      // Priority 2 repeats until the alert is acknowledged.
-      priority: severity === 'critical' ? '{{ if eq .Status "firing" }}2{{ else }}0{{ end }}' : '0',
-      title,
-      message: text,
-      url: runbook,
-    },
-  ],
-  webhook: ({ token_file: token, url_file: url }, context) => [
-    'webhook',
-    { ...context.secret('url', revealUrl(url), 26), ...bearer(token, context) },
-  ],
-  heartbeat: ({ url_file: url }, { secret }) => [
-    'webhook',
-    { ...secret('url', revealUrl(url), 26), send_resolved: false },
-  ],
+  ntfy: ({ token_file: token, url_file: topic }, context) => ({
+    ...context.secret('webhook_url', ntfyUrl(revealUrl(topic), context), 28),
+    ...bearer(token, context),
+    title,
+    message: text,
+  }),
+  // A locked phone shows `fallback`. Without `text` in mrkdwn_in, Slack does not read `_` and `*` in names as markup.
+  slack: ({ url_file: url }, { secret }) => ({
+    ...secret('api_url', revealUrl(url), 25),
+    title,
+    fallback: title,
+    title_link: runbook,
+    text,
+    mrkdwn_in: ['fallback'],
+  }),
+  telegram: ({ chat_id, token_file: token, url }, { secret }) => ({
+    ...secret('bot_token', token.reveal(), 26),
+    ...(url && { api_url: url }),
+    chat_id,
+    parse_mode: '',
+    message: `${title}\n\n${text}`,
+  }),
+  discord: ({ url_file: url }, { secret }) => ({ ...secret('webhook_url', revealUrl(url), 28), title, message: text }),
+  pushover: ({ token_file: token, user_key_file: user }, { secret, severity }) => ({
+    ...secret('user_key', user.reveal(), 26),
+    ...secret('token', token.reveal(), 26),
+    // Priority 2 repeats until the alert is acknowledged.
+    priority: severity === 'critical' ? '{{ if eq .Status "firing" }}2{{ else }}0{{ end }}' : '0',
+    title,
+    message: text,
+    url: runbook,
+  }),
+  webhook: ({ token_file: token, url_file: url }, context) => ({
+    ...context.secret('url', revealUrl(url), 26),
+    ...bearer(token, context),
+  }),
+  heartbeat: ({ url_file: url }, { secret }) => ({ ...secret('url', revealUrl(url), 26), send_resolved: false }),
 };
 
 /** The keys of a receiver of Alertmanager, without its name. @throws if a secret is unreadable or invalid */
@@ -102,8 +98,8 @@ export function renderIntegration<Kind extends ReceiverKind>(
   { kind, settings }: Receiver<Kind>,
   context: IntegrationContext,
 ): Keys {
-  const [type, keys] = builders[kind](settings, context);
-  return { [`${type}_configs`]: [{ send_resolved: context.severity !== 'info', ...keys }] };
+  const keys = builders[kind](settings, context);
+  return { [`${integrationOf(kind)}_configs`]: [{ send_resolved: context.severity !== 'info', ...keys }] };
 }
 
 const bearer = (token: Secret | undefined, { secret }: IntegrationContext): Keys =>
@@ -120,13 +116,14 @@ function revealUrl(secret: Secret): string {
 
 const ntfyPriorities: Readonly<Record<Severity, string>> = { critical: 'urgent', warning: 'default', info: 'low' };
 
-/** Makes ntfy take title and text from the JSON. It rejects a text of more than 4096 bytes. */
+/** Makes ntfy take title and text from the JSON. It rejects a text of more than 4096 bytes, and from 2.27 `%.1000s`. */
 function ntfyUrl(topic: string, { severity, url }: IntegrationContext): string {
   const address = new URL(topic);
   const parameters = {
     template: 'yes',
     title: '{{(index .embeds 0).title}}',
-    message: '{{printf "%.3000s" (index .embeds 0).description}}',
+    message:
+      '{{with (index .embeds 0).description}}{{if le (len .) 4000}}{{.}}{{else}}{{printf "%.999s" .}}{{end}}{{end}}',
     priority: ntfyPriorities[severity],
     click: `${url}/`,
   };

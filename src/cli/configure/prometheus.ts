@@ -1,8 +1,5 @@
 import { parse } from 'yaml';
-import { createLimits } from '../../checks/limits.ts';
 import type { Config } from '../../config/schema.ts';
-import { renderRuleFiles } from '../../rules/render.ts';
-import { groupsOf, type Rule } from '../../rules/rule.ts';
 import { findOwnPassword, OWN_USER } from '../own-login.ts';
 import { readShipped, toYamlFile } from './shipped.ts';
 import type { Site } from './site.ts';
@@ -109,16 +106,4 @@ export function prometheusAdditions(rulesFolder: string, { address, cluster }: S
         withClusterLabel({ job_name, ...{ scrape_interval, scrape_timeout }, ...keys }, cluster),
       ),
   };
-}
-
-/** The rules with the limits of the configuration. Their links are complete, because a webhook gets them as they are. */
-export function renderRules({ limits }: Config, { grafanaUrl, url }: Site): readonly GeneratedFile[] {
-  const withPageLink = (rule: Rule): Rule =>
-    rule.annotations && !grafanaUrl
-      ? { ...rule, annotations: { ...rule.annotations, dashboard_url: `${url}/` } }
-      : rule;
-  return renderRuleFiles({ limits: createLimits(limits), runbooks: url, dashboards: grafanaUrl }).map((file) => ({
-    path: `rules/${file.name}.yml`,
-    text: toYamlFile({ groups: groupsOf(file).map((group) => ({ ...group, rules: group.rules.map(withPageLink) })) }),
-  }));
 }

@@ -5,6 +5,7 @@ import {
   receiverKinds,
   type Severity,
 } from '../../config/notify.ts';
+import type { QuietHours } from '../../config/quiet-hours.ts';
 
 /** An entry of `notify:` with its defaults. */
 export interface Receiver<Kind extends ReceiverKind = ReceiverKind> {
@@ -14,7 +15,17 @@ export interface Receiver<Kind extends ReceiverKind = ReceiverKind> {
   readonly settings: ReceiverSettings[Kind];
   /** Empty for a heartbeat. */
   readonly severities: readonly Severity[];
+  readonly quietHours: QuietHours | undefined;
 }
+
+/** The webhook of Alertmanager has no templates, so ntfy gets the finished title and text of a message for Discord. */
+const integrations: Partial<Record<ReceiverKind, string>> = { mail: 'email', ntfy: 'discord', heartbeat: 'webhook' };
+
+/** The name under which Alertmanager configures and counts this kind of receiver. */
+export const integrationOf = (kind: ReceiverKind): string => integrations[kind] ?? kind;
+
+export const isHeldBack = ({ quietHours }: Receiver, severity: Severity): boolean =>
+  quietHours !== undefined && (severity !== 'critical' || quietHours.hold_critical);
 
 /** These wake people up. */
 const pagers: readonly ReceiverKind[] = ['pagerduty', 'pushover'];
@@ -40,6 +51,7 @@ export function listReceivers(entries: readonly NotifyEntry[]): readonly Receive
       name: number === 1 ? kind : `${kind}-${number}`,
       settings: entry[kind] as ReceiverSettings[ReceiverKind],
       severities: entry.severities ?? defaults,
+      quietHours: entry.quiet_hours,
     };
   });
 }
@@ -51,7 +63,17 @@ export function describeReceivers(receivers: readonly Receiver[]): readonly stri
     receivers.every(({ severities }) => !severities.includes(severity)),
   );
   return [
-    ...receivers.map(({ name, severities }) => `✓ ${name} gets ${severities.join(', ') || 'a request every minute'}`),
+    ...receivers.map(describeReceiver),
     ...unsent.map((severity) => `! no receiver gets the severity ${severity}`),
   ];
+}
+
+function describeReceiver(receiver: Receiver): string {
+  const { name, quietHours, severities } = receiver;
+  const text = `${name} gets ${severities.join(', ') || 'a request every minute'}`;
+  if (!quietHours) return `✓ ${text}`;
+  const held = severities.filter((severity) => isHeldBack(receiver, severity));
+  return held.length > 0
+    ? `✓ ${text}; no ${held.join(' or ')} from ${quietHours.from} to ${quietHours.to} (${quietHours.time_zone})`
+    : `! ${text}, also in its quiet hours unless you set hold_critical`;
 }

@@ -89,7 +89,7 @@ describeLab(['newest compose', 'newest alertmanager', 'bundle'], () => {
 
   test('every container of the demo becomes healthy, except Grafana, which has no package', async () => {
     await expectHealthy(profile);
-    expect(profile.withoutProgram).toEqual(['grafana']);
+    expect(profile.withoutProgram).toEqual(['grafana-demo']);
   });
 
   test('the demo serves its pages', () => expectPagesWithFiles((path) => demo.ask(`http://127.0.0.1:9947${path}`)));
