@@ -57,6 +57,28 @@ groups:
         expr: rackwatch_expectations_saved or instance:rackwatch_expectations_saved:newest and on (cluster, instance) max_over_time(up[5m]) > up
       - record: instance:alertmanager_notifications_failed:increase15m
         expr: increase(alertmanager_notifications_failed_total[15m]) and alertmanager_notifications_failed_total or instance:alertmanager_notifications_failed:increase15m and on (cluster, instance) max_over_time(up[5m]) > up
+      - record: receiver:alertmanager_notification_requests_accepted:increase15m
+        expr: sum by (cluster, integration, receiver_name) (increase(alertmanager_notification_requests_total[15m]) - increase(alertmanager_notification_requests_failed_total[15m]))
+      # Lasting failures that the ratio of failed notifications misses. The digest only counts as failed after a day of
+      # failed requests. Without names of receivers, the frequent notifications to the dead man's switch outnumber those
+      # to a failing webhook.
+      - record: receiver:alertmanager_notifications:stuck
+        expr: >-
+          sum by (cluster, integration, receiver_name) (increase(alertmanager_notification_requests_failed_total[6m])) > 0
+          and sum by (cluster, integration, receiver_name) (increase(alertmanager_notification_requests_failed_total[6m] offset 6m)) > 0
+          and sum by (cluster, integration, receiver_name) (increase(alertmanager_notification_requests_failed_total[6m] offset 12m)) > 0
+          unless receiver:alertmanager_notification_requests_accepted:increase15m > 0.5
+          or sum by (cluster, integration, receiver_name) (increase(alertmanager_notifications_failed_total{integration="webhook", receiver_name=""}[6m])) > 0
+          and sum by (cluster, integration, receiver_name) (increase(alertmanager_notifications_failed_total{integration="webhook", receiver_name=""}[6m] offset 6m)) > 0
+          and sum by (cluster, integration, receiver_name) (increase(alertmanager_notifications_failed_total{integration="webhook", receiver_name=""}[6m] offset 12m)) > 0
+      # Failing receivers without a recent success. Without names of receivers, the successes of webhooks can be those of
+      # the dead man's switch.
+      - record: receiver:alertmanager_notifications:dead
+        expr: >-
+          (sum by (cluster, integration, receiver_name) (instance:alertmanager_notifications_failed:increase15m) > 1.5
+          and sum by (cluster, integration, receiver_name) (instance:alertmanager_notifications_failed:increase15m)
+          / sum by (cluster, integration, receiver_name) (increase(alertmanager_notifications_total[15m])) > 0.5
+          or receiver:alertmanager_notifications:stuck) unless (receiver:alertmanager_notification_requests_accepted:increase15m > 0.5 unless receiver:alertmanager_notification_requests_accepted:increase15m{integration="webhook", receiver_name=""})
       - record: instance:alerting_config_last_reload_successful:newest
         expr: prometheus_config_last_reload_successful or alertmanager_config_last_reload_successful or instance:alerting_config_last_reload_successful:newest and on (cluster, instance) max_over_time(up[5m]) > up
       - record: instance:alertmanager_cluster_members:newest
@@ -498,15 +520,17 @@ groups:
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       # Immediate and permanent. A dead man's switch outside of the cluster raises an alarm if it no longer receives
-      # this alert.
+      # this alert. It ends while both mail and the pager fail; `rackwatch configure` names your receivers instead.
       - alert: Watchdog
-        expr: vector(1)
+        expr: >-
+          vector(1)
+          unless on () (receiver:alertmanager_notifications:dead{integration="email"} and on () receiver:alertmanager_notifications:dead{integration!="email"})
         labels: { severity: none, component: rackwatch }
         annotations:
           summary: Alerting works
           description: >-
             This alert always fires. If the dead man's switch does not receive it any more, Prometheus, Alertmanager or the
-            connection to that service has failed.
+            connection to that service has failed, or no receiver of critical alerts works.
           runbook_url: /runbooks/Watchdog.md
           dashboard_url: /d/rackwatch-self
 
@@ -529,22 +553,21 @@ groups:
       # Alertmanager repeats a failed notification with the next one of its group, so only repeated failures in more
       # than half of all attempts count. Aggregated over the reasons, and over the Alertmanagers, which use the same
       # receivers. There is one alert per receiver if Alertmanager runs with
-      # --enable-feature=receiver-name-in-metrics. Without this flag, the frequent notifications to the dead man's
-      # switch hide a failing webhook.
+      # --enable-feature=receiver-name-in-metrics, and otherwise one per integration.
       - alert: AlertmanagerNotificationsFailing
         expr: >-
           sum by (cluster, integration, receiver_name) (instance:alertmanager_notifications_failed:increase15m) > 1.5
           and sum by (cluster, integration, receiver_name) (instance:alertmanager_notifications_failed:increase15m)
           / sum by (cluster, integration, receiver_name) (increase(alertmanager_notifications_total[15m])) > 0.5
+          or receiver:alertmanager_notifications:stuck
         for: 1m # the range of the query already delays the alert
         keep_firing_for: 15m # there may be no notifications to send for a while
         labels: { severity: critical, component: rackwatch }
         annotations:
-          summary: Notifications by {{ $labels.integration }} fail
+          summary: Notifications by {{ or $labels.receiver_name $labels.integration }} fail
           description: >-
-            More than 50 % of Alertmanager's notifications through {{ $labels.integration }}{{ with $labels.receiver_name }}
-            ({{ . }}){{ end }} in the last 15 minutes have failed. Read the log of Alertmanager, then test the receiver
-            yourself.
+            Alertmanager's notifications through {{ or $labels.receiver_name $labels.integration }} keep failing, so you may
+            have missed alerts. Read the log of Alertmanager, then test the receiver with rackwatch rehearse MemberOffline.
           runbook_url: /runbooks/AlertmanagerNotificationsFailing.md
           dashboard_url: /d/rackwatch-self
           dashboard_panel: "91344" # Failed notifications

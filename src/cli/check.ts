@@ -4,6 +4,8 @@ import { insights } from '../insights/index.ts';
 import { sources } from '../sources/index.ts';
 import { readShippedAlerts } from './alerts/shipped-alerts.ts';
 import { listDisabledFeatures } from './alerts/switched-off.ts';
+import { listVersionNeeds } from './configure/integrations.ts';
+import { listReceivers } from './configure/receivers.ts';
 import { findMissingAddress } from './listen-address.ts';
 import { describeOpenPort } from './open-port.ts';
 import type { CliOptions } from './options.ts';
@@ -21,7 +23,11 @@ export async function check({ config: file = '', strict = false }: CliOptions): 
   const notes = listDisabledFeatures(config, sources, insights, readShippedAlerts).map(
     ({ alerts, name, source }) => `${source}: ${name} is off; it disables ${alerts.join(', ')}`,
   );
-  process.stdout.write([...describeOpenPort(config), ...notes, `${file}: OK\n`].join('\n'));
+  process.stdout.write(
+    [...describeOpenPort(config), ...listVersionNeeds(listReceivers(config.notify)), ...notes, `${file}: OK\n`].join(
+      '\n',
+    ),
+  );
   return 0;
 }
 

@@ -2,14 +2,18 @@ import { dirname, resolve } from 'node:path';
 import { loadConfig } from '../config/load.ts';
 import type { Config } from '../config/schema.ts';
 import { insights } from '../insights/index.ts';
+import { readText } from '../protocols/text-file.ts';
 import { sources } from '../sources/index.ts';
 import { configureDebian, restartCommand } from './configure/debian.ts';
 import { configureFolder } from './configure/folder.ts';
 import { describeAdditions, describeWaysToStart } from './configure/instructions.ts';
+import { listVersionNeeds } from './configure/integrations.ts';
+import { describeDeadLinks } from './configure/links.ts';
 import { describeReceivers, listReceivers } from './configure/receivers.ts';
 import { describeSite } from './configure/site.ts';
 import { describeOutcomes, type Outcomes } from './configure/written-files.ts';
 import type { CliOptions } from './options.ts';
+import { findOwnPassword } from './own-login.ts';
 
 interface Result {
   readonly folder: string;
@@ -24,10 +28,10 @@ const inFolder = (file: string, config: Config, isShared = false) => ({
 
 const setups: Readonly<Record<string, (file: string, config: Config) => Result>> = {
   compose: (file, config) => ({ ...inFolder(file, config), instructions: describeWaysToStart(file) }),
-  existing: (file, config) => ({
-    ...inFolder(file, config, true),
-    instructions: describeAdditions(file, describeSite(config)),
-  }),
+  existing(file, config) {
+    const written = inFolder(file, config, true);
+    return { ...written, instructions: describeAdditions(file, describeSite(config), written.outcomes) };
+  },
   debian(_file, config) {
     const { folder, notes, outcomes } = configureDebian(config);
     return { folder, outcomes, instructions: [...notes, `Next: ${restartCommand}`] };
@@ -42,7 +46,9 @@ export async function configure({ config: file = '', for: setup = 'compose' }: C
   const { folder, instructions, outcomes } = write(file, config);
   const lines = [
     ...describeReceivers(listReceivers(config.notify)),
-    ...describeLimits(config),
+    ...(setup === 'existing' ? listVersionNeeds(listReceivers(config.notify)) : []),
+    ...describeDeadLinks(config, setup),
+    ...describeMissingAccess(config),
     ...describeOutcomes(outcomes, folder),
     '',
     ...instructions,
@@ -51,12 +57,9 @@ export async function configure({ config: file = '', for: setup = 'compose' }: C
   return [...outcomes.values()].includes('conflict') ? 1 : 0;
 }
 
-/** What the written files cannot do with this configuration. */
-const describeLimits = ({ links, notify, web_config_file: webConfig }: Config): readonly string[] => [
-  ...(notify.length > 0 && links.rackwatch === undefined
-    ? ['! links in messages use the listen address: set links.rackwatch to the address at which people open rackwatch']
-    : []),
-  ...(webConfig === undefined
-    ? []
-    : ['! web_config_file is set: add its TLS and password to the jobs in prometheus.yml']),
-];
+/** The written jobs only know the login that `init` creates. */
+function describeMissingAccess({ web_config_file: file }: Config): readonly string[] {
+  if (file === undefined) return [];
+  const isComplete = findOwnPassword(file) && !readText(file).includes('tls_server_config');
+  return isComplete ? [] : ['! web_config_file is set: add its TLS and password to the jobs in prometheus.yml'];
+}

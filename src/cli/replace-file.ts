@@ -1,14 +1,37 @@
-import { chmodSync, chownSync, existsSync, realpathSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import {
+  chmodSync,
+  chownSync,
+  existsSync,
+  readdirSync,
+  realpathSync,
+  renameSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs';
+import { basename, dirname, join } from 'node:path';
 
-/** Replaces the file atomically. Keeps its owner, and follows symbolic links. @param mode by default, the old one */
-export function replaceFile(file: string, text: string, mode?: number): void {
+/** Deletes the temporary files of runs that were killed while they wrote this file. They can contain secrets. */
+export function removeDrafts(file: string): void {
+  const folder = dirname(file);
+  for (const name of existsSync(folder) ? readdirSync(folder) : [])
+    if (/^(.*)\.\d+\.draft$/.exec(name)?.[1] === basename(file)) rmSync(join(folder, name), { force: true });
+}
+
+/**
+ * Replaces the file atomically. Keeps its owner, and follows symbolic links.
+ * @param mode by default, the old one
+ */
+export function replaceFile(file: string, text: string, mode?: number, group?: number): void {
   const oldStats = existsSync(file) ? statSync(file) : undefined;
   const path = oldStats ? realpathSync(file) : file;
-  const temporaryFile = `${path}.${process.pid}.new`;
+  const temporaryFile = `${path}.${process.pid}.draft`;
   const newMode = mode ?? (oldStats && oldStats.mode & 0o777);
+  removeDrafts(path);
   try {
     writeFileSync(temporaryFile, text, { flag: 'wx', mode: newMode ?? 0o644 });
     if (oldStats && process.getuid?.() === 0) chownSync(temporaryFile, oldStats.uid, oldStats.gid);
+    if (group !== undefined) chownSync(temporaryFile, -1, group);
     if (newMode !== undefined) chmodSync(temporaryFile, newMode);
     renameSync(temporaryFile, path);
   } catch (error) {

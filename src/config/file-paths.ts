@@ -40,6 +40,17 @@ const socketKeys = /^sources\.(frr\.routers\.\d+\.sockets(\.\w+)?|\w+\.servers\.
 const isSocketPath = (path: readonly string[], value: string): boolean =>
   /^[^/:][^:]*$/.test(value) && socketKeys.test(path.join('.'));
 
+const ovnSocketKeys = /^sources\.ovn\.(unixctl\.\w+|vswitches\.\d+\.(vswitchd|controller))$/;
+
+/** The socket, or the folder of sockets, on this host that a value of the configuration names. */
+export function findSocket(keys: readonly string[], value: string): { path: string; isFolder: boolean } | undefined {
+  const [, address] = /^unix:(?:\/\/)?(\/.+)/.exec(value) ?? [];
+  if (address !== undefined) return { path: address, isFolder: false };
+  const [key = '', name] = [keys.at(-1), keys.join('.')];
+  const isLocal = key === FOLDER_KEY || socketKeys.test(name) || ovnSocketKeys.test(name);
+  return isLocal && !/^\w+:/.test(value) ? { path: value, isFolder: key.endsWith('sockets') } : undefined;
+}
+
 /** Resolves paths against `folder`, unless the file is in the working directory, where earlier releases looked. */
 export function resolvePaths(value: unknown, folder: string) {
   const warnings: Problem[] = [];

@@ -5,7 +5,7 @@ export const failedNotifications = graph({
   title: 'Failed notifications',
   description: 'Notifications that a receiver did not accept. Alertmanager retries them.',
   queries: orNone(
-    `sum by (integration, receiver_name) (rate(alertmanager_notifications_failed_total{${ofCluster}}[$__rate_interval])) > 0`,
+    `sum by (integration, receiver_name) (rate(alertmanager_notification_requests_failed_total{${ofCluster}}[$__rate_interval])) > 0`,
     `alertmanager_config_last_reload_successful{${ofCluster}}`,
     'integration',
     'receiver_name',

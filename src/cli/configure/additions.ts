@@ -36,7 +36,7 @@ const restrictInhibition = (rule: AlertmanagerConfig['inhibit_rules'][number]) =
 
 /** The entries for an Alertmanager that also serves others. They only match rackwatch's alerts about this cluster. */
 export function renderAdditions(receivers: readonly Receiver[], site: Site): GeneratedFile {
-  const { config } = renderAlertmanager(receivers, site, { folder: ADDITIONS_FOLDER });
+  const { config, hasInlineSecrets } = renderAlertmanager(receivers, site, { folder: ADDITIONS_FOLDER });
   const clusters = `${site.cluster.replaceAll(/[\\^$.*+?()[\]{}|]/g, '\\$&')}|${REHEARSAL_CLUSTER}`;
   const matchers = [ownMatcher, `cluster=~${JSON.stringify(clusters)}`];
   const additions = {
@@ -51,5 +51,5 @@ export function renderAdditions(receivers: readonly Receiver[], site: Site): Gen
     '# They need the rules that `rackwatch configure --for existing` writes.',
     toYamlFile(additions),
   ];
-  return { path: ADDITIONS_FILE, text: lines.join('\n') };
+  return { path: ADDITIONS_FILE, text: lines.join('\n'), isSecret: hasInlineSecrets };
 }

@@ -30,6 +30,10 @@ function renderReceiver(channel: Channel, shipped: AlertmanagerConfig, site: Sit
     severity: channel.severities[0] ?? 'info',
     url: site.url,
     shipped: (name) => shippedIntegration(shipped, name),
+    inline(url) {
+      hasInlineSecret ||= url.hasSecret;
+      return url.reveal();
+    },
     secret(key, value, minorVersion) {
       if (value.trim() === '') throw new Error('a file with a secret is empty');
       if ((target.minorVersion ?? minorVersion) < minorVersion) {

@@ -1,10 +1,9 @@
 import { statSync } from 'node:fs';
-import { dirname, isAbsolute, join, normalize } from 'node:path';
+import { dirname, isAbsolute, join } from 'node:path';
 import { parse } from 'yaml';
-import { fileKindOf } from '../../config/file-paths.ts';
 import type { Config } from '../../config/schema.ts';
-import { readText } from '../../protocols/text-file.ts';
 import { SERVICE_FOLDER } from '../default-config.ts';
+import { listMounts } from './mounts.ts';
 import { packageFolder, readShipped, toYamlFile } from './shipped.ts';
 import type { Site } from './site.ts';
 import type { GeneratedFile } from './written-files.ts';
@@ -57,7 +56,7 @@ export function renderCompose(input: ComposeInput): GeneratedFile {
   const { config, file, group } = input;
   const services = {
     ...(runsRackwatch(file) && { rackwatch: rackwatchService(input) }),
-    prometheus: shippedService('prometheus', config),
+    prometheus: { ...shippedService('prometheus', config), group_add: [String(group)] },
     alertmanager: { ...shippedService('alertmanager', config), group_add: [String(group)] },
     grafana: shippedService('grafana', config),
   };
@@ -67,7 +66,6 @@ export function renderCompose(input: ComposeInput): GeneratedFile {
 
 function rackwatchService({ config, file, site }: ComposeInput): object {
   const { gid, uid } = statSync(file);
-  const written: unknown = parse(readText(file));
   const bind = (source: string, target: string, isWritable = false) => ({
     type: 'bind',
     source: source.replaceAll('$', () => '$$'),
@@ -77,40 +75,21 @@ function rackwatchService({ config, file, site }: ComposeInput): object {
   });
   const mount = (path: string, isWritable = false) =>
     isAbsolute(path) ? bind(path, path, isWritable) : bind(`./${path}`, join(SERVICE_FOLDER, path), isWritable);
-  const { files, stateFolder, variables } = listReferences(written);
+  const { groups, paths, stateFolder, variables } = listMounts(file);
   const configFile = join(SERVICE_FOLDER, file.slice(dirname(file).length));
   return {
     ...shippedService('rackwatch', config),
     image: NODE_IMAGE,
     user: `${uid}:${gid}`,
+    ...(groups.length > 0 && { group_add: groups.map(String) }),
     command: ['node', '/app/dist/main.js', 'serve', '--config', configFile],
     ...(variables.length > 0 && { environment: variables }),
     volumes: [
       bind(packageFolder, '/app'),
       bind('.', SERVICE_FOLDER, stateFolder === '.'),
       ...(stateFolder === undefined || stateFolder === '.' ? [] : [mount(stateFolder, true)]),
-      ...files.filter((path) => isAbsolute(path) || path.startsWith('..')).map((path) => mount(path)),
+      ...paths.filter((path) => path !== stateFolder).map((path) => mount(path)),
     ],
     healthcheck: { test: ['CMD', 'node', '/app/dist/healthy.js', site.address] },
-  };
-}
-
-/** The files, sockets and environment variables that the container needs, as the configuration spells them. */
-function listReferences(config: unknown) {
-  const entriesOf = (key: string, value: unknown): readonly (readonly [string, string])[] => {
-    if (typeof value === 'string') return [[key, value]];
-    if (key === 'notify' || typeof value !== 'object' || value === null) return [];
-    return Object.entries(value).flatMap(([childKey, child]) => entriesOf(childKey, child));
-  };
-  const entries = entriesOf('', config);
-  const files = entries.flatMap(([key, value]) => {
-    if (fileKindOf(key) !== undefined && key !== 'state_file') return [normalize(value)];
-    return /^unix:(?:\/\/)?(\/.+)/.exec(value)?.slice(1) ?? [];
-  });
-  const stateFile = entries.find(([key]) => key === 'state_file')?.[1];
-  return {
-    files: [...new Set(files)],
-    stateFolder: stateFile && normalize(dirname(stateFile)),
-    variables: [...new Set(entries.flatMap(([key, value]) => (key === 'env' ? [value] : [])))],
   };
 }

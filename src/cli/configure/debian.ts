@@ -3,13 +3,14 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Config } from '../../config/schema.ts';
 import { renderAlertmanager } from './alertmanager.ts';
+import { readChecksums } from './checksums.ts';
 import { shippedService } from './compose.ts';
-import { renderPrometheus } from './prometheus.ts';
+import { renderLogin, renderPrometheus } from './prometheus.ts';
 import { listReceivers } from './receivers.ts';
 import { renderRules } from './rules.ts';
 import { generatedNotice } from './shipped.ts';
 import { describeSite } from './site.ts';
-import { type Destination, type GeneratedFile, readChecksums, writeFiles } from './written-files.ts';
+import { type Destination, type GeneratedFile, writeFiles } from './written-files.ts';
 
 export const installCommand = 'sudo apt install --yes prometheus prometheus-alertmanager';
 export const restartCommand = 'sudo systemctl restart prometheus prometheus-alertmanager';
@@ -38,9 +39,12 @@ export function configureDebian(config: Config, root = '/') {
   const target = { folder: join(folder, 'prometheus'), minorVersion };
   const alertmanager = renderAlertmanager(listReceivers(config.notify), site, target);
   const files = [
-    ...[renderPrometheus('prometheus.yml', config, site), ...renderRules(config, site), ...alertmanager.files].map(
-      (file) => ({ ...file, path: `prometheus/${file.path}` }),
-    ),
+    ...[
+      renderPrometheus('prometheus.yml', config, site),
+      ...renderLogin(config),
+      ...renderRules(config, site),
+      ...alertmanager.files,
+    ].map((file) => ({ ...file, path: `prometheus/${file.path}` })),
     ...Object.entries(packages).map(([service, name]) => renderArguments(service, name, config, minorVersion)),
   ];
   const note = `Alertmanager 0.${minorVersion} cannot read all secrets from files. They are in prometheus/alertmanager.yml, which only root and the group prometheus can read.`;

@@ -5,7 +5,7 @@ import { ownLabel, renderAdditions } from './additions.ts';
 import { renderAlertmanager } from './alertmanager.ts';
 import { renderCompose } from './compose.ts';
 import { renderGrafana } from './grafana.ts';
-import { renderPrometheus } from './prometheus.ts';
+import { renderLogin, renderPrometheus } from './prometheus.ts';
 import { listReceivers } from './receivers.ts';
 import { renderRules } from './rules.ts';
 import { packageFolder } from './shipped.ts';
@@ -42,6 +42,7 @@ export function configureFolder(configFile: string, config: Config, isShared = f
   const receivers = listReceivers(config.notify);
   const alertFiles = [
     ...['prometheus.yml', 'prometheus-ha.yml'].map((name) => renderPrometheus(name, config, site)),
+    ...renderLogin(config),
     ...renderRules(config, site, isShared || hasOwnLabel(folder)),
     ...renderAlertmanager(receivers, site, { folder: ALERTMANAGER_FOLDER }).files,
     renderAdditions(receivers, site),

@@ -5,9 +5,11 @@ import { ADDITIONS_FILE, ADDITIONS_FOLDER } from './additions.ts';
 import { runsRackwatch } from './compose.ts';
 import { installCommand, restartCommand } from './debian.ts';
 import { grafanaAdditions } from './grafana.ts';
-import { prometheusAdditions } from './prometheus.ts';
+import { listMounts } from './mounts.ts';
+import { PASSWORD_COPY, prometheusAdditions } from './prometheus.ts';
 import { toYaml } from './shipped.ts';
 import type { Site } from './site.ts';
+import type { Outcomes } from './written-files.ts';
 
 const indent = (lines: readonly string[]): readonly string[] => lines.map((line) => `  ${line}`);
 const yamlBlock = (value: object): readonly string[] => indent(toYaml(value).trimEnd().split('\n'));
@@ -19,6 +21,8 @@ export function describeWaysToStart(file: string): readonly string[] {
   return [
     `With Docker, start or update ${runsRackwatch(resolve(file)) ? 'rackwatch (instead of serve), ' : ''}Prometheus, Alertmanager and Grafana:`,
     `  docker compose${composeFile} up --detach --force-recreate`,
+    '  Rootless Docker and the Docker snap cannot read these files. With them, use one of the next two ways.',
+    ...(runsRackwatch(resolve(file)) ? listMounts(resolve(file)).problems.map((problem) => `  ! ${problem}`) : []),
     'Or use the packages of Debian or Ubuntu:',
     ...indent([installCommand, suggestCommand('configure --for debian', file, true), restartCommand]),
     'Or print the lines for a Prometheus and a Grafana that you already have:',
@@ -27,16 +31,19 @@ export function describeWaysToStart(file: string): readonly string[] {
 }
 
 const RULES_FOLDER = '/etc/prometheus/rackwatch';
+const PASSWORD_FILE = `${RULES_FOLDER}/password`;
 const DASHBOARDS_FOLDER = '/var/lib/grafana/rackwatch';
 
 /** What to add to programs that already run. Grafana keeps its data sources. */
-export function describeAdditions(file: string, site: Site): readonly string[] {
+export function describeAdditions(file: string, site: Site, outcomes: Outcomes): readonly string[] {
+  const password = [...outcomes].find(([path, outcome]) => path.includes(PASSWORD_COPY) && outcome !== 'removed')?.[0];
   const inFolder = (path: string) => shellWord(join(dirname(file), path));
   return [
     'Prometheus: copy the rules, add these lines to prometheus.yml, and reload it.',
     `  sudo cp -rT ${inFolder('alerts/rules')} ${RULES_FOLDER}`,
+    ...(password ? [`  sudo install -m 640 -g prometheus ${inFolder(password)} ${PASSWORD_FILE}`] : []),
     '',
-    ...yamlBlock(prometheusAdditions(RULES_FOLDER, site)),
+    ...yamlBlock(prometheusAdditions(RULES_FOLDER, site, password && PASSWORD_FILE)),
     '',
     `Alertmanager: copy templates and secrets, add the entries of ${inFolder(`alerts/${ADDITIONS_FILE}`)}, and reload it.`,
     'It needs version 0.28 for ntfy and Discord, and 0.26 for Telegram, Pushover, webhooks and heartbeats.',

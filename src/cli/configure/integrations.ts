@@ -1,4 +1,5 @@
 import type { ReceiverKind, ReceiverSettings, Severity } from '../../config/notify.ts';
+import type { WebUrl } from '../../protocols/http/web-url.ts';
 import type { Secret } from '../../protocols/secret.ts';
 import { splitAddress } from '../listen-address.ts';
 import { integrationOf, type Receiver } from './receivers.ts';
@@ -14,6 +15,8 @@ export interface IntegrationContext {
   shipped(receiver: string): Keys;
   /** The key that passes a secret. @param minorVersion first Alertmanager 0.x that has the key with `_file` */
   secret(key: string, value: string, minorVersion: number): Keys;
+  /** The whole URL, for a key that no Alertmanager reads from a file. */
+  inline(url: WebUrl): string;
 }
 
 const title = '{{ template "rackwatch.title" . }}';
@@ -49,9 +52,9 @@ const builders: {
       ...(password && { auth_username: user, ...secret('auth_password', password.reveal(), 25) }),
     };
   },
-  pagerduty({ routing_key_file: key, url }, { secret, severity, shipped }) {
+  pagerduty({ routing_key_file: key, url }, { inline, secret, severity, shipped }) {
     // Always resolves, or the incident would stay open.
-    const keys = { ...shipped('pager'), ...(url && { url }), severity, send_resolved: true };
+    const keys = { ...shipped('pager'), ...(url && { url: inline(url) }), severity, send_resolved: true };
     return { ...keys, ...secret('routing_key', key.reveal(), 25) };
   },
   ntfy: ({ token_file: token, url_file: topic }, context) => ({
@@ -69,9 +72,9 @@ const builders: {
     text,
     mrkdwn_in: ['fallback'],
   }),
-  telegram: ({ chat_id, token_file: token, url }, { secret }) => ({
+  telegram: ({ chat_id, token_file: token, url }, { inline, secret }) => ({
     ...secret('bot_token', token.reveal(), 26),
-    ...(url && { api_url: url }),
+    ...(url && { api_url: inline(url) }),
     chat_id,
     parse_mode: '',
     message: `${title}\n\n${text}`,

@@ -1,8 +1,16 @@
-import { createHash } from 'node:crypto';
-import { chmodSync, chownSync, existsSync, mkdirSync, readFileSync, rmSync, statSync } from 'node:fs';
-import { dirname, join } from 'node:path';
-import { z } from 'zod';
-import { replaceFile } from '../replace-file.ts';
+import { chmodSync, existsSync, mkdirSync, readFileSync, renameSync, rmSync, statSync } from 'node:fs';
+import { basename, dirname, join } from 'node:path';
+import { removeDrafts, replaceFile } from '../replace-file.ts';
+import {
+  type ChecksumLocation,
+  type Checksums,
+  checksumOf,
+  checksumOfFile,
+  listPending,
+  moveUnreadableAside,
+  pendingFileOf,
+  readChecksums,
+} from './checksums.ts';
 
 export interface GeneratedFile {
   /** Relative to the folder of the `Destination`. */
@@ -11,10 +19,7 @@ export interface GeneratedFile {
   readonly isSecret?: boolean;
 }
 
-export interface Destination {
-  readonly folder: string;
-  /** File in `folder` with the checksums of the last run, by which edits are recognised. */
-  readonly checksumFile: string;
+export interface Destination extends ChecksumLocation {
   /** Id of the group that can read secrets. */
   readonly group: number;
   /** Whether a file that rackwatch has not written may be replaced. */
@@ -22,55 +27,84 @@ export interface Destination {
 }
 
 /** `edited`: the user's version is kept. `conflict`: so it is, and a changed version waits in `PATH.new`. */
-export type Outcome = 'written' | 'unchanged' | 'removed' | 'edited' | 'conflict';
+export type Outcome = 'written' | 'unchanged' | 'removed' | 'edited' | 'conflict' | 'unreadable';
 export type Outcomes = ReadonlyMap<string, Outcome>;
 
-const checksumsSchema = z.record(z.string(), z.string());
-type Checksums = Readonly<z.output<typeof checksumsSchema>>;
-
-const checksumOf = (content: string | Buffer): string => createHash('sha256').update(content).digest('hex');
-const checksumOfFile = (file: string) => (existsSync(file) ? checksumOf(readFileSync(file)) : undefined);
-
-/** Without valid checksums, every file that differs counts as edited. */
-export function readChecksums({ checksumFile, folder }: Pick<Destination, 'checksumFile' | 'folder'>): Checksums {
-  const file = join(folder, checksumFile);
-  const text = existsSync(file) ? readFileSync(file, 'utf8') : '{}';
-  try {
-    return checksumsSchema.parse(JSON.parse(text));
-  } catch {
-    return {};
-  }
-}
-
-/** Writes the files, and removes those of the last run that are no longer needed. Never changes an edited file. */
-export function writeFiles(files: readonly GeneratedFile[], destination: Destination): Outcomes {
+/**
+ * Writes the files, and removes those of the last run that are no longer needed. Never changes an edited file, or a
+ * secret that it names. After an interruption, the next run finishes the job.
+ */
+export function writeFiles(wanted: readonly GeneratedFile[], destination: Destination): Outcomes {
+  const { checksumFile, folder } = destination;
+  const outcomes = new Map<string, Outcome>(moveUnreadableAside(destination).map((path) => [path, 'unreadable']));
   const before = readChecksums(destination);
-  const checksums = { ...before };
-  const outcomes = new Map<string, Outcome>();
-  try {
-    for (const file of files) {
-      outcomes.set(file.path, updateFile(file, before[file.path], destination));
-      checksums[file.path] = checksumOf(file.text);
-    }
-    for (const path of Object.keys(before).filter((known) => !outcomes.has(known) && !known.includes('..'))) {
-      delete checksums[path];
-      if (checksumOfFile(join(destination.folder, path)) !== before[path]) continue;
-      rmSync(join(destination.folder, path));
+  const editedTexts = wanted
+    .filter((file) => isEdited(file, before[file.path], destination))
+    .map(({ path }) => readFileSync(join(folder, path), 'utf8'));
+  const isInUse = (path: string) => editedTexts.some((text) => referenceTo(path).test(text));
+  const files = wanted
+    .filter(({ isSecret, path }) => isSecret && basename(dirname(path)) === 'secrets')
+    .reduce((list, secret) => rename(list, secret.path, choosePath(secret, { before, folder, isInUse })), wanted);
+  const checksums = Object.fromEntries(files.map(({ path, text }) => [path, checksumOf(text)]));
+  // Secret, because a password could be guessed from its checksum.
+  const save = (path: string, value: object) =>
+    write({ path, text: `${JSON.stringify(value, null, 2)}\n`, isSecret: true }, destination);
+  for (const path of listPending(destination)) removeDrafts(join(folder, path));
+  save(checksumFile, before);
+  save(pendingFileOf(destination), { version: 1, checksums });
+  for (const file of files) outcomes.set(file.path, updateFile(file, before[file.path], destination));
+  for (const [path, checksum] of Object.entries(before)) {
+    if (outcomes.has(path) || path.includes('..') || checksumOfFile(join(folder, path)) !== checksum) continue;
+    if (isInUse(path)) checksums[path] = checksum;
+    else {
+      rmSync(join(folder, path));
       outcomes.set(path, 'removed');
     }
-  } finally {
-    // Secret, because a password could be guessed from its checksum.
-    const text = `${JSON.stringify(checksums, null, 2)}\n`;
-    write({ path: destination.checksumFile, text, isSecret: true }, destination);
   }
+  save(checksumFile, checksums);
+  rmSync(join(folder, pendingFileOf(destination)));
   return outcomes;
 }
+
+/** Matches the end of the path, because other programs see the folder elsewhere. */
+const referenceTo = (path: string): RegExp =>
+  new RegExp(`/${basename(path).replaceAll(/\W/g, '\\$&')}(?![\\w.-])`, 'g');
+
+interface Folder {
+  readonly folder: string;
+  readonly before: Checksums;
+  /** Whether an edited file names this one. */
+  readonly isInUse: (path: string) => boolean;
+}
+
+/** A changed secret becomes `PATH.2` while its old content is in use, and keeps this name until it changes again. */
+function choosePath({ path, text }: GeneratedFile, { before, folder, isInUse }: Folder): string {
+  const checksum = checksumOf(text);
+  const known = Object.keys(before).find((other) => other.replace(/\.\d+$/, '') === path && before[other] === checksum);
+  if (known !== undefined) return known;
+  const isTaken = (other: string) => isInUse(other) && (checksumOfFile(join(folder, other)) ?? checksum) !== checksum;
+  let candidate = path;
+  for (let number = 2; isTaken(candidate); number++) candidate = `${path}.${number}`;
+  return candidate;
+}
+
+const rename = (files: readonly GeneratedFile[], from: string, to: string): readonly GeneratedFile[] =>
+  from === to
+    ? files
+    : files.map((file) =>
+        file.path === from
+          ? { ...file, path: to }
+          : { ...file, text: file.text.replace(referenceTo(from), `/${basename(to)}`) },
+      );
+
+const isEdited = ({ path, text }: GeneratedFile, lastChecksum: string | undefined, destination: Destination): boolean =>
+  ![undefined, lastChecksum, checksumOf(text)].includes(checksumOfFile(join(destination.folder, path))) &&
+  !destination.isReplaceable?.(path);
 
 function updateFile(file: GeneratedFile, lastChecksum: string | undefined, destination: Destination): Outcome {
   const path = join(destination.folder, file.path);
   const [present, wanted] = [checksumOfFile(path), checksumOf(file.text)];
-  const isUnedited = [undefined, lastChecksum, wanted].includes(present) || destination.isReplaceable?.(file.path);
-  if (isUnedited) {
+  if (!isEdited(file, lastChecksum, destination)) {
     rmSync(`${path}.new`, { force: true });
     if (present === wanted) return 'unchanged';
     write(file, destination);
@@ -85,17 +119,18 @@ function updateFile(file: GeneratedFile, lastChecksum: string | undefined, desti
 function write({ isSecret, path, text }: GeneratedFile, { folder, group }: Destination): void {
   const file = join(folder, path);
   createFolder(dirname(file));
-  replaceFile(file, text, isSecret ? 0o640 : 0o644);
-  if (isSecret) chownSync(file, -1, group);
+  replaceFile(file, text, isSecret ? 0o640 : 0o644, isSecret ? group : undefined);
 }
 
 function createFolder(folder: string): void {
   if (existsSync(folder)) return;
   createFolder(dirname(folder));
-  mkdirSync(folder);
-  const { mode } = statSync(folder);
+  const draft = `${folder}.new`;
+  mkdirSync(draft, { recursive: true });
+  const { mode } = statSync(draft);
   // A needless chmod would drop the setgid bit if this user is not in the group.
-  if ((mode & 0o755) !== 0o755) chmodSync(folder, mode | 0o755);
+  if ((mode & 0o755) !== 0o755) chmodSync(draft, mode | 0o755);
+  renameSync(draft, folder);
 }
 
 export function describeOutcomes(outcomes: Outcomes, folder: string): readonly string[] {
@@ -107,6 +142,10 @@ export function describeOutcomes(outcomes: Outcomes, folder: string): readonly s
     changed.length > 0
       ? `Updated in ${folder}: ${[...new Set(shortNames)].join(', ')}`
       : `No file in ${folder} changed.`,
+    ...pathsWith('unreadable').map(
+      (path) =>
+        `! The checksums were damaged or from a newer release, and are now in ${path}. Each file that differs counts as edited.`,
+    ),
     ...pathsWith('edited').map((path) => `Kept your version of ${path}.`),
     ...pathsWith('conflict').map(
       (path) => `! ${path} was edited and is kept. Take over the changes of ${path}.new, and then delete that file.`,

@@ -25,8 +25,8 @@ export class JsonApi {
     this.#http = new HttpClient({ ...options, endpoint: this.#url.origin, maxBodyBytes: MAX_BODY_BYTES });
   }
 
-  /** @throws SourceError unless the response has status 200 and contains JSON */
-  async get(path: string, signal: AbortSignal): Promise<unknown> {
+  /** @throws SourceError unless the response has status 200 */
+  async getText(path: string, signal: AbortSignal): Promise<string> {
     const request = { url: this.#url, path: this.#prefix + path, signal };
     const { body, credentials, headers, status } = await this.#http.request(request);
     const [resource] = path.split('?');
@@ -39,8 +39,15 @@ export class JsonApi {
       const code = status === 403 ? 'auth' : status === 404 ? 'not_found' : 'unavailable';
       throw new SourceError(code, `${this.#http.endpoint} returns ${status} for ${resource}${reason}`);
     }
+    return body.toString('utf8');
+  }
+
+  /** @throws SourceError unless the response has status 200 and contains JSON */
+  async get(path: string, signal: AbortSignal): Promise<unknown> {
+    const text = await this.getText(path, signal);
+    const [resource] = path.split('?');
     try {
-      return parseJson(body.toString('utf8'));
+      return parseJson(text);
     } catch (error) {
       if (error instanceof SourceError)
         throw new SourceError(error.code, `${this.#http.endpoint}${resource}: ${error.message}`);

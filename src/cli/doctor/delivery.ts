@@ -1,0 +1,30 @@
+import { loadHttpOptions } from '../../config/http-access.ts';
+import type { Config } from '../../config/schema.ts';
+import { JsonApi } from '../../protocols/prometheus/api.ts';
+import { integrationOf, listReceivers } from '../configure/receivers.ts';
+
+const TIMEOUT_MS = 5000;
+const REMEDY = 'Alertmanager 0.27 or newer with --enable-feature=receiver-name-in-metrics';
+
+/** Undefined if Alertmanager is not known or does not answer. */
+async function countsPerReceiver({ links }: Config): Promise<boolean | undefined> {
+  if (!links.alertmanager) return undefined;
+  const api = new JsonApi({ url: links.alertmanager, ...loadHttpOptions(links) });
+  const metrics = await api.getText('/metrics', AbortSignal.timeout(TIMEOUT_MS)).finally(() => api.close());
+  return /^alertmanager_notifications_total\{.*/m.exec(metrics)?.[0].includes('receiver_name=');
+}
+
+/** Warns if the success of one receiver can hide the failure of another. */
+export async function findDeliveryGaps(config: Config): Promise<readonly string[]> {
+  const isPerReceiver = await countsPerReceiver(config).catch(() => undefined);
+  if (isPerReceiver) return [];
+  const receivers = listReceivers(config.notify);
+  const shared = [...new Set(receivers.map(({ kind }) => integrationOf(kind)))]
+    .map((type) => receivers.filter(({ kind }) => integrationOf(kind) === type).map(({ name }) => name))
+    .filter((names) => names.length > 1)
+    .map((names) => names.join(' and '))
+    .join('; ');
+  const gap = `the success of one receiver can hide the failure of another${shared && ` (${shared})`}`;
+  if (isPerReceiver === false) return [`Alertmanager only counts per integration, so ${gap}: use ${REMEDY}`];
+  return shared ? [`without ${REMEDY}, ${gap}; doctor checks this if links.alertmanager answers`] : [];
+}
