@@ -1,6 +1,8 @@
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { createFolder, receiversOf } from '../cli/configure/folder.ts';
+import { install, openSink, post, startInstalled } from '../cli/configure/installation.ts';
 import { rackwatch } from '../cli/program.ts';
 import { freePort } from '../support/free-port.ts';
 import { type Alertmanager, startAlertmanager } from '../support/labs/alertmanager.ts';
@@ -55,5 +57,23 @@ export function testRehearsals(lab: AlertLab): void {
       code: 1,
       stdout: expect.stringContaining('✗ silenced or inhibited: Alertmanager sends no notification\n'),
     });
+  });
+
+  test('beside a heartbeat, a webhook gets its ticks only while it works', async () => {
+    const sink = await openSink();
+    const { file } = createFolder({ notify: receiversOf(['webhook', 'heartbeat'], sink.url) }, sink.url);
+    const installed = await startInstalled(lab, await install(lab, file));
+    await post(installed, [{ labels: { alertname: 'Watchdog', severity: 'none' } }]);
+    const results = [];
+    for (const fault of [0, 404, 'hangs'] as const) {
+      sink.faults.set('webhook', fault);
+      const { code, stdout } = await rackwatch('rehearse', 'MemberOffline', '--alertmanager', installed.url);
+      results.push([code, stdout.match(/✓/g)?.length ?? 0]);
+    }
+    expect(results).toEqual([
+      [0, 2],
+      [1, 0],
+      [1, 0],
+    ]);
   });
 }

@@ -86,6 +86,23 @@ test.each([
   expect([listens.length, volumes.length]).toEqual([addresses, folders]);
 });
 
+test('the demo shares no volume with an installation, whose volumes keep their released names', () => {
+  const volumesOf = (...wanted: readonly string[]) =>
+    new Set(
+      mounts
+        .filter(
+          ({ name, source }) =>
+            !source.startsWith('./') && compose.services[name]?.profiles?.some((profile) => wanted.includes(profile)),
+        )
+        .map(({ source }) => source),
+    );
+  expect(volumesOf('demo')).toEqual(new Set(['prometheus-demo', 'alertmanager-demo', 'grafana-demo']));
+  const released = 'rackwatch rackwatch-b prometheus prometheus-b alertmanager alertmanager-b grafana';
+  expect(volumesOf('cluster', 'ha')).toEqual(new Set(released.split(' ')));
+  // The name of the project is part of the names of volumes.
+  expect(compose).not.toHaveProperty('name');
+});
+
 /** Path in the repository of a file that a service sees at `path`. The most specific mount applies. */
 function hostPathOf(service: string, path: string): string {
   const [nearest] = mounts

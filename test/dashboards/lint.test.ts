@@ -87,7 +87,7 @@ test.each([
   ['HostArrayDegraded', 'node_md_disks'],
   ['HostClockFree', 'node_timex_'],
   ['OperationHangs', '_operations_oldest_start_timestamp_seconds'],
-  ['AlertmanagerNotificationsFailing', 'alertmanager_notifications_failed_total'],
+  ['AlertmanagerNotificationsFailing', 'alertmanager_notification_requests_failed_total'],
   ['PrometheusAlertsDropped', 'prometheus_notifications_dropped_total'],
 ])('the link of %s opens a panel with %s', (name, family) => {
   const link = alerts.find(({ alert }) => alert === name)?.annotations['dashboard_url'];

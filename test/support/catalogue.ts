@@ -30,6 +30,8 @@ export const serverFamilies: Readonly<Record<string, readonly string[]>> = {
   prometheus_config_last_reload_successful: [],
   alertmanager_config_last_reload_successful: [],
   alertmanager_cluster_members: [],
+  alertmanager_notification_requests_total: ['integration', 'receiver_name'],
+  alertmanager_notification_requests_failed_total: ['integration', 'receiver_name'],
   alertmanager_notifications_total: ['integration', 'receiver_name'],
   alertmanager_notifications_failed_total: ['integration', 'receiver_name', 'reason'],
 };

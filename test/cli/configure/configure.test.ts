@@ -9,10 +9,11 @@ import { insights } from '../../../src/insights/index.ts';
 import { sources } from '../../../src/sources/index.ts';
 import { readShipped } from '../../alerts/shipped.ts';
 import { runCommand } from '../run-command.ts';
-import { allReceivers, createDebianRoot, createFolder, listFiles, SECRET } from './folder.ts';
+import { allReceivers, createDebianRoot, createFolder, listFiles, receiversOf, SECRET } from './folder.ts';
 
 const notify = allReceivers('https://192.0.2.1');
-const only = (...kinds: readonly string[]) => notify.filter((entry) => kinds.some((kind) => kind in entry));
+const only = (...kinds: readonly string[]) => receiversOf(kinds);
+const night = { from: '22:00', to: '7:00', time_zone: 'Europe/Kyiv' };
 const configure = (file: string, ...args: readonly string[]) => runCommand('configure', '--config', file, ...args);
 
 test('no written file has a placeholder, and only the files of secrets have a secret', async () => {
@@ -91,6 +92,16 @@ test.each([
     [{ ...only('slack')[0], severities: ['critical'] }],
     ['✓ slack gets critical', '! no receiver gets the severity warning'],
   ],
+  [
+    [
+      { ...only('ntfy')[0], quiet_hours: night },
+      { ...only('pushover')[0], quiet_hours: night },
+    ],
+    [
+      '✓ ntfy gets critical, warning; no warning from 22:00 to 07:00 (Europe/Kyiv)',
+      '! pushover gets critical, also in its quiet hours unless you set hold_critical',
+    ],
+  ],
 ])('lists the severities of the receivers: case %#', async (entries, lines) => {
   const { stdout } = await configure(createFolder({ notify: entries }).file);
   expect(stdout.match(/^[✓!] .*/gm)).toEqual(lines);
@@ -102,6 +113,10 @@ test.each([
   [[{ slack: { url: `https://192.0.2.1/${SECRET}` } }], 'unknown key'],
   [[{ ...notify[0], ...notify[1] }], 'needs exactly one of mail, pagerduty'],
   [[{ mail: { to: ['{{.}}@example.org'], from: 'a@example.org', server: 'a:25' } }], 'not a mail address'],
+  [[{ ...notify[0], quiet_hours: { ...night, time_zone: 'CET' } }], 'not a time zone'],
+  [[{ ...notify[0], quiet_hours: { ...night, time_zone: 'Europe/Berlim' } }], 'not a time zone'],
+  [[{ ...notify[0], quiet_hours: { ...night, to: '22:00' } }], 'must differ'],
+  [[{ ...only('heartbeat')[0], quiet_hours: night }], 'must not pause'],
 ])('writes nothing for a wrong receiver: case %#', async (entries, reason) => {
   const { file, folder } = createFolder({ notify: entries });
   const { code, stderr } = await configure(file);
@@ -154,10 +169,64 @@ test('the container of rackwatch gets the state folder, and the files and variab
   expect(volumes.slice(1)).toMatchObject([
     { source: '.', target: '/etc/rackwatch', read_only: true },
     { source: './state', target: '/etc/rackwatch/state', read_only: false },
-    { source: '/run/lxd/unix.socket', target: '/run/lxd/unix.socket' },
+    { source: '/run/lxd', target: '/run/lxd' },
   ]);
   expect([environment, image]).toEqual([['BMC'], NODE_IMAGE]);
   expect(readFileSync(new URL('../../../Dockerfile', import.meta.url), 'utf8')).toContain(`FROM ${NODE_IMAGE}\n`);
+});
+
+test.each([
+  [{ grafana: 'http://10.0.0.5:3000' }, 'compose', ['grafana']],
+  [{ grafana: 'http://10.0.0.5:3000' }, 'existing', []],
+  [{ prometheus: 'http://localhost:9090', alertmanager: 'https://am.example.org' }, 'compose', ['alertmanager']],
+  [{ rackwatch: 'http://mon.example.org:9947' }, 'compose', []],
+  [{ rackwatch: 'http://10.0.0.6:9947' }, 'existing', ['rackwatch']],
+])('of the links %j for %s, nothing listens at %j', async (links, setup, keys) => {
+  const { stdout } = await configure(createFolder({ links }).file, '--for', setup);
+  expect(stdout.match(/(?<=^! links\.)\w+/gm) ?? []).toEqual(keys);
+});
+
+test('the label of our alerts appears with --for existing, and then stays', async () => {
+  const { file, read } = createFolder({ notify });
+  const labelled = [];
+  for (const setup of ['compose', 'existing', 'compose']) {
+    await configure(file, '--for', setup);
+    labelled.push(read('alerts/rules/ceph.yml').includes('ruleset: rackwatch'));
+  }
+  expect(labelled).toEqual([false, true, true]);
+});
+
+test('a login in the address of a receiver is used, and is in no file that all users can read', async () => {
+  const { file, folder, read } = createFolder({
+    notify: receiversOf(['pagerduty', 'telegram'], 'https://me:tr0ub4dor@192.0.2.1'),
+  });
+  await configure(file);
+  const withLogin = listFiles(folder).filter((path) => path !== 'rackwatch.yaml' && read(path).includes('tr0ub4dor'));
+  expect(withLogin).toContain('alerts/alertmanager.yml');
+  expect(withLogin.filter((path) => statSync(join(folder, path)).mode & 0o004)).toEqual([]);
+});
+
+test('Prometheus gets the password of rackwatch in each setup', async () => {
+  const { file, folder, read } = createFolder({ web_config_file: 'web.yml' });
+  writeFileSync(join(folder, 'web.yml'), '{}');
+  writeFileSync(join(folder, 'secrets/web.password'), SECRET);
+  const { stdout } = await configure(file, '--for', 'existing');
+  expect(stdout).toMatch(/rackwatch\.password (\S+)\n.*password_file: \1\n/s);
+  expect(stdout).not.toContain('web_config_file');
+  const path = parse(read('alerts/prometheus.yml')).scrape_configs[0].basic_auth.password_file;
+  const root = createDebianRoot('0.28.1');
+  configureDebian(loadConfig(file, sources, insights), root);
+  expect([read(`alerts/${path}`), readFileSync(join(root, 'etc/prometheus', path), 'utf8')]).toEqual([SECRET, SECRET]);
+  expect(parse(read('compose.yaml')).services.prometheus.group_add).toEqual([String(statSync(folder).gid)]);
+});
+
+test('implicit TLS on another port names the Alertmanager that it needs', async () => {
+  const { file } = createFolder({
+    notify: [{ mail: { ...notify[0]?.mail, server: '192.0.2.1:2465', tls: 'implicit' } }],
+  });
+  const need = 'notify: mail: implicit TLS needs port 465, or Alertmanager 0.31 or newer';
+  expect(await runCommand('check', '--config', file)).toMatchObject({ code: 0, stdout: expect.stringContaining(need) });
+  expect(() => configureDebian(loadConfig(file, sources, insights), createDebianRoot('0.28.1'))).toThrow(need);
 });
 
 describe('the packages of Debian', () => {

@@ -36,6 +36,7 @@ export function createFolder(settings: object, base = 'https://192.0.2.1') {
     writeFileSync(join(folder, 'secrets', name), `${base}/${name}/${SECRET}\n`, { mode: 0o600 });
   const file = join(folder, 'rackwatch.yaml');
   const common = {
+    listen: '10.0.0.5:9947',
     links: { rackwatch: 'http://10.0.0.5:9947' },
     sources: { ceph: { managers: ['http://192.0.2.1:9283'] } },
   };
@@ -65,3 +66,7 @@ export function createDebianRoot(alertmanagerVersion: string): string {
   writeFileSync(join(root, 'etc/group'), `prometheus:x:${process.getgid?.()}:\n`);
   return root;
 }
+
+/** The receivers of these kinds. */
+export const receiversOf = (kinds: readonly string[], base = 'https://192.0.2.1') =>
+  allReceivers(base).filter((entry) => kinds.some((kind) => kind in entry));

@@ -10,6 +10,7 @@ import { slowdown } from './slowdown.ts';
 /** An alert in the format of Alertmanager's API. */
 export interface HeldAlert {
   readonly labels: Readonly<Record<string, string>>;
+  readonly receivers: readonly { readonly name: string }[];
   readonly status: {
     readonly state: 'active' | 'suppressed' | 'unprocessed';
     readonly inhibitedBy: readonly string[];
@@ -37,18 +38,27 @@ interface Options {
   /** `peer` addresses of the mesh. */
   readonly peers?: readonly string[];
   /** CA certificate of the mail server in PEM. */
-  readonly caFile: string;
+  readonly caFile?: string;
+  /** Replaces the flags of the mesh. */
+  readonly flags?: readonly string[];
 }
 
 /**
  * Starts Debian's Alertmanager. Within a mesh, an Alertmanager waits for the preceding ones before it sends
  * notifications.
  */
-export async function startAlertmanager({ caFile, file, lab, peers = [], port }: Options): Promise<Alertmanager> {
+export async function startAlertmanager({
+  caFile = '',
+  file,
+  flags,
+  lab,
+  peers = [],
+  port,
+}: Options): Promise<Alertmanager> {
   const data = mkdtempSync(join(tmpdir(), 'rackwatch-alertmanager-'));
   const url = `http://127.0.0.1:${port}`;
   const peer = `127.0.0.1:${await freePort()}`;
-  const mesh = [
+  const mesh = flags ?? [
     `--cluster.listen-address=${peer}`,
     `--cluster.peer-timeout=${3 * slowdown}s`,
     '--cluster.settle-timeout=2s',

@@ -12,10 +12,14 @@ export interface SunkRequest {
 /** Slack and Telegram expect `ok`, and Telegram also the sent message. */
 const ANSWER = JSON.stringify({ ok: true, result: { message_id: 1, chat: { id: 1 } } });
 
-/** Accepts and records every request. */
+/** Records and accepts every request, unless `faults` has the first part of its path. */
 export async function openHttpSink(host = '127.0.0.1') {
   const requests: SunkRequest[] = [];
+  const faults = new Map<string, number | 'hangs'>();
   const server = createServer(async (request, response) => {
+    const fault = faults.get(request.url?.split('/')[1] ?? '');
+    if (fault === 'hangs') return;
+    if (fault) return void response.writeHead(fault, { connection: 'close' }).end();
     requests.push({ url: request.url ?? '', authorization: request.headers.authorization, body: await text(request) });
     response.writeHead(200, { 'content-type': 'application/json', connection: 'close' }).end(ANSWER);
   });
@@ -23,6 +27,7 @@ export async function openHttpSink(host = '127.0.0.1') {
   return {
     url: `http://${host}:${(server.address() as AddressInfo).port}`,
     requests,
+    faults,
     close: () => void server.close(),
   };
 }

@@ -50,6 +50,8 @@ interface Options {
   readonly password: string;
   /** Address of the mail server; loopback by default. */
   readonly host?: string;
+  /** Port on which the mail server starts with TLS instead of STARTTLS. */
+  readonly tlsPort?: number;
 }
 
 export async function openInbox(options: Options): Promise<Inbox> {
@@ -80,7 +82,7 @@ export async function openInbox(options: Options): Promise<Inbox> {
   });
   // Otherwise, Alertmanager may send a request while Node closes the idle connection.
   http.keepAliveTimeout = 0;
-  const smtpPort = await listen(smtp.server as unknown as Server, options.host);
+  const smtpPort = await listen(smtp.server as unknown as Server, options.host, options.tlsPort);
   const httpPort = await listen(http);
   return {
     smtpPort,
@@ -102,10 +104,11 @@ export async function openInbox(options: Options): Promise<Inbox> {
   };
 }
 
-function mailServer({ certificate, key, password, user }: Options, mails: Mail[]): SMTPServer {
+function mailServer({ certificate, key, password, tlsPort, user }: Options, mails: Mail[]): SMTPServer {
   return new SMTPServer({
     cert: certificate,
     key,
+    secure: tlsPort !== undefined,
     authOptional: false,
     onAuth: (auth, session, done) => {
       const isAuthenticated = session.secure && auth.username === user && auth.password === password;
@@ -130,9 +133,9 @@ function mailServer({ certificate, key, password, user }: Options, mails: Mail[]
   });
 }
 
-function listen(server: Server, host = '127.0.0.1'): Promise<number> {
+function listen(server: Server, host = '127.0.0.1', port = 0): Promise<number> {
   return new Promise((resolve, reject) => {
     server.on('error', reject);
-    server.listen(0, host, () => resolve((server.address() as AddressInfo).port));
+    server.listen(port, host, () => resolve((server.address() as AddressInfo).port));
   });
 }

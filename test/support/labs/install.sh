@@ -40,7 +40,7 @@ newer_releases_of() {
     services) echo services13 ;;
     # Only these parts of `.ci/run explore` use sid and experimental.
     bench) echo frr103 services13 sid ;;
-    releases) echo ceph20 frr107 incus75 sid ;;
+    releases) echo ceph20 frr107 incus75 trixie sid ;;
   esac
 }
 

@@ -15,6 +15,9 @@ export const newestSchemas = join(newestFolder, 'root', 'usr', 'share', 'ovn');
 
 const newest = (names: string): string => names.replaceAll(/\S+/g, (name) => join(newestPrograms, name));
 
+/** Debian 12 has no ntfy, so the oldest one is that of Debian 13. */
+export const ntfyPrograms = [...new Set([join(folderOf('trixie'), 'bin', 'ntfy'), newest('ntfy')])];
+
 /** A peer of the benchmarks. */
 const exporter = (name: string): string => join(folderOf('sid'), 'bin', `prometheus-${name}-exporter`);
 
@@ -62,6 +65,7 @@ const binaries = {
   'victoria metrics': 'victoria-metrics vmalert',
   alertmanager: 'prometheus promtool prometheus-alertmanager amtool',
   'newest alertmanager': newest('prometheus promtool prometheus-alertmanager amtool'),
+  'newest ntfy': ntfyPrograms.join(' '),
   'newest compose': newest('docker-compose'),
   'newest ovn': `${newestSchemas}/ovn-nb.ovsschema ${newestSchemas}/ovn-sb.ovsschema`,
   'debian package': `${tree('systemd13', 'usr/lib/systemd/systemd')} dh dpkg-buildpackage lintian`,

@@ -1,5 +1,5 @@
 #!/bin/bash
-# newest.sh SUITE: downloads Prometheus, Alertmanager, Compose and OVN of trixie or sid, and the exporters of sid, to
+# newest.sh SUITE: downloads Prometheus, Alertmanager, ntfy, Compose and OVN of trixie or sid, and the exporters of sid, to
 # ${TMPDIR:-/tmp}/rackwatch-lab/SUITE: `bin` contains the programs, `root` all packages (used for the schemas of OVN),
 # and `versions` the versions. The programs need at most the C library of Debian 12. Does not install anything or change
 # apt's lists and caches. Remove the folder to download them again.
@@ -7,14 +7,14 @@ set -euo pipefail
 suite=${1:-}
 [[ $suite =~ ^(trixie|sid)$ ]] || { echo 'usage: newest.sh trixie|sid' >&2; exit 2; }
 newest=${TMPDIR:-/tmp}/rackwatch-lab/$suite
-packages=(prometheus promtool prometheus-alertmanager docker-compose ovn-central)
-programs=(usr/bin/{prometheus,promtool,prometheus-alertmanager,amtool} usr/libexec/docker/cli-plugins/docker-compose)
+packages=(prometheus promtool prometheus-alertmanager ntfy docker-compose ovn-central)
+programs=(usr/bin/{prometheus,promtool,prometheus-alertmanager,amtool,ntfy} usr/libexec/docker/cli-plugins/docker-compose)
 if [ "$suite" = sid ]; then
   packages+=(prometheus-{frr,ipmi,snmp}-exporter)
   programs+=(usr/bin/prometheus-{frr,ipmi,snmp}-exporter)
 fi
 
-if [ -e "$newest/versions" ]; then
+if (cd "$newest/bin" && ls "${programs[@]##*/}") &>/dev/null; then
   cat "$newest/versions"
   exit 0
 fi
@@ -44,7 +44,7 @@ for package in "$work"/debs/*.deb; do
 done
 for program in "${programs[@]}"; do
   # Checks that the programs run on this machine.
-  case $program in */docker-compose) version=(version) ;; *) version=(--version) ;; esac
+  case $program in */docker-compose) version=(version) ;; */ntfy) version=(--help) ;; *) version=(--version) ;; esac
   "$work/new/root/$program" "${version[@]}" >/dev/null
   ln -s "../root/$program" "$work/new/bin/${program##*/}"
 done

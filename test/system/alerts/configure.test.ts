@@ -1,27 +1,113 @@
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, test } from 'vitest';
-import { allReceivers, createFolder } from '../../cli/configure/folder.ts';
+import { expect, onTestFinished, test } from 'vitest';
+import { parse, stringify } from 'yaml';
+import type { Rule } from '../../../src/rules/rule.ts';
+import { allReceivers, createFolder, receiversOf } from '../../cli/configure/folder.ts';
+import { openSink, post } from '../../cli/configure/installation.ts';
 import { testConfiguredFiles } from '../../cli/configure/with-alertmanager.ts';
 import { runCommand } from '../../cli/run-command.ts';
-import { describeLab, run } from '../../support/labs/lab.ts';
+import { freePort } from '../../support/free-port.ts';
+import { startAlertmanager } from '../../support/labs/alertmanager.ts';
+import { describeLab, run, until } from '../../support/labs/lab.ts';
 import { programOf } from '../../support/labs/needs.ts';
+import { temporaryFolder } from '../../support/temporary.ts';
 
-describeLab('newest alertmanager', () => {
-  testConfiguredFiles('newest alertmanager');
+const lab = 'newest alertmanager';
+const cluster = 'rack (2)';
 
-  test('amtool accepts the configuration of the container, and the additions only take alerts of this cluster', async () => {
-    const { file, folder } = createFolder({ notify: allReceivers('https://192.0.2.1'), links: { cluster: 'rack 2' } });
-    await runCommand('configure', '--config', file);
-    const amtool = (...args: readonly string[]) => run(programOf('newest alertmanager', 'amtool'), args);
-    expect(await amtool('check-config', join(folder, 'alerts/alertmanager.yml'))).toContain('SUCCESS');
-    const own = join(folder, 'own.yml');
-    const addOwnReceiver = `sed 's/^route:$/&\\n  receiver: mine/; s/^receivers:$/&\\n  - name: mine/' "$0" >"$1"`;
-    await run('sh', ['-c', addOwnReceiver, join(folder, 'alerts/alertmanager-additions.yml'), own]);
-    const route = (cluster: string) =>
-      amtool('config', 'routes', 'test', `--config.file=${own}`, 'severity=info', `cluster="${cluster}"`);
-    expect([await route('rack 2'), await route('other')]).toEqual([
-      expect.stringMatching(/^rackwatch-mail-info$/m),
-      expect.stringMatching(/^mine$/m),
-    ]);
+/** Routes of operators, to the receivers `team` and `oncall`. */
+const ownRoutes = {
+  'only a default receiver': [],
+  'the old syntax': [{ match_re: { severity: 'critical|none' }, receiver: 'oncall', continue: true }],
+  'a tree for each cluster': [
+    { matchers: [`cluster="${cluster}"`], routes: [{ matchers: ['alertname="Watchdog"'], receiver: 'oncall' }] },
+  ],
+};
+
+/** The operator's alerts. They look like ours, like the targets of our inhibition rules, and like their sources. */
+const ownAlerts = [
+  { alertname: 'PostgresDown', severity: 'critical' },
+  { alertname: 'BackupLate', severity: 'info', maintenance: 'expected' },
+  { alertname: 'Watchdog', severity: 'none' },
+  { alertname: 'CephOsdDown', severity: 'warning', component: 'ceph' },
+  { alertname: 'CephSilent', severity: 'critical', component: 'ceph' },
+].map((labels) => ({ labels: { ...labels, cluster, job: 'own' } }));
+
+async function startWith(config: object, folder: string) {
+  const file = join(folder, 'alertmanager.yml');
+  writeFileSync(file, stringify(config, { lineWidth: 0 }).replaceAll('/etc/alertmanager', folder));
+  const alertmanager = await startAlertmanager({
+    lab,
+    file,
+    port: await freePort(),
+    flags: ['--cluster.listen-address='],
   });
+  onTestFinished(() => alertmanager.stop());
+  await post(alertmanager, ownAlerts);
+  const statesOf = async (job: string) =>
+    Object.fromEntries(
+      (await alertmanager.alerts())
+        .filter(({ labels }) => labels['job'] === job)
+        .map(({ labels, receivers, status }) => [
+          labels['alertname'],
+          `${status.state} ${receivers.map(({ name }) => name)}`,
+        ]),
+    );
+  return { url: alertmanager.url, statesOf };
+}
+
+describeLab(lab, () => {
+  testConfiguredFiles(lab);
+
+  test('amtool accepts the configuration of the container', async () => {
+    const { file, folder } = createFolder({ notify: allReceivers('https://192.0.2.1') });
+    await runCommand('configure', '--config', file);
+    expect(await run(programOf(lab, 'amtool'), ['check-config', join(folder, 'alerts/alertmanager.yml')])).toContain(
+      'SUCCESS',
+    );
+  });
+
+  test.each(Object.entries(ownRoutes))(
+    'the additions change nothing for an operator with %s',
+    async (_name, routes) => {
+      const [sink, etc] = [await openSink(), temporaryFolder()];
+      const [slack, heartbeat] = receiversOf(['slack', 'heartbeat']);
+      const notify = [{ ...slack, quiet_hours: { from: '22:00', to: '00:00', time_zone: 'UTC' } }, heartbeat];
+      const { file, read } = createFolder({ notify, links: { cluster } }, sink.url);
+      const { stdout } = await runCommand('configure', '--config', file, '--for', 'existing');
+      mkdirSync(join(etc, 'templates'));
+      writeFileSync(join(etc, 'templates/mail.tmpl'), 'mine');
+      for (const command of stdout.match(/install .*\/etc\/alertmanager.*/g) ?? [])
+        await run('sh', ['-c', command.replace('-g prometheus ', '').replace('/etc/alertmanager', etc)]);
+      expect(readFileSync(join(etc, 'templates/mail.tmpl'), 'utf8')).toBe('mine');
+
+      const own = { route: { receiver: 'team', routes }, receivers: [{ name: 'team' }, { name: 'oncall' }] };
+      const added = parse(read('alerts/alertmanager-additions.yml'));
+      const route = { ...own.route, routes: [...added.route.routes, ...routes] };
+      const before = await startWith(own, etc);
+      const after = await startWith({ ...added, route, receivers: [...own.receivers, ...added.receivers] }, etc);
+      const rules = ['rackwatch', 'lxd', 'ceph'].flatMap(
+        (name): Rule[] => parse(read(`alerts/rules/${name}.yml`)).groups[0].rules,
+      );
+      const ours = (alertname: string, labels: object) => ({
+        labels: { ...rules.find(({ alert }) => alert === alertname)?.labels, alertname, job: 'rackwatch', ...labels },
+        startsAt: new Date(Date.now() - 60_000).toISOString(),
+      });
+      await post(after, [
+        ours('Watchdog', {}),
+        ours('MemberOffline', { cluster, absent: 'm1', member: 'm1' }),
+        ours('CephMonitorDown', { cluster, absent: 'm1' }),
+        ours('CephOsdDown', { cluster, absent: 'm2' }),
+      ]);
+      await until(() => sink.bodiesOf('heartbeat')[0] && sink.bodiesOf('slack').join().includes('MemberOffline'), {
+        what: 'our alerts arrive',
+      });
+      expect(await after.statesOf('own')).toEqual(await before.statesOf('own'));
+      expect(await after.statesOf('rackwatch')).toMatchObject({
+        CephMonitorDown: 'suppressed rackwatch-slack-warning',
+        CephOsdDown: 'active rackwatch-slack-warning',
+      });
+    },
+  );
 });
