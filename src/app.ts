@@ -4,7 +4,7 @@ import { configuredInsights, configuredSources, settingsDigests } from './config
 import { listOwnCertificates } from './config/own-certificates.ts';
 import { Reloader, type ReloadOptions } from './config/reloader.ts';
 import type { Config } from './config/schema.ts';
-import { type Clock, systemClock } from './engine/clock.ts';
+import { type Clock, type MonotonicMs, systemClock, type WallMs, wallOffset } from './engine/clock.ts';
 import { describeError } from './engine/errors.ts';
 import { yieldIfNeeded } from './engine/event-loop.ts';
 import { type FactsView, factsView } from './engine/insight.ts';
@@ -70,6 +70,7 @@ export class App {
   readonly #clock: Clock;
   readonly #reloader: Reloader;
   #config: Config;
+  #wallOffset: number;
   #pool: TargetPool;
   #oldPoolsClosed: Promise<unknown> = Promise.resolve();
   readonly #assessment: Assessment;
@@ -78,6 +79,7 @@ export class App {
   constructor(options: AppOptions) {
     this.#options = options;
     this.#clock = options.clock ?? systemClock;
+    this.#wallOffset = wallOffset(this.#clock);
     this.#config = options.config;
     this.demo = options.demo;
     this.log = options.log;
@@ -97,19 +99,19 @@ export class App {
   }
 
   /** Time at which a scrape with this timeout stops waiting for targets, in milliseconds of the monotonic clock. */
-  deadline(timeoutMs = this.#config.scrape_timeout): number {
+  deadline(timeoutMs = this.#config.scrape_timeout): MonotonicMs {
     return this.#clock.monotonic() + Math.max(timeoutMs - RESPONSE_RESERVE_MS, timeoutMs / 2);
   }
 
   /** Reads the targets, updates the state, and returns the metrics text as a list of buffers. */
-  async scrape(deadline: number, filter: TargetFilter = allTargets): Promise<Buffer[]> {
+  async scrape(deadline: MonotonicMs, filter: TargetFilter = allTargets): Promise<Buffer[]> {
     const isSelfOnly = filter.sources.length > 0 && filter.sources.every((name) => name === SELF_SOURCE);
     const views = isSelfOnly ? [] : await this.#pool.scrape(deadline, filter, () => this.#updates.later());
     return this.#render(views, filter);
   }
 
   /** Reads all targets once. Unlike a scrape, it neither updates the state nor suspends `readUnscraped`. */
-  async read(deadline: number): Promise<void> {
+  async read(deadline: MonotonicMs): Promise<void> {
     await this.#pool.read(deadline);
   }
 
@@ -124,16 +126,24 @@ export class App {
     this.#updates.run(() => this.#update());
   }
 
+  /** The time of an assessment. After a step of the wall clock, it first moves the start of every running delay. */
+  #now(): WallMs {
+    const stepMs = wallOffset(this.#clock) - this.#wallOffset;
+    this.#wallOffset += stepMs;
+    if (stepMs !== 0) this.#assessment.followClock(stepMs);
+    return this.#clock.now();
+  }
+
   #update(): void {
     try {
-      this.#assessment.update(this.#pool.views(), this.#clock.now());
+      this.#assessment.update(this.#pool.views(), this.#now());
     } catch (error) {
       this.log.error({ reason: describeError(error) }, 'cannot evaluate the targets');
     }
   }
 
   /** Reads an address that is not a configured target. @throws SourceError if probing it is not allowed */
-  async probe(source: string, address: string, module: string, deadline: number): Promise<Buffer[]> {
+  async probe(source: string, address: string, module: string, deadline: MonotonicMs): Promise<Buffer[]> {
     const view = await this.#pool.probe(source, address, module, deadline);
     const buffer = new SampleBuffer();
     emitTarget(buffer.emit, view);
@@ -166,12 +176,12 @@ export class App {
 
   /** The verdict on the latest results. Changes no state. */
   verdict(): Verdict {
-    return this.#assessment.verdict(this.#pool.views(), this.#clock.now());
+    return this.#assessment.verdict(this.#pool.views(), this.#now());
   }
 
   /** Whether the latest results allow a reboot of the member. @throws SourceError if there is no such member */
   preflight(member: string): Preflight {
-    return this.#assessment.preflight(this.#pool.views(), this.#clock.now(), member);
+    return this.#assessment.preflight(this.#pool.views(), this.#now(), member);
   }
 
   /** Like `preflight`, but confirms a yes with data that are collected after this call. */
@@ -179,7 +189,7 @@ export class App {
     const preliminary = this.preflight(member);
     if (preliminary.answer !== 'yes') return preliminary;
     const { failures, views } = await read();
-    return this.#assessment.preflight(views, this.#clock.now(), member, failures);
+    return this.#assessment.preflight(views, this.#now(), member, failures);
   }
 
   /** Reads the sources that a preflight needs, regardless of `min_age`. */
@@ -201,11 +211,11 @@ export class App {
   }
 
   failureImpact(): FailureImpact {
-    return this.#assessment.failureImpact({ facts: this.facts(), nowMs: this.#clock.now() });
+    return this.#assessment.failureImpact({ facts: this.facts(), nowMs: this.#now() });
   }
 
   deriveInsights(): Promise<readonly InsightResult[]> {
-    return this.#assessment.deriveInsights({ facts: this.facts(), nowMs: this.#clock.now() });
+    return this.#assessment.deriveInsights({ facts: this.facts(), nowMs: this.#now() });
   }
 
   /** Whether every configured target has been read at least once. If not, reads the targets and checks again. */
@@ -272,7 +282,7 @@ export class App {
       filter.targets.length === 0 && (filter.sources.length === 0 || filter.sources.includes(SELF_SOURCE));
     if (!includesSelf) this.#updates.soon();
     // The checks and the insights get the same list of views, because the facts are cached per list.
-    const [allViews, nowMs] = [this.#pool.views(), this.#clock.now()];
+    const [allViews, nowMs] = [this.#pool.views(), this.#now()];
     const evaluation = includesSelf ? this.#updates.run(() => this.#assessment.update(allViews, nowMs)) : undefined;
     const conclusions = evaluation && {
       verdict: evaluation.verdict,

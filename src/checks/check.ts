@@ -1,3 +1,4 @@
+import { type WallMs } from '../engine/clock.ts';
 import type { ClusterPart, SourceProfile } from '../engine/cluster-part.ts';
 import type { FactsOf, FactsView, HasSeen, TargetFacts } from '../engine/insight.ts';
 import { merge } from '../engine/merge.ts';
@@ -41,7 +42,7 @@ export interface WatchedTarget {
 
 export interface CheckInput {
   readonly facts: FactsView;
-  readonly nowMs: number;
+  readonly nowMs: WallMs;
   readonly targets: readonly WatchedTarget[];
   /** The layers that the cluster uses, and whether a source reads them. */
   readonly layers: readonly Layer[];

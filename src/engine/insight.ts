@@ -1,3 +1,4 @@
+import { type WallMs } from './clock.ts';
 import type { z } from 'zod';
 import { listAt } from './list-at.ts';
 import type { Emit, Metric } from './metric.ts';
@@ -46,7 +47,7 @@ export type HasSeen = (thing: Readonly<Record<'source' | 'target' | 'kind' | 'na
 export interface InsightInput<Config = unknown> {
   readonly facts: FactsView;
   readonly emit: Emit;
-  readonly nowMs: number;
+  readonly nowMs: WallMs;
   /** Whether rackwatch has ever seen an object, such as a power supply. Absent if there is no state file. */
   readonly hasSeen?: HasSeen | undefined;
   /** Configuration of the insight. Empty if the insight has no `configSchema`. */

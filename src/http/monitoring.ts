@@ -42,8 +42,8 @@ export class MonitoringReader {
   /** Returns the last result, and starts a refresh in the background at most once a minute. */
   read(nowMs: number): MonitoringData {
     this.#updateClients();
-    if (nowMs - this.#requestedAtMs >= REFRESH_INTERVAL_MS) {
-      this.#requestedAtMs = nowMs;
+    if (performance.now() - this.#requestedAtMs >= REFRESH_INTERVAL_MS) {
+      this.#requestedAtMs = performance.now();
       void this.refresh(nowMs);
     }
     return this.#result;

@@ -50,6 +50,12 @@ export class Usage {
     if (Math.abs(nowMs - this.#prunedAtMs) >= PRUNE_INTERVAL_MS) this.#prune(facts, nowMs);
   }
 
+  /** Starts all rates anew, so that none is divided by a time that includes a step of the clock. */
+  interrupt(): void {
+    for (const round of this.#rounds.values()) interruptRest(round);
+    this.#rounds.clear();
+  }
+
   /** Undefined if the value is not known at present. */
   now(measure: Measure, id: string): number | undefined {
     const value = this.#series.get(measure)?.get(id)?.current;

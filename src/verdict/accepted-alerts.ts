@@ -9,11 +9,15 @@ const HOLD_MS = 3_600_000;
 
 /** Tracks the series of alerts that must not fire, because all findings that they report are accepted. */
 export class AcceptedAlerts {
-  readonly #series = new Map<string, AcceptedSeries & { readonly untilMs: number }>();
+  readonly #series = new Map<string, AcceptedSeries & { readonly untilMs: number; heldUntilMs: number }>();
 
   get series(): readonly AcceptedSeries[] {
     return [...this.#series.values()];
   }
+
+  followClock(stepMs: number): void {
+for (const series of this.#series.values()) series.heldUntilMs += stepMs;
+}
 
   update(findings: readonly DatedFinding[], input: CheckInput): void {
     if (this.#series.size === 0 && findings.every(({ acceptedUntilMs }) => acceptedUntilMs === undefined)) return;
@@ -21,10 +25,10 @@ export class AcceptedAlerts {
     for (const [key, { alert, findings: reported, labels }] of seriesOfFindings(findings, input)) {
       const untilMs = reported.reduce(
         (until, { acceptedUntilMs = 0 }) => Math.min(until, acceptedUntilMs),
-        nowMs + HOLD_MS,
+Number.POSITIVE_INFINITY,
       );
-      this.#series.set(key, { alert, labels, untilMs });
+      this.#series.set(key, { alert, labels, untilMs, heldUntilMs: nowMs + HOLD_MS });
     }
-    for (const [key, { untilMs }] of this.#series) if (untilMs <= nowMs) this.#series.delete(key);
+    for (const [key, { heldUntilMs, untilMs }] of this.#series) if (Math.min(untilMs, heldUntilMs) <= nowMs) this.#series.delete(key);
   }
 }

@@ -19,7 +19,7 @@ import { survival } from '../insights/survival.ts';
 import { membersByName } from '../model/index-of-members.ts';
 import { listLayers } from '../model/layers.ts';
 import type { FailureImpact } from '../model/next-failure/next-failure.ts';
-import { type Progress, trackProgress } from '../model/progress.ts';
+import { type Progress, shiftProgress, trackProgress } from '../model/progress.ts';
 import type { RedundancyRow } from '../model/redundancy/row.ts';
 import { redundancyRows } from '../model/redundancy.ts';
 import { routeFaults } from '../model/routes.ts';
@@ -36,7 +36,7 @@ import { LastVerdict } from './last-verdict.ts';
 import { type Preflight, preparePreflight } from './preflight/preflight.ts';
 import { RebootAnswers } from './reboot-answers.ts';
 import { type Evaluation, Records } from './records.ts';
-import { computeVerdict, findingsOf, type Verdict } from './verdict.ts';
+import { computeVerdict, findingsOf, type PreviousVerdict, shiftVerdict, type Verdict } from './verdict.ts';
 
 export interface AssessmentSettings {
   readonly insights: readonly ConfiguredInsight[];
@@ -71,7 +71,7 @@ export class Assessment {
   readonly #verdictFile: LastVerdict;
   readonly #writesStateFile: boolean;
   #settings: AssessmentSettings;
-  #previousVerdict: Verdict | undefined;
+  #previousVerdict: PreviousVerdict | undefined;
   #progress: Progress = new Map();
 
   constructor(settings: AssessmentSettings, options: AssessmentOptions) {
@@ -88,6 +88,15 @@ export class Assessment {
   configure(settings: AssessmentSettings): void {
     this.#settings = settings;
     this.#expectations.configure(settings.expectations);
+  }
+
+  /** Keeps all ages as they are after a step of the wall clock. The start times are shown and stored, so they are wall times. */
+  followClock(stepMs: number): void {
+    this.#previousVerdict &&= shiftVerdict(this.#previousVerdict, stepMs);
+    this.#progress = shiftProgress(this.#progress, stepMs);
+    this.acceptedAlerts.followClock(stepMs);
+    this.records.history.followClock(stepMs);
+    this.records.usage.interrupt();
   }
 
   /** The verdict that `update` would reach now. */

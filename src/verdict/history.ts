@@ -56,6 +56,17 @@ export class VerdictHistory {
     for (const part of verdict.unwatched) if (this.#spans.has(part)) this.#addState(part, { state: 'unknown' }, nowMs);
   }
 
+  /** What still lasts keeps its duration. What has ended keeps its times, unless they would come after that. */
+  followClock(stepMs: number): void {
+    this.#log.followClock(stepMs);
+    for (const [scope, spans] of this.#spans) {
+      const last = spans.pop();
+      if (!last) continue;
+      const fromMs = Math.max(0, last.fromMs + stepMs);
+      this.#spans.set(scope, [...spans.filter((span) => span.fromMs < fromMs), { ...last, fromMs }]);
+    }
+  }
+
   /** Sorted by time, oldest first. The last span lasts until now. */
   of(subject: HistoryScope): readonly Span[] {
     return this.#spans.get(subject) ?? [];

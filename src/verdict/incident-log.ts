@@ -25,6 +25,8 @@ interface OpenEntry {
   entry: LogEntry;
   /** Keys of all its findings at the last update. */
   keys: ReadonlySet<string>;
+  /** Its start is from the clock of an earlier process. */
+  readonly isRestored?: true;
 }
 
 export const MAX_ENTRIES = 500;
@@ -55,7 +57,13 @@ export class IncidentLog {
   restore(entries: readonly LogEntry[]): void {
     this.#ended = [...this.#ended, ...entries.filter(({ toMs }) => toMs !== undefined)];
     for (const entry of entries)
-      if (entry.toMs === undefined) this.#open.push({ entry, keys: new Set(entry.causeKeys) });
+      if (entry.toMs === undefined) this.#open.push({ entry, keys: new Set(entry.causeKeys), isRestored: true });
+  }
+
+  followClock(stepMs: number): void {
+    this.#absences.changedAtMs += stepMs;
+    for (const open of this.#open)
+      if (!open.isRestored) open.entry = { ...open.entry, fromMs: Math.max(0, open.entry.fromMs + stepMs) };
   }
 
   /** @param endMs the end of the incidents that are gone. Undefined while unread targets may still report them. */

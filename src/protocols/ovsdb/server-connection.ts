@@ -128,8 +128,8 @@ export class ServerConnection {
 
   /** A server loads a renewed certificate without closing its sessions, so only a new connection shows it. */
   #refreshCertificate(): void {
-    const nowMs = Date.now();
-    const expiresSoon = this.certificate && this.certificate.expiresAt * 1000 - nowMs < CERTIFICATE_WATCH_MS;
+    const nowMs = performance.now();
+    const expiresSoon = this.certificate && this.certificate.expiresAt * 1000 - Date.now() < CERTIFICATE_WATCH_MS;
     if (!expiresSoon || nowMs - this.#certificateReadAtMs < CERTIFICATE_MAX_AGE_MS) return;
     this.#certificateReadAtMs = nowMs;
     const read = (stream: Duplex) => {
@@ -181,7 +181,7 @@ export class ServerConnection {
     const serverReplica = new Replica(serverTables);
     const stream = await connect(withTimeout(this.#stop.signal, answerTimeoutMs));
     this.certificate = readCertificate(stream);
-    this.#certificateReadAtMs = Date.now();
+    this.#certificateReadAtMs = performance.now();
     const session = new Session(stream, {
       answerTimeoutMs,
       idleMs: IDLE_MS,

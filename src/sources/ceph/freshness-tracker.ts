@@ -1,3 +1,4 @@
+import { type MonotonicMs } from '../../engine/clock.ts';
 import { type Evaluation, evaluate } from './evaluate.ts';
 import type { BannerObservation, CommitObservation, Observations, PageObservation } from './observations.ts';
 
@@ -9,7 +10,7 @@ interface Commits {
 /** Data of one cycle. */
 export interface CycleData extends Pick<Observations, 'ports' | 'monitor'> {
   /** Current time on the monotonic clock. */
-  readonly nowMs: number;
+  readonly nowMs: MonotonicMs;
   readonly pages: readonly (Pick<PageObservation, 'manager' | 'activeManager' | 'standbys' | 'quorum' | 'collections'> &
     Commits)[];
   readonly banners: readonly Pick<BannerObservation, 'monitor' | 'reachable'>[];
@@ -68,7 +69,7 @@ export class FreshnessTracker {
     return { ...evaluation, freshAtMs: this.#freshAtMs };
   }
 
-  #observePage({ commits: _, ...page }: CycleData['pages'][number], nowMs: number): PageObservation {
+  #observePage({ commits: _, ...page }: CycleData['pages'][number], nowMs: MonotonicMs): PageObservation {
     const { collections, manager } = page;
     if (collections === undefined) return { ...page, hasIncreased: false, isIncreasing: true };
     const counter = updateCounter(this.#collections.get(manager), collections, nowMs, true);
@@ -78,7 +79,7 @@ export class FreshnessTracker {
     return { ...page, hasIncreased, isIncreasing: unchangedMs === 0, unchangedMs, periodMs: median(periods) };
   }
 
-  #observeBanner({ monitor, reachable }: CycleData['banners'][number], nowMs: number): BannerObservation {
+  #observeBanner({ monitor, reachable }: CycleData['banners'][number], nowMs: MonotonicMs): BannerObservation {
     const last = this.#banners.get(monitor);
     const sinceMs = last?.reachable === reachable ? last.sinceMs : nowMs;
     this.#banners.set(monitor, { reachable, sinceMs });
@@ -108,7 +109,7 @@ export class FreshnessTracker {
  * @param resetIsIncrease whether a decrease, which indicates a restart, counts as an increase. True for a manager,
  * which has collected since the restart. False for a monitor, which may have had no quorum since the restart.
  */
-function updateCounter(last: Counter | undefined, value: number, nowMs: number, resetIsIncrease: boolean): Counter {
+function updateCounter(last: Counter | undefined, value: number, nowMs: MonotonicMs, resetIsIncrease: boolean): Counter {
   if (!last) return { value, changedAtMs: nowMs, hasIncreased: false, periods: [] };
   if (value === last.value) return last;
   if (value < last.value) return { value, changedAtMs: nowMs, hasIncreased: resetIsIncrease, periods: last.periods };

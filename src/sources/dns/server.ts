@@ -1,3 +1,4 @@
+import { type MonotonicMs } from '../../engine/clock.ts';
 import { randomBytes } from 'node:crypto';
 import { askDns, askDnsByTcp, type TimedAnswer } from '../../protocols/dns/ask.ts';
 import type { DnsQuestion, SignatureValidity } from '../../protocols/dns/message.ts';
@@ -81,7 +82,7 @@ export class DnsClient {
   }
 
   /** Tests TCP and recursion. Never rejects. */
-  async testCapabilities(signal: AbortSignal, nowMs: number): Promise<Capabilities> {
+  async testCapabilities(signal: AbortSignal, nowMs: MonotonicMs): Promise<Capabilities> {
     if (this.#lastTest && isFresh(this.#lastTest.testedAtMs, nowMs)) return this.#lastTest.capabilities;
     const [answersTcp, resolvesUncached] = await Promise.all([this.#testTcp(signal), this.#testRecursion(signal)]);
     const capabilities = { answersTcp, ...(resolvesUncached === undefined ? {} : { resolvesUncached }) };
@@ -121,7 +122,7 @@ export class DnsClient {
   }
 
   /** Returns the DS records of signed zones, by zone name. Never rejects. */
-  async readDelegations(signal: AbortSignal, nowMs: number): Promise<ReadonlyMap<string, Delegation>> {
+  async readDelegations(signal: AbortSignal, nowMs: MonotonicMs): Promise<ReadonlyMap<string, Delegation>> {
     const recurse = this.server.role === 'resolver';
     const delegations = await Promise.all(
       this.server.delegatedZones.map(async (name) => {
@@ -142,8 +143,8 @@ export class DnsClient {
     return new Map(delegations.flat());
   }
 
-  /** Adds the current serial of a zone to its history. */
-  recordSerial(domain: string, serial: number, nowMs: number): ZoneSerial {
+  /** Adds the current serial of a zone to its history, whose times are monotonic. */
+  recordSerial(domain: string, serial: number, nowMs: MonotonicMs): ZoneSerial {
     const previous = this.#serials.get(domain);
     if (previous?.serial === serial) return previous;
     const current = { serial, sinceMs: nowMs };
@@ -153,7 +154,7 @@ export class DnsClient {
   }
 }
 
-const isFresh = (timeMs: number, nowMs: number): boolean => nowMs >= timeMs && nowMs - timeMs < CACHE_MS;
+const isFresh = (timeMs: number, nowMs: MonotonicMs): boolean => nowMs - timeMs < CACHE_MS;
 
 function addHistory(current: ZoneVersion, { earlier = [], decreasedFrom, ...previous }: ZoneSerial): ZoneSerial {
   const highestSerial = decreasedFrom ?? previous.serial;

@@ -1,3 +1,4 @@
+import { type WallMs } from '../../engine/clock.ts';
 import { defineFacts } from '../../engine/insight.ts';
 import type { CertificateFacts } from '../../protocols/tls/certificate-facts.ts';
 
@@ -31,13 +32,13 @@ export interface OvnFacts {
   /** BFD sessions between logical routers and their next hops. */
   readonly nextHops: readonly NextHopFacts[];
   /** Time at which ovn-northd was first seen stalled, in milliseconds since the epoch. Absent if it has caught up. */
-  readonly northdStalledSinceMs: number;
+  readonly northdStalledSinceMs: WallMs;
   /** Time of the last read that found a new or deleted network, forward or load balancer. */
-  readonly lastChangeAtMs: number;
+  readonly lastChangeAtMs: WallMs;
   /** Set while changes are waiting that were already waiting at the first read, so that their age is unknown. */
   readonly hasChangesOfUnknownAge: true;
   /** Members whose ovn-controller has not bound new ports of Incus in time. */
-  readonly stalledControllers: readonly { readonly member: string; readonly sinceMs: number }[];
+  readonly stalledControllers: readonly { readonly member: string; readonly sinceMs: WallMs }[];
   /** Time at which ovn-northd last wrote a configuration to the southbound database, in seconds since the epoch. */
   readonly newestConfigAtSeconds: number;
   /** Tunnels of each member whose Open vSwitch is monitored. */

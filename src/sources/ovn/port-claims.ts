@@ -1,3 +1,4 @@
+import { type MonotonicMs } from '../../engine/clock.ts';
 import { lxdExternalId, memberOf, parseInstancePort } from './lxd-names.ts';
 import type { Northbound } from './northbound.ts';
 import type { Southbound } from './southbound.ts';
@@ -45,7 +46,7 @@ export class PortClaims {
   readonly #timers = new Map<string, StallTimer>();
 
   /** Returns the result of the `StallTimer` of each member that has had a port. */
-  update(requests: readonly PortRequest[], nowMs: number) {
+  update(requests: readonly PortRequest[], nowMs: MonotonicMs) {
     const progressed = requests === this.#lastRequests ? new Set() : this.#compare(requests);
     this.#lastRequests = requests;
     return [...this.#timers].map(([member, timer]) => {

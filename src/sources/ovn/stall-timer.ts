@@ -1,3 +1,4 @@
+import { type MonotonicMs } from '../../engine/clock.ts';
 import { MAX_CHANGE_DELAY_MS } from './facts.ts';
 
 /**
@@ -9,7 +10,7 @@ export class StallTimer {
   #sinceMs = new Map<string, number | undefined>();
 
   /** Returns the items that count, and since when the oldest one has been waiting. */
-  update(waiting: readonly string[], hasProgressed: boolean, nowMs: number) {
+  update(waiting: readonly string[], hasProgressed: boolean, nowMs: MonotonicMs) {
     const previous = this.#sinceMs;
     const sinceOf = (item: string) => (!previous.has(item) ? nowMs : hasProgressed ? undefined : previous.get(item));
     this.#sinceMs = new Map(waiting.map((item) => [item, sinceOf(item)]));

@@ -1,3 +1,4 @@
+import { type MonotonicMs } from '../../engine/clock.ts';
 import type { KnownThing } from '../../model/inventories/things.ts';
 
 type ThingKey = Pick<KnownThing, 'source' | 'target' | 'kind' | 'name'>;
@@ -21,7 +22,7 @@ export class MissingTimer {
   }
 
   /** Adds the time since the last call to all things that are still missing. */
-  update(things: Iterable<KnownThing>, monotonicMs: number): void {
+  update(things: Iterable<KnownThing>, monotonicMs: MonotonicMs): void {
     const elapsedMs = Math.max(0, monotonicMs - (this.#lastUpdateMs ?? monotonicMs));
     this.#lastUpdateMs = monotonicMs;
     const periods = new Map<string, MissingPeriod>();

@@ -1,3 +1,4 @@
+import { type MonotonicMs } from '../../engine/clock.ts';
 import type { Logger } from 'pino';
 import { describeError } from '../../engine/errors.ts';
 import { readOrMoveAside } from '../versioned-file.ts';
@@ -61,7 +62,7 @@ export class StateStore {
     this.#savedMissingCount = memory.missing().length;
   }
 
-  saveIfDue(file: string | undefined, content: StateContent, monotonicMs: number): void {
+  saveIfDue(file: string | undefined, content: StateContent, monotonicMs: MonotonicMs): void {
     this.#file = file;
     if (!this.#isWriter || file === undefined || this.#pendingSave) return;
     const isChanged = file !== this.#savedFile || content.memory.changeCount !== this.#savedChangeCount;

@@ -73,11 +73,15 @@ describeLab(['ovsdb', 'key tools'], () => {
     };
     await until(async () => (await read()).isRead, { what: 'the certificate is read' });
     expect((await read()).isExpiring).toBe(false);
+    let skippedMs = 0;
+    const realNow = performance.now.bind(performance);
+    const monotonic = vi.spyOn(performance, 'now').mockImplementation(() => realNow() + skippedMs);
+    onTestFinished(() => monotonic.mockRestore());
     vi.useFakeTimers({ toFake: ['Date'], now: Date.now() + 12 * 86_400_000 });
     await until(async () => (await read()).isExpiring, { what: 'the renewal is overdue' });
     await issue('server', '/O=MicroOVN/OU=ovnnb/CN=m1', 730);
     const isRenewed = async () => {
-      vi.setSystemTime(Date.now() + 3_600_000);
+      skippedMs += 3_600_000;
       const { isExpiring, isRead } = await read();
       return isRead && !isExpiring;
     };

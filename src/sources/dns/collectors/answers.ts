@@ -1,3 +1,5 @@
+import { type ZoneSerial } from '../facts.ts';
+import { type Clock, toWall } from '../../../engine/clock.ts';
 import { codeOf, SourceError } from '../../../engine/errors.ts';
 import { merge } from '../../../engine/merge.ts';
 import { type Emit, emitKnown, gauge, info } from '../../../engine/metric.ts';
@@ -50,8 +52,8 @@ export const answers: Collector<DnsClient, DnsFacts> = {
     if (address === '') throw new SourceError('not_found', `LXD reports no address for ${name}`);
     const [replies, capabilities, delegations] = await Promise.all([
       client.queryAll(signal),
-      client.testCapabilities(signal, clock.now()),
-      client.readDelegations(signal, clock.now()),
+      client.testCapabilities(signal, clock.monotonic()),
+      client.readDelegations(signal, clock.monotonic()),
     ]);
     const responses = replies.flatMap(({ answer }) => answer ?? []);
     const isUp = responses.length > 0;
@@ -66,7 +68,7 @@ export const answers: Collector<DnsClient, DnsFacts> = {
     const serials = replies.flatMap(({ answer, domain }) =>
       answer?.serial === undefined
         ? []
-        : [[domain, { ...client.recordSerial(domain, answer.serial, clock.now()), primary: answer.primary }] as const],
+        : [[domain, { ...inWallTime(client.recordSerial(domain, answer.serial, clock.monotonic()), clock), primary: answer.primary }] as const],
     );
     return {
       server: {
@@ -104,3 +106,9 @@ function emitReply(reply: Reply, server: Readonly<Record<(typeof serverLabels)[n
   emitKnown(emit, serial, merge(server, { zone: domain }), answer.serial);
   emitKnown(emit, signatureExpiry, merge(server, { zone: domain }), answer.signature?.until);
 }
+
+const inWallTime = (zone: ZoneSerial, clock: Clock): ZoneSerial => ({
+  ...zone,
+  sinceMs: toWall(clock, zone.sinceMs),
+  ...(zone.earlier && { earlier: zone.earlier.map((version) => inWallTime(version, clock)) }),
+});

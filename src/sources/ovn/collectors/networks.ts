@@ -1,3 +1,4 @@
+import { type MonotonicMs, toWall } from '../../../engine/clock.ts';
 import { emitValues, gauge } from '../../../engine/metric.ts';
 import type { OvnClient, OvnCollector } from '../client.ts';
 import { isSharedAcl, lxdExternalId, networkOf, sharedAclOf } from '../lxd-names.ts';
@@ -43,15 +44,15 @@ export const networks: OvnCollector = {
       for (const [action, count] of aclsByAction) emit(aclCount, { network, action }, count);
       for (const [kind, count] of natByKind) emit(natCount, { network, kind }, count);
     }
-    const lastChangeAtMs = trackEdits(client, clock.now());
-    return { networks: tallies, ...(lastChangeAtMs !== undefined && { lastChangeAtMs }) };
+    const editedAt = trackEdits(client, clock.monotonic());
+    return { networks: tallies, ...(editedAt !== undefined && { lastChangeAtMs: toWall(clock, editedAt) }) };
   },
 };
 
 const edits = new WeakMap<OvnClient, { readonly count: number; readonly atMs?: number }>();
 
 /** The rows of the first read are no change. */
-function trackEdits(client: OvnClient, nowMs: number): number | undefined {
+function trackEdits(client: OvnClient, nowMs: MonotonicMs): MonotonicMs | undefined {
   const count = client.networkEdits;
   const previous = edits.get(client);
   if (!previous || previous.count !== count) edits.set(client, { count, ...(previous && { atMs: nowMs }) });

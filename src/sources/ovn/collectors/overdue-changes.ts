@@ -1,3 +1,4 @@
+import { type Clock, toWall } from '../../../engine/clock.ts';
 import { type Emit, gauge } from '../../../engine/metric.ts';
 import type { OvnClient } from '../client.ts';
 import type { OvnFacts } from '../facts.ts';
@@ -27,7 +28,8 @@ export interface Databases {
 type StallFacts = Partial<Pick<OvnFacts, 'northdStalledSinceMs' | 'hasChangesOfUnknownAge' | 'stalledControllers'>>;
 
 /** Follows changes through OVN by their results, which works without sequence numbers. */
-export function collectOverdueChanges(client: OvnClient, databases: Databases, emit: Emit, nowMs: number): StallFacts {
+export function collectOverdueChanges(client: OvnClient, databases: Databases, emit: Emit, clock: Clock): StallFacts {
+const nowMs = clock.monotonic();
   const { changes, requests } = readWork(client, databases);
   const history = histories.get(client) ?? createHistory(client, nowMs);
   histories.set(client, history);
@@ -37,10 +39,10 @@ export function collectOverdueChanges(client: OvnClient, databases: Databases, e
   const controllers = history.claims.update(requests, nowMs);
   for (const { member, overdue: count } of controllers) emit(overduePorts, { member }, count);
   return {
-    ...(sinceMs !== undefined && { northdStalledSinceMs: sinceMs }),
+    ...(sinceMs !== undefined && { northdStalledSinceMs: toWall(clock, sinceMs) }),
     ...(sinceMs === history.firstReadMs && { hasChangesOfUnknownAge: true }),
     stalledControllers: controllers.flatMap((controller) =>
-      controller.overdue > 0 ? [{ member: controller.member, sinceMs: controller.sinceMs ?? nowMs }] : [],
+      controller.overdue > 0 ? [{ member: controller.member, sinceMs: toWall(clock, controller.sinceMs ?? nowMs) }] : [],
     ),
   };
 }

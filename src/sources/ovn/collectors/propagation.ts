@@ -1,3 +1,4 @@
+import { type MonotonicMs, toWall } from '../../../engine/clock.ts';
 import { type Emit, emitKnown, gauge, info } from '../../../engine/metric.ts';
 import type { RowOf } from '../../../protocols/ovsdb/tables.ts';
 import type { OvnClient, OvnCollector } from '../client.ts';
@@ -59,12 +60,11 @@ export const propagation: OvnCollector = {
     if (databases) emitChassisDelays(emit, nbGlobal, databases);
     const version = nbGlobal.options.get('northd_internal_version');
     if (version) emit(northdInfo, { version }, 1);
-    const nowMs = clock.now();
-    const overdue = databases && collectOverdueChanges(client, databases, emit, nowMs);
-    const stalledSinceMs = trackStall(client, nbGlobal, nowMs);
+    const overdue = databases && collectOverdueChanges(client, databases, emit, clock);
+    const stalledSinceMs = trackStall(client, nbGlobal, clock.monotonic());
     return {
       ...overdue,
-      ...(stalledSinceMs === undefined ? {} : { northdStalledSinceMs: stalledSinceMs }),
+      ...(stalledSinceMs === undefined ? {} : { northdStalledSinceMs: toWall(clock, stalledSinceMs) }),
       ...(nbGlobal.sb_cfg_timestamp > 0 ? { newestConfigAtSeconds: nbGlobal.sb_cfg_timestamp / 1000 } : {}),
     };
   },
@@ -73,7 +73,7 @@ export const propagation: OvnCollector = {
 /** The current `sb_cfg` and the time at which it was first seen behind `nb_cfg`. Removed when ovn-northd catches up. */
 const stalls = new WeakMap<OvnClient, { readonly sbCfg: number; readonly sinceMs: number }>();
 
-function trackStall(client: OvnClient, { nb_cfg, sb_cfg }: NbGlobal, nowMs: number): number | undefined {
+function trackStall(client: OvnClient, { nb_cfg, sb_cfg }: NbGlobal, nowMs: MonotonicMs): MonotonicMs | undefined {
   if (nb_cfg <= sb_cfg) stalls.delete(client);
   else if (stalls.get(client)?.sbCfg !== sb_cfg) stalls.set(client, { sbCfg: sb_cfg, sinceMs: nowMs });
   return stalls.get(client)?.sinceMs;

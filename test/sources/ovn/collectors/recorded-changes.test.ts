@@ -29,7 +29,7 @@ function watchDatabases() {
       ...findings.map((one) => `${one.state}: ${one.text}`),
     ];
   };
-  return { client, read };
+  return { client, clock, read };
 }
 
 const stuck = (changes: number) => [
@@ -142,4 +142,12 @@ test('with Incus, the chassis without ports of a host with two is stale', async 
 test('the addresses of a router are read from its ports', async () => {
   const { facts } = await collect('gateways', createClient(healthy));
   expect(facts.routers).toEqual([{ network: 'incus-net3', external: ['198.51.100.10'], internal: ['10.10.1.1'] }]);
+});
+
+test.each([-7_200_000, 7_200_000])('a step of the clock by %d ms does not change when a change is overdue', async (stepMs) => {
+  const { clock, read } = watchDatabases();
+  const waiting = withRow('Logical_Switch', { name: 'incus-net99-ls-int' });
+  await read(waiting);
+  clock.step(stepMs);
+  expect([await read(waiting), await read(waiting)]).toEqual([[], stuck(1)]);
 });
