@@ -1,12 +1,12 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { type DemoRack, startDemoRack } from '../../../src/demo/index.ts';
-import { describeLab, until } from '../../support/labs/lab.ts';
-import type { Page } from '../../support/labs/page.ts';
-import { type Prometheus, startPrometheus } from '../../support/labs/prometheus.ts';
-import { type Rackwatch, startRackwatch } from '../../support/labs/rackwatch.ts';
-import { temporaryFile } from '../../support/temporary.ts';
-import { allBehaviours, type Hostile, startHostile } from './hostile.ts';
+import { type DemoRack, startDemoRack } from '../../../../src/demo/index.ts';
+import { describeLab, until } from '../../../support/labs/lab.ts';
+import type { Page } from '../../../support/labs/page.ts';
+import { type Prometheus, startPrometheus } from '../../../support/labs/prometheus.ts';
+import { type Rackwatch, startRackwatch } from '../../../support/labs/rackwatch.ts';
+import { temporaryFile } from '../../../support/temporary.ts';
+import { allBehaviours, type Hostile, startHostile } from '../hostile.ts';
 
 /** For each source, a family that a working target has. */
 const families = [
