@@ -51,7 +51,7 @@ function findRefusal(request: FastifyRequest, hosts: readonly string[]): Refusal
   // A person may follow a link, such as that to /metrics on the page of Prometheus.
   const isClick = headers['sec-fetch-user'] === '?1' && headers['sec-fetch-dest'] === 'document';
   const causesRead = readingRoutes.has(request.routeOptions.url) && !isClick;
-  if ((isWrite || causesRead) && !isSameOrigin(headers, host))
+  if (((isWrite || causesRead) && !isSameOrigin(headers, host)) || (causesRead && isForeignElement(headers, host)))
     return { status: 403, reason: 'Another web site sent this request: Origin and Host differ.' };
   return undefined;
 }
@@ -83,4 +83,15 @@ function hostnameOf(host: string): string {
 function isSameOrigin({ origin, 'sec-fetch-site': site }: FastifyRequest['headers'], host: string): boolean {
   if (site !== undefined && site !== 'same-origin' && site !== 'none') return false;
   return origin === undefined || /^https?:\/\/(.*)$/.exec(origin)?.[1]?.toLowerCase() === host.toLowerCase();
+}
+
+/**
+ * Over plain HTTP beyond loopback, browsers send no `Sec-Fetch-Site`. Images and scripts of another site then show by a
+ * foreign or hidden `Referer`. A frame cannot be told from a link.
+ */
+function isForeignElement(headers: FastifyRequest['headers'], host: string): boolean {
+  const { accept = '', referer, 'user-agent': agent = '' } = headers;
+  if (headers['sec-fetch-site'] !== undefined || accept.startsWith('text/html')) return false;
+  if (referer !== undefined) return referer.split('/')[2]?.toLowerCase() !== host.toLowerCase();
+  return agent.startsWith('Mozilla/') && headers['accept-language'] !== undefined;
 }

@@ -77,3 +77,15 @@ test.each(['/api/preflight?member=langara', '/metrics', '/probe', '/-/ready'])(
     expect((await server.inject({ url, headers: { 'sec-fetch-site': 'cross-site' } })).statusCode).toBe(403);
   },
 );
+
+const browser = { 'user-agent': 'Mozilla/5.0', 'accept-language': 'en', accept: '*/*', host: '10.0.0.5:9947' };
+
+test.each([
+  [{ ...browser, referer: 'http://other.example.org/' }, 403],
+  [browser, 403],
+  [{ ...browser, referer: 'http://10.0.0.5:9947/servers' }, 200],
+  [{ ...browser, accept: 'text/html,*/*' }, 200],
+  [{ 'user-agent': 'Mozilla/5.0 PowerShell/7.5' }, 200],
+])('over plain HTTP, a read with %j gets %d', async (headers, status) => {
+  expect((await server.inject({ url: '/-/ready', headers })).statusCode).toBe(status);
+});

@@ -191,7 +191,7 @@ test('every item of the rack links to an existing dashboard with valid variables
   for (const { kind, variables = { member: 'abydos' } } of allItems(
     buildRack(app.facts(), app.verdict(), app.assessment.serverMembers),
   )) {
-    expectDashboard(dashboardUrl({ kind, variables }, linksOf({ app })) ?? '', kind);
+    expectDashboard(dashboardUrl({ kind, variables }, { grafana, dashboards: app.dashboards }) ?? '', kind);
     linked.add(kind);
   }
   // Items of the kinds `component` and `finding` only exist during faults.
