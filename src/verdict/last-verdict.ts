@@ -64,6 +64,7 @@ export class LastVerdict {
   /** Keys and states of the findings in the file. */
   #writtenFindings = '';
   #writtenAtMs = 0;
+  #readFile: string | undefined;
   readonly failures: FileFailures;
 
   constructor(log: Logger, isWriter = true) {
@@ -74,6 +75,7 @@ export class LastVerdict {
 
   read(stateFile: string | undefined, nowMs: number): PreviousVerdict | undefined {
     if (stateFile === undefined) return undefined;
+    this.#readFile = stateFile;
     const file = verdictFile(stateFile);
     const stored = readOrMoveAside(file, () => readVersioned(file, fileSchema), this.#log, this.#isWriter);
     if (!stored || Math.abs(nowMs - stored.atMs) >= MAX_AGE_MS) return undefined;
@@ -88,6 +90,8 @@ export class LastVerdict {
       .join('\n');
     const isDue = findings !== this.#writtenFindings || Math.abs(nowMs - this.#writtenAtMs) >= WRITE_INTERVAL_MS;
     if (stateFile === undefined || !isDue) return;
+    // After a reload, an unreadable file at the new path is moved aside too.
+    if (stateFile !== this.#readFile) this.read(stateFile, nowMs);
     this.#writtenFindings = findings;
     this.#writtenAtMs = nowMs;
     const text = JSON.stringify({ atMs: nowMs, verdict: renameFields(verdict, storedNames) });

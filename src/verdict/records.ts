@@ -39,8 +39,8 @@ export class Records {
   /** @param stateFile the history is stored beside it */
   add(result: Result, stateFile: string | undefined): void {
     const { input, verdict, views } = result;
-    const past = this.latest || stateFile === undefined ? undefined : this.#file.read(stateFile);
-    if (past) this.history.restore(past);
+    const past = stateFile === this.#stateFile || stateFile === undefined ? undefined : this.#file.read(stateFile);
+    if (past && !this.latest) this.history.restore(past);
     this.latest = result;
     this.#stateFile = stateFile;
     this.history.add(verdict, input.nowMs);

@@ -78,7 +78,7 @@ type LxdAccess = Partial<z.output<z.ZodObject<typeof lxdAccess>>>;
 
 /** If a router sets one key of a group, it inherits no key of that group from `sources.frr.lxd`. */
 const alternativeKeys = [
-  ['ca_file', 'server_certificate', 'server_fingerprint'],
+  ['ca_file', 'server_name', 'server_certificate', 'server_fingerprint'],
   ['certificate', 'key_file', 'token_file', 'token'],
 ] as const;
 

@@ -51,7 +51,10 @@ export class StateStore {
   load(file: string | undefined): { readonly state: State; readonly periods: readonly MissingPeriod[] } {
     this.#file = file;
     this.#savedFile = file;
-    if (file === undefined) return emptyContent;
+    return file === undefined ? emptyContent : this.#read(file);
+  }
+
+  #read(file: string) {
     const state = readOrMoveAside(file, () => readState(file), this.#log, this.#isWriter);
     const periods = readOrMoveAside(periodFile(file), () => readMissingPeriods(file), this.#log, this.#isWriter);
     return { state: state ?? emptyContent.state, periods: periods ?? [] };
@@ -63,6 +66,8 @@ export class StateStore {
   }
 
   saveIfDue(file: string | undefined, content: StateContent, monotonicMs: MonotonicMs): void {
+    // After a reload, an unreadable file at the new path is moved aside too.
+    if (file !== undefined && file !== this.#file) this.#read(file);
     this.#file = file;
     if (!this.#isWriter || file === undefined || this.#pendingSave) return;
     const isChanged = file !== this.#savedFile || content.memory.changeCount !== this.#savedChangeCount;
