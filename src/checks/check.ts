@@ -1,4 +1,4 @@
-import { type WallMs } from '../engine/clock.ts';
+import type { WallMs } from '../engine/clock.ts';
 import type { ClusterPart, SourceProfile } from '../engine/cluster-part.ts';
 import type { FactsOf, FactsView, HasSeen, TargetFacts } from '../engine/insight.ts';
 import { merge } from '../engine/merge.ts';

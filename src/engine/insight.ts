@@ -1,5 +1,5 @@
-import { type WallMs } from './clock.ts';
 import type { z } from 'zod';
+import type { WallMs } from './clock.ts';
 import { listAt } from './list-at.ts';
 import type { Emit, Metric } from './metric.ts';
 import type { TargetView } from './target.ts';

@@ -38,10 +38,12 @@ export function trackProgress(previous: Progress, facts: FactsView, nowMs: numbe
 }
 
 export const shiftProgress = (progress: Progress, stepMs: number): Progress =>
-  new Map([...progress].map(([name, { changesAtMs, sinceMs, value }]) => [
-    name,
-    { value, sinceMs: sinceMs + stepMs, changesAtMs: changesAtMs.map((atMs) => atMs + stepMs) },
-  ]));
+  new Map(
+    [...progress].map(([name, { changesAtMs, sinceMs, value }]) => [
+      name,
+      { value, sinceMs: sinceMs + stepMs, changesAtMs: changesAtMs.map((atMs) => atMs + stepMs) },
+    ]),
+  );
 
 function readValues(facts: FactsView): readonly (readonly [ValueName, string | number | undefined])[] {
   const ceph = facts.of(cephFacts)[0]?.facts ?? {};

@@ -16,8 +16,8 @@ export class AcceptedAlerts {
   }
 
   followClock(stepMs: number): void {
-for (const series of this.#series.values()) series.heldUntilMs += stepMs;
-}
+    for (const series of this.#series.values()) series.heldUntilMs += stepMs;
+  }
 
   update(findings: readonly DatedFinding[], input: CheckInput): void {
     if (this.#series.size === 0 && findings.every(({ acceptedUntilMs }) => acceptedUntilMs === undefined)) return;
@@ -25,10 +25,11 @@ for (const series of this.#series.values()) series.heldUntilMs += stepMs;
     for (const [key, { alert, findings: reported, labels }] of seriesOfFindings(findings, input)) {
       const untilMs = reported.reduce(
         (until, { acceptedUntilMs = 0 }) => Math.min(until, acceptedUntilMs),
-Number.POSITIVE_INFINITY,
+        Number.POSITIVE_INFINITY,
       );
       this.#series.set(key, { alert, labels, untilMs, heldUntilMs: nowMs + HOLD_MS });
     }
-    for (const [key, { heldUntilMs, untilMs }] of this.#series) if (Math.min(untilMs, heldUntilMs) <= nowMs) this.#series.delete(key);
+    for (const [key, { heldUntilMs, untilMs }] of this.#series)
+      if (Math.min(untilMs, heldUntilMs) <= nowMs) this.#series.delete(key);
   }
 }

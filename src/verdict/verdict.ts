@@ -72,8 +72,14 @@ export const findingsOf = ({ parts }: Pick<Verdict, 'parts'>): readonly DatedFin
   parts.flatMap(({ findings }) => findings);
 
 export function shiftVerdict(verdict: PreviousVerdict, stepMs: number): PreviousVerdict {
-  const shift = <T extends { readonly sinceMs: number }>(dated: T): T => ({ ...dated, sinceMs: dated.sinceMs + stepMs });
-  return { ...shift(verdict), parts: verdict.parts.map((part) => ({ ...shift(part), findings: part.findings.map(shift) })) };
+  const shift = <T extends { readonly sinceMs: number }>(dated: T): T => ({
+    ...dated,
+    sinceMs: dated.sinceMs + stepMs,
+  });
+  return {
+    ...shift(verdict),
+    parts: verdict.parts.map((part) => ({ ...shift(part), findings: part.findings.map(shift) })),
+  };
 }
 
 /** Runs all checks and derives the verdict. This is a pure function: the time comes from `input.nowMs`. */

@@ -12,9 +12,9 @@ export function createClock(now = Date.UTC(2026, 8, 14, 12)): ManualClock {
   let stepsMs = 0;
   return {
     now: () => at + stepsMs,
-step: (ms) => {
-stepsMs += ms;
-},
+    step: (ms) => {
+      stepsMs += ms;
+    },
     monotonic: () => at,
     advance: (ms) => {
       at += ms;

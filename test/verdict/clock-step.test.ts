@@ -22,20 +22,23 @@ const sources = [
   }),
 ];
 
-test.each([0, -7_200_000, -70_000, 70_000, 7_200_000])('steps of the clock by %d ms change no delay and no age', async (stepMs) => {
-  const clock = createClock();
-  const config = parseConfig(configSchema(sources, []), 'sources: { lxd: {} }', 'test');
-  const app = new App({ clock, config, sources, insights: [], log: createLogger('silent') });
-  onTestFinished(() => app.close());
-  const minutesSince = (atMs = 0) => (clock.now() - atMs) / 60_000;
-  for (let minute = 0; minute < 5; minute++) {
-    clock.advance(60_000);
-    clock.step(stepMs);
-    await app.scrape(app.deadline());
-    const finding = findingsOf(app.verdict()).find(({ check }) => check === 'InstanceMemoryExhausted');
-    expect([minutesSince(finding?.sinceMs), finding?.isUnconfirmed ?? false]).toEqual([minute, minute < 3]);
-  }
-  const { history } = app.assessment.records;
-  expect(history.entries.map(({ fromMs }) => minutesSince(fromMs))).toEqual([4]);
-  expect(minutesSince(history.of('cluster').at(-1)?.fromMs)).toBe(1);
-});
+test.each([0, -7_200_000, -70_000, 70_000, 7_200_000])(
+  'steps of the clock by %d ms change no delay and no age',
+  async (stepMs) => {
+    const clock = createClock();
+    const config = parseConfig(configSchema(sources, []), 'sources: { lxd: {} }', 'test');
+    const app = new App({ clock, config, sources, insights: [], log: createLogger('silent') });
+    onTestFinished(() => app.close());
+    const minutesSince = (atMs = 0) => (clock.now() - atMs) / 60_000;
+    for (let minute = 0; minute < 5; minute++) {
+      clock.advance(60_000);
+      clock.step(stepMs);
+      await app.scrape(app.deadline());
+      const finding = findingsOf(app.verdict()).find(({ check }) => check === 'InstanceMemoryExhausted');
+      expect([minutesSince(finding?.sinceMs), finding?.isUnconfirmed ?? false]).toEqual([minute, minute < 3]);
+    }
+    const { history } = app.assessment.records;
+    expect(history.entries.map(({ fromMs }) => minutesSince(fromMs))).toEqual([4]);
+    expect(minutesSince(history.of('cluster').at(-1)?.fromMs)).toBe(1);
+  },
+);

@@ -76,7 +76,8 @@ export class Proof {
     this.#wasComplete = isComplete;
     if (isConfirmed)
       return isShared && reasonToSkip ? this.#notProved(reasonToSkip) : { mark: '✓', text: `accepted ${after}` };
-if (elapsedMs >= DELIVERY_TIMEOUT_MS) return this.#giveUp(dueMs, hasRisen ? 'a notification has no result' : reasonToSkip);
+    if (elapsedMs >= DELIVERY_TIMEOUT_MS)
+      return this.#giveUp(dueMs, hasRisen ? 'a notification has no result' : reasonToSkip);
     if (now.refused > before.refused)
       return this.#noteOnce('has a failed request (Alertmanager logs the reason and retries)');
     return isShared
@@ -86,7 +87,8 @@ if (elapsedMs >= DELIVERY_TIMEOUT_MS) return this.#giveUp(dueMs, hasRisen ? 'a n
 
   /** @param doubt why the test may have arrived, or may arrive later */
   #giveUp(dueMs: number, doubt: string | undefined): Result {
-    if (dueMs > DELIVERY_TIMEOUT_MS) return this.#notProved(`its route can wait for ${Math.round(dueMs / 60_000)} minutes`);
+    if (dueMs > DELIVERY_TIMEOUT_MS)
+      return this.#notProved(`its route can wait for ${Math.round(dueMs / 60_000)} minutes`);
     return doubt ? this.#notProved(doubt) : { mark: '✗', text: `not accepted after ${DELIVERY_TIMEOUT_MS / 1000} s` };
   }
 

@@ -1,4 +1,4 @@
-import { type MonotonicMs } from '../../engine/clock.ts';
+import type { MonotonicMs } from '../../engine/clock.ts';
 import { type Evaluation, evaluate } from './evaluate.ts';
 import type { BannerObservation, CommitObservation, Observations, PageObservation } from './observations.ts';
 
@@ -109,7 +109,12 @@ export class FreshnessTracker {
  * @param resetIsIncrease whether a decrease, which indicates a restart, counts as an increase. True for a manager,
  * which has collected since the restart. False for a monitor, which may have had no quorum since the restart.
  */
-function updateCounter(last: Counter | undefined, value: number, nowMs: MonotonicMs, resetIsIncrease: boolean): Counter {
+function updateCounter(
+  last: Counter | undefined,
+  value: number,
+  nowMs: MonotonicMs,
+  resetIsIncrease: boolean,
+): Counter {
   if (!last) return { value, changedAtMs: nowMs, hasIncreased: false, periods: [] };
   if (value === last.value) return last;
   if (value < last.value) return { value, changedAtMs: nowMs, hasIncreased: resetIsIncrease, periods: last.periods };

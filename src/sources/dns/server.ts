@@ -1,5 +1,5 @@
-import { type MonotonicMs } from '../../engine/clock.ts';
 import { randomBytes } from 'node:crypto';
+import type { MonotonicMs } from '../../engine/clock.ts';
 import { askDns, askDnsByTcp, type TimedAnswer } from '../../protocols/dns/ask.ts';
 import type { DnsQuestion, SignatureValidity } from '../../protocols/dns/message.ts';
 import type { AuthoritativeGroup, ResolverGroup } from './config.ts';

@@ -1,4 +1,4 @@
-import { type WallMs } from '../../engine/clock.ts';
+import type { WallMs } from '../../engine/clock.ts';
 import { defineFacts } from '../../engine/insight.ts';
 import type { CertificateFacts } from '../../protocols/tls/certificate-facts.ts';
 

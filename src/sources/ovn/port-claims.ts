@@ -1,4 +1,4 @@
-import { type MonotonicMs } from '../../engine/clock.ts';
+import type { MonotonicMs } from '../../engine/clock.ts';
 import { lxdExternalId, memberOf, parseInstancePort } from './lxd-names.ts';
 import type { Northbound } from './northbound.ts';
 import type { Southbound } from './southbound.ts';

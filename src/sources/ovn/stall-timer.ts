@@ -1,4 +1,4 @@
-import { type MonotonicMs } from '../../engine/clock.ts';
+import type { MonotonicMs } from '../../engine/clock.ts';
 import { MAX_CHANGE_DELAY_MS } from './facts.ts';
 
 /**

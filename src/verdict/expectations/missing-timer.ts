@@ -1,4 +1,4 @@
-import { type MonotonicMs } from '../../engine/clock.ts';
+import type { MonotonicMs } from '../../engine/clock.ts';
 import type { KnownThing } from '../../model/inventories/things.ts';
 
 type ThingKey = Pick<KnownThing, 'source' | 'target' | 'kind' | 'name'>;

@@ -1,5 +1,5 @@
-import { type MonotonicMs } from '../../engine/clock.ts';
 import type { Logger } from 'pino';
+import type { MonotonicMs } from '../../engine/clock.ts';
 import { describeError } from '../../engine/errors.ts';
 import { readOrMoveAside } from '../versioned-file.ts';
 import type { ThingMemory } from './memory.ts';

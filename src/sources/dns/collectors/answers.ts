@@ -1,11 +1,10 @@
-import { type ZoneSerial } from '../facts.ts';
 import { type Clock, toWall } from '../../../engine/clock.ts';
 import { codeOf, SourceError } from '../../../engine/errors.ts';
 import { merge } from '../../../engine/merge.ts';
 import { type Emit, emitKnown, gauge, info } from '../../../engine/metric.ts';
 import type { Collector } from '../../../engine/source.ts';
 import { findFirstToExpire } from '../../../protocols/dns/message.ts';
-import type { DnsFacts } from '../facts.ts';
+import type { DnsFacts, ZoneSerial } from '../facts.ts';
 import { type DnsClient, isCorrect, type Reply } from '../server.ts';
 
 const serverLabels = ['project', 'name', 'member', 'role'] as const;
@@ -68,7 +67,15 @@ export const answers: Collector<DnsClient, DnsFacts> = {
     const serials = replies.flatMap(({ answer, domain }) =>
       answer?.serial === undefined
         ? []
-        : [[domain, { ...inWallTime(client.recordSerial(domain, answer.serial, clock.monotonic()), clock), primary: answer.primary }] as const],
+        : [
+            [
+              domain,
+              {
+                ...inWallTime(client.recordSerial(domain, answer.serial, clock.monotonic()), clock),
+                primary: answer.primary,
+              },
+            ] as const,
+          ],
     );
     return {
       server: {

@@ -29,7 +29,7 @@ type StallFacts = Partial<Pick<OvnFacts, 'northdStalledSinceMs' | 'hasChangesOfU
 
 /** Follows changes through OVN by their results, which works without sequence numbers. */
 export function collectOverdueChanges(client: OvnClient, databases: Databases, emit: Emit, clock: Clock): StallFacts {
-const nowMs = clock.monotonic();
+  const nowMs = clock.monotonic();
   const { changes, requests } = readWork(client, databases);
   const history = histories.get(client) ?? createHistory(client, nowMs);
   histories.set(client, history);
@@ -42,7 +42,9 @@ const nowMs = clock.monotonic();
     ...(sinceMs !== undefined && { northdStalledSinceMs: toWall(clock, sinceMs) }),
     ...(sinceMs === history.firstReadMs && { hasChangesOfUnknownAge: true }),
     stalledControllers: controllers.flatMap((controller) =>
-      controller.overdue > 0 ? [{ member: controller.member, sinceMs: toWall(clock, controller.sinceMs ?? nowMs) }] : [],
+      controller.overdue > 0
+        ? [{ member: controller.member, sinceMs: toWall(clock, controller.sinceMs ?? nowMs) }]
+        : [],
     ),
   };
 }

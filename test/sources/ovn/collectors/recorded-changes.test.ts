@@ -144,10 +144,13 @@ test('the addresses of a router are read from its ports', async () => {
   expect(facts.routers).toEqual([{ network: 'incus-net3', external: ['198.51.100.10'], internal: ['10.10.1.1'] }]);
 });
 
-test.each([-7_200_000, 7_200_000])('a step of the clock by %d ms does not change when a change is overdue', async (stepMs) => {
-  const { clock, read } = watchDatabases();
-  const waiting = withRow('Logical_Switch', { name: 'incus-net99-ls-int' });
-  await read(waiting);
-  clock.step(stepMs);
-  expect([await read(waiting), await read(waiting)]).toEqual([[], stuck(1)]);
-});
+test.each([-7_200_000, 7_200_000])(
+  'a step of the clock by %d ms does not change when a change is overdue',
+  async (stepMs) => {
+    const { clock, read } = watchDatabases();
+    const waiting = withRow('Logical_Switch', { name: 'incus-net99-ls-int' });
+    await read(waiting);
+    clock.step(stepMs);
+    expect([await read(waiting), await read(waiting)]).toEqual([[], stuck(1)]);
+  },
+);
