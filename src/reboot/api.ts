@@ -9,7 +9,7 @@ const temporaryErrors = [
   droppedConnection,
   /unable to connect|connection refused|no route to host|is unreachable|(i\/o|handshake) timeout|deadline exceeded|unix\.socket/i,
   // The daemon starts or stops, or its database elects a leader.
-  /not ready yet|setup in progress|is starting up|is shutting down|appear to be started|have not started yet/i,
+  /(not|n't) ready yet|setup in progress|is starting up|is shutting down|appear to be started|have not started yet/i,
   /no available \w+ leader|not leader|leadership lost|bad connection|database is locked/i,
   // A member that has just started has had no heartbeat yet.
   /missing event connection|is (currently )?offline|peer node \S+ is down/i,
@@ -23,6 +23,9 @@ const toFailure = (text: string): Failure =>
     ? new NotYet(text)
     : new Failure(text);
 
+/** Other failed reads are repeated once the server has answered, because a daemon that starts has many errors. */
+const finalReadError = /not (found|implemented|authorized)|forbidden/i;
+
 const operationSchema = z.object({ id: z.string(), status_code: z.number(), err: z.string().optional() });
 const SUCCESS = 200;
 const MAX_POLL_SECONDS = 20;
@@ -31,10 +34,13 @@ export type Api = ReturnType<typeof createApi>;
 
 /** The REST API of LXD or Incus. `lxc query` or `incus query` carries the requests, with the operator's credentials. */
 export function createApi(host: Host, client: string) {
+  let hasAnswered = false;
+
   async function send(method: string, path: string, body?: object): Promise<string> {
     const data = body ? ['-d', JSON.stringify(body)] : [];
     const exit = await host.run([client, 'query', '-X', method, ...data, path], SHORT_MS);
     if (exit.status !== 0) throw toFailure(describeExit(exit));
+    hasAnswered = true;
     return exit.stdout;
   }
 
@@ -56,7 +62,13 @@ export function createApi(host: Host, client: string) {
 
   return {
     send,
-    get: <T>(path: string, schema: z.ZodType<T>) => retry(host, SHORT_MS, () => getOnce(path, schema)),
+    get: <T>(path: string, schema: z.ZodType<T>) =>
+      retry(host, SHORT_MS, () =>
+        getOnce(path, schema).catch((error: unknown) => {
+          const { message } = asFailure(error);
+          throw hasAnswered && !finalReadError.test(message) ? new NotYet(message) : new Failure(message);
+        }),
+      ),
 
     /** Starts an operation and waits for its end. Returns false if its result is unknown. @throws if it fails */
     async operate(method: string, path: string, body: object, limitMs: number): Promise<boolean> {

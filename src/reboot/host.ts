@@ -1,7 +1,7 @@
 import { spawn } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
-import { constants, hostname, networkInterfaces } from 'node:os';
+import { constants, hostname, networkInterfaces, userInfo } from 'node:os';
 import { delimiter, join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { type Clock, systemClock } from '../engine/clock.ts';
@@ -36,11 +36,11 @@ export interface Exit {
 export function createHost(interruption: AbortSignal): Host {
   let signal = interruption;
   const bootId = readOptional('/proc/sys/kernel/random/boot_id');
-  const { PATH: path = '', USER: user = String(process.getuid?.()) } = process.env;
+  const path = process.env['PATH'] ?? '';
   return {
     ...systemClock,
     name: hostname(),
-    user,
+    user: readUser(),
     pid: process.pid,
     // machine-id(5) asks not to publish the id itself.
     machineId: createHash('sha256')
@@ -63,6 +63,15 @@ export function createHost(interruption: AbortSignal): Host {
       signal = new AbortController().signal;
     },
   };
+}
+
+/** The user of a container may have no name. */
+function readUser(): string {
+  try {
+    return userInfo().username;
+  } catch {
+    return String(process.getuid?.());
+  }
 }
 
 function readOptional(file: string): string {

@@ -102,10 +102,10 @@ test.each([
   ).toMatchObject({ status: 0 });
 });
 
-test('waits for a daemon that starts minutes after ssh', async () => {
+test.each([[/^lxc/, 'Failed to begin transaction'], [RESTORE, "Server isn't ready yet"]])('waits while %s fails after the boot with "%s"', async (call, words) => {
   const member = cluster.member('a');
-  const hook = on(/^lxc/, () =>
-    cluster.nowMs < member.upAtMs + 300_000 ? failed('Error: LXD daemon not ready yet') : undefined,
+  const hook = on(call, () =>
+    cluster.nowMs < member.upAtMs + 300_000 ? failed(`Error: ${words}`) : undefined,
   );
   expect(await reboot(cluster, 'a', hook)).toMatchObject({ status: 0 });
 });

@@ -88,6 +88,8 @@ export function testRounds(lab: Lab): void {
       const source = `/dev/shm/rackwatch-lab-${lab.instance}`;
       onTestFinished(() => rmSync(source, { force: true }));
       writeFileSync(source, '');
+      // LXD 5.0.2 crashes if it has to decide whether such a disk can move.
+      await client('config', 'set', lab.instance, 'cluster.evacuate=stop');
       await client('config', 'device', 'add', lab.instance, 'data', 'disk', `source=${source}`, 'path=/data');
       const round = reboot('m2', 'm3', '--reboot', `rm ${source}; ssh "$1" reboot`, '--boot-id', 'ssh "$1" cat');
       expect(await expectExit(round, 1)).toContain(source);

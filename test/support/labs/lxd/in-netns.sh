@@ -12,4 +12,6 @@ exec nsenter --net="/run/netns/$ns" -- unshare -m --propagation private bash -c 
   mount -t sysfs sysfs /sys
   mount --rbind "$keep" /sys/fs/cgroup
   umount -l "$keep"
+  # LXD looks up its image server at each start. That query must stay in the namespace.
+  mount --bind /dev/null /etc/resolv.conf
   exec "$@"' in-netns "$@"
