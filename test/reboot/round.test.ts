@@ -102,11 +102,12 @@ test.each([
   ).toMatchObject({ status: 0 });
 });
 
-test.each([[/^lxc/, 'Failed to begin transaction'], [RESTORE, "Server isn't ready yet"]])('waits while %s fails after the boot with "%s"', async (call, words) => {
+test.each([
+  [/^lxc/, 'Failed to begin transaction'],
+  [RESTORE, "Server isn't ready yet"],
+])('waits while %s fails after the boot with "%s"', async (call, words) => {
   const member = cluster.member('a');
-  const hook = on(call, () =>
-    cluster.nowMs < member.upAtMs + 300_000 ? failed(`Error: ${words}`) : undefined,
-  );
+  const hook = on(call, () => (cluster.nowMs < member.upAtMs + 300_000 ? failed(`Error: ${words}`) : undefined));
   expect(await reboot(cluster, 'a', hook)).toMatchObject({ status: 0 });
 });
 
