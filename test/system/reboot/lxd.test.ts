@@ -8,7 +8,7 @@ describeLab('lxd', () =>
     client: 'lxc',
     env: { LXD_DIR: dirname(socket('m1')) },
     instance: 'a2',
-    sources: () => ({ lxd: lxdSource(clusterMembers) }),
+    source: () => lxdSource(clusterMembers),
     start: startCluster,
     stop: stopCluster,
   }),

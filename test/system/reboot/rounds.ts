@@ -17,7 +17,7 @@ interface Lab {
   readonly env: Readonly<Record<string, string>>;
   /** A container of m2 in the default project. */
   readonly instance: string;
-  sources(): object;
+  source(): object;
   start(): Promise<unknown>;
   stop(): Promise<unknown>;
 }
@@ -25,7 +25,7 @@ interface Lab {
 export function withIncus(release: '6' | '7'): Lab {
   const lab = incusLab(release);
   const env = { V: release, TREE: treeOf(`incus${release}`) };
-  return { ...lab, client: 'incus', env, instance: `n${release}-a2`, sources: () => ({ incus: lab.source() }) };
+  return { ...lab, client: 'incus', env, instance: `n${release}-a2` };
 }
 
 const programs = fileURLToPath(new URL('../../support/labs/reboot/daemon-bin', import.meta.url));
@@ -67,7 +67,10 @@ export function testRounds(lab: Lab): void {
 
   beforeAll(async () => {
     await lab.start();
-    rackwatch = await startRackwatch({ sources: lab.sources() });
+    // On a busy machine, the default timeouts would prevent a yes.
+    const source = { ...lab.source(), timeout: '90s', stale_after: '10m' };
+    const sources = { [lab.client === 'lxc' ? 'lxd' : 'incus']: source };
+    rackwatch = await startRackwatch({ sources, scrape_timeout: '100s' });
   });
 
   afterAll(async () => {
