@@ -87,3 +87,20 @@ const sources = {
 };
 
 export const guestConfig = { scrape_timeout: `${SCRAPE_TIMEOUT_SECONDS}s`, sources };
+
+const slowCollectors = [
+  ...['native', 'software', 'local-storage', 'volumes', 'buckets', 'projects', 'images'],
+  ...['local-networks', 'certificates', 'warnings', 'links'],
+];
+
+/** A round needs nine yeses, and each reads the members twice. With all collectors, one read takes minutes. */
+export const rebootConfig = {
+  ...guestConfig,
+  read_interval: false,
+  // The databases of OVN and the router run outside the guests.
+  insights: { survival: { servers: { '10.77.101.1': 'rack', frr01: 'rack' } } },
+  sources: {
+    ...sources,
+    incus: { ...sources.incus, collectors: Object.fromEntries(slowCollectors.map((name) => [name, false])) },
+  },
+};

@@ -10,6 +10,7 @@ import {
   incus,
   inGuest,
   rackNamespace,
+  rebootConfig,
   setCables,
   signalNorthd,
   startGuests,
@@ -177,10 +178,8 @@ describeLab('guest', () => {
   });
 
   test('rackwatch-reboot reboots all members while a client sends requests', async () => {
-    // The databases of OVN and the router run outside the guests.
-    const insights = { survival: { servers: { '10.77.101.1': 'rack', frr01: 'rack' } } };
-    rackwatch.configure({ ...guestConfig, read_interval: false, insights });
-    expect(await rackwatch.reload()).toMatchObject({ status: 200 });
+    const asked = await startRackwatch(rebootConfig, rackNamespace);
+    onTestFinished(async () => void (await asked.stop()));
     const readBoots = () => Promise.all(guests.map((guest) => inGuest(guest, 'cat /proc/sys/kernel/random/boot_id')));
     const readInstances = () => incus('list', '--all-projects', '--columns=nsL', '--format=csv');
     const [boots, instances] = [await readBoots(), await readInstances()];
@@ -196,7 +195,7 @@ describeLab('guest', () => {
     ] as const;
     const stopClients = startClients({ forward: [...client, `http://${FORWARD}/`] });
     const env = { PATH: `${guestPrograms}:${process.env['PATH']}` };
-    const round = start('reboot-guests', rebootProgram, ['--all', '--client', 'incus', '--url', rackwatch.url], {
+    const round = start('reboot-guests', rebootProgram, ['--all', '--client', 'incus', '--url', asked.url], {
       env,
     });
     const status = await round.ended;
