@@ -158,7 +158,8 @@ export async function waitHealthy(url: string, child: Running): Promise<void> {
   void child.ended.then((codeOrSignal) => {
     exit = codeOrSignal;
   });
-  const isHealthyOrEnded = async () => exit !== undefined || (await fetch(`${url}/-/healthy`, { signal: AbortSignal.timeout(MAX_WAIT_MS) })).ok;
+  const isHealthyOrEnded = async () =>
+    exit !== undefined || (await fetch(`${url}/-/healthy`, { signal: AbortSignal.timeout(MAX_WAIT_MS) })).ok;
   await until(isHealthyOrEnded, { what: `rackwatch answers at ${url}`, timeoutMs: 180_000 });
   if (exit !== undefined) throw new Error(`rackwatch ended with ${exit}:\n${child.output()}`);
 }
