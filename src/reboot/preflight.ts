@@ -85,8 +85,10 @@ async function waitFor(run: Run, { expected = [], limitMs, member }: Question, a
     const { identity, reasons } = answer;
     if (identity && accepts(answer)) return { ...answer, identity };
     const elapsedMs = run.host.monotonic() - startMs;
-    if (elapsedMs >= limitMs)
+    if (elapsedMs >= limitMs) {
+      printNotes(run, answer);
       throw new Failure(reasons.map(({ remedy, text }) => (remedy ? `${text} (${remedy})` : text)).join('; '));
+    }
     const causes = reasons.map(({ text }) => text).join('; ');
     if (causes !== printed) run.output.info(`${member}: waiting because ${causes}`);
     printed = causes;
@@ -97,10 +99,15 @@ async function waitFor(run: Run, { expected = [], limitMs, member }: Question, a
 
 const MAX_NOTES = 20;
 
-export function printYes({ output }: Run, { conditions, member, moves, notes, stops }: Yes): void {
+export function printYes(run: Run, yes: Yes): void {
+  const [{ output }, { conditions, member, moves, stops }] = [run, yes];
   output.info(
     `${member}: yes. Instances that move: ${moves.length}; that stop until it is back: ${stops.join(', ') || 'none'}`,
   );
   for (const { text } of conditions) output.info(`${member}: holds: ${text}`);
+  printNotes(run, yes);
+}
+
+function printNotes({ output }: Run, { member, notes }: Answer): void {
   for (const { text } of notes.slice(0, MAX_NOTES)) output.info(`${member}: note: ${text}`);
 }

@@ -59,6 +59,11 @@ test.each([
 
 test.each<[string, Hook, string]>([
   ['mon.c is down (bring it back)', on(/./, set(no)), 'nothing'],
+  [
+    'a: note: a fan has failed',
+    on(/./, set({ answer: { ...no.answer, notes: [{ text: 'a fan has failed' }] } })),
+    'nothing',
+  ],
   ['Host key verification failed', on(/boot_id/, failed('Host key verification failed.', 255)), 'nothing'],
   ['RADOS timed out', on(/osd dump/, failed('RADOS timed out')), 'nothing'],
   ['still running at the end of --wait', on(EVACUATE, set({ durationMs: 1e9 })), 'a may be partly evacuated'],
