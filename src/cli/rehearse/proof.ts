@@ -65,10 +65,7 @@ export class Proof {
     const isShared = this.#rivals.size > 0;
     const reasonToSkip = this.#tested.find((integration) => integration.reasonToSkip)?.reasonToSkip;
     if (reading.isSuppressed) return { mark: '✗', text: `not sent: the test is muted ${after}` };
-    if (now.lost > before.lost)
-      return isShared
-        ? this.#notProved('a notification has failed')
-        : { mark: '✗', text: `not accepted ${after} (Alertmanager logs the reason)` };
+    if (now.lost > before.lost) return this.#describeLoss(after);
     const dueMs = Math.max(...this.#tested.map((one) => (isShared ? one.maxDelayMs + MARGIN_MS : one.minDelayMs)));
     const isComplete = hasRisen && elapsedMs >= dueMs && now.open <= (isShared ? 0 : before.open);
     // Alertmanager counts a request a moment before it counts the failure, so one reading is not enough.
@@ -83,6 +80,12 @@ export class Proof {
     return isShared
       ? this.#noteOnce(`also counts other alerts, so the proof takes ${Math.round(dueMs / 1000)} s`)
       : undefined;
+  }
+
+  #describeLoss(after: string): Result {
+    if (this.#rivals.size > 0) return this.#notProved('a notification has failed');
+    const which = this.#tested.length > 1 ? ' by at least one of them' : '';
+    return { mark: '✗', text: `not accepted${which} ${after} (Alertmanager logs the reason)` };
   }
 
   /** @param doubt why the test may have arrived, or may arrive later */
