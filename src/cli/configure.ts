@@ -10,7 +10,6 @@ import { describeAdditions, describeWaysToStart } from './configure/instructions
 import { listVersionNeeds } from './configure/integrations.ts';
 import { describeDeadLinks } from './configure/links.ts';
 import { describeReceivers, listReceivers } from './configure/receivers.ts';
-import { describeSite } from './configure/site.ts';
 import { describeOutcomes, type Outcomes } from './configure/written-files.ts';
 import type { CliOptions } from './options.ts';
 import { findOwnPassword } from './own-login.ts';
@@ -30,7 +29,7 @@ const setups: Readonly<Record<string, (file: string, config: Config) => Result>>
   compose: (file, config) => ({ ...inFolder(file, config), instructions: describeWaysToStart(file) }),
   existing(file, config) {
     const written = inFolder(file, config, true);
-    return { ...written, instructions: describeAdditions(file, describeSite(config), written.outcomes) };
+    return { ...written, instructions: describeAdditions(file, config, written.outcomes) };
   },
   debian(_file, config) {
     const { folder, notes, outcomes } = configureDebian(config);
@@ -45,7 +44,9 @@ export async function configure({ config: file = '', for: setup = 'compose' }: C
   const config = loadConfig(file, sources, insights);
   const { folder, instructions, outcomes } = write(file, config);
   const lines = [
-    ...describeReceivers(listReceivers(config.notify)),
+    ...(setup === 'existing' && config.notify.length === 0
+      ? ['– no receiver in notify: your own routes get the alerts']
+      : describeReceivers(listReceivers(config.notify))),
     ...(setup === 'existing' ? listVersionNeeds(listReceivers(config.notify)) : []),
     ...describeDeadLinks(config, setup),
     ...describeMissingAccess(config),

@@ -59,6 +59,7 @@ function createAlert(
   const { alert = '', annotations = {}, labels = {} } = rule;
   const ruleLabels = Object.entries(labels).filter(([, value]) => !value.includes('{{'));
   return {
+    startsAt: new Date().toISOString(),
     labels: {
       ...Object.fromEntries(ruleLabels),
       ...ownLabel,

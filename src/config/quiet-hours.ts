@@ -15,8 +15,9 @@ const zoneName =
 function spellZone(name: string): string {
   try {
     const { timeZone } = new Intl.DateTimeFormat('en', { timeZone: name }).resolvedOptions();
+    if (timeZone === 'UTC' || timeZone.toLowerCase() === name.toLowerCase()) return timeZone;
     // Intl also replaces current names by old ones: Europe/Kyiv by Europe/Kiev.
-    return timeZone.toLowerCase() === name.toLowerCase() ? timeZone : name;
+    return name.toLowerCase().replaceAll(/(?<![a-z])[a-z]/g, (initial) => initial.toUpperCase());
   } catch {
     return '';
   }

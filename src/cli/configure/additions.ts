@@ -39,6 +39,8 @@ export function renderAdditions(receivers: readonly Receiver[], site: Site): Gen
   const { config, hasInlineSecrets } = renderAlertmanager(receivers, site, { folder: ADDITIONS_FOLDER });
   const clusters = `${site.cluster.replaceAll(/[\\^$.*+?()[\]{}|]/g, '\\$&')}|${REHEARSAL_CLUSTER}`;
   const matchers = [ownMatcher, `cluster=~${JSON.stringify(clusters)}`];
+  // Without receivers of ours, the operator's own routes get all alerts that are meant for people.
+  if (receivers.length === 0) matchers.push('severity="none"');
   const additions = {
     templates: config.templates.map((pattern) => `${ADDITIONS_FOLDER}/${pattern}`),
     route: { routes: [{ matchers, ...renameRoute(config.route) }] },

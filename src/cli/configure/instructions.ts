@@ -1,4 +1,5 @@
 import { dirname, join, resolve } from 'node:path';
+import type { Config } from '../../config/schema.ts';
 import { shellWord } from '../../verdict/acceptances/command.ts';
 import { suggestCommand } from '../suggest-command.ts';
 import { ADDITIONS_FILE, ADDITIONS_FOLDER } from './additions.ts';
@@ -8,7 +9,7 @@ import { grafanaAdditions } from './grafana.ts';
 import { listMounts } from './mounts.ts';
 import { PASSWORD_COPY, prometheusAdditions } from './prometheus.ts';
 import { toYaml } from './shipped.ts';
-import type { Site } from './site.ts';
+import { describeSite } from './site.ts';
 import type { Outcomes } from './written-files.ts';
 
 const indent = (lines: readonly string[]): readonly string[] => lines.map((line) => `  ${line}`);
@@ -35,11 +36,15 @@ const PASSWORD_FILE = `${RULES_FOLDER}/password`;
 const DASHBOARDS_FOLDER = '/var/lib/grafana/rackwatch';
 
 /** What to add to programs that already run. Grafana keeps its data sources. */
-export function describeAdditions(file: string, site: Site, outcomes: Outcomes): readonly string[] {
+export function describeAdditions(file: string, config: Config, outcomes: Outcomes): readonly string[] {
+  const site = describeSite(config);
+  const hasSecrets = config.notify.some(({ mail }) => !mail || mail.password_file);
+  const hasAnonymousMail = config.notify.some(({ mail }) => mail && !mail.user);
   const password = [...outcomes].find(([path, outcome]) => path.includes(PASSWORD_COPY) && outcome !== 'removed')?.[0];
   const inFolder = (path: string) => shellWord(join(dirname(file), path));
   return [
     'Prometheus: copy the rules, add these lines to prometheus.yml, and reload it.',
+    'hosts.yml applies to every node_exporter. Its alerts take your own routes, unless the target has the label cluster below.',
     `  sudo cp -rT ${inFolder('alerts/rules')} ${RULES_FOLDER}`,
     ...(password ? [`  sudo install -m 640 -g prometheus ${inFolder(password)} ${PASSWORD_FILE}`] : []),
     '',
@@ -47,9 +52,14 @@ export function describeAdditions(file: string, site: Site, outcomes: Outcomes):
     '',
     `Alertmanager: copy templates and secrets, add the entries of ${inFolder(`alerts/${ADDITIONS_FILE}`)}, and reload it.`,
     'It needs version 0.28 for ntfy and Discord, and 0.26 for Telegram, Pushover, webhooks and heartbeats.',
-    'To notice a failing receiver, Prometheus must scrape it. From 0.27, start it with --enable-feature=receiver-name-in-metrics.',
+    'To notice a failing receiver, Prometheus must scrape Alertmanager, which from 0.27 should run with --enable-feature=receiver-name-in-metrics.',
     `  sudo install -D -m 644 -t ${ADDITIONS_FOLDER}/templates ${inFolder('alerts/templates')}/*`,
-    `  sudo install -D -m 640 -g prometheus -t ${ADDITIONS_FOLDER}/secrets ${inFolder('alerts/secrets')}/*`,
+    ...(hasSecrets
+      ? [`  sudo install -D -m 640 -g prometheus -t ${ADDITIONS_FOLDER}/secrets ${inFolder('alerts/secrets')}/*`]
+      : []),
+    ...(hasAnonymousMail
+      ? ['! mail without a user inherits the smtp_auth_ keys of your global section: move them to your own receivers.']
+      : []),
     '',
     'Grafana: copy the dashboards, save these lines as /etc/grafana/provisioning/dashboards/rackwatch.yml, and restart it.',
     'The dashboards use your default data source, and have a menu for the others.',

@@ -1,4 +1,4 @@
-import { existsSync, lstatSync, readdirSync, readlinkSync, type Stats, statSync } from 'node:fs';
+import { existsSync, readdirSync, readlinkSync, type Stats, statSync } from 'node:fs';
 import { dirname, isAbsolute, join, normalize, resolve } from 'node:path';
 import { parse } from 'yaml';
 import { fileKindOf, findSocket } from '../../config/file-paths.ts';
@@ -41,10 +41,15 @@ function listFiles(entries: readonly Entry[], folder: string): readonly string[]
       nextTo(file, path),
     ),
   );
-  return [...filesOf(entries), ...ofWebConfig].map(normalize).map((path) => {
-    const isLink = !isOutside(path) && attempt(() => lstatSync(join(folder, path)).isSymbolicLink());
-    return isLink ? nextTo(path, readlinkSync(join(folder, path))) : path;
-  });
+  return [...filesOf(entries), ...ofWebConfig]
+    .map(normalize)
+    .flatMap((path) => (isOutside(path) ? [path] : withTarget(path, folder)));
+}
+
+/** A link in a mounted folder needs its target too. */
+function withTarget(path: string, folder: string): readonly string[] {
+  const target = attempt(() => readlinkSync(resolve(folder, path)));
+  return target === undefined ? [path] : [path, nextTo(path, target)];
 }
 
 /** A local HAProxy has default sockets. That of its master is optional, and not worth a mount of /run. */
@@ -64,11 +69,13 @@ export function listMounts(file: string) {
   const sockets = [
     ...entries.flatMap(([keys, value]) => findSocket(keys, value) ?? []),
     ...listDefaultSockets(written.sources?.haproxy?.servers),
-  ].map(({ isFolder, path }) => {
-    // A daemon creates a new socket at each start, which only a mount of the folder shows.
-    const parent = dirname(isFolder ? join(path, '*') : normalize(path));
-    return { path, parent, isFolder, isReserved: reservedFolders.test(parent) };
-  });
+  ]
+    .flatMap((socket) => withTarget(socket.path, folder).map((path) => ({ ...socket, path })))
+    .map(({ isFolder, path }) => {
+      // A daemon creates a new socket at each start, which only a mount of the folder shows.
+      const parent = dirname(isFolder ? join(path, '*') : normalize(path));
+      return { path, parent, isFolder, isReserved: reservedFolders.test(parent) };
+    });
   const ofSockets = sockets.flatMap(({ isFolder, isReserved, parent, path }) => {
     if (!isReserved) return [parent];
     return isFolder ? [] : [path];

@@ -75,5 +75,5 @@ function describeReceiver(receiver: Receiver): string {
   const held = severities.filter((severity) => isHeldBack(receiver, severity));
   return held.length > 0
     ? `✓ ${text}; no ${held.join(' or ')} from ${quietHours.from} to ${quietHours.to} (${quietHours.time_zone})`
-    : `! ${text}, also in its quiet hours unless you set hold_critical`;
+    : `! ${text}, so its quiet hours have no effect unless you set hold_critical`;
 }

@@ -22,7 +22,7 @@ export function renderRules({ limits, notify }: Config, site: Site, isShared = f
   const adapt = (rule: Rule): Rule => ({
     ...rule,
     ...(rule.alert === 'Watchdog' && { expr: whileAnyWorks(criticalReceivers) }),
-    ...(rule.alert && isShared && { labels: { ...rule.labels, ...ownLabel, ...clusterLabelOf(rule, cluster) } }),
+    ...(rule.alert && isShared && markAsOwn(rule, cluster, notify.length > 0)),
     ...(rule.annotations && !grafanaUrl && { annotations: { ...rule.annotations, dashboard_url: `${url}/` } }),
   });
   return renderRuleFiles({ limits: createLimits(limits), runbooks: url, dashboards: grafanaUrl }).map((file) => ({
@@ -31,10 +31,11 @@ export function renderRules({ limits, notify }: Config, site: Site, isShared = f
   }));
 }
 
-/** These alerts must take our route, but read no series of our job, which sets the label. */
-function clusterLabelOf({ alert }: Rule, cluster: string): { readonly cluster?: string } {
-  if (alert === 'Watchdog') return { cluster };
-  return alert === 'AlertmanagerNotificationsFailing'
-    ? { cluster: `{{ or $labels.cluster ${JSON.stringify(cluster)} }}` }
-    : {};
+/** The alerts about delivery must take our route, but read no series of our job, which sets the label `cluster`. */
+function markAsOwn({ alert, expr, labels }: Rule, cluster: string, hasReceivers: boolean): Partial<Rule> {
+  const own = { ...labels, ...ownLabel };
+  if (alert === 'Watchdog') return { labels: { ...own, cluster } };
+  if (alert !== 'AlertmanagerNotificationsFailing' || !hasReceivers) return { labels: own };
+  const foreign = 'alertmanager_notifications_total{receiver_name!~"|rackwatch-.*"}';
+  return { labels: { ...own, cluster }, expr: `max without (cluster) (${expr}) unless on (receiver_name) ${foreign}` };
 }

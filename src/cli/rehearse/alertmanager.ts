@@ -6,6 +6,7 @@ import { type Integration, listIntegrations } from './integrations.ts';
 export interface Alert {
   readonly labels: Readonly<Record<string, string>>;
   readonly annotations: Readonly<Record<string, string>>;
+  readonly startsAt: string;
   readonly endsAt: string;
 }
 

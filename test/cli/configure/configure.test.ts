@@ -13,7 +13,7 @@ import { allReceivers, createDebianRoot, createFolder, listFiles, receiversOf, S
 
 const notify = allReceivers('https://192.0.2.1');
 const only = (...kinds: readonly string[]) => receiversOf(kinds);
-const night = { from: '22:00', to: '7:00', time_zone: 'Europe/Kyiv' };
+const night = { from: '22:00', to: '7:00', time_zone: 'europe/KYIV' };
 const configure = (file: string, ...args: readonly string[]) => runCommand('configure', '--config', file, ...args);
 
 test('no written file has a placeholder, and only the files of secrets have a secret', async () => {
@@ -99,7 +99,7 @@ test.each([
     ],
     [
       '✓ ntfy gets critical, warning; no warning from 22:00 to 07:00 (Europe/Kyiv)',
-      '! pushover gets critical, also in its quiet hours unless you set hold_critical',
+      '! pushover gets critical, so its quiet hours have no effect unless you set hold_critical',
     ],
   ],
 ])('lists the severities of the receivers: case %#', async (entries, lines) => {
@@ -184,6 +184,19 @@ test.each([
 ])('of the links %j for %s, nothing listens at %j', async (links, setup, keys) => {
   const { stdout } = await configure(createFolder({ links }).file, '--for', setup);
   expect(stdout.match(/(?<=^! links\.)\w+/gm) ?? []).toEqual(keys);
+});
+
+test('without receivers of ours, the additions leave the alerts to the routes of the operator', async () => {
+  const { file, read } = createFolder({});
+  expect((await configure(file, '--for', 'existing')).stdout).not.toContain('alerts/secrets');
+  expect(parse(read('alerts/alertmanager-additions.yml')).route.routes[0].matchers).toContain('severity="none"');
+});
+
+test('mail without a login warns of the global one of an existing Alertmanager', async () => {
+  const mail = { to: ['ops@example.org'], from: 'rackwatch@example.org', server: '127.0.0.1:25' };
+  expect((await configure(createFolder({ notify: [{ mail }] }).file, '--for', 'existing')).stdout).toContain(
+    'smtp_auth_',
+  );
 });
 
 test('the label of our alerts appears with --for existing, and then stays', async () => {

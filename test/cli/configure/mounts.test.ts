@@ -39,3 +39,9 @@ test('the container gets the certificates of web_config_file, also behind a link
   symlinkSync('/srv/tls/web.key', join(folder, 'web.key'));
   expect(listMounts(file).paths).toEqual(['/srv/tls/web.crt', '/srv/tls/web.key']);
 });
+
+test('the container gets the target of a link to a socket', () => {
+  const { file, folder } = createFolder({ sources: { unbound: { servers: [{ socket: 'unbound.ctl' }] } } });
+  symlinkSync('/run/unbound/unbound.ctl', join(folder, 'unbound.ctl'));
+  expect(listMounts(file).paths).toEqual(['/run/unbound']);
+});

@@ -26,14 +26,15 @@ describeLab('promtool', () => {
     ['slack', { 'slack slack-critical': 'needs retries' }, 'Watchdog'],
     ['slack', { 'slack slack-critical': 'refuses', 'webhook heartbeat': 'works' }, FAILING],
     ['slack', { 'slack slack-critical': 'has recovered' }, `${FAILING} Watchdog`],
-    ['slack', { 'slack rackwatch-slack-critical': 'idle', 'slack team': 'refuses' }, `${FAILING} Watchdog`],
+    ['slack', { 'slack rackwatch-slack-critical': 'idle', 'slack team': 'refuses' }, 'Watchdog'],
+    ['slack', { 'slack rackwatch-slack-critical': 'refuses', 'slack team': 'works' }, FAILING],
     ['mail ntfy', { 'email mail-critical-warning': 'idle', 'discord ntfy-critical': 'refuses' }, `${FAILING} Watchdog`],
     ['mail ntfy', { email: 'refuses', discord: 'refuses' }, FAILING],
     ['mail', { 'email mail-info': 'is retried all day' }, `${FAILING} Watchdog`],
     ['webhook', { webhook: 'refuses beside the heartbeat' }, FAILING],
   ])('with %s and %j, these alerts fire: %s', async (kinds, byReceiver, alerts) => {
     const { file, folder } = createFolder({ notify: receiversOf([...kinds.split(' '), 'heartbeat']) });
-    await runCommand('configure', '--config', file);
+    await runCommand('configure', '--config', file, '--for', 'slack team' in byReceiver ? 'existing' : 'compose');
     const series = Object.entries(byReceiver).flatMap(([receiver, behaviour]) => {
       const labels = `integration="${receiver.replace(' ', '", receiver_name="')}"`;
       return counters.map((name, index) => ({
