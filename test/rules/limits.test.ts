@@ -18,8 +18,11 @@ const inPromql = [...limitsByKey.keys()].filter((key) => !faultsWithoutPromql.so
 
 test.each(inPromql)('%s changes its own alert and no other rule', (key) => {
   const changed = renderWith({ [key]: 0.4321 }).filter(({ expr }, index) => expr !== shipped[index]?.expr);
-  expect(changed.map(({ alert }) => alert)).toEqual([key.split('.')[0]]);
-  expect(changed[0]?.expr).toContain('0.4321');
+  const [name] = key.split('.');
+  // The heartbeat stops by the same limits.
+  const shared = name === 'AlertmanagerNotificationsFailing' ? ['receiver:alertmanager_notifications:dead'] : [];
+  expect(changed.map(({ alert, record }) => alert ?? record)).toEqual([...shared, name]);
+  expect(changed.at(-1)?.expr).toContain('0.4321');
 });
 
 test.each<[LimitSettings, string, string]>([

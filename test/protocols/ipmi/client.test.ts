@@ -1,5 +1,5 @@
 import { getEventListeners } from 'node:events';
-import { describe, expect, test, vi } from 'vitest';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { IpmiClient } from '../../../src/protocols/ipmi/client.ts';
 import { failure } from '../../sources/bmc/hardware/failure.ts';
 import { clockOf } from '../../support/clock.ts';
@@ -159,6 +159,9 @@ describe('answers', () => {
   test('there are never more active requests than the window allows', async () => {
     let active = 0;
     let maxActive = 0;
+    // On a busy machine, a retry would count as another request.
+    vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
+    onTestFinished(() => void vi.useRealTimers());
     const { client, loopback } = start({}, { window: 2 });
     await client.request(deviceId, deadline());
     loopback.network = (datagram, direction) => {

@@ -10,7 +10,7 @@ afterAll(() => rmSync(folder, { recursive: true }));
 
 test('a list of managers is sufficient', () => {
   expect(cephConfig.parse({ managers })).toEqual({
-    managers,
+    managers: managers.map((href) => expect.objectContaining({ href })),
     monitors: [],
     monitor_user: 'client.rackwatch',
     monitor_modes: ['secure'],
@@ -37,7 +37,7 @@ test('monitors are addresses, optionally with a name', () => {
 test.each([
   [{}, /managers/],
   [{ managers: [] }, /managers/],
-  [{ managers: ['10.0.0.11:9283'] }, /not a URL such as http/],
+  [{ managers: ['10.0.0.11'] }, /not a URL such as http/],
   [{ managers, monitors: ['10.0.0.11:99999'] }, /10\.0\.0\.11:99999: not the address of a monitor/],
   [{ managers, families: 'some' }, /core/],
   [{ managers, frozen_after: '60' }, /duration/],

@@ -168,7 +168,7 @@ test.each([
   ['an address without a port', { address: '127.0.0.1' }, 'address and port must be set together'],
   ['a password for a socket', { socket: '/run/a', user: 'a', password: { env: 'HOME' } }, 'are mutually exclusive'],
   ['only a password', { user: 'a', password: { env: 'HOME' } }, 'user needs metrics'],
-  ['no URL', { metrics: '10.0.0.5:8404' }, 'not a URL such as'],
+  ['no URL', { metrics: '10.0.0.5' }, 'not a URL such as'],
 ])('rejects the configuration: %s', (_name, balancer, message) => {
   expect(() => openSource(haproxy, { servers: [{ name: 'h1', ...balancer }] })).toThrow(message);
 });

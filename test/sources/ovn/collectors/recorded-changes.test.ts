@@ -149,6 +149,7 @@ test.each([-7_200_000, 7_200_000])(
   async (stepMs) => {
     const { clock, read } = watchDatabases();
     const waiting = withRow('Logical_Switch', { name: 'incus-net99-ls-int' });
+    await read(healthy);
     await read(waiting);
     clock.step(stepMs);
     expect([await read(waiting), await read(waiting)]).toEqual([[], stuck(1)]);
