@@ -12,12 +12,14 @@ import { fakeProfile } from '../support/fakes/profile.ts';
 /** Exhausted memory is a fault after three minutes. */
 const facts = { memoryWithoutCache: [{ project: 'web', name: 'www1', bytes: 100, totalBytes: 100 }] };
 
+const targets = [{ name: 'm1', client: '' }];
+
 const sources = [
   defineSource<z.ZodObject, string, typeof facts>({
     name: 'lxd',
     profile: fakeProfile,
     configSchema: z.strictObject({}),
-    open: () => ({ targets: () => [{ name: 'm1', client: '' }], close: async () => undefined }),
+    open: () => ({ targets: () => targets, close: async () => undefined }),
     collectors: [{ name: 'memory', help: 'Memory.', metrics: [], collect: async () => facts }],
   }),
 ];
