@@ -85,6 +85,7 @@ describeLab(['ovsdb', 'key tools'], () => {
       const { isExpiring, isRead } = await read();
       return isRead && !isExpiring;
     };
-    await until(isRenewed, { what: 'the new certificate is seen' });
+    // The timeout of `until` would count the skipped time.
+    await vi.waitUntil(isRenewed, { interval: 100, timeout: 120_000 });
   });
 });
