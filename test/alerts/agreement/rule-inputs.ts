@@ -41,7 +41,8 @@ function withDependencies(alert: Rule): readonly Rule[] {
   return [...needed];
 }
 
-const rulesByAlert = rules.filter(({ alert }) => alert).map(withDependencies);
+/** Watchdog reports no fault: it fires while all is well. */
+const rulesByAlert = rules.filter(({ alert }) => alert && alert !== 'Watchdog').map(withDependencies);
 
 /** The families that alerts read, directly or through recording rules. */
 export const familiesOfAlerts: ReadonlySet<string> = new Set(

@@ -3,7 +3,8 @@
 AlertmanagerMeshBroken:
   - value=1
 AlertmanagerNotificationsFailing:
-  - description=More than 50 % of Alertmanager's notifications through email in the last 15 minutes have failed. Read the log of Alertmanager, then test the receiver yourself.
+  - summary=Notifications by email fail
+  - description=Alertmanager's notifications through email keep failing, so you may have missed alerts. Read the log of Alertmanager, then test the receiver with rackwatch rehearse MemberOffline.
 BgpSessionFlapping:
   - value=10
 BmcEventLogNearlyFull:
