@@ -36,13 +36,15 @@ export type Api = ReturnType<typeof createApi>;
 export function createApi(host: Host, client: string) {
   let hasAnswered = false;
 
-  async function send(method: string, path: string, body?: object): Promise<string> {
-    const data = body ? ['-d', JSON.stringify(body)] : [];
-    const exit = await host.run([client, 'query', '-X', method, ...data, path], SHORT_MS);
+  async function call(...args: readonly string[]): Promise<string> {
+    const exit = await host.run([client, ...args], SHORT_MS);
     if (exit.status !== 0) throw toFailure(describeExit(exit));
     hasAnswered = true;
     return exit.stdout;
   }
+
+  const send = (method: string, path: string, body?: object) =>
+    call('query', '-X', method, ...(body ? ['-d', JSON.stringify(body)] : []), path);
 
   const getOnce = async <T>(path: string, schema: z.ZodType<T>) => parseJson(schema, await send('GET', path), path);
 
@@ -62,6 +64,14 @@ export function createApi(host: Host, client: string) {
 
   return {
     send,
+
+    /**
+     * Never use `PATCH /1.0`: if a member does not answer, Incus 6.0.4 undoes it by deleting all keys that the request
+     * lacks, also the addresses of the server. The client sends all keys, and keeps their secrets out of arguments.
+     */
+    setServerKey: (key: string, value: string) =>
+      value ? call('config', 'set', `${key}=${value}`) : call('config', 'unset', key),
+
     get: <T>(path: string, schema: z.ZodType<T>) =>
       retry(host, SHORT_MS, () =>
         getOnce(path, schema).catch((error: unknown) => {

@@ -19,12 +19,15 @@ const instanceSchema = z.object({
   status: z.string(),
   config: z.record(z.string(), z.string()).nullish(),
 });
+const profilesSchema = z.array(z.object({ name: z.string(), config: z.record(z.string(), z.string()).nullish() }));
 const operationsSchema = z.object({ running: z.array(z.object({ description: z.string() })).nullish() });
 
 export const readServer = (api: Api, member?: string) =>
   api.get(member ? `/1.0?target=${member}` : '/1.0', serverSchema);
 
 export const listMembers = (api: Api) => api.get('/1.0/cluster/members?recursion=1', z.array(memberSchema));
+
+export const listProfiles = (api: Api) => api.get('/1.0/profiles?project=default&recursion=1', profilesSchema);
 
 /** In lower case. */
 export const readStatus = async (api: Api, member: string): Promise<string> =>

@@ -2,7 +2,7 @@ import { randomUUID } from 'node:crypto';
 import { z } from 'zod';
 import type { Api } from './api.ts';
 import { asFailure, Failure, parseJson, retry, SHORT_MS } from './attempts.ts';
-import { readServer } from './cluster.ts';
+import { listProfiles, readServer } from './cluster.ts';
 import type { Host } from './host.ts';
 
 /** The lock is a profile, because the creation of a name is atomic. An update with an ETag is not. */
@@ -21,8 +21,6 @@ const ownerSchema = z.object({
   start: z.string(),
 });
 type Owner = z.infer<typeof ownerSchema>;
-
-const profilesSchema = z.array(z.object({ name: z.string(), config: z.record(z.string(), z.string()).nullish() }));
 
 /** Allows one run per cluster. It never expires: only the host of a run can prove that the run has ended. */
 export class Lock {
@@ -60,7 +58,7 @@ export class Lock {
     if (owner.id !== this.#self.id) throw new Failure(`another reboot holds the lock: ${owner.label}`);
     await this.verify();
     // A run can be killed after the takeover, and before it has deleted its claim.
-    for (const { config, name } of await this.#listProfiles())
+    for (const { config, name } of await listProfiles(this.#api))
       if (name.startsWith(`${LOCK_PROFILE}-`) && config?.[OWNER_KEY]) await this.#delete(name).catch(asFailure);
   }
 
@@ -128,12 +126,8 @@ export class Lock {
     return this.#api.send('DELETE', `/1.0/profiles/${encodeURIComponent(name)}?project=default`);
   }
 
-  #listProfiles() {
-    return this.#api.get('/1.0/profiles?project=default&recursion=1', profilesSchema);
-  }
-
   async #readOwner(name: string): Promise<Owner | undefined> {
-    const profile = (await this.#listProfiles()).find((candidate) => candidate.name === name);
+    const profile = (await listProfiles(this.#api)).find((candidate) => candidate.name === name);
     return profile && parseJson(ownerSchema, profile.config?.[OWNER_KEY] ?? '', `the profile ${name}`);
   }
 
@@ -150,6 +144,6 @@ export class Lock {
   }
 
   #setScriptKey(value: string): Promise<string> {
-    return retry(this.#host, SHORT_MS, () => this.#api.send('PATCH', '/1.0', { config: { [SCRIPT_KEY]: value } }));
+    return retry(this.#host, SHORT_MS, () => this.#api.setServerKey(SCRIPT_KEY, value));
   }
 }

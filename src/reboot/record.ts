@@ -1,11 +1,13 @@
 import { z } from 'zod';
 import type { Api } from './api.ts';
-import { parseJson, retry, SHORT_MS } from './attempts.ts';
-import { readServer } from './cluster.ts';
+import { asFailure, Failure, parseJson, retry, SHORT_MS } from './attempts.ts';
+import { listProfiles } from './cluster.ts';
 import type { Host } from './host.ts';
 import { progressSchema } from './steps.ts';
 
-export const RECORD_KEY = 'user.rackwatch.reboot';
+/** A profile, because the configuration of the server must not be written while a member is down. */
+export const RECORD_PROFILE = 'rackwatch-reboot-record';
+const RECORD_KEY = 'user.rackwatch.reboot';
 
 const changesSchema = z.object({
   progress: progressSchema.optional(),
@@ -37,9 +39,9 @@ export class ChangeRecord {
 
   /** The changes in the cluster, which may be those of another run. */
   async read(): Promise<Changes> {
-    const text = (await readServer(this.#api)).config?.[RECORD_KEY];
+    const text = await this.#readText();
     if (!text) return {};
-    return parseJson(changesSchema.extend({ version: z.literal(1) }), String(text), `the server key ${RECORD_KEY}`);
+    return parseJson(changesSchema.extend({ version: z.literal(1) }), text, `the profile ${RECORD_PROFILE}`);
   }
 
   update(changes: Changes): void {
@@ -50,8 +52,27 @@ export class ChangeRecord {
   /** Only the holder of the lock may call this. */
   async store(): Promise<void> {
     const { noout, progress } = this.#changes;
-    const config = { [RECORD_KEY]: progress || noout ? JSON.stringify({ version: 1, progress, noout }) : '' };
-    await retry(this.#host, SHORT_MS, () => this.#api.send('PATCH', '/1.0', { config }));
+    const text = progress || noout ? JSON.stringify({ version: 1, progress, noout }) : undefined;
+    await retry(this.#host, SHORT_MS, async () => {
+      const result = await this.#write(text).catch(asFailure);
+      // The server stores a profile first, and then fails if it cannot notify a member.
+      if (result instanceof Failure && (await this.#readText()) !== text) throw result;
+    });
     this.#isStored = true;
+  }
+
+  /** Undefined if the profile does not exist. */
+  async #readText(): Promise<string | undefined> {
+    const profile = (await listProfiles(this.#api)).find(({ name }) => name === RECORD_PROFILE);
+    return profile && (profile.config?.[RECORD_KEY] ?? '');
+  }
+
+  async #write(text: string | undefined): Promise<string> {
+    const path = `/1.0/profiles/${RECORD_PROFILE}?project=default`;
+    if (text === undefined) return this.#api.send('DELETE', path);
+    const profile = { description: 'An unfinished run of rackwatch-reboot', config: { [RECORD_KEY]: text } };
+    return (await this.#readText()) === undefined
+      ? this.#api.send('POST', '/1.0/profiles?project=default', { name: RECORD_PROFILE, ...profile })
+      : this.#api.send('PUT', path, profile);
   }
 }

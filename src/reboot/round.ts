@@ -5,7 +5,7 @@ import { LOCK_PROFILE, SCRIPT_KEY } from './lock.ts';
 import { finishMember, requireStatus, resumeMember } from './member.ts';
 import { memberName } from './options.ts';
 import { printYes, requireSameCluster, waitForYes } from './preflight.ts';
-import { type Changes, RECORD_KEY } from './record.ts';
+import { type Changes, RECORD_PROFILE } from './record.ts';
 import type { Run } from './run.ts';
 import { checkBoot, openServer, ownHostFailure, type Server } from './server.ts';
 import { begin, describeProgress, type Progress } from './steps.ts';
@@ -68,7 +68,7 @@ async function findLeftovers(run: Run) {
 async function requireRecovery(run: Run, { member, running }: Progress): Promise<void> {
   const { client, 'dry-run': isDryRun, waitMs } = run.options;
   const result = await waitForYes(run, { member, limitMs: isDryRun ? 0 : waitMs, expected: running }).catch(asFailure);
-  const remedy = `Use --resume, or forget that run with: ${client} config unset ${RECORD_KEY}`;
+  const remedy = `Use --resume, or forget that run with: ${client} profile delete ${RECORD_PROFILE} --project default`;
   if (result instanceof Failure) throw new Failure(`${member} has not recovered: ${result.message}. ${remedy}`);
   run.output.info(`${member} has recovered since`);
 }

@@ -91,6 +91,7 @@ export class FakeCluster {
     if (program === 'ssh') return this.#ssh(this.member(args[4] ?? ''), args.slice(5).join(' '));
     if (program === 'ceph') return this.#ceph(args[1]);
     if (program === 'rackwatch') return this.#preflight(args);
+    if (args[0] === 'config') return this.#setKey(args[2] ?? '');
     const url = new URL(args.at(-1) ?? '', 'https://lxd');
     const body = JSON.parse((args[3] === '-d' && args[4]) || '{}') as Body;
     const target = url.searchParams.get('target') ?? /members\/(\w+)/.exec(url.pathname)?.[1];
@@ -162,8 +163,8 @@ export class FakeCluster {
   #change(request: string, member: Member, body: Body): Exit {
     const name = request.split('/')[3] ?? '';
     if (request === 'POST /os/1.0/system/:reboot') return this.reboot(member);
-    if (request.startsWith('DELETE')) return this.profiles.delete(name) ? ok() : apiError('Profile not found');
-    if (request === 'PATCH /1.0') return this.#patch(body.config);
+    if (request === 'PATCH /1.0') throw new Error('a failed PATCH deletes the configuration of the server');
+    if (request.includes('/profiles/')) return this.#changeProfile(name, body.config);
     if (request === 'POST /1.0/profiles') {
       if (this.profiles.has(body.name)) return apiError('The profile already exists');
       this.profiles.set(body.name, body.config);
@@ -177,9 +178,17 @@ export class FakeCluster {
     return this.#operate('Starting instance', () => undefined);
   }
 
-  #patch(config: Config): Exit {
-    Object.assign(this.config, config);
-    for (const [key, value] of Object.entries(config)) if (value === '') delete this.config[key];
+  #setKey(assignment: string): Exit {
+    const [key = '', value] = assignment.split(/=(.*)/);
+    if (value) this.config[key] = value;
+    else delete this.config[key];
+    return ok();
+  }
+
+  #changeProfile(name: string, config: Config | undefined): Exit {
+    if (!this.profiles.has(name)) return apiError('Profile not found');
+    if (config) this.profiles.set(name, config);
+    else this.profiles.delete(name);
     return ok();
   }
 

@@ -28,7 +28,10 @@ test.each(signals)(
     for (const position of calls.keys()) {
       const cluster = clusterWith({ refusesEarlyRestore: true });
       await reboot(cluster, 'a', at(position, signal));
-      steps.add(/"step":"(\w+)"/.exec(cluster.config['user.rackwatch.reboot'] ?? '')?.[1] ?? 'ask');
+      steps.add(
+        /"step":"(\w+)"/.exec(cluster.profiles.get('rackwatch-reboot-record')?.['user.rackwatch.reboot'] ?? '')?.[1] ??
+          'ask',
+      );
       await expectToFinish(cluster);
     }
     expect([...steps]).toEqual(progressSchema.shape.step.options);
@@ -81,7 +84,7 @@ test('the next run reports what a killed one has left, and another host does not
     writes: [],
     output: advice,
   });
-  cluster.profiles.clear();
+  cluster.profiles.delete('rackwatch-reboot');
   expect([(await reboot(cluster, '--resume', undefined, elsewhere)).status, cluster.left]).toEqual([0, []]);
 });
 
@@ -118,7 +121,8 @@ test.each([
     on(call, () => void Object.assign(cluster.config, lock)),
   );
   expect(output).toContain('another reboot holds the lock: bob@laptop');
-  expect(cluster).toMatchObject({ changes, config: lock, profiles: new Map() });
+  expect(cluster).toMatchObject({ changes, config: lock });
+  expect([...cluster.profiles.keys()]).toEqual(changes.length > 0 ? ['rackwatch-reboot-record'] : []);
 });
 
 test('a run whose lock was deleted makes no further change', async () => {
@@ -126,7 +130,7 @@ test('a run whose lock was deleted makes no further change', async () => {
   const { output } = await reboot(
     cluster,
     '--no-ceph a',
-    on(/\/wait/, () => void cluster.profiles.clear()),
+    on(/\/wait/, () => void cluster.profiles.delete('rackwatch-reboot')),
   );
   expect([output, cluster.changes]).toEqual([expect.stringContaining('no longer holds the lock'), ['evacuate a']]);
 });

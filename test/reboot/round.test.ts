@@ -75,7 +75,7 @@ test.each<[string, Hook, string]>([
   const { output, status } = await reboot(cluster, 'a b', hook);
   expect(output).toContain(reason);
   expect(output).toContain(`left behind: ${leftBehind}`);
-  expect([status, cluster.left]).toEqual([1, leftBehind === 'nothing' ? [] : ['user.rackwatch.reboot']]);
+  expect([status, cluster.left]).toEqual([1, leftBehind === 'nothing' ? [] : ['rackwatch-reboot-record']]);
   expect(cluster.changes).not.toContain('evacuate b');
 });
 
@@ -168,7 +168,7 @@ test('keeps a noout that was set before', async () => {
 
 test.each([
   [/unset noout/, 'noout may still be set (ceph osd unset noout: denied)'],
-  [/DELETE/, 'the lock may still be held (denied)'],
+  [/DELETE \S+reboot\?/, 'the lock may still be held (denied)'],
 ])('fails if %s fails, and --resume cleans up', async (call, text) => {
   expect(await reboot(cluster, 'a', on(call, failed('denied')))).toMatchObject({
     status: 1,

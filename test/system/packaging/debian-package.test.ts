@@ -129,7 +129,7 @@ describeLab('debian package', () => {
     await inside('systemctl daemon-reload; systemctl restart rackwatch-reboot.timer');
     await until(() => restores, { what: 'the restore hangs', timeoutMs: 300_000 });
     await inside('systemctl stop rackwatch-reboot.service');
-    expect(cluster.left).toEqual(['user.rackwatch.reboot']);
+    expect(cluster.left).toEqual(['rackwatch-reboot-record']);
     const errors = await inside('journalctl --sync; journalctl -t rackwatch-reboot -p err -o cat');
     expect(errors).toMatch(/^error: .*SIGTERM\n$/);
 
