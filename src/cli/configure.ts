@@ -43,11 +43,12 @@ export async function configure({ config: file = '', for: setup = 'compose' }: C
   if (!write) throw new Error(`--for ${setup}: not one of ${Object.keys(setups).join(', ')}`);
   const config = loadConfig(file, sources, insights);
   const { folder, instructions, outcomes } = write(file, config);
+  const receivers = listReceivers(config.notify);
   const lines = [
     ...(setup === 'existing' && config.notify.length === 0
       ? ['– no receiver in notify: your own routes get the alerts']
-      : describeReceivers(listReceivers(config.notify))),
-    ...(setup === 'existing' ? listVersionNeeds(listReceivers(config.notify)) : []),
+      : describeReceivers(receivers)),
+    ...(setup === 'existing' ? listVersionNeeds(receivers) : []),
     ...describeDeadLinks(config, setup),
     ...describeMissingAccess(config),
     ...describeOutcomes(outcomes, folder),

@@ -1,6 +1,6 @@
 import { isIP } from 'node:net';
 import type { Config } from '../../config/schema.ts';
-import { splitAddress, stripBrackets } from '../listen-address.ts';
+import { isLoopback, splitAddress, stripBrackets } from '../listen-address.ts';
 
 /** The addresses of the generated setups. These programs have no login, so no link opens them to the network. */
 const programs = [
@@ -18,7 +18,7 @@ function reaches(link: string, listen: string): boolean {
   );
   if (Number(linkPort || (protocol === 'https:' ? 443 : 80)) !== port) return false;
   if ([linked, '', '0.0.0.0', '::'].includes(bound)) return true;
-  return !/^(127\.|::1$)/.test(bound) && (isIP(linked) === 0 || isIP(bound) === 0);
+  return !isLoopback(bound) && (isIP(linked) === 0 || isIP(bound) === 0);
 }
 
 /** The links in messages that lead to no program of this setup. @param setup the value of `--for` */
