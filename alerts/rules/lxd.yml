@@ -85,7 +85,9 @@ groups:
       - record: rackwatch_scrapes:filesystem_used_ratio
         expr: >-
           max without (instance, replica, job) (1 - max without (member) ({__name__=~"(lxd|incus)_filesystem_avail_bytes", fstype!~"squashfs|iso9660|tmpfs|devtmpfs|overlay|fuse.*"})
-          / (max without (member) ({__name__=~"(lxd|incus)_filesystem_size_bytes"}) > 0)) or rackwatch_scrapes:filesystem_used_ratio and on (cluster) lxd:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:filesystem_used_ratio[5m]) and on (cluster) lxd:rackwatch_scrapes:down
+          / (max without (member) ({__name__=~"(lxd|incus)_filesystem_size_bytes"}) > 0)
+          unless max without (member) ({__name__=~"(lxd|incus)_filesystem_size_bytes", device!=""})
+          == ignoring (device, mountpoint) group_left max without (member, device, mountpoint) ({__name__=~"(lxd|incus)_filesystem_size_bytes", device=""})) or rackwatch_scrapes:filesystem_used_ratio and on (cluster) lxd:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:filesystem_used_ratio[5m]) and on (cluster) lxd:rackwatch_scrapes:down
       - record: rackwatch_scrapes:instance_disk_used_ratio
         expr: max without (instance, replica, job) ({__name__=~"(lxd|incus)_instance_disk_usage_bytes"} / ({__name__=~"(lxd|incus)_instance_disk_size_bytes"} > 0)) or rackwatch_scrapes:instance_disk_used_ratio and on (cluster) lxd:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:instance_disk_used_ratio[5m]) and on (cluster) lxd:rackwatch_scrapes:down
       - record: rackwatch_scrapes:instance_info

@@ -1,5 +1,7 @@
+import type { FactsView } from '../engine/insight.ts';
 import type { Snapshot } from '../engine/snapshot.ts';
 import { instanceName } from '../model/index-of-instances.ts';
+import { instanceDisks } from '../model/instance-disks.ts';
 import type { LxdFacts } from '../sources/lxd/facts.ts';
 import type { Measure } from './measures.ts';
 import { byFirst, byPair, type Recording, recordCounters, recordGauges } from './recording.ts';
@@ -50,13 +52,14 @@ function readInstances(snapshot: Snapshot, recording: Recording): void {
   count('instanceSend', 'network_transmit_bytes_total', innerDevices);
   count('instanceRead', 'disk_read_bytes_total', innerDisks);
   count('instanceWrite', 'disk_written_bytes_total', innerDisks);
-  const ofRoot = (family: string) => sumByInstance(snapshot, family, 'mountpoint', (path) => path === '/');
-  const available = ofRoot('filesystem_avail_bytes');
-  for (const [id, { parts, total }] of ofRoot('filesystem_size_bytes')) {
-    const free = available.get(id);
-    if (total === 0 || parts > 1 || !free) continue;
-    recording.gauge('instanceDiskSize', id, total);
-    recording.gauge('instanceDiskUsed', id, Math.max(0, total - free.total));
+}
+
+/** Needs the facts of all targets: the members report file systems, and the list of instances has the devices. */
+export function recordRootDisks(facts: FactsView, recording: Recording): void {
+  for (const disk of instanceDisks(facts)) {
+    if (!disk.isRoot) continue;
+    recording.gauge('instanceDiskUsed', instanceName(disk), disk.usedBytes);
+    recording.gauge('instanceDiskSize', instanceName(disk), disk.sizeBytes);
   }
 }
 

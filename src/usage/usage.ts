@@ -3,6 +3,7 @@ import type { Snapshot } from '../engine/snapshot.ts';
 import type { TargetView } from '../engine/target.ts';
 import { instanceName, knownInstances } from '../model/index-of-instances.ts';
 import { hasGraph, type Measure } from './measures.ts';
+import { recordRootDisks } from './read-lxd.ts';
 import { readers } from './readers.ts';
 import type { Recording } from './recording.ts';
 import { type RangeName, ranges, type Trace } from './ring.ts';
@@ -45,7 +46,9 @@ export class Usage {
     }
     for (const [key, round] of previous) if (key !== TOTALS && this.#rounds.get(key) !== round) interruptRest(round);
     const facts = factsView(views);
-    recordTotals(facts, this, this.#startRound(TOTALS, nowMs));
+    const derived = this.#startRound(TOTALS, nowMs);
+    recordRootDisks(facts, derived);
+    recordTotals(facts, this, derived);
     interruptRest(previous.get(TOTALS));
     if (Math.abs(nowMs - this.#prunedAtMs) >= PRUNE_INTERVAL_MS) this.#prune(facts, nowMs);
   }

@@ -49,7 +49,7 @@ const cases: Readonly<Record<string, readonly [facts: object, limit: number]>> =
   ImagesNotUpdated: [lxd({ imageUpdates: [{ project: 'p', at: now - 10 * DAY }] }), 7],
   ProjectQuotaNear: [lxd({ projectUse: [{ project: 'p', resource: 'memory', usedRatio: 0.6 }] }), 0.5],
   InstanceDiskNearlyFull: [
-    lxd({ filesystems: [{ project: 'p', name: 'i', mountOrDevice: '/', usedRatio: 0.6 }] }),
+    lxd({ filesystems: [{ project: 'p', name: 'i', mountOrDevice: '/', usedBytes: 6, sizeBytes: 10 }] }),
     0.5,
   ],
   BmcDriveUnhealthy: [

@@ -15,7 +15,9 @@ const disk = (mountOrDevice: string, usedRatio: number, more: object = {}) => ({
   project: 'p',
   name: 'i',
   mountOrDevice,
-  usedRatio,
+  isRoot: ['/', 'root'].includes(mountOrDevice),
+  usedBytes: 100 * usedRatio,
+  sizeBytes: 100,
   ...more,
 });
 
@@ -112,11 +114,11 @@ test.each<[string, object, readonly string[]]>([
   ],
   ['a disk device besides a root file system', { filesystems: [disk('/', 0.1)], disks: [disk('root', 0.99)] }, []],
   [
-    'a disk device that reports the file system of the whole pool',
-    { filesystems: [disk('/', 0.1, { hasPoolSize: true })], disks: [disk('root', 0.99)] },
+    'a disk device without a file system of its own',
+    { filesystems: [], disks: [disk('root', 0.99)] },
     ['InstanceDiskNearlyFull instance.p.i degraded'],
   ],
-  ['a file system of the whole pool', { filesystems: [disk('/', 0.95, { hasPoolSize: true })] }, []],
+  ['a disk device without a quota', { disks: [disk('root', 0.95, { sizeBytes: undefined })] }, []],
 ])('%s', (_what, facts, expected) => {
   expect(found({ lxd: [{ target: 'a', facts }] })).toEqual(expected);
 });

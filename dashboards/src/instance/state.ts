@@ -42,7 +42,7 @@ export const memory = stat({
 
 export const fullestDisk = stat({
   title: 'Fullest disk',
-  description: 'Usage of the fullest file system of the instance.',
+  description: 'Usage of the fullest file system or disk quota of the instance.',
   queries: { '{{name}}': diskUsed(selected) },
   ...usageRatio,
 });

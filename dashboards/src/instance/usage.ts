@@ -1,3 +1,4 @@
+import { disksUsed } from '../../../src/checks/instances/disk-queries.ts';
 import { upOrDown } from '../kit/colors.ts';
 import { graph, timeline } from '../kit/panels.ts';
 import { lxdOrIncus } from '../kit/shared.ts';
@@ -72,10 +73,12 @@ export const operationsInCeph = graph({
 
 export const fileSystems = graph({
   title: 'File systems',
-  needs: 'a running instance',
-  description: 'Usage of each file system of the instance.',
+  needs: 'a file system of its own or a disk quota',
+  description:
+    'Usage of each file system of the instance. On dir and btrfs, and while it is stopped, usage of each disk quota.',
   queries: {
-    '{{mountpoint}}': `max by (mountpoint) (1 - {__name__=~"(lxd|incus)_filesystem_avail_bytes", ${selected}} / ({__name__=~"(lxd|incus)_filesystem_size_bytes", ${selected}} > 0))`,
+    // A disk without a mount point gets the name of its device.
+    '{{mountpoint}}': `max by (mountpoint) (label_replace(label_join(${disksUsed(selected)}, "disk", ":", "mountpoint", "device"), "mountpoint", "$1", "disk", ":(.*)"))`,
   },
   unit: 'percentunit',
   max: 1,

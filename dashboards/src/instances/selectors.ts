@@ -1,3 +1,4 @@
+import { disksUsed } from '../../../src/checks/instances/disk-queries.ts';
 import { job, lxdOrIncus } from '../kit/shared.ts';
 
 /** Selects instances by project and member, in families that have the label `member`. */
@@ -26,9 +27,8 @@ export const cpuUsed = (selector: string, window: string, labels = 'project, nam
 export const memoryUsed = (selector: string): string =>
   `1 - max by (project, name) ({__name__=~"(lxd|incus)_memory_MemAvailable_bytes", ${selector}}) / max by (project, name) ({__name__=~"(lxd|incus)_memory_MemTotal_bytes", ${selector}} > 0)`;
 
-/** Usage of an instance's fullest file system. */
-export const diskUsed = (selector: string): string =>
-  `max by (project, name) (1 - {__name__=~"(lxd|incus)_filesystem_avail_bytes", ${selector}} / ({__name__=~"(lxd|incus)_filesystem_size_bytes", ${selector}} > 0))`;
+/** Usage of an instance's fullest disk. The selector must not have `member`, which disk devices lack. */
+export const diskUsed = (selector: string): string => `max by (project, name) (${disksUsed(selector)})`;
 
 /** Traffic of an instance in both directions, in bits per second. */
 export function traffic(selector: string, window: string): string {

@@ -106,7 +106,7 @@ export const allInstances = table({
     ),
     cpuUsed(selected, '5m'),
     memoryUsed(selected),
-    diskUsed(selected),
+    ofSelectedMembers(diskUsed(ofProject)),
     traffic(selected, '5m'),
   ],
   columns: [
@@ -117,7 +117,7 @@ export const allInstances = table({
     { field: 'kind', title: 'Kind', width: 130 },
     { field: 'Value #C', title: 'CPU cores', decimals: 2 },
     { field: 'Value #D', title: 'Memory', ...usageRatio },
-    { field: 'Value #E', title: 'Disk', ...usageRatio },
+    { field: 'Value #E', title: 'Fullest disk', ...usageRatio },
     { field: 'Value #F', title: 'Traffic', unit: 'bps', decimals: 1 },
   ],
   sortBy: { title: 'CPU cores', descending: true },

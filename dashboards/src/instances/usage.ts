@@ -2,7 +2,7 @@ import { steps } from '../kit/colors.ts';
 import { bars, graph } from '../kit/panels.ts';
 import { highestSeries, ofCluster, orNone } from '../kit/query.ts';
 import { isAnswering, lxdOrIncus } from '../kit/shared.ts';
-import { cpuUsed, diskUsed, memoryUsed, ofProject, selected } from './selectors.ts';
+import { cpuUsed, diskUsed, memoryUsed, ofProject, ofSelectedMembers, selected } from './selectors.ts';
 
 const usageSteps = steps([0, 'neutral'], [0.85, 'warning'], [0.95, 'bad']);
 const usageRatio = { unit: 'percentunit', decimals: 0, max: 1, thresholds: usageSteps } as const;
@@ -25,8 +25,8 @@ export const memoryAgainstLimit = bars({
 
 export const fullestDisks = bars({
   title: 'Fullest disks',
-  description: 'The ten instances with the fullest file systems.',
-  queries: { '{{project}}/{{name}}': `topk(10, ${diskUsed(selected)})` },
+  description: 'The ten instances with the fullest file systems or disk quotas.',
+  queries: { '{{project}}/{{name}}': `topk(10, ${ofSelectedMembers(diskUsed(ofProject))})` },
   ...usageRatio,
 });
 

@@ -1,6 +1,6 @@
 import { groupBy } from '../../engine/list-at.ts';
 import { instanceName } from '../../model/index-of-instances.ts';
-import { currentList } from '../../model/known-list.ts';
+import { instanceDisks } from '../../model/instance-disks.ts';
 import { lxdFacts } from '../../sources/lxd/facts.ts';
 import { type CheckInput, forEachTarget } from '../check.ts';
 import { defineFault, type FaultDefinition } from '../definition.ts';
@@ -11,6 +11,7 @@ import { heldAs, heldLxd, lxdOrIncus } from '../recordings.ts';
 import { cluster, promql, template } from '../template.ts';
 import { thingId } from '../things.ts';
 import { DAY_MS, percent } from '../units.ts';
+import { deviceUsed, filesystemUsed } from './disk-queries.ts';
 
 const maxImageDays = amountLimit(45, 'Maximum time since the server last updated its images, in days.');
 
@@ -141,18 +142,8 @@ const snapshotOverdue = defineFault({
 
 const maxDiskUsed = ratioLimit(0.9, 'Used space of a file system or disk of an instance, as a ratio.');
 
-const filesystemUsedRatio = heldAs(
-  'filesystem_used_ratio',
-  promql`
-    1 - max without (member) ({__name__=~"(lxd|incus)_filesystem_avail_bytes", fstype!~"squashfs|iso9660|tmpfs|devtmpfs|overlay|fuse.*"})
-    / (max without (member) (${lxdOrIncus('filesystem_size_bytes')}) > 0)
-  `,
-);
-
-const instanceDiskUsedRatio = heldAs(
-  'instance_disk_used_ratio',
-  promql`${lxdOrIncus('instance_disk_usage_bytes')} / (${lxdOrIncus('instance_disk_size_bytes')} > 0)`,
-);
+const filesystemUsedRatio = heldAs('filesystem_used_ratio', filesystemUsed());
+const instanceDiskUsedRatio = heldAs('instance_disk_used_ratio', deviceUsed());
 
 const instanceDiskNearlyFull = defineFault({
   name: 'InstanceDiskNearlyFull',
@@ -191,15 +182,13 @@ const instanceDiskNearlyFull = defineFault({
   },
 });
 
-/**
- * Reports the fullest file system of each instance. Skips file systems that span a whole storage pool, which
- * StoragePoolNearlyFull reports. Disk devices only count if the kernel does not report the size of `/`.
- */
+/** Reports the fullest disk of each instance. StoragePoolNearlyFull covers disks without a quota. */
 function findFullDisks({ facts, limits }: CheckInput): readonly Fault[] {
-  const filesystems = currentList(facts, lxdFacts, 'filesystems').filter(({ hasPoolSize }) => !hasPoolSize);
-  const withRootSize = new Set(filesystems.filter(({ mountOrDevice }) => mountOrDevice === '/').map(instanceName));
-  const disks = currentList(facts, lxdFacts, 'disks').filter((disk) => !withRootSize.has(instanceName(disk)));
-  const fullDisks = [...filesystems, ...disks].filter(({ usedRatio }) => usedRatio > limits.of(maxDiskUsed));
+  const fullDisks = instanceDisks(facts).flatMap((disk) => {
+    if (disk.sizeBytes === undefined || disk.isUpperBound) return [];
+    const usedRatio = disk.usedBytes / disk.sizeBytes;
+    return usedRatio > limits.of(maxDiskUsed) ? { ...disk, usedRatio } : [];
+  });
   const fullest = new Map(
     fullDisks.toSorted((a, b) => a.usedRatio - b.usedRatio).map((disk) => [instanceName(disk), disk]),
   );

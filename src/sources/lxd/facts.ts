@@ -5,6 +5,7 @@ import type { LimitFacts } from './limit-facts.ts';
 import type { HostNetworkFacts } from './link-facts.ts';
 
 export { changesInstance } from '../../protocols/lxd/events/event.ts';
+export { type DiskFacts, IGNORED_FILESYSTEM_TYPES } from './limit-facts.ts';
 export {
   anyUp,
   countUp,

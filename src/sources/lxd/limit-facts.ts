@@ -13,10 +13,10 @@ export interface LimitFacts {
   readonly warnings: readonly { readonly member: string; readonly type: string; readonly count: number }[];
   /** Time by which the schedule of an instance or volume must have created another snapshot. */
   readonly snapshotDeadlines: readonly SnapshotDeadlineFacts[];
-  /** File systems of a member's running instances, from its `/1.0/metrics`. */
-  readonly filesystems: readonly FilesystemFacts[];
-  /** Container disk devices that have a quota. */
-  readonly disks: readonly FilesystemFacts[];
+  /** File systems of a member's running instances, from its `/1.0/metrics`, except those of a whole storage pool. */
+  readonly filesystems: readonly DiskFacts[];
+  /** Disk devices whose usage the storage driver reports. `instanceDisks` chooses between these and `filesystems`. */
+  readonly disks: readonly DiskFacts[];
   /** Only if the member relays node_exporter. */
   readonly hostStorage: HostStorageFacts;
   /** Offset of a member's clock; positive if it is ahead of the clock of rackwatch. */
@@ -49,13 +49,20 @@ export interface SnapshotDeadlineFacts {
   readonly deadline: number;
 }
 
-export interface FilesystemFacts {
+/** Pattern for read-only and in-memory file systems, and for views of other file systems. */
+export const IGNORED_FILESYSTEM_TYPES = 'squashfs|iso9660|tmpfs|devtmpfs|overlay|fuse.*';
+
+/** A file system or a disk device of an instance. */
+export interface DiskFacts {
   readonly project: string;
   readonly name: string;
   readonly mountOrDevice: string;
-  readonly usedRatio: number;
-  /** Whether the file system reports the size of the whole storage pool as its own size. */
-  readonly hasPoolSize?: boolean;
+  readonly isRoot: boolean;
+  readonly usedBytes: number;
+  /** Missing for a device without a quota. */
+  readonly sizeBytes?: number;
+  /** Set for the device of a virtual machine: deleted data still counts as used, and snapshots may count as well. */
+  readonly isUpperBound?: true;
 }
 
 export interface HostStorageFacts {

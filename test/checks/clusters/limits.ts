@@ -49,7 +49,9 @@ export const limitsOfCluster = (values: Values): Partial<LimitFacts> => ({
 
 export const limitsOfMember = ({ clocks, diskUse, usedPools }: Values, member: string): Partial<LimitFacts> => ({
   poolUse: [{ name: 'local', driver: 'zfs', member, usedRatio: usedPools.get(member) ?? 0 }],
-  filesystems: [{ project: 'default', name: 'data', mountOrDevice: '/', usedRatio: diskUse }],
+  filesystems: [
+    { project: 'default', name: 'data', mountOrDevice: '/', isRoot: true, usedBytes: diskUse, sizeBytes: 1 },
+  ],
   clock: { member, offsetSeconds: clocks.get(member) ?? 0 },
 });
 

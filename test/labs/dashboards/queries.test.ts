@@ -4,6 +4,7 @@ import { describeLab } from '../../support/labs/lab.ts';
 import { endedClusters } from './ended-clusters.ts';
 import { failedSupplies } from './failed-supplies.ts';
 import { foreignAlerts, worstFault } from './faults.ts';
+import { instanceDisks } from './instance-disks.ts';
 import { deadMember, hostCpu, hostMemory, serverColors, witnessedLink } from './servers.ts';
 import { silentBmc } from './silent-bmc.ts';
 import { steadyLoad } from './steady-load.ts';
@@ -20,6 +21,7 @@ describeLab('promtool', () => {
     ['dashboards count links whose state comes from a switch or node_exporter', witnessedLink],
     ['dashboards give a server the same colour in each panel of the overview', serverColors],
     ['dashboards show the instances of a dead member as down', deadMember],
+    ['dashboards show the same disk usage as the pages', instanceDisks],
     ['dashboards show a steady load as a flat line', steadyLoad],
   ])('%s', (_, write) => expectCasesToPass(write()));
 });

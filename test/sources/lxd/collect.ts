@@ -36,6 +36,7 @@ export async function collectOnce(responses: Answers, settings = '', source: 'lx
         ),
       ),
       up: Object.fromEntries(views.map(({ target, up }) => [target, up])),
+      views,
       requests: http.requests,
     };
   } finally {

@@ -11,7 +11,7 @@ export type Answers = Readonly<Record<string, unknown>>;
 /** A request with this response is never answered. */
 export const silence = Symbol('silence');
 
-const instance = (name: string, properties: Record<string, unknown> = {}) => ({
+export const instance = (name: string, properties: Record<string, unknown> = {}) => ({
   name,
   project: 'web',
   type: 'container',

@@ -4,10 +4,10 @@ import { merge } from '../../../engine/merge.ts';
 import { type Emit, emitKnown, emitState, gauge, info } from '../../../engine/metric.ts';
 import type { Instance, Project, ServerInfo } from '../../../protocols/lxd/api.ts';
 import type { LxdCluster } from '../../../protocols/lxd/cluster.ts';
-import { parseBoolean, parseTimestamp } from '../../../protocols/lxd/limits.ts';
+import { parseBoolean, parseBytes, parseTimestamp } from '../../../protocols/lxd/limits.ts';
 import { newestCreatedAt, snapshotDeadline } from '../../../protocols/lxd/snapshot-schedule.ts';
-import type { InstanceFacts } from '../facts.ts';
-import type { FilesystemFacts, SnapshotDeadlineFacts } from '../limit-facts.ts';
+import { type InstanceFacts, knownFacts } from '../facts.ts';
+import type { DiskFacts, SnapshotDeadlineFacts } from '../limit-facts.ts';
 import { type ClusterCollector, itemTimeoutMs } from './collector.ts';
 import { readInstanceFacts, withLastKnownDevices } from './instance-facts.ts';
 
@@ -160,7 +160,10 @@ function emitInstance(emit: Emit, instance: Instance, facts: InstanceFacts): voi
   if (processCount > 0) emit(metrics.processes, instanceLabels, processCount);
   if (kind === 'virtual-machine' && ['running', 'ready'].includes(facts.state) && processCount !== 0)
     emit(metrics.agentUp, instanceLabels, processCount > 0 ? 1 : 0);
-  emitDisks(emit, instance, instanceLabels);
+  for (const { device, sizeBytes, usedBytes } of readDevices(instance)) {
+    emitKnown(emit, metrics.diskUsage, merge(instanceLabels, { device }), usedBytes);
+    emitKnown(emit, metrics.diskSize, merge(instanceLabels, { device }), sizeBytes);
+  }
 }
 
 const keyOf = ({ name, project }: Pick<Instance, 'name' | 'project'>): string => `${project}/${name}`;
@@ -183,21 +186,25 @@ function emitSnapshots(emit: Emit, instance: Instance, scheduledSince: number): 
   return deadline;
 }
 
-/** Excludes disks of virtual machines, because their usage never decreases. */
-const readDisks = ({ name, project, state, type }: Instance): readonly FilesystemFacts[] =>
-  type === 'virtual-machine'
-    ? []
-    : Object.entries(state?.disk ?? {}).flatMap(([device, { total = 0, usage }]) =>
-        total > 0 && usage >= 0 ? [{ project, name, mountOrDevice: device, usedRatio: usage / total }] : [],
-      );
+/** The usage is 0 or -1 if the storage driver cannot measure it. LXD 5.0.2 has no `total`. */
+const readDevices = ({ expanded_devices: devices, state }: Instance) =>
+  Object.entries(state?.disk ?? {}).map(([device, { total, usage }]) => {
+    const settings = devices?.[device];
+    const size = total ?? parseBytes(settings?.['size']) ?? 0;
+    return {
+      device,
+      isRoot: settings?.['path'] === '/',
+      usedBytes: usage > 0 ? usage : undefined,
+      sizeBytes: size > 0 ? size : undefined,
+    };
+  });
 
-function emitDisks(
-  emit: Emit,
-  { state }: Instance,
-  instanceLabels: { readonly project: string; readonly name: string },
-): void {
-  for (const [device, { total = 0, usage }] of Object.entries(state?.disk ?? {})) {
-    if (usage > 0) emit(metrics.diskUsage, merge(instanceLabels, { device }), usage);
-    if (total > 0) emit(metrics.diskSize, merge(instanceLabels, { device }), total);
-  }
+function readDisks(instance: Instance): readonly DiskFacts[] {
+  const { name, project, type } = instance;
+  const isUpperBound = type === 'virtual-machine' || undefined;
+  return readDevices(instance).flatMap(({ device, isRoot, sizeBytes, usedBytes }) =>
+    usedBytes === undefined
+      ? []
+      : { project, name, mountOrDevice: device, isRoot, usedBytes, ...knownFacts({ sizeBytes, isUpperBound }) },
+  );
 }

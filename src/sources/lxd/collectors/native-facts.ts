@@ -1,6 +1,6 @@
 import { parseSample } from '../../../engine/text/regroup-sample.ts';
 import type { MemoryFacts } from '../facts.ts';
-import type { FilesystemFacts } from '../limit-facts.ts';
+import { type DiskFacts, IGNORED_FILESYSTEM_TYPES } from '../limit-facts.ts';
 
 /** Memory usage of running instances, from `/1.0/metrics` of their member. Omits instances with missing values. */
 export function readInstanceMemory(text: Buffer, metricPrefix: string): MemoryFacts[] {
@@ -24,22 +24,27 @@ export function readInstanceReads(text: Buffer, metricPrefix: string): ReadonlyM
   return reads;
 }
 
-/** Read-only and in-memory file systems, and views of other file systems (overlay, FUSE). */
-const ignoredTypes = /^(squashfs|iso9660|tmpfs|devtmpfs|overlay|fuse\..*)$/;
+const ignoredTypes = new RegExp(`^(${IGNORED_FILESYSTEM_TYPES})$`);
 
-/** File systems of running instances, from `/1.0/metrics` of their member. */
-export function readInstanceFilesystems(text: Buffer, metricPrefix: string): FilesystemFacts[] {
+/**
+ * File systems of running instances, from `/1.0/metrics` of their member. Omits those of a whole dir or btrfs pool,
+ * which LXD reports for a root disk with an empty `device`, and again for each volume of that pool with its name.
+ */
+export function readInstanceFilesystems(text: Buffer, metricPrefix: string): DiskFacts[] {
   const available = readSamples(text, `${metricPrefix}filesystem_avail_bytes`);
-  return [...readSamples(text, `${metricPrefix}filesystem_size_bytes`)].flatMap(
-    ([key, { labels, name, project, value: size }]) => {
-      const free = available.get(key)?.value;
-      if (free === undefined || size === 0 || ignoredTypes.test(labels.get('fstype') ?? '')) return [];
-      const mountOrDevice = labels.get('mountpoint') ?? '';
-      // If the label `device` is empty, the size is that of the storage pool.
-      const poolProperty = labels.get('device') ? {} : { hasPoolSize: true };
-      return [{ project, name, mountOrDevice, usedRatio: 1 - free / size, ...poolProperty }];
-    },
-  );
+  const sizes = readSamples(text, `${metricPrefix}filesystem_size_bytes`);
+  const identify = ({ labels, name, project, value }: InstanceSample) =>
+    `${project}/${name} ${labels.get('fstype')} ${value}`;
+  const pools = new Set([...sizes.values()].filter(({ labels }) => !labels.get('device')).map(identify));
+  return [...sizes].flatMap(([key, sample]) => {
+    const { labels, name, project, value: sizeBytes } = sample;
+    const free = available.get(key)?.value;
+    const isIgnored = ignoredTypes.test(labels.get('fstype') ?? '') || pools.has(identify(sample));
+    if (free === undefined || sizeBytes === 0 || isIgnored) return [];
+    const mountOrDevice = labels.get('mountpoint') ?? '';
+    const usedBytes = Math.max(0, sizeBytes - free);
+    return [{ project, name, mountOrDevice, isRoot: mountOrDevice === '/', usedBytes, sizeBytes }];
+  });
 }
 
 /** The carriers of the host's devices, if the server relays node_exporter, as IncusOS does. */

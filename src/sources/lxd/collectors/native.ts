@@ -8,7 +8,7 @@ import type { LxdMember } from '../../../protocols/lxd/member.ts';
 import { withTimeout } from '../../../protocols/with-timeout.ts';
 import type { LxdConfig } from '../config.ts';
 import type { MemoryFacts } from '../facts.ts';
-import type { FilesystemFacts, HostStorageFacts } from '../limit-facts.ts';
+import type { DiskFacts, HostStorageFacts } from '../limit-facts.ts';
 import { itemTimeoutMs, type MemberCollector } from './collector.ts';
 import { readHostStorage } from './host-facts.ts';
 import { readCarriers, readInstanceFilesystems, readInstanceMemory, readInstanceReads } from './native-facts.ts';
@@ -108,7 +108,7 @@ class NativeRelay {
   hasInstances = false;
   readonly memory: MemoryFacts[] = [];
   readonly reads = new Map<string, number>();
-  readonly filesystems: FilesystemFacts[] = [];
+  readonly filesystems: DiskFacts[] = [];
   carriers: ReadonlyMap<string, boolean> = new Map();
   hostStorage: HostStorageFacts | undefined;
   readonly #input: CollectInput<LxdMember, LxdConfig>;
