@@ -146,3 +146,13 @@ test('a prefix matches the table of a router in any notation', () => {
     'sources.frr.prefixes.1: 2001:db8:1::/48: no router has a path to this prefix',
   ]);
 });
+
+test.each([
+  ['abydos', []],
+  ['outside', []],
+  ['node4', []],
+  ['abidos', ['insights.survival.servers.frr01: abidos: no member has this name: did you mean abydos?']],
+])('a server may be outside the cluster, unless its name looks like a typo: %s', (name, expected) => {
+  const views = [view('lxd', 'cluster', { members: [member('abydos'), member('node3')] })];
+  expect(report(`${lxd('')}insights: { survival: { servers: { frr01: ${name} } } }`, views)).toEqual(expected);
+});

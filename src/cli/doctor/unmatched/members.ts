@@ -10,9 +10,11 @@ export function unmatchedMembers({ config, facts }: DoctorInput): readonly Unmat
   const members = knownList(facts, lxdFacts, 'members')?.map(({ name }) => name);
   if (!members) return [];
   const memberKeys = Object.keys(config.members).map((name) => ({ path: `members.${name}`, value: name }));
-  const unknown = [...memberKeys, ...listMemberReferences(config)].filter(({ value }) => !members.includes(value));
+  const references = [...findMemberValues(config.sources, 'sources'), ...findMemberValues(config.insights, 'insights')];
+  const unknown = [...memberKeys, ...references].filter(({ value }) => !members.includes(value));
   return [
     ...unknown.map(({ path, value }) => unmatched(path, value, 'no member has this name', members)),
+    ...misspelledServers(config, members),
     ...unmatchedHosts(config.members, facts),
   ];
 }
@@ -22,14 +24,21 @@ interface MemberReference {
   readonly value: string;
 }
 
-function listMemberReferences({ insights, sources }: DoctorInput['config']): readonly MemberReference[] {
+const withoutNumber = (name: string): string => name.replace(/\d+$/, '');
+
+/**
+ * Any other name than that of a member means a host outside the cluster. Preflight then assumes that no reboot stops
+ * the host, so likely typos are reported. `node4` beside `node3` is none.
+ */
+function misspelledServers({ insights }: DoctorInput['config'], members: readonly string[]): readonly UnmatchedLine[] {
   const { survival } = insights as Readonly<Record<string, unknown>>;
   const { servers = {} } = (typeof survival === 'object' ? survival : {}) as { servers?: Record<string, string> };
-  return [
-    ...findMemberValues(sources, 'sources'),
-    ...findMemberValues(insights, 'insights'),
-    ...Object.entries(servers).map(([server, value]) => ({ path: `insights.survival.servers.${server}`, value })),
-  ];
+  return Object.entries(servers)
+    .filter(([, value]) => !members.map(withoutNumber).includes(withoutNumber(value)))
+    .map(([server, value]) =>
+      unmatched(`insights.survival.servers.${server}`, value, 'no member has this name', members),
+    )
+    .filter((line) => line.did_you_mean !== null);
 }
 
 /** Not checked, because these BMCs may belong to servers outside the cluster. */
