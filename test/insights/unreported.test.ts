@@ -13,9 +13,9 @@ test('each unreported value is a series', () => {
   expect([...valuesOf(unreported, { ceph: [{ facts: {} }] })]).toEqual([]);
 });
 
-test('the status page shows the command that enables it', () => {
-  expect(textOf(renderAt('/monitoring', observed))).toContain(
-    'ceph: cluster does not report how full <each> OSD is To enable: ceph config set a b',
-  );
+test('the status page lists it once, with the command that enables it', () => {
+  const text = textOf(renderAt('/monitoring', observed));
+  expect(text).toContain('How full <each> OSD is ceph does not report it with its settings. Fix: ceph config set a b');
+  expect(text.match(/how full/gi)).toHaveLength(1);
   expect(renderAt('/monitoring', {})).not.toContain('does not report');
 });

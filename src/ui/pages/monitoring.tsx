@@ -1,6 +1,5 @@
 import type { ComponentChildren } from 'preact';
 import { capitalized, enumerate } from '../../checks/finding.ts';
-import { listUnreported } from '../../model/unreported.ts';
 import { Card, markedLine } from '../components/basics.tsx';
 import { Faults } from '../components/findings.tsx';
 import { Heading } from '../components/heading.tsx';
@@ -12,10 +11,10 @@ import { Targets } from '../tables/targets.tsx';
 /** Something that rackwatch does not see, and how to change that. */
 interface Gap {
   readonly subject: string;
-  readonly remedy: ComponentChildren;
+  readonly remedy: string;
 }
 
-export function listGaps({ facts, verdict }: Page): readonly Gap[] {
+export function listGaps({ verdict }: Page): readonly Gap[] {
   const layers = verdict.layers.filter(({ coverage }) => coverage !== 'read');
   const unwatched = verdict.unwatched.map((part) => partNames[part]);
   return [
@@ -33,11 +32,8 @@ export function listGaps({ facts, verdict }: Page): readonly Gap[] {
       : [{ subject: capitalized(enumerate(unwatched, 9)), remedy: 'No source is configured.' }]),
     ...verdict.notVerified.map(({ reason, remedy, subject }) => ({
       subject: capitalized(subject),
-      remedy: `${reason}. ${capitalized(remedy)}`,
-    })),
-    ...listUnreported(facts).map(({ remedy, source, target, what }) => ({
-      subject: `${source}: ${target} does not report ${what}`,
-      remedy: ['To enable: ', <code>{remedy}</code>],
+      // A remedy can start with a command, so it keeps its case.
+      remedy: `${reason}. Fix: ${remedy}`,
     })),
   ];
 }
