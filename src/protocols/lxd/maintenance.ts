@@ -15,6 +15,8 @@ const kindByDescription: Readonly<Record<string, Maintenance['kind']>> = {
   'Restoring cluster member': 'restoring',
 };
 
+export const isMaintenance = (description: string): boolean => Object.hasOwn(kindByDescription, description);
+
 /** Returns undefined unless the operation is an evacuation or a restore. */
 export function maintenanceOf({ created_at, description, location, resources }: Operation): Maintenance | undefined {
   const kind = kindByDescription[description];

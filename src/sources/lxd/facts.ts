@@ -60,7 +60,7 @@ export interface LxdFacts extends LimitFacts, HostNetworkFacts {
   /** Unreadable storage pools: local pools on member targets, shared pools on the target `cluster`. */
   readonly failedPools: readonly FailedPoolFacts[];
   readonly networks: readonly NetworkFacts[];
-  /** Time of the last change of an instance, network, project or pool that a user has requested. */
+  /** Time of the last change of an instance, network, project or pool by a user, an evacuation or a restore. */
   readonly lastChangeAtMs: number;
   /** Whether `networks` contains those of all projects. */
   readonly networksComplete: boolean;

@@ -1,7 +1,7 @@
 import { SourceError } from '../../../engine/errors.ts';
 import { parseJson } from '../../json.ts';
 import type { Operation } from '../api.ts';
-import { type Maintenance, maintenanceOf } from '../maintenance.ts';
+import { isMaintenance, type Maintenance, maintenanceOf } from '../maintenance.ts';
 
 /** The event fields that rackwatch uses. https://documentation.ubuntu.com/lxd/latest/reference/events/ */
 export type LxdEvent =
@@ -32,6 +32,7 @@ export type LxdEvent =
 
 /** Whether the operation changes the state of an instance before the server sends a lifecycle event about it. */
 export const changesInstance = ({ description }: Pick<Operation, 'description'>): boolean =>
+  isMaintenance(description) ||
   /^(Starting|Stopping|Restarting|Migrating|Live-migrating|Renaming|Deleting) instance$/.test(description);
 
 /** Actions that only read data, or that access the console, files or programs of an instance. */
@@ -69,10 +70,10 @@ export function decodeEvent(text: string): LxdEvent | undefined {
   if (type === 'lifecycle') return decodeLifecycle(metadata, at);
   if (type !== 'operation' || typeof metadata['description'] !== 'string') return undefined;
   const operation = metadata as unknown as Operation;
-  if (changesInstance(operation)) return { kind: 'change', at };
   const maintenance = maintenanceOf(operation);
+  if (!maintenance) return changesInstance(operation) ? { kind: 'change', at } : undefined;
   const { id, status } = operation;
-  return maintenance && { kind: 'maintenance', maintenance, ...(id && { id }), succeeded: status === 'Success', at };
+  return { kind: 'maintenance', maintenance, ...(id && { id }), succeeded: status === 'Success', at };
 }
 
 function decodeLifecycle(

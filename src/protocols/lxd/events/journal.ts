@@ -71,7 +71,7 @@ export class Journal {
   recentEvents: readonly RecentEvent[] = [];
   /** Instances that stopped by themselves and have not been started, renamed or deleted since. */
   readonly selfStoppedInstances = new Map<string, InstanceStop>();
-  /** Time of the last change of an instance, network, project or pool that a user has requested. */
+  /** Time of the last change of an instance, network, project or pool by a user, an evacuation or a restore. */
   lastChangeAt: number | undefined;
 
   add(event: LxdEvent): void {
@@ -79,10 +79,8 @@ export class Journal {
       this.#addLifecycle(event);
       return;
     }
-    if (event.kind === 'change') {
-      this.lastChangeAt = event.at;
-      return;
-    }
+    this.lastChangeAt = event.at;
+    if (event.kind === 'change') return;
     const { at, id, maintenance, succeeded } = event;
     const { kind, member } = maintenance;
     this.#addMaintenance(maintenance);

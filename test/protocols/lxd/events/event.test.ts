@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { decodeEvent, outdatedPaths } from '../../../../src/protocols/lxd/events/event.ts';
+import { changesInstance, decodeEvent, outdatedPaths } from '../../../../src/protocols/lxd/events/event.ts';
 
 const at = Date.UTC(2026, 10, 24, 23, 57, 39, 663);
 const timestamp = '2026-11-24T23:57:39.663219858Z';
@@ -121,4 +121,12 @@ test.each([
     'storage-pools?recursion=1',
   ];
   expect(paths.filter((path) => outdatedPaths({ action })?.test(`/1.0/${path}`))).toEqual(outdated);
+});
+
+test.each([
+  ['Evacuating cluster member', true],
+  ['Restoring cluster member', true],
+  ['Restoring backup', false],
+])('the running operation "%s" changes instances: %s', (description, expected) => {
+  expect(changesInstance({ description })).toBe(expected);
 });

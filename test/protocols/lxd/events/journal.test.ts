@@ -129,3 +129,9 @@ test('an operation that changes an instance counts as a change before its lifecy
   journal.add({ kind: 'change', at: 7 });
   expect([journal.lastChangeAt, journal.recentEvents]).toEqual([7, []]);
 });
+
+test.each(['evacuating', 'restoring'] as const)('%s counts as a change up to its end', (kind) => {
+  const journal = new Journal();
+  journal.add(maintenance(kind, 1000, 90_000));
+  expect(journal.lastChangeAt).toBe(90_000);
+});
