@@ -253,7 +253,7 @@ export interface InstanceFacts {
   readonly autostart?: boolean;
   /** `boot.autorestart` of Incus: the server restarts the instance if it stops by itself, up to ten times. */
   readonly autorestart?: true;
-  /** Whether `volatile.last_state.power` was RUNNING. */
+  /** Whether `volatile.last_state.power` was RUNNING, or rackwatch saw an evacuation or a restore stop the instance. */
   readonly lastPowerRunning: boolean;
   /** `volatile.evacuate.origin`: member from which the instance was evacuated and to which it has not yet returned. */
   readonly evacuateOrigin?: string;

@@ -17,6 +17,8 @@ export type LxdEvent =
        * evacuation.
        */
       readonly requested?: true;
+      /** The member that has sent the event. */
+      readonly location?: string;
       readonly at: number;
     }
   | {
@@ -24,6 +26,8 @@ export type LxdEvent =
       readonly maintenance: Maintenance;
       /** Id of the operation. */
       readonly id?: string;
+      /** The instance that the operation has begun to stop. */
+      readonly stopping?: { readonly project: string; readonly name: string };
       readonly succeeded: boolean;
       readonly at: number;
     }
@@ -63,22 +67,39 @@ const instancePath = /^\/1\.0\/instances\/([^/?]+)(?:\/[^?]*)?(?:\?(.*))?$/;
 
 /** Returns undefined for events that rackwatch does not use. @throws SourceError `protocol` for invalid messages */
 export function decodeEvent(text: string): LxdEvent | undefined {
-  const { metadata, timestamp, type } = parse(text);
+  const { location, metadata, timestamp, type } = parse(text);
   const at = Date.parse(String(timestamp));
   if (typeof type !== 'string' || !(at > 0)) throw invalidEventError();
   if (!isObject(metadata)) return undefined;
-  if (type === 'lifecycle') return decodeLifecycle(metadata, at);
+  if (type === 'lifecycle') return decodeLifecycle(metadata, at, location);
   if (type !== 'operation' || typeof metadata['description'] !== 'string') return undefined;
   const operation = metadata as unknown as Operation;
   const maintenance = maintenanceOf(operation);
   if (!maintenance) return changesInstance(operation) ? { kind: 'change', at } : undefined;
   const { id, status } = operation;
-  return { kind: 'maintenance', maintenance, ...(id && { id }), succeeded: status === 'Success', at };
+  const stopping = decodeStopping(metadata['metadata']);
+  return {
+    kind: 'maintenance',
+    maintenance,
+    ...(id && { id }),
+    ...(stopping && { stopping }),
+    succeeded: status === 'Success',
+    at,
+  };
+}
+
+/** Restores also report their progress under this key. */
+function decodeStopping(details: unknown) {
+  const progress = isObject(details) && details['evacuation_progress'];
+  const [, name, project] =
+    (typeof progress === 'string' && /^Stopping "([^"]+)" in project "([^"]+)"$/.exec(progress)) || [];
+  return name && project ? { project, name } : undefined;
 }
 
 function decodeLifecycle(
   { action, requestor, source }: Readonly<Record<string, unknown>>,
   at: number,
+  location: unknown,
 ): LxdEvent | undefined {
   if (typeof action !== 'string') return undefined;
   const [, member] = memberPath.exec(String(source)) ?? [];
@@ -89,6 +110,7 @@ function decodeLifecycle(
     at,
     ...(member === undefined ? {} : { member: decodeName(member) }),
     ...(instance && { instance }),
+    ...(typeof location === 'string' && { location }),
     ...(isObject(requestor) ? { requested: true } : {}),
   };
 }

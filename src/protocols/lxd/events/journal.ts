@@ -31,11 +31,19 @@ export interface RecentEvent {
 }
 
 /** Time at which an instance stopped, in milliseconds since the epoch. */
-export interface InstanceStop {
+interface InstanceStop {
   readonly project: string;
   readonly name: string;
   readonly at: number;
+  /** Whether an evacuation or a restore has stopped it. */
+  readonly isByMaintenance: boolean;
 }
+
+type InstanceKey = Pick<InstanceStop, 'name' | 'project'>;
+const keyOf = ({ name, project }: InstanceKey): string => JSON.stringify([project, name]);
+
+/** A slow shutdown can end after the operation that began it has failed. */
+const MAX_SHUTDOWN_MS = 600_000;
 
 type LifecycleEvent = Extract<LxdEvent, { readonly kind: 'lifecycle' }>;
 
@@ -69,10 +77,12 @@ export class Journal {
   readonly members = new Map<string, MemberJournal>();
   /** Latest events of members and instances, newest first. */
   recentEvents: readonly RecentEvent[] = [];
-  /** Instances that stopped by themselves and have not been started, renamed or deleted since. */
-  readonly selfStoppedInstances = new Map<string, InstanceStop>();
+  /** Instances that stopped without a requestor and have not been started, renamed or deleted since. */
+  readonly unrequestedStops = new Map<string, InstanceStop>();
   /** Time of the last change of an instance, network, project or pool by a user, an evacuation or a restore. */
   lastChangeAt: number | undefined;
+  /** Times at which an evacuation or a restore began to stop an instance. */
+  readonly #stoppingAt = new Map<string, number>();
 
   add(event: LxdEvent): void {
     if (event.kind === 'lifecycle') {
@@ -81,9 +91,10 @@ export class Journal {
     }
     this.lastChangeAt = event.at;
     if (event.kind === 'change') return;
-    const { at, id, maintenance, succeeded } = event;
+    const { at, id, maintenance, stopping, succeeded } = event;
     const { kind, member } = maintenance;
     this.#addMaintenance(maintenance);
+    if (stopping) this.#stoppingAt.set(keyOf(stopping), at);
     if (id !== undefined) this.maintenanceOperationIds.add(id);
     // Only `observe` clears the start time, because the member and operation lists may be older than this event.
     if (succeeded) this.#update(member, kind === 'restoring' ? { restoredAt: at } : { evacuatedAt: at });
@@ -105,6 +116,15 @@ export class Journal {
     for (const name of this.members.keys()) if (!names.has(name)) this.members.delete(name);
   }
 
+  /**
+   * Whether an evacuation or a restore has stopped the instance since its last start. The server only records that
+   * the instance should run again if the stop succeeds in time, and not at all during a restore.
+   */
+  wasStoppedByMaintenance(instance: InstanceKey, startedAt: number): boolean {
+    const stop = this.unrequestedStops.get(keyOf(instance));
+    return stop?.isByMaintenance === true && stop.at >= startedAt;
+  }
+
   #addLifecycle(event: LifecycleEvent): void {
     const { action, at, instance, member } = event;
     if (isOrdinaryWork(event)) this.lastChangeAt = at;
@@ -114,14 +134,22 @@ export class Journal {
     this.countsByAction.set(action, (this.countsByAction.get(action) ?? 0) + 1);
     const field = timeFieldByAction[action];
     if (field && member !== undefined) this.#update(member, { [field]: at });
-    if (instance) this.#updateSelfStopped(event, instance);
+    if (instance) this.#updateStops(event, instance);
   }
 
-  #updateSelfStopped({ action, at, requested }: LifecycleEvent, instance: Omit<InstanceStop, 'at'>): void {
-    const key = JSON.stringify([instance.project, instance.name]);
+  #updateStops({ action, at, location = '', requested }: LifecycleEvent, instance: InstanceKey): void {
     const isStop = stopActions.includes(action);
-    if (isStop && !requested) this.selfStoppedInstances.set(key, { ...instance, at });
-    else if (isStop || resetActions.includes(action)) this.selfStoppedInstances.delete(key);
+    if (!isStop && !resetActions.includes(action)) return;
+    const key = keyOf(instance);
+    if (!isStop || requested) {
+      this.unrequestedStops.delete(key);
+      this.#stoppingAt.delete(key);
+      return;
+    }
+    // Incus stops instances in parallel, so the progress may not name each of them.
+    const { evacuatedAt = 0, startedAt = 0 } = this.members.get(location) ?? {};
+    const isNamed = at - (this.#stoppingAt.get(key) ?? Number.NEGATIVE_INFINITY) < MAX_SHUTDOWN_MS;
+    this.unrequestedStops.set(key, { ...instance, at, isByMaintenance: isNamed || startedAt > evacuatedAt });
   }
 
   #addMaintenance({ kind, member, startedAt }: Maintenance): void {

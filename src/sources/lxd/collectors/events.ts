@@ -59,8 +59,9 @@ export const events: ClusterCollector = {
     return {
       recentEvents: journal.recentEvents,
       ...(journal.lastChangeAt !== undefined && { lastChangeAtMs: journal.lastChangeAt }),
-      endedInstances: [...journal.selfStoppedInstances.values()].map(({ at, ...instance }) => ({
-        ...instance,
+      endedInstances: [...journal.unrequestedStops.values()].map(({ at, name, project }) => ({
+        project,
+        name,
         endedAt: at / 1000,
       })),
     };

@@ -103,6 +103,9 @@ export const instances: ClusterCollector = {
         const instanceFacts: InstanceFacts = {
           ...withLastKnownDevices(listed, previousFacts.get(client)?.get(keyOf(instance))),
           ...(standbyProjects.has(instance.project) ? { startProtected: true } : {}),
+          ...(client.journal.wasStoppedByMaintenance(listed, 1000 * (listed.lastUsedAt ?? 0)) && {
+            lastPowerRunning: true,
+          }),
         };
         emitInstance(emit, instance, instanceFacts);
         const { member, name, project } = instanceFacts;
