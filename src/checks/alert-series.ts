@@ -36,8 +36,8 @@ export function seriesOfFindings(
 }
 
 /** Such a finding only means that the check could not run. RackwatchCollectorFailing reports the reason. */
-const lacksCollector = ({ state, thing }: DatedFinding): boolean =>
-  state === 'unknown' && thing.startsWith('collector.');
+const lacksCollector = ({ state, subject }: DatedFinding): boolean =>
+  state === 'unknown' && subject.kind === 'collector';
 
 const reportedFindings = ({ alert, name }: FaultDefinition, findings: readonly DatedFinding[], input: CheckInput) =>
   alert.thingLabels

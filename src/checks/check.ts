@@ -1,5 +1,6 @@
 import type { WallMs } from '../engine/clock.ts';
 import type { ClusterPart, SourceProfile } from '../engine/cluster-part.ts';
+import type { FaultName } from '../engine/fault-names.ts';
 import type { FactsOf, FactsView, HasSeen, TargetFacts } from '../engine/insight.ts';
 import { merge } from '../engine/merge.ts';
 import type { KnownThing } from '../model/inventories/things.ts';
@@ -7,10 +8,10 @@ import type { Layer } from '../model/layers.ts';
 import type { Progress } from '../model/progress.ts';
 import type { RedundancyRow } from '../model/redundancy/row.ts';
 import type { ServerMembers } from '../model/survival/server-members.ts';
+import { thingOf } from '../model/things.ts';
 import type { LxdFacts } from '../sources/lxd/facts.ts';
 import type { DatedFinding, Fault, Finding } from './finding.ts';
 import type { Limits } from './template.ts';
-import { thingId } from './things.ts';
 
 /** State of a target, as input for checks. */
 export interface WatchedTarget {
@@ -83,7 +84,7 @@ export interface RequiredCollectors {
 /** The input of one check. */
 export interface CheckContext extends CheckInput {
   /** Name of the running check. */
-  readonly check: string;
+  readonly check: FaultName;
   /** The findings of the checks that have run before this one. */
   readonly findings: readonly Finding[];
 }
@@ -135,6 +136,8 @@ export const runCheck = (check: Check, context: CheckContext): readonly Finding[
   [...findFailedCollectors(check, context.targets), ...check.find(context)].map((fault) => ({
     part: check.part,
     ...fault,
+    subject: fault.thing,
+    thing: fault.thing.id,
     check: context.check,
   }));
 
@@ -148,7 +151,7 @@ function findFailedCollectors({ needs }: Check, targets: readonly WatchedTarget[
       [...new Set([...failed, ...(needs.needsAllRights ? denied : [])])]
         .filter((collector) => needs.collectors.includes(collector))
         .map((collector) => {
-          const thing = thingId('collector', source, target, collector);
+          const thing = thingOf('collector', source, target, collector);
           const system = ['cluster', 'instances', source].includes(target)
             ? profile.title
             : `${profile.title} ${target}`;
@@ -156,7 +159,7 @@ function findFailedCollectors({ needs }: Check, targets: readonly WatchedTarget[
             state: 'unknown',
             thing,
             name: `${source} ${target} ${collector}`,
-            dependsOn: [thing],
+            dependsOn: [thing.id],
             text: `${needs.subject} is unknown: ${system} ${denied.includes(collector) ? 'does not allow reading' : 'did not return'} ${collector.replaceAll('-', ' ')}`,
           };
         }),

@@ -1,4 +1,4 @@
-import type { DatedFinding, Fault } from './finding.ts';
+import type { DatedFinding, Fault, Finding } from './finding.ts';
 
 /** The fault is `info` until it has lasted. For a condition that is normal for a while, such as a session without routes just after it was established. */
 export const ifItLasts = (afterMs: number): Pick<Fault, 'confirmation'> => ({
@@ -18,7 +18,7 @@ export const ifItRepeats = (ageSeconds = 0, cachedMs = 0): Pick<Fault, 'confirma
 });
 
 /** Lowers the state of a fault that is not confirmed yet. @param previous the same finding in the last verdict */
-export function confirm<F extends Fault>(fault: F, previous: DatedFinding | undefined, nowMs: number): F {
+export function confirm<F extends Finding>(fault: F, previous: DatedFinding | undefined, nowMs: number): F {
   const { confirmation } = fault;
   if (!confirmation || (previous && !previous.isUnconfirmed)) return fault;
   const { afterMs, ageSeconds = 0, state } = confirmation;

@@ -1,3 +1,4 @@
+import type { FaultName } from '../engine/fault-names.ts';
 import type { Check, CheckInput } from './check.ts';
 import type { DatedFinding } from './finding.ts';
 import type { Limit } from './template.ts';
@@ -6,13 +7,13 @@ import { type Comment, cluster, type Text, template } from './template.ts';
 /** All that rackwatch and Prometheus know about one kind of fault. */
 export interface FaultDefinition {
   /** Name of the alert and of the check: `BmcPsuFailed`. */
-  readonly name: string;
+  readonly name: FaultName;
   /** The threshold that `limits:` sets under the name of the fault. */
   readonly limit?: Limit;
   /** Further thresholds, which `limits:` sets as `NAME.KEY`. */
   readonly otherLimits?: Readonly<Record<string, Limit>>;
   /** A worse fault of the same thing. Its finding is the cause of this one, and its acceptance covers this one. */
-  readonly supersededBy?: string;
+  readonly supersededBy?: FaultName;
   /** Alerts on rates, trends and the monitoring itself have no check. */
   readonly check?: Check;
   readonly alert: AlertDefinition;
@@ -71,7 +72,7 @@ export interface AlertDefinition {
 export type SelectFindings = (findings: readonly DatedFinding[], input: CheckInput) => readonly DatedFinding[];
 
 export const findingsOfChecks =
-  (...checks: readonly string[]): SelectFindings =>
+  (...checks: readonly FaultName[]): SelectFindings =>
   (findings) =>
     findings.filter(({ check }) => checks.includes(check));
 

@@ -1,5 +1,8 @@
 import type { ClusterPart } from '../engine/cluster-part.ts';
-import { thingId } from './things.ts';
+import type { FaultName } from '../engine/fault-names.ts';
+import { listAt } from '../engine/list-at.ts';
+import type { Thing } from '../model/things.ts';
+import { idsOfWholes, thingId } from '../model/things.ts';
 
 /** Worst first. A known fault outranks missing information. */
 export const verdictStates = ['broken', 'degraded', 'unknown', 'ok'] as const;
@@ -20,8 +23,7 @@ export type Labels = Readonly<Record<string, string | undefined>>;
 /** One fault of one thing, as a check reports it. */
 export interface Fault {
   readonly state: FindingState;
-  /** Id of the faulty thing, such as `osd.5`. The rack diagram on the status page uses the same ids (things.ts). */
-  readonly thing: string;
+  readonly thing: Thing;
   /** Display name of the thing: `osd.5 of langara`. */
   readonly name: string;
   /** A clause without a full stop, subject first: `osd.5 of langara is down`. */
@@ -71,13 +73,20 @@ export interface Fault {
   readonly part?: ClusterPart;
 }
 
+/** A fault from a function that several checks share, with the one that reports it. */
+export type NamedFault = Fault & { readonly check: FaultName };
+
 /** A fault with the check that found it. */
-export interface Finding extends Fault {
+export interface Finding extends Omit<Fault, 'thing'> {
+  /** The faulty thing. */
+  readonly subject: Thing;
+  /** The id of `subject`. */
+  readonly thing: string;
   /** Name of the check, and of the alert that reports the same fault: `BmcPsuFailed`. */
-  readonly check: string;
+  readonly check: FaultName;
   readonly part: ClusterPart;
   /** From the definition of the fault. */
-  readonly supersededBy?: string;
+  readonly supersededBy?: FaultName;
 }
 
 export interface FindingId {
@@ -98,8 +107,15 @@ export interface DatedFinding extends Finding {
   readonly acceptedUntilMs?: number;
 }
 
-export const labelSetsOf = ({ labels = {} }: Fault): readonly Labels[] =>
+export const labelSetsOf = ({ labels = {} }: Pick<Fault, 'labels'>): readonly Labels[] =>
   Array.isArray(labels) ? labels : [labels as Labels];
+
+/** Returns a function that lists the findings about a thing and its parts. */
+export function indexByThing<F extends Finding>(findings: readonly F[]): (thing: Thing) => readonly F[] {
+  const index = new Map<string, F[]>();
+  for (const finding of findings) for (const id of idsOfWholes(finding.subject)) listAt(index, id).push(finding);
+  return ({ id }) => index.get(id) ?? [];
+}
 
 export const findingKey = ({ check, thing }: FindingId): string => `${check} ${thing}`;
 
@@ -117,7 +133,7 @@ export const dependingOn = <F extends Pick<Fault, 'dependsOn'>>(fault: F, things
 export const severityItems = (isCritical: boolean): readonly string[] =>
   isCritical ? ['warning', 'critical'] : ['warning'];
 
-export const isCritical = ({ items }: Fault): boolean => items?.includes('critical') === true;
+export const isCritical = ({ items }: Pick<Fault, 'items'>): boolean => items?.includes('critical') === true;
 
 export const memberSuffix = (member: string | undefined): string => (member ? ` on ${member}` : '');
 

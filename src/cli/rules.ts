@@ -80,7 +80,7 @@ const sharedFiles: readonly string[] = ['rackwatch', 'insights'];
 
 /** Omits the files and alerts of sources that are not configured. */
 function withoutUnused(files: readonly RuleFile[], { isUsed }: RuleConfig): readonly RuleFile[] {
-  const unusedAlerts = new Set(
+  const unusedAlerts = new Set<string>(
     faults
       .filter(({ alert }) => sharedFiles.includes(alert.file) && !isUsed(alert.sources ?? sourcesOf(alert.component)))
       .map(({ name }) => name),

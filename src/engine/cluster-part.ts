@@ -1,3 +1,4 @@
+import type { FaultName } from './fault-names.ts';
 export const clusterParts = [
   'members',
   'hardware',
@@ -19,7 +20,7 @@ export interface SourceProfile {
   /** Parts that a target covers; all keys of `healthyTexts` by default. */
   partsOf?(target: string): readonly ClusterPart[];
   /** Name of the alert that fires if the target does not answer. */
-  unreachableAlert(target: string): string;
+  unreachableAlert(target: string): FaultName;
   /** Whether a daemon answers although its target is down. Then a check of the source replaces `unreachableAlert`. */
   hasAnswered?(facts: object): boolean;
   /** Maps a kind of monitored object, such as `osd` or `session`, to the UID of its dashboard. */

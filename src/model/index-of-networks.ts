@@ -1,9 +1,10 @@
 import type { FactsView } from '../engine/insight.ts';
 import { groupBy } from '../engine/list-at.ts';
 import { type InstanceFacts, lxdFacts, type NetworkFacts } from '../sources/lxd/facts.ts';
+import type { GatewayFacts } from '../sources/ovn/facts.ts';
 import { ovnFacts, type PortFacts, type RouterFacts } from '../sources/ovn/facts.ts';
 import { instancesByUuid } from './index-of-instances.ts';
-import { knownList } from './known-list.ts';
+import { currentList, knownList } from './known-list.ts';
 import { oncePerView } from './once-per-view.ts';
 import { canonicalAddress } from './routes/prefix.ts';
 
@@ -99,3 +100,14 @@ export function networkTitle(facts: FactsView, network: string): string {
   const names = networkNames(facts).get(network);
   return names ? `${names.project}/${names.lxdNetwork}` : network;
 }
+
+/** The current gateways by `PROJECT/NAME` of their network. */
+export const gatewaysByNetwork = oncePerView(
+  (facts): ReadonlyMap<string, GatewayFacts> =>
+    new Map(
+      currentList(facts, ovnFacts, 'gateways').flatMap((gateway) => {
+        const names = networkNames(facts).get(gateway.network);
+        return names ? [[`${names.project}/${names.lxdNetwork}`, gateway] as const] : [];
+      }),
+    ),
+);

@@ -1,4 +1,4 @@
-import { thingId } from '../checks/things.ts';
+import { thingId } from '../model/things.ts';
 import { asFailure, Failure, failWith, NotYet, retry, SHORT_MS } from './attempts.ts';
 import { setNoout } from './ceph.ts';
 import { changeMember, listInstances, readEvacuation, readSettledStatus, readStatus } from './cluster.ts';

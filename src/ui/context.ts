@@ -9,8 +9,9 @@ import type { Usage } from '../usage/usage.ts';
 import type { HistoryScope, Span } from '../verdict/history.ts';
 import type { AnswersByMember } from '../verdict/reboot-answers.ts';
 import type { Result } from '../verdict/records.ts';
+import { listUnmeasuredPools } from '../verdict/states/readings.ts';
+import { States } from '../verdict/states/states.ts';
 import { causesFirst, findingsOf, type Verdict } from '../verdict/verdict.ts';
-import { indexLooks, type LookOfThing } from './looks.ts';
 
 /** Data from Prometheus and Alertmanager, if their addresses are configured. */
 export interface MonitoringData {
@@ -41,7 +42,7 @@ export interface Cluster {
   readonly verdict: Verdict;
   /** Causes first. */
   readonly findings: readonly DatedFinding[];
-  readonly lookOf: LookOfThing;
+  readonly states: States;
   readonly usage: Usage;
   /** The time of the result, at which graphs end. */
   readonly atMs: number;
@@ -78,7 +79,7 @@ export function clusterOf({ app }: Pick<Visit, 'app'>): Cluster | undefined {
     facts: input.facts,
     verdict,
     findings,
-    lookOf: indexLooks(findings),
+    states: new States(input.facts, findings, listUnmeasuredPools(input.facts, usage)),
     usage,
     atMs: input.nowMs,
   };

@@ -2,6 +2,7 @@ import type { Finding } from '../checks/finding.ts';
 import type { ClusterPart } from '../engine/cluster-part.ts';
 import type { FactsView } from '../engine/insight.ts';
 import { networkNames } from '../model/index-of-networks.ts';
+import type { ThingKind } from '../model/things.ts';
 import { frrFacts } from '../sources/frr/facts.ts';
 import { switchFacts } from '../sources/switch/facts.ts';
 import type { Section, Visit } from './context.ts';
@@ -59,28 +60,26 @@ export const sectionOfPart: Readonly<Record<ClusterPart, Section | 'monitoring'>
   watching: 'monitoring',
 };
 
-/** The kinds of things whose id is the name of their page. */
-const folders = new Map<string | undefined, Folder>([
+/** The kinds of things whose last key is the name of their page. */
+const folders = new Map<ThingKind, Folder>([
   ['server', 'servers'],
   ['osd', 'osds'],
+  ['pool', 'pools'],
   ['cephpool', 'ceph-pools'],
 ]);
 
 /** The page that shows a thing, or else the table of its part. */
 export function urlOfThing(
   facts: FactsView,
-  { member, part, thing }: Pick<Finding, 'thing' | 'member' | 'part'>,
+  { member, part, subject: { keys, kind } }: Pick<Finding, 'subject' | 'member' | 'part'>,
 ): string {
-  const [, kind, rest = ''] = /^([^.]*)\.(.*)$/s.exec(thing) ?? [];
+  const [first = ''] = keys;
   const ownerAmong = (targets: readonly { readonly target: string }[]) =>
-    targets.find(({ target }) => `${rest}.`.startsWith(`${target}.`))?.target;
-  // Projects can have dots in their names, instances cannot.
-  const dot = rest.lastIndexOf('.');
-  if (kind === 'instance') return urlOf('instances', rest.slice(0, dot), rest.slice(dot + 1));
+    targets.find(({ target }) => target === first)?.target;
+  if (kind === 'instance' || kind === 'nic') return urlOf('instances', ...keys.slice(0, 2));
   const folder = folders.get(kind);
-  if (folder) return urlOf(folder, rest);
-  if (kind === 'pool') return urlOf('pools', member === undefined ? rest : rest.slice(member.length + 1));
-  const network = kind === 'gateway' ? networkNames(facts).get(rest) : undefined;
+  if (folder) return urlOf(folder, ...keys.slice(-1));
+  const network = kind === 'gateway' ? networkNames(facts).get(first) : undefined;
   if (network) return urlOf('networks', network.project, network.lxdNetwork);
   const router = part === 'routing' ? ownerAmong(facts.reachability(frrFacts)) : undefined;
   if (router !== undefined) return urlOf('routers', router);

@@ -1,5 +1,6 @@
 import { type Finding, rankOf } from '../checks/finding.ts';
 import { groupBy } from '../engine/list-at.ts';
+import type { ThingKind } from '../model/things.ts';
 
 interface CauseOptions<F> {
   /** An accepted finding is only chosen as the cause if no other finding explains the fault. */
@@ -38,13 +39,22 @@ export function findCauses<F extends Finding>(
 }
 
 /** Things that keep working while their server is evacuated and runs. */
-const thingsOfHost = /^(link|port|pool|cephpool|volume|connections|warning|certificate)\./;
+const thingsOfHost: readonly ThingKind[] = [
+  'link',
+  'port',
+  'pool',
+  'cephpool',
+  'volume',
+  'connections',
+  'warning',
+  'certificate',
+];
 
 /** An `unknown` finding does not explain a known fault of the cluster. An `info` finding explains nothing. */
 const canExplain = (cause: Finding, finding: Finding): boolean =>
   cause !== finding &&
   cause.state !== 'info' &&
-  (cause.planned !== 'running' || !thingsOfHost.test(finding.thing)) &&
+  (cause.planned !== 'running' || !thingsOfHost.includes(finding.subject.kind)) &&
   (cause.state !== 'unknown' || finding.state === 'unknown' || finding.part === 'watching');
 
 /** Follows the chain of causes to its end. Returns the finding itself if the chain leads back to it. */

@@ -89,7 +89,7 @@ function groupEffects(causes: Findings, effects: Findings): readonly Findings[] 
     check === 'InstanceDown' && (state !== 'unknown' || !causes[0]?.planned);
   const rank = (effect: Finding) => (isOutage(effect) ? Number(!effect.affectsAll) : isOfInstance(effect) ? 2 : 3);
   const isLostWithServer = ({ check, part, state }: Finding) =>
-    causes[0]?.thing.startsWith('server.') &&
+    causes[0]?.subject.kind === 'server' &&
     state === 'degraded' &&
     part !== 'watching' &&
     check !== 'CephHealthWarning';

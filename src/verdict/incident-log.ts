@@ -1,3 +1,4 @@
+import type { Finding } from '../checks/finding.ts';
 import { isWorse, type VerdictState } from '../checks/finding.ts';
 import { DAY_MS } from '../checks/units.ts';
 import { describeIncident } from './describe.ts';
@@ -25,6 +26,8 @@ interface OpenEntry {
   entry: LogEntry;
   /** Keys of all its findings at the last update. */
   keys: ReadonlySet<string>;
+  /** A server was out of service. */
+  hasAbsence?: boolean;
   /** Its start is from the clock of an earlier process. */
   readonly isRestored?: true;
 }
@@ -69,7 +72,7 @@ export class IncidentLog {
   /** @param endMs the end of the incidents that are gone. Undefined while unread targets may still report them. */
   update(incidents: readonly Incident[], nowMs: number, endMs: number | undefined): void {
     const servers = incidents
-      .flatMap(({ cause, key }) => (isServer(cause) ? key : []))
+      .flatMap(({ cause, key }) => (isAbsence(cause) ? key : []))
       .sort()
       .join();
     if (servers !== this.#absences.servers) this.#absences = { servers, changedAtMs: nowMs };
@@ -82,16 +85,16 @@ export class IncidentLog {
       const explaining = causeKeys.map((key) => effectOf.get(key)).find((incident) => incident !== undefined);
       // An effect that was seen before its cause leaves no entry. An older fault keeps its own.
       if (explaining) return !isSameEvent(fromMs, explaining);
-      if (endMs !== undefined && !this.#isRipple(open.entry, endMs)) this.#end(open.entry, endMs);
+      if (endMs !== undefined && !this.#isRipple(open, endMs)) this.#end(open.entry, endMs);
       return endMs === undefined;
     });
   }
 
   /** While a server leaves or returns, the sources disagree for a moment. That is part of the server's own entry. */
-  #isRipple(entry: LogEntry, endMs: number): boolean {
+  #isRipple({ entry, hasAbsence, isRestored }: OpenEntry, endMs: number): boolean {
     const isBrief = endMs - entry.fromMs <= SAME_EVENT_MS;
     const isNearby = Math.abs(entry.fromMs - this.#absences.changedAtMs) <= SAME_EVENT_MS;
-    return isBrief && isNearby && entry.state !== 'broken' && !isServer(entry);
+    return isBrief && isNearby && entry.state !== 'broken' && !hasAbsence && !isRestored;
   }
 
   /** Finds or opens the entry of each incident. */
@@ -102,7 +105,9 @@ export class IncidentLog {
     for (const incident of incidents) {
       const open =
         // A server that was silent and is now known to be off, or that was evacuated and now reboots.
-        (isServer(incident.cause) ? this.#open.find(({ entry }) => entry.thing === incident.cause.thing) : undefined) ??
+        (isAbsence(incident.cause)
+          ? this.#open.find(({ entry }) => entry.thing === incident.cause.thing)
+          : undefined) ??
         owners.get(incident.key) ??
         this.#open.find(({ entry }) => continues(entry, incident)) ??
         this.#begin(incident);
@@ -129,7 +134,8 @@ export class IncidentLog {
   }
 }
 
-const isServer = ({ thing }: { readonly thing: string }): boolean => thing.startsWith('server.');
+const isAbsence = ({ isOutOfService = false, subject }: Finding): boolean =>
+  subject.kind === 'server' && isOutOfService;
 
 const isSameEvent = (fromMs: number, { cause }: Incident): boolean => Math.abs(cause.sinceMs - fromMs) <= SAME_EVENT_MS;
 
@@ -137,7 +143,7 @@ const isSameEvent = (fromMs: number, { cause }: Incident): boolean => Math.abs(c
 function continues(entry: LogEntry, incident: Incident): boolean {
   const { cause, effects } = incident;
   if (!isSameEvent(entry.fromMs, incident)) return false;
-  const isSameFault = cause.check === entry.check && cause.plural !== undefined && !isServer(cause);
+  const isSameFault = cause.check === entry.check && cause.plural !== undefined && !isAbsence(cause);
   return isSameFault || effects.some(({ key }) => entry.causeKeys?.includes(key));
 }
 
@@ -149,6 +155,7 @@ function continueEntry(open: OpenEntry, incidents: readonly Incident[]): true {
   const isPlanned = now.isMaintenance && entry.state === 'unknown';
   const causeKeys = incidents.slice(0, MAX_CAUSE_KEYS).map(({ key }) => key);
   open.entry = { ...(isPeak || isPlanned ? now : entry), fromMs: entry.fromMs, causeKeys };
+  open.hasAbsence ||= incidents.some(({ cause }) => isAbsence(cause));
   open.keys = new Set(incidents.flatMap(({ effects, key }) => [key, ...effects.map((effect) => effect.key)]));
   return true;
 }

@@ -2,6 +2,7 @@ import type { Logger } from 'pino';
 import { z } from 'zod';
 import { type DatedFinding, findingStates, verdictStates } from '../checks/finding.ts';
 import { clusterParts } from '../engine/cluster-part.ts';
+import { opaqueThing } from '../model/things.ts';
 import { replaceFile } from './line-file.ts';
 import { FileFailures } from './stored-file.ts';
 import { findingsOf, type PreviousVerdict, type Verdict } from './verdict.ts';
@@ -12,6 +13,7 @@ const findingSchema = z.looseObject({
   key: z.string(),
   check: z.string(),
   thing: z.string(),
+  subject: z.object({ kind: z.string(), keys: z.array(z.string()), id: z.string() }).optional(),
   name: z.string(),
   text: z.string(),
   part: z.enum(clusterParts),
@@ -22,7 +24,7 @@ const partSchema = z.looseObject({
   part: z.enum(clusterParts),
   state: z.enum(verdictStates),
   sinceMs: z.number(),
-  findings: z.array(findingSchema),
+  findings: z.array(findingSchema.transform((one) => ({ ...one, subject: one.subject ?? opaqueThing(one.thing) }))),
 });
 const fileSchema = z.object({
   atMs: z.number(),

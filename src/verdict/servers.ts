@@ -1,8 +1,10 @@
-import { stateOf, type VerdictState, worst } from '../checks/finding.ts';
+import { type VerdictState, verdictStates } from '../checks/finding.ts';
 import type { FactsView } from '../engine/insight.ts';
 import { isRunning } from '../model/cluster-view.ts';
 import { knownInstances } from '../model/index-of-instances.ts';
 import { membersByName } from '../model/index-of-members.ts';
+import { thingOf } from '../model/things.ts';
+import { States } from './states/states.ts';
 import { findingsOf, type Verdict } from './verdict.ts';
 
 export interface ServerSummary {
@@ -10,7 +12,7 @@ export interface ServerSummary {
   /** Status in LXD or Incus: online, offline, evacuated, … */
   readonly status: string;
   readonly answers: boolean;
-  /** The worst state of the findings on this server. */
+  /** As on the pages. */
   readonly state: VerdictState;
   readonly isMaintenance: boolean;
   /** Absent while the instances are unknown. */
@@ -19,16 +21,17 @@ export interface ServerSummary {
 
 /** The members of the cluster, each with its state. Empty while their list is unknown. */
 export function summariseServers(facts: FactsView, verdict: Verdict): readonly ServerSummary[] {
+  const states = new States(facts, findingsOf(verdict));
   return [...membersByName(facts).values()].map(({ answers, name, status }) => {
-    const findings = findingsOf(verdict).filter(({ member }) => member === name);
-    const state = stateOf(findings);
-    const isMaintenance = state === 'degraded' && stateOf(findings.filter((one) => !one.isMaintenance)) === 'ok';
+    const look = states.of(thingOf('server', name));
+    const isMaintenance = look === 'maintenance';
+    const state = verdictStates.find((candidate) => candidate === look) ?? (answers ? 'ok' : 'unknown');
     const instances = knownInstances(facts)?.filter(({ member }) => member === name);
     return {
       name,
       status,
       answers,
-      state: answers || isMaintenance ? state : worst([state, 'unknown']),
+      state: isMaintenance ? 'degraded' : state,
       isMaintenance,
       ...(instances && { instances: { running: instances.filter(isRunning).length, total: instances.length } }),
     };

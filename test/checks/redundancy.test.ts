@@ -2,22 +2,16 @@ import { expect, test } from 'vitest';
 import type { Finding } from '../../src/checks/finding.ts';
 import { redundancyFindings } from '../../src/checks/redundancy/missing-units.ts';
 import type { RedundancyRow } from '../../src/model/redundancy/row.ts';
+import { findingAbout } from './findings.ts';
 
-const serverDown = (thing: string): Finding => ({
-  check: 'HaproxyServerDown',
-  part: 'services',
-  state: 'degraded',
-  thing,
-  name: thing,
-  text: `${thing} is down`,
-});
+const serverDown = (thing: string) => findingAbout('HaproxyServerDown', thing);
 
 test.each([
   ['backend.app.s1', []],
   ['backend.app2.s1', ['redundancy.backend.app']],
 ])('a fault of %s explains only a missing server of its own backend', (thing, reported) => {
   const rows = [{ component: 'backend', name: 'app', current: 1, expected: 2, minimum: 1 }] as const;
-  expect(redundancyFindings(rows, [serverDown(thing)]).map((finding) => finding.thing)).toEqual(reported);
+  expect(redundancyFindings(rows, [serverDown(thing)]).map((finding) => finding.thing.id)).toEqual(reported);
 });
 
 test('an unknown backend does not hide that another one has no server', () => {
@@ -27,17 +21,12 @@ test('an unknown backend does not hide that another one has no server', () => {
     { ...row, name: 'web' },
   ];
   const unknown: Finding = { ...serverDown('backend.app.s1'), state: 'unknown' };
-  expect(redundancyFindings(rows, [unknown]).map(({ state, thing }) => [thing, state])).toEqual([
+  expect(redundancyFindings(rows, [unknown]).map(({ state, thing }) => [thing.id, state])).toEqual([
     ['redundancy.backend.app', 'unknown'],
     ['redundancy.backend.web', 'broken'],
   ]);
 });
 
-const fault = (check: string, thing: string, more: Partial<Finding> = {}): Finding => ({
-  ...serverDown(thing),
-  check,
-  ...more,
-});
 const voters: RedundancyRow = { component: 'lxd_voter', current: 2, expected: 3, minimum: 2 };
 const switchBond: RedundancyRow = { component: 'bond_leg', name: 'sw01 Po2', current: 1, expected: 2, minimum: 1 };
 const origins: RedundancyRow = {
@@ -50,19 +39,19 @@ const origins: RedundancyRow = {
 };
 
 test.each<[what: string, row: RedundancyRow, finding: Finding, isReported: boolean]>([
-  ['an offline server', voters, fault('MemberOffline', 'server.a', { isOutOfService: true }), false],
-  ['a server whose memory is full', voters, fault('MemberMemoryFull', 'server.a'), true],
-  ['a port of its switch', switchBond, fault('SwitchLagLegMissing', 'port.sw01.Gi1/0/3'), false],
-  ['a port of another switch', switchBond, fault('SwitchLagLegMissing', 'port.sw02.Gi1/0/3'), true],
-  ['the instance', origins, fault('InstanceDown', 'instance.dns.ns1', { isOutOfService: true }), false],
+  ['an offline server', voters, findingAbout('MemberOffline', 'server.a', { isOutOfService: true }), false],
+  ['a server whose memory is full', voters, findingAbout('MemberMemoryFull', 'server.a'), true],
+  ['a port of its switch', switchBond, findingAbout('SwitchLagLegMissing', 'port.sw01.Gi1/0/3'), false],
+  ['a port of another switch', switchBond, findingAbout('SwitchLagLegMissing', 'port.sw02.Gi1/0/3'), true],
+  ['the instance', origins, findingAbout('InstanceDown', 'instance.dns.ns1', { isOutOfService: true }), false],
   [
     'the DNS server in it',
     origins,
-    fault('DnsServiceDown', 'dns.authoritative.dns.ns1', { isOutOfService: true }),
+    findingAbout('DnsServiceDown', 'dns.authoritative.dns.ns1', { isOutOfService: true }),
     false,
   ],
-  ['the full disk of the instance', origins, fault('InstanceDiskNearlyFull', 'instance.dns.ns1'), true],
-  ['another instance', origins, fault('SnapshotOverdue', 'instance.default.www'), true],
+  ['the full disk of the instance', origins, findingAbout('InstanceDiskNearlyFull', 'instance.dns.ns1'), true],
+  ['another instance', origins, findingAbout('SnapshotOverdue', 'instance.default.www'), true],
 ])('a missing unit and a fault of %s', (_, row, finding, isReported) => {
   expect(redundancyFindings([row], [finding])).toHaveLength(isReported ? 1 : 0);
 });
@@ -80,7 +69,7 @@ test('the cause of one outage does not explain another one', () => {
 test('components with different numbers have different findings, in any order', () => {
   const row = { component: 'ovn_gateway', expected: 3, minimum: 1 } as const;
   const rows = ['n1', 'n2', 'n3', 'n4'].map((name, i) => ({ ...row, name, current: i < 2 ? 1 : 2 }));
-  const things = (all: readonly RedundancyRow[]) => redundancyFindings(all, []).map(({ thing }) => thing);
+  const things = (all: readonly RedundancyRow[]) => redundancyFindings(all, []).map(({ thing }) => thing.id);
   expect(things(rows)).toEqual(['redundancy.ovn_gateway.n1', 'redundancy.ovn_gateway.n3']);
   expect(things(rows.toReversed()).toSorted()).toEqual(things(rows));
   expect(things(rows.slice(0, 2))).toEqual(['redundancy.ovn_gateway']);

@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import type { DatedFinding } from '../../src/checks/finding.ts';
 import { toPreflightResponse } from '../../src/http/responses/preflight.ts';
 import { toVerdictResponse } from '../../src/http/responses/verdict.ts';
+import { thingOf } from '../../src/model/things.ts';
 
 /** Adds a field to every object in the value. */
 const withInternalFields = <T>(value: T): T =>
@@ -52,18 +53,26 @@ test('a verdict has the released fields under their released names, and no other
     isPending: false,
     isUnconfirmed: true,
   } as const;
-  const finding: DatedFinding = { ...common, plural: 'OSDs are down', possibleCauses: ['a'], isOutOfService: true };
+  const finding: DatedFinding = {
+    ...common,
+    subject: thingOf('osd', '5'),
+    plural: 'OSDs are down',
+    possibleCauses: ['a'],
+    isOutOfService: true,
+  };
   expect(asJson(toVerdictResponse(withInternalFields(verdictWith(finding))))).toStrictEqual(
     verdictWith({ ...common, many: 'OSDs are down', lost: ['a'], isAbsent: true }),
   );
 });
 
 test('the optional fields of a finding are omitted', () => {
-  expect(asJson(toVerdictResponse(verdictWith(required)))).toStrictEqual(verdictWith(required));
+  expect(asJson(toVerdictResponse(verdictWith({ ...required, subject: thingOf('osd', '5') })))).toStrictEqual(
+    verdictWith(required),
+  );
 });
 
 test('the result of a preflight has the documented fields, and no others', () => {
-  const fault = { text: 'Ceph has no quorum', check: 'CephDown', thing: 'ceph.a' };
+  const fault = { text: 'Ceph has no quorum', check: 'CephQuorumLost', thing: 'ceph.a' } as const;
   const result = {
     member: 'abydos',
     answer: 'no',

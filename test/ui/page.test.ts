@@ -10,13 +10,12 @@ import { insights } from '../../src/insights/index.ts';
 import { sources } from '../../src/sources/index.ts';
 import { createLogger } from '../../src/telemetry/logger.ts';
 import { allItems, itemKinds } from '../../src/ui/rack/item.ts';
-import { buildRack } from '../../src/ui/rack/model.ts';
 import { renderLive } from '../../src/ui/render.tsx';
 import { views } from '../../src/ui/routes.ts';
 import { dashboardUrl } from '../../src/ui/urls.ts';
 import { built } from '../dashboards/built.ts';
 import { eventually } from '../support/eventually.ts';
-import { linksOf, rowsOf, textOf } from './render.ts';
+import { linksOf, pictureOf, rowsOf, textOf } from './render.ts';
 
 const grafana = 'https://grafana.example.net/';
 const variablesByUid = new Map(built.map(([, { templating, uid }]) => [uid, templating.list.map(({ name }) => name)]));
@@ -189,7 +188,7 @@ test('?part= shows the state and the alerts of an item', () => {
 test('every item of the rack links to an existing dashboard with valid variables', () => {
   const linked = new Set<string>();
   for (const { kind, variables = { member: 'abydos' } } of allItems(
-    buildRack(app.facts(), app.verdict(), app.assessment.serverMembers),
+    pictureOf(app.facts(), app.verdict(), app.assessment.serverMembers),
   )) {
     expectDashboard(dashboardUrl({ kind, variables }, { grafana, dashboards: app.dashboards }) ?? '', kind);
     linked.add(kind);

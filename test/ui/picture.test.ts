@@ -1,10 +1,9 @@
 import { expect, test } from 'vitest';
 import { allItems } from '../../src/ui/rack/item.ts';
-import { buildRack } from '../../src/ui/rack/model.ts';
 import { computeVerdict } from '../../src/verdict/verdict.ts';
 import { inputOf, verdictOf } from '../checks/judging.ts';
 import { type ObservedCluster, viewOf } from '../insights/targets.ts';
-import { renderAt } from './render.ts';
+import { pictureOf, renderAt } from './render.ts';
 
 const member = (name: string) => ({ name, url: `https://${name}:8443`, status: 'online', roles: [] });
 const instance = (name: string, state = 'running') => ({
@@ -50,7 +49,7 @@ const sw = {
 
 function draw(observed: ObservedCluster) {
   const facts = viewOf(observed);
-  const rack = buildRack(facts, verdictOf(observed), {});
+  const rack = pictureOf(facts, verdictOf(observed), {});
   const cards = rack.cards.map(({ rows, state, title, status }) => ({
     title,
     status,
@@ -91,7 +90,7 @@ test.each([
 ])('a silent switch %s is unknown and stays in the picture', (_, switches) => {
   const { card, rack } = draw({ lxd, switch: switches });
   expect(card('sw01')).toMatchObject({ status: 'does not answer', state: 'unknown' });
-  expect(allItems(rack).filter(({ id, state }) => id.includes('sw01') && state !== 'unknown')).toEqual([]);
+  expect(allItems(rack).filter(({ state, thing }) => thing.id.includes('sw01') && state !== 'unknown')).toEqual([]);
   expect(renderAt('/rack', { lxd, switch: switches })).toContain(
     '<h2>sw01 <span class="state unknown">does not answer',
   );
@@ -114,7 +113,7 @@ test.each([
 ])('a monitor %s', (_, known, state, status) => {
   const mons = { majority: 2, mons: [{ name: 'a', member: 'a', isDown: false, ...known }] };
   const { rack } = draw({ lxd, ceph: [{ facts: { staleReasons: ['no_quorum'], mons } }] });
-  expect(allItems(rack).find(({ id }) => id === 'mon.a')).toMatchObject({ state, status });
+  expect(allItems(rack).find(({ thing }) => thing.id === 'mon.a')).toMatchObject({ state, status });
 });
 
 test('services show working and faulty servers, and the servers of load balancers', () => {
@@ -174,7 +173,7 @@ test('accepted faults are drawn neither as faults nor as ok', () => {
   const input = inputOf({ lxd, bmc: [{ target: 'a', facts: { member: 'a', powerOn: true, powerSupplies } }] });
   const draw = (untilMs: number) => {
     const acceptance = { check: 'BmcPsuFailed', thing: 'supply.a.2', untilMs };
-    const rack = buildRack(
+    const rack = pictureOf(
       input.facts,
       computeVerdict(input, undefined, new Map([['BmcPsuFailed supply.a.2', acceptance]])),
       {},

@@ -1,12 +1,17 @@
 import type { CheckInput } from '../../src/checks/check.ts';
+import type { FactsView } from '../../src/engine/insight.ts';
 import type { TargetView } from '../../src/engine/target.ts';
 import type { FailureImpact } from '../../src/model/next-failure/next-failure.ts';
+import type { ServerMembers } from '../../src/model/survival/server-members.ts';
 import { createLogger } from '../../src/telemetry/logger.ts';
 import type { View, Visit } from '../../src/ui/context.ts';
+import type { Rack } from '../../src/ui/rack/item.ts';
+import { buildRack } from '../../src/ui/rack/model.ts';
 import { renderLive } from '../../src/ui/render.tsx';
 import { views } from '../../src/ui/routes.ts';
 import { Records } from '../../src/verdict/records.ts';
-import { computeVerdict, type Verdict } from '../../src/verdict/verdict.ts';
+import { States } from '../../src/verdict/states/states.ts';
+import { computeVerdict, findingsOf, type Verdict } from '../../src/verdict/verdict.ts';
 import { inputOf } from '../checks/judging.ts';
 import type { ObservedCluster } from '../insights/targets.ts';
 
@@ -62,3 +67,6 @@ export function rowsOf(html: string, title: string): string[][] {
   const [, body = ''] = new RegExp(`<table aria-label="${title}">.*?<tbody>(.*?)</tbody>`, 's').exec(html) ?? [];
   return [...body.matchAll(/<tr>(.*?)<\/tr>/gs)].map(([, row = '']) => row.split('</td>').slice(0, -1).map(textOf));
 }
+
+export const pictureOf = (facts: FactsView, verdict: Verdict, servers: ServerMembers): Rack =>
+  buildRack({ facts, verdict, states: new States(facts, findingsOf(verdict)) }, servers);

@@ -1,16 +1,14 @@
 import { expect, test } from 'vitest';
 import type { DatedFinding } from '../../src/checks/finding.ts';
 import { AcceptedAlerts } from '../../src/verdict/accepted-alerts.ts';
+import { findingAbout } from '../checks/findings.ts';
 import { inputOf } from '../checks/judging.ts';
 
 const MINUTE_MS = 60_000;
 const accepted = { acceptedUntilMs: 1000 * MINUTE_MS };
 
-const finding = (check: string, thing: string, more: Partial<DatedFinding>): DatedFinding => ({
-  ...{ check, thing, key: `${check} ${thing}`, name: thing, text: thing },
-  ...{ part: 'routing', state: 'degraded', sinceMs: 0 },
-  ...more,
-});
+const finding = (check: string, thing: string, more: Partial<DatedFinding>): DatedFinding =>
+  findingAbout(check, thing, { part: 'routing', ...more });
 const session = (router: string, more: Partial<DatedFinding> = {}) =>
   finding('BgpTransitSessionDown', `session.${router}`, { labels: { router, vrf: 'default', peer: 'isp' }, ...more });
 

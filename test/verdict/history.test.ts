@@ -7,15 +7,19 @@ import { VerdictHistory } from '../../src/verdict/history.ts';
 import { listIncidents } from '../../src/verdict/incidents.ts';
 import { Records } from '../../src/verdict/records.ts';
 import type { Verdict } from '../../src/verdict/verdict.ts';
+import { findingAbout } from '../checks/findings.ts';
 import { inputOf, verdictOf } from '../checks/judging.ts';
 import { temporaryFile } from '../support/temporary.ts';
 
 const MINUTE = 60_000;
 
-const fault = (check: string, thing: string, minute: number, more: Partial<DatedFinding> = {}): DatedFinding => ({
-  ...{ check, thing, name: thing, key: `${check} ${thing}`, text: `${thing}: ${check}`, sinceMs: minute * MINUTE },
-  ...{ part: 'storage', state: 'degraded', ...more },
-});
+const fault = (check: string, thing: string, minute: number, more: Partial<DatedFinding> = {}): DatedFinding =>
+  findingAbout(check, thing, {
+    text: `${thing}: ${check}`,
+    sinceMs: minute * MINUTE,
+    isOutOfService: thing.startsWith('server.'),
+    ...more,
+  });
 const osd = (id: number, minute: number, cause?: DatedFinding) =>
   fault('CephOsdDown', `osd.${id}`, minute, { plural: 'OSDs are down', ...(cause && { cause }) });
 

@@ -1,14 +1,14 @@
+import { thingOf } from '../../model/things.ts';
 import { allOf, type CheckInput, type Find } from '../check.ts';
 import { defineFault, type FaultDefinition } from '../definition.ts';
 import type { Fault } from '../finding.ts';
 import { amountLimit, ratioLimit } from '../limit.ts';
 import { held, heldAs, recorded } from '../recordings.ts';
 import { cluster, delay, promql, template } from '../template.ts';
-import { thingId } from '../things.ts';
 import { discreteState } from './sensors.ts';
 import {
-  componentId,
   componentLabels,
+  componentThing,
   fanOrSupplyIds,
   findUnhealthyComponents,
   forEachServer,
@@ -29,7 +29,7 @@ const findWornDrives = (
     .map((drive) => {
       const name = `${drive.name} of ${owner}`;
       const text = `drive ${name} has ${Math.round(100 * (drive.lifeLeftRatio ?? 0))} % of its rated writes left`;
-      return { state: 'degraded', thing: componentId(owner, drive), labels: componentLabels(drive), name, text };
+      return { state: 'degraded', thing: componentThing(owner, drive), labels: componentLabels(drive), name, text };
     });
 
 const bmcDriveUnhealthy = defineFault({
@@ -71,7 +71,7 @@ const partUnhealthy = heldAs(
 const findUnhealthyMemory: Find = (context) =>
   findUnhealthyComponents(({ kind }) => kind === 'memory')(context).map((fault) => ({
     ...fault,
-    formerId: { check: 'BmcMemoryErrors', thing: fault.thing },
+    formerId: { check: 'BmcMemoryErrors', thing: fault.thing.id },
   }));
 
 const bmcPartUnhealthy = defineFault({
@@ -139,7 +139,7 @@ const bmcSystemUnhealthy = defineFault({
     expr: promql`max without (state) (${systemUnhealthy}) == 1`,
     for: ['15m', 'the alert about the part fires first'],
     thingLabels: ['member'],
-    reports: (findings) => findings.filter(({ thing }) => thing.startsWith('part.')),
+    reports: (findings) => findings.filter(({ subject }) => subject.kind === 'part'),
     summary: '{{ or $labels.system $labels.chassis }} of {{ $labels.member }} is not healthy',
     description: template`
       The BMC of {{ $labels.member }} reports that the server as a whole is not healthy. Another alert of this server
@@ -157,7 +157,7 @@ const bmcChassisFault = defineFault({
       forEachServer((server) =>
         (server.bmc.chassisFaults ?? []).map((fault) => ({
           state: 'degraded',
-          thing: thingId('chassis', server.owner, fault),
+          thing: thingOf('chassis', server.owner, fault),
           labels: { fault },
           name: server.owner,
           text: `${server.owner} reports a ${fault.replaceAll('_', ' ')} fault`,
@@ -171,7 +171,7 @@ const bmcChassisFault = defineFault({
           ? [
               {
                 state: 'degraded',
-                thing: thingId('chassis', owner, 'intrusion'),
+                thing: thingOf('chassis', owner, 'intrusion'),
                 labels: { fault: 'intrusion' },
                 name: owner,
                 text,

@@ -1,12 +1,12 @@
+import { thingOf } from '../../model/things.ts';
 import type { BmcFacts } from '../../sources/bmc/facts.ts';
 import type { Find } from '../check.ts';
 import { defineFault, type FaultDefinition } from '../definition.ts';
 import { amountLimit } from '../limit.ts';
 import { held, heldAs, heldFindings } from '../recordings.ts';
 import { cluster, promql, template } from '../template.ts';
-import { thingId } from '../things.ts';
 import { HOUR_MS } from '../units.ts';
-import { componentId, fanIds, forEachServer, sensorId, supplyIds } from './servers.ts';
+import { componentThing, fanIds, forEachServer, sensorThing, supplyIds } from './servers.ts';
 
 /**
  * Reports a new event log entry for one hour. A hardware fault explains the entry, unless the fault began more than an
@@ -16,9 +16,9 @@ const findLogEntries = (hasEntry: (bmc: Partial<BmcFacts>) => boolean | undefine
   forEachServer((server, { check, nowMs, previousFindings = [] }) => {
     const { bmc, owner } = server;
     if (!hasEntry(bmc)) return [];
-    const thing = thingId('sensors', owner);
+    const thing = thingOf('sensors', owner);
     const text = `the BMC of ${owner} logged ${entryText} within the last hour`;
-    const previous = previousFindings.find((finding) => finding.check === check && finding.thing === thing);
+    const previous = previousFindings.find((finding) => finding.check === check && finding.thing === thing.id);
     const loggedMs = previous?.sinceMs ?? nowMs;
     const unrelated = new Set(
       previousFindings
@@ -29,9 +29,9 @@ const findLogEntries = (hasEntry: (bmc: Partial<BmcFacts>) => boolean | undefine
     const isIpmi = bmc.hasNewMemoryEvent !== undefined;
     const componentIds = (bmc.components ?? [])
       .filter(({ kind }) => !isIpmi || kind === 'memory' || kind === 'processor')
-      .map((component) => componentId(owner, component));
-    const sensorIds = (bmc.faultySensors ?? []).map((sensor) => sensorId(owner, sensor));
-    const redfishCauses = isIpmi ? [] : [...supplyIds(server), ...fanIds(server), ...sensorIds, thing];
+      .map((component) => componentThing(owner, component).id);
+    const sensorIds = (bmc.faultySensors ?? []).map((sensor) => sensorThing(owner, sensor).id);
+    const redfishCauses = isIpmi ? [] : [...supplyIds(server), ...fanIds(server), ...sensorIds, thing.id];
     const possibleCauses = [...redfishCauses, ...componentIds].filter((id) => !unrelated.has(id));
     return [{ state: 'degraded', thing, name: owner, text, possibleCauses }];
   });

@@ -1,10 +1,10 @@
+import { partOf, thingId, thingOf } from '../../model/things.ts';
 import type { BmcFacts, FaultySensor } from '../../sources/bmc/facts.ts';
 import type { Find } from '../check.ts';
 import { defineFault, type FaultDefinition } from '../definition.ts';
 import { enumerate, type Fault } from '../finding.ts';
 import { held, heldAs } from '../recordings.ts';
 import { cluster, delay, promql, template } from '../template.ts';
-import { thingId } from '../things.ts';
 import { describeReading } from './sensor-reading.ts';
 import {
   faultStates,
@@ -13,7 +13,7 @@ import {
   isFaultState,
   noticeStates,
 } from './sensor-states.ts';
-import { fanId, fanOrSupplyIds, forEachServer, isFan, needsBmc, type Server, sensorId } from './servers.ts';
+import { fanOrSupplyIds, fanThing, forEachServer, isFan, needsBmc, type Server, sensorThing } from './servers.ts';
 
 export const discreteState = heldAs('bmc_state', 'bmc_discrete_state');
 
@@ -33,10 +33,10 @@ const findSensors = (healths: readonly FaultySensor['health'][]): Find =>
 function identify(sensor: FaultySensor, server: Server, check: string): Pick<Fault, 'thing' | 'labels' | 'formerId'> {
   const { bmc, owner } = server;
   const [thing, formerThing] = isFan(bmc, sensor)
-    ? [fanId(server, sensor), thingId('fan', owner, sensor.name)]
-    : [sensorId(owner, sensor), thingId('sensors', owner)];
+    ? [fanThing(server, sensor), thingId('fan', owner, sensor.name)]
+    : [sensorThing(owner, sensor), thingId('sensors', owner)];
   const labels = { member: owner, sensor: sensor.name, number: sensor.number };
-  return { thing, labels, ...(thing !== formerThing && { formerId: { check, thing: formerThing } }) };
+  return { thing, labels, ...(thing.id !== formerThing && { formerId: { check, thing: formerThing } }) };
 }
 
 function describeSensor(sensor: FaultySensor, { bmc, owner }: Server): Omit<Fault, 'thing'> {
@@ -73,8 +73,8 @@ const findFaultStates: Find = forEachServer((server, { check }) => {
     if (items.length === 0) return [];
     const name = `${sensor} of ${owner}`;
     const text = `${name} reports ${enumerate(items).replaceAll('_', ' ')}`;
-    const thing = thingId('sensors', owner, number);
-    const id = isNumberShared ? { thing: `${thing}.${sensor}`, formerId: { check, thing } } : { thing };
+    const thing = thingOf('sensors', owner, number);
+    const id = isNumberShared ? { thing: partOf(thing, sensor), formerId: { check, thing: thing.id } } : { thing };
     const possibleCauses = listCausesOfState(facts, server);
     const labels = { member: owner, sensor, number };
     return [{ ...id, state: faults.length > 0 ? 'degraded' : 'info', name, text, labels, items, possibleCauses }];

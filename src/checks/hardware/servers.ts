@@ -1,8 +1,9 @@
 import type { FactsView } from '../../engine/insight.ts';
+import type { Thing } from '../../model/things.ts';
+import { thingId, thingOf } from '../../model/things.ts';
 import { type BmcFacts, bmcFacts, type FaultySensor } from '../../sources/bmc/facts.ts';
 import type { CheckContext, Find, RequiredCollectors } from '../check.ts';
 import { type Fault, type Labels, severityItems } from '../finding.ts';
-import { thingId } from '../things.ts';
 
 type Component = BmcFacts['components'][number];
 
@@ -27,18 +28,19 @@ export const supplyIds = ({ bmc: { powerSupplies = [] }, owner }: Server): reado
 type Sensor = Pick<FaultySensor, 'name' | 'number'>;
 
 /** The id only has the number if several fans have the name. */
-export const fanId = ({ bmc: { fans = [] }, owner }: Omit<Server, 'target'>, { name, number }: Sensor): string =>
+export const fanThing = ({ bmc: { fans = [] }, owner }: Omit<Server, 'target'>, { name, number }: Sensor): Thing =>
   fans.filter((fan) => fan.name === name).length > 1
-    ? thingId('fan', owner, name, number)
-    : thingId('fan', owner, name);
+    ? thingOf('fan', owner, name, number)
+    : thingOf('fan', owner, name);
 
-export const fanIds = (server: Server): readonly string[] => (server.bmc.fans ?? []).map((fan) => fanId(server, fan));
+export const fanIds = (server: Server): readonly string[] =>
+  (server.bmc.fans ?? []).map((fan) => fanThing(server, fan).id);
 
 export const isFan = ({ fans = [] }: Partial<BmcFacts>, { name, number }: Sensor): boolean =>
   fans.some((fan) => fan.name === name && fan.number === number);
 
 /** For sensors other than fans. Redfish numbers each kind of sensor separately, so the id needs the name as well. */
-export const sensorId = (owner: string, { name, number }: Sensor): string => thingId('sensor', owner, name, number);
+export const sensorThing = (owner: string, { name, number }: Sensor): Thing => thingOf('sensor', owner, name, number);
 
 /** Ids of the fans or power supplies, as possible causes of a cooling or power fault. */
 export const fanOrSupplyIds = (server: Server, isCooling: boolean): readonly string[] =>
@@ -49,9 +51,14 @@ function listCausesOf({ id, kind }: Component, server: Server): readonly string[
   if (kind === 'redundancy') return fanOrSupplyIds(server, id.includes('.cooling.'));
   if (!isWholeSystem({ kind })) return [];
   const { bmc, owner } = server;
-  const sensors = (bmc.faultySensors ?? []).map((sensor) => sensorId(owner, sensor));
+  const sensors = (bmc.faultySensors ?? []).map((sensor) => sensorThing(owner, sensor).id);
   const systems = kind === 'chassis' ? (bmc.components ?? []).filter((other) => other.kind === 'system') : [];
-  return [...supplyIds(server), ...fanIds(server), ...sensors, ...systems.map((system) => componentId(owner, system))];
+  return [
+    ...supplyIds(server),
+    ...fanIds(server),
+    ...sensors,
+    ...systems.map((system) => componentThing(owner, system).id),
+  ];
 }
 
 /** Reports the unhealthy components that `isReported` selects. */
@@ -71,7 +78,7 @@ export const findUnhealthyComponents = (
         return {
           state: 'degraded',
           items: severityItems(isCritical),
-          thing: componentId(owner, component),
+          thing: componentThing(owner, component),
           labels: componentLabels(component),
           name,
           text,
@@ -80,8 +87,8 @@ export const findUnhealthyComponents = (
       });
   });
 
-export const componentId = (owner: string, { id, kind }: Pick<Component, 'id' | 'kind'>): string =>
-  thingId('part', owner, kind, id);
+export const componentThing = (owner: string, { id, kind }: Pick<Component, 'id' | 'kind'>): Thing =>
+  thingOf('part', owner, kind, id);
 
 /** The health of a system or chassis summarizes all components, so it is only reported if none of them is unhealthy. */
 export const isWholeSystem = ({ kind }: Pick<Component, 'kind'>): boolean => kind === 'system' || kind === 'chassis';

@@ -1,18 +1,18 @@
 import { isInstalled, removedSupplies, reportsHealth } from '../../model/redundancy/hardware.ts';
+import { thingId, thingOf } from '../../model/things.ts';
 import type { BmcFacts } from '../../sources/bmc/facts.ts';
 import type { Find } from '../check.ts';
 import { defineFault, type FaultDefinition, findingsOfChecks } from '../definition.ts';
 import { type Fault, severityItems } from '../finding.ts';
 import { held, heldAs } from '../recordings.ts';
 import { cluster, promql, template } from '../template.ts';
-import { thingId } from '../things.ts';
 import { forEachServer, needsBmc } from './servers.ts';
 
 type Supply = BmcFacts['powerSupplies'][number];
 
 const describeSupply = ({ id, name }: Supply, owner: string, state: Fault['state'], stateText: string) => ({
   state,
-  thing: thingId('supply', owner, id),
+  thing: thingOf('supply', owner, id),
   name: `${name} of ${owner}`,
   labels: { member: owner, psu: name, id },
   text: `power supply ${name} of ${owner} ${stateText}`,

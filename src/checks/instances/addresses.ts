@@ -2,13 +2,13 @@ import { isRunning, viewCluster } from '../../model/cluster-view.ts';
 import { instanceName } from '../../model/index-of-instances.ts';
 import { networkProjectLookup } from '../../model/index-of-networks.ts';
 import { ADDRESS, addressSlots } from '../../model/inventories/connectivity-things.ts';
+import { partOf, thingId, thingOf } from '../../model/things.ts';
 import type { CheckInput } from '../check.ts';
 import { ifItLasts } from '../confirmation.ts';
 import { defineFault, type FaultDefinition, mutedWithMember } from '../definition.ts';
 import type { Fault } from '../finding.ts';
 import { fromFindings } from '../recordings.ts';
 import { template } from '../template.ts';
-import { thingId } from '../things.ts';
 import { familyTitle } from '../units.ts';
 
 /** A state that was read before DHCP had answered is cached for five minutes. */
@@ -41,15 +41,15 @@ function findLostAddresses({ facts, missing }: CheckInput): readonly Fault[] {
       .filter(({ name }) => lost.has(name))
       .map(({ family, name, nic: { device, network = '' } }): Fault => {
         const { member, project } = instance;
-        const port = thingId('nic', project, instance.name, device);
+        const port = thingOf('nic', project, instance.name, device);
         return {
           state: 'broken',
-          thing: `${port}.${family}`,
+          thing: partOf(port, family),
           name,
           member,
           text: `${instanceName(instance)} has lost its ${familyTitle(family)} address on ${device}`,
           plural: 'addresses of running instances are gone',
-          possibleCauses: [port, thingId('network', networkProjectLookup(facts)(project), network)],
+          possibleCauses: [port.id, thingId('network', networkProjectLookup(facts)(project), network)],
           ...ifItLasts(ADDRESS_DELAY_MS),
         };
       }),

@@ -1,10 +1,10 @@
 import { instanceName } from '../../model/index-of-instances.ts';
+import { instanceThing } from '../../model/things-of-facts.ts';
 import { lxdFacts, type MemoryFacts } from '../../sources/lxd/facts.ts';
 import { forEachTarget } from '../check.ts';
 import { ifItLasts } from '../confirmation.ts';
 import { defineFault, type FaultDefinition } from '../definition.ts';
 import type { Fault } from '../finding.ts';
-import { instanceId } from '../ids.ts';
 import { ratioLimit } from '../limit.ts';
 import { fromFindings } from '../recordings.ts';
 import { template } from '../template.ts';
@@ -21,7 +21,7 @@ const instanceMemoryExhausted = defineFault({
       memoryWithoutCache
         .filter(({ bytes, totalBytes }) => bytes / totalBytes > limits.of(maxMemoryUsed))
         .map((memory) => ({
-          thing: instanceId(memory),
+          thing: instanceThing(memory),
           name: instanceName(memory),
           ...describeMemory(memory),
           ...ifItLasts(3 * 60_000),

@@ -1,15 +1,15 @@
 import { groupBy } from '../../engine/list-at.ts';
 import { instanceName } from '../../model/index-of-instances.ts';
 import { instanceDisks } from '../../model/instance-disks.ts';
+import { thingOf } from '../../model/things.ts';
+import { instanceThing } from '../../model/things-of-facts.ts';
 import { lxdFacts } from '../../sources/lxd/facts.ts';
 import { type CheckInput, forEachTarget } from '../check.ts';
 import { defineFault, type FaultDefinition } from '../definition.ts';
 import { type Fault, ofMember } from '../finding.ts';
-import { instanceId } from '../ids.ts';
 import { amountLimit, ratioLimit } from '../limit.ts';
 import { heldAs, heldLxd, lxdOrIncus } from '../recordings.ts';
 import { cluster, promql, template } from '../template.ts';
-import { thingId } from '../things.ts';
 import { DAY_MS, percent } from '../units.ts';
 import { deviceUsed, filesystemUsed } from './disk-queries.ts';
 
@@ -26,7 +26,7 @@ const imagesNotUpdated = defineFault({
         .filter(({ days }) => days > limits.of(maxImageDays))
         .map(({ days, project }) => ({
           state: 'info',
-          thing: thingId('project', project, 'images'),
+          thing: thingOf('project', project, 'images'),
           name: project,
           labels: { project },
           text: `images of project ${project} have not been updated for ${Math.floor(days)} days`,
@@ -70,7 +70,7 @@ const projectQuotaNear = defineFault({
         .filter(({ usedRatio }) => usedRatio > limits.of(maxQuotaUsed))
         .map(({ project, resource, usedRatio }) => ({
           state: 'info',
-          thing: thingId('project', project, resource),
+          thing: thingOf('project', project, resource),
           name: `${resource} of ${project}`,
           labels: { project, resource },
           text: `project ${project} uses ${percent(usedRatio)} of its limit of ${resource}`,
@@ -108,7 +108,9 @@ const snapshotOverdue = defineFault({
         .filter(({ deadline }) => nowMs > deadline * 1000)
         .map(({ deadline, member, name, pool, project }) => ({
           thing:
-            pool === undefined ? instanceId({ name, project }) : thingId('volume', member ?? '', pool, project, name),
+            pool === undefined
+              ? instanceThing({ name, project })
+              : thingOf('volume', member ?? '', pool, project, name),
           state: 'degraded',
           name: `${project}/${name}`,
           labels: pool === undefined ? { project, name } : { project, pool, volume: name },
@@ -195,7 +197,7 @@ function findFullDisks({ facts, limits }: CheckInput): readonly Fault[] {
   const disksByInstance = groupBy(fullDisks, instanceName);
   return [...fullest].map(([name, disk]) => ({
     state: 'degraded',
-    thing: instanceId(disk),
+    thing: instanceThing(disk),
     labels: { project: disk.project, name: disk.name },
     items: (disksByInstance.get(name) ?? []).map(({ mountOrDevice }) => mountOrDevice),
     name,

@@ -2,10 +2,10 @@ import { viewCluster } from '../../model/cluster-view.ts';
 import { instanceName } from '../../model/index-of-instances.ts';
 import { displacedInstances, selfStoppedInstances } from '../../model/instances.ts';
 import { instancesWithoutDestination, isPinnedToMember } from '../../model/survival/destinations.ts';
+import { instanceThing } from '../../model/things-of-facts.ts';
 import { lxdFacts } from '../../sources/lxd/facts.ts';
 import { defineFault, type FaultDefinition, mutedWithMember } from '../definition.ts';
 import { ofMember } from '../finding.ts';
-import { instanceId } from '../ids.ts';
 import { fromFindings, held, heldAs, heldLxd } from '../recordings.ts';
 import { delay, promql, template } from '../template.ts';
 import { findDownInstances, instanceFields } from './stopped.ts';
@@ -101,7 +101,7 @@ const instanceEndedByItself = defineFault({
     find: ({ facts }) =>
       selfStoppedInstances(viewCluster(facts)).map((instance) => ({
         state: 'degraded',
-        thing: instanceId(instance),
+        thing: instanceThing(instance),
         name: instanceName(instance),
         labels: { project: instance.project, name: instance.name },
         text: `${instanceName(instance)} has stopped by itself`,

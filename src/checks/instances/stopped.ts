@@ -6,17 +6,17 @@ import { isInService } from '../../model/instances.ts';
 import { knownList } from '../../model/known-list.ts';
 import { type Phase, phaseOf } from '../../model/maintenance.ts';
 import { instancesOfRouters } from '../../model/survival/absences.ts';
+import { thingId } from '../../model/things.ts';
+import { instanceThing } from '../../model/things-of-facts.ts';
 import { frrFacts } from '../../sources/frr/facts.ts';
 import { haproxyFacts } from '../../sources/haproxy/facts.ts';
 import { type InstanceFacts, lxdFacts } from '../../sources/lxd/facts.ts';
 import type { CheckContext } from '../check.ts';
 import { dependingOn, type Fault } from '../finding.ts';
-import { instanceId } from '../ids.ts';
 import { findEarlierFaults } from '../members/earlier-faults.ts';
-import { thingId } from '../things.ts';
 
 export const instanceFields = (instance: InstanceFacts) => ({
-  thing: instanceId(instance),
+  thing: instanceThing(instance),
   name: instanceName(instance),
   labels: { project: instance.project, name: instance.name },
   member: instance.member,
@@ -56,7 +56,7 @@ export function findDownInstances(context: CheckContext): readonly Fault[] {
     const member = memberThatStopped(instance, phases, facts);
     const server = thingId('server', member ?? instance.member);
     const down = { ...dependingOn(fields, member === instance.member ? [] : [server]), isOutOfService: true };
-    if (member === undefined || lostService || wasDownBefore({ check, thing }, server))
+    if (member === undefined || lostService || wasDownBefore({ check, thing: thing.id }, server))
       return [{ ...down, state: 'broken', text: `${name} is down`, plural: 'instances are down', ...lostService }];
     return [
       {

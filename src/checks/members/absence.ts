@@ -1,11 +1,11 @@
 import { viewCluster } from '../../model/cluster-view.ts';
+import { thingOf } from '../../model/things.ts';
 import { lxdFacts } from '../../sources/lxd/facts.ts';
 import { allOf } from '../check.ts';
 import { defineFault, type FaultDefinition, findingsOfChecks, mutedWithMember } from '../definition.ts';
 import { forEachServer, needsBmc } from '../hardware/servers.ts';
 import { held, heldAs, lxdOrIncus, readTwice, recorded } from '../recordings.ts';
 import { delay, promql, template } from '../template.ts';
-import { thingId } from '../things.ts';
 import { findMemberFaults } from './worst-fault.ts';
 
 const memberStatus = heldAs('member_status', lxdOrIncus('cluster_member_status'));
@@ -50,7 +50,7 @@ const bmcPoweredOff = defineFault({
     find: allOf(
       findMemberFaults,
       forEachServer(({ bmc: { member = '', powerOn }, owner }, { facts }) => {
-        const fields = { thing: thingId('server', owner), name: owner };
+        const fields = { thing: thingOf('server', owner), name: owner };
         if (powerOn === undefined)
           return [{ ...fields, state: 'unknown', text: `whether ${owner} has power is unknown` }];
         // A cluster member that is powered off is reported by the member checks instead.

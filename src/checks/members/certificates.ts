@@ -1,6 +1,7 @@
 import type { ClusterPart } from '../../engine/cluster-part.ts';
 import type { FactsOf } from '../../engine/insight.ts';
 import { currentList } from '../../model/known-list.ts';
+import { thingOf } from '../../model/things.ts';
 import { bmcFacts } from '../../sources/bmc/facts.ts';
 import { cephFacts } from '../../sources/ceph/facts.ts';
 import { type LxdFacts, lxdFacts } from '../../sources/lxd/facts.ts';
@@ -12,7 +13,6 @@ import { amountLimit, inWords } from '../limit.ts';
 import { oneOf } from '../pattern.ts';
 import { held, heldAs } from '../recordings.ts';
 import { promql, template } from '../template.ts';
-import { thingId } from '../things.ts';
 import { DAY_MS } from '../units.ts';
 
 const minDaysLeft = amountLimit(30, 'Minimum remaining validity of a certificate, in days.');
@@ -56,7 +56,7 @@ const describeCertificates = (input: CheckInput) =>
       const fault: Fault = {
         part,
         state: isUrgent && daysLeft < 0 ? 'broken' : 'degraded',
-        thing: thingId('certificate', kind, name, fingerprint),
+        thing: thingOf('certificate', kind, name, fingerprint),
         name: title,
         labels: { kind, name, fingerprint },
         text: `the certificate ${title} ${expiry}`,

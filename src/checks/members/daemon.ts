@@ -1,15 +1,15 @@
 import { isRunning, viewCluster } from '../../model/cluster-view.ts';
 import { currentList } from '../../model/known-list.ts';
+import { thingId, thingOf } from '../../model/things.ts';
+import { instanceThing } from '../../model/things-of-facts.ts';
 import { lxdFacts } from '../../sources/lxd/facts.ts';
 import { type CheckInput, forEachTarget } from '../check.ts';
 import { defineFault, type FaultDefinition, mutedInMaintenance } from '../definition.ts';
 import { memberSuffix, ofMember } from '../finding.ts';
-import { instanceId } from '../ids.ts';
 import { amountLimit } from '../limit.ts';
 import { oneOf } from '../pattern.ts';
 import { heldLxd } from '../recordings.ts';
 import { delay, promql, template } from '../template.ts';
-import { thingId } from '../things.ts';
 import { HOUR_MS } from '../units.ts';
 import { findWrongClocks } from './hosts.ts';
 import { poolFields } from './pools.ts';
@@ -31,7 +31,7 @@ const operationHangs = defineFault({
         return [
           {
             state: 'degraded',
-            thing: thingId('operation', member, description),
+            thing: thingOf('operation', member, description),
             name: description,
             labels: { description },
             ...ofMember(member),
@@ -80,7 +80,7 @@ const serverWarningActive = defineFault({
         .filter(({ type }) => !ignoredWarnings.matches(type))
         .map(({ member, type }) => ({
           state: 'degraded',
-          thing: thingId('warning', member, type),
+          thing: thingOf('warning', member, type),
           name: type,
           labels: { warning: type },
           ...ofMember(member),
@@ -118,7 +118,7 @@ function findWarningCauses(type: string, member: string, input: CheckInput): rea
   if (type === 'Storage pool unavailable')
     return currentList(facts, lxdFacts, 'failedPools')
       .filter((pool) => (pool.member ?? member) === member)
-      .map((pool) => poolFields(pool).thing);
+      .map((pool) => poolFields(pool).thing.id);
   if (type === 'Network unavailable')
     return [
       ...currentList(facts, lxdFacts, 'networks')
@@ -132,9 +132,9 @@ function findWarningCauses(type: string, member: string, input: CheckInput): rea
   if (type.includes('autostart'))
     return (viewCluster(facts).instances ?? [])
       .filter((instance) => instance.member === member && !isRunning(instance))
-      .map(instanceId);
+      .map((instance) => instanceThing(instance).id);
   // The warning can name a healthy member if the leader has the wrong clock, so any wrong clock explains it.
-  return type.startsWith('Time skew') ? findWrongClocks(input).map(({ thing }) => thing) : [];
+  return type.startsWith('Time skew') ? findWrongClocks(input).map(({ thing }) => thing.id) : [];
 }
 
 export const lxdDaemonFaults: readonly FaultDefinition[] = [operationHangs, serverWarningActive];

@@ -1,3 +1,4 @@
+import { thingOf } from '../../model/things.ts';
 import { lxdFacts } from '../../sources/lxd/facts.ts';
 import { type CheckInput, forEachTarget } from '../check.ts';
 import { defineFault, type FaultDefinition, mutedWithMember } from '../definition.ts';
@@ -5,7 +6,6 @@ import type { Fault } from '../finding.ts';
 import { amountLimit, ratioLimit } from '../limit.ts';
 import { heldAs, lxdOrIncus } from '../recordings.ts';
 import { cluster, delay, promql, template } from '../template.ts';
-import { thingId } from '../things.ts';
 import { percent } from '../units.ts';
 
 const maxMemoryUsed = ratioLimit(0.95, 'Used memory of a host without caches, as a ratio.');
@@ -28,7 +28,7 @@ const memberMemoryFull = defineFault({
       const ratio = memoryUsedBytes / memoryTotalBytes;
       if (ratio <= limits.of(maxMemoryUsed)) return [];
       const text = `${member} has ${percent(ratio)} of its memory in use`;
-      return [{ state: 'degraded', thing: thingId('server', member), name: member, member, text }];
+      return [{ state: 'degraded', thing: thingOf('server', member), name: member, member, text }];
     }),
   },
   alert: {
@@ -100,7 +100,7 @@ export function findWrongClocks({ facts, limits }: CheckInput): readonly Fault[]
     const deviation = Math.abs(offsetSeconds - (low + high) / 2);
     if (deviation <= limits.of(maxClockOffset)) return [];
     const text = `the clock of ${member} is ${Math.round(deviation)} s off`;
-    return [{ state: 'degraded', thing: thingId('server', member), name: member, member, text }];
+    return [{ state: 'degraded', thing: thingOf('server', member), name: member, member, text }];
   });
 }
 

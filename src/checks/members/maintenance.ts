@@ -2,6 +2,7 @@ import { viewCluster } from '../../model/cluster-view.ts';
 import { isHealed } from '../../model/healing.ts';
 import { reportedPhase } from '../../model/maintenance.ts';
 import { toleratedFailures } from '../../model/redundancy/row.ts';
+import { thingId, thingOf } from '../../model/things.ts';
 import type { CheckInput } from '../check.ts';
 import { defineFault, type FaultDefinition, findingsOfChecks } from '../definition.ts';
 import { enumerate, type Fault } from '../finding.ts';
@@ -9,7 +10,6 @@ import { ratioLimit } from '../limit.ts';
 import { held, heldAcceptances, heldAs } from '../recordings.ts';
 import { perServerComponents } from '../redundancy/missing-units.ts';
 import { cluster, delay, promql, template } from '../template.ts';
-import { thingId } from '../things.ts';
 import { offlineMembers } from './absence.ts';
 import { findMemberFaults } from './worst-fault.ts';
 
@@ -161,7 +161,7 @@ function findSeveralInMaintenance({ facts, limits, rows }: CheckInput): readonly
   return [
     {
       state: 'degraded',
-      thing: thingId('redundancy', 'members'),
+      thing: thingOf('redundancy', 'members'),
       name: 'members in maintenance',
       items: names,
       text,

@@ -1,3 +1,4 @@
+import { thingOf } from '../../model/things.ts';
 import { type LxdFacts, lxdFacts } from '../../sources/lxd/facts.ts';
 import { type CheckInput, type Find, forEachTarget } from '../check.ts';
 import { defineFault, type FaultDefinition } from '../definition.ts';
@@ -6,7 +7,6 @@ import { amountLimit, ratioLimit } from '../limit.ts';
 import { oneOf } from '../pattern.ts';
 import { heldPerInstance } from '../recordings.ts';
 import { delay, promql, template } from '../template.ts';
-import { thingId } from '../things.ts';
 import { percent } from '../units.ts';
 
 /** Only for servers that relay node_exporter, as IncusOS does. The alerts also work if Prometheus scrapes one. */
@@ -36,7 +36,7 @@ const hostDiskNearlyFull = defineFault({
         )
         .map(({ mountpoint, usedRatio }) => ({
           state: 'degraded',
-          thing: thingId('disk', member, mountpoint),
+          thing: thingOf('disk', member, mountpoint),
           name: `${mountpoint} of ${member}`,
           member,
           labels: { mountpoint },
@@ -141,7 +141,7 @@ const hostZfsPoolUnhealthy = defineFault({
         .map(({ name, state }) => ({
           // A degraded pool has lost a disk, and still serves all data.
           state: state === 'degraded' ? 'degraded' : 'broken',
-          thing: thingId('disk', member, 'zpool', name),
+          thing: thingOf('disk', member, 'zpool', name),
           name: `${name} of ${member}`,
           member,
           labels: { zpool: name },

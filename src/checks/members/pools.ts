@@ -1,4 +1,5 @@
 import { knownList } from '../../model/known-list.ts';
+import { thingId, thingOf } from '../../model/things.ts';
 import { cephFacts } from '../../sources/ceph/facts.ts';
 import { type LxdFacts, lxdFacts } from '../../sources/lxd/facts.ts';
 import { type FindOnTarget, forEachTarget } from '../check.ts';
@@ -8,12 +9,11 @@ import { dependingOn, type Fault, ofMember } from '../finding.ts';
 import { ratioLimit } from '../limit.ts';
 import { heldAs, heldLxd } from '../recordings.ts';
 import { delay, type Limit, promql, template } from '../template.ts';
-import { thingId } from '../things.ts';
 import { percent } from '../units.ts';
 
 /** The fields of a fault that identify a storage pool. Shared pools have no member. */
 export const poolFields = ({ member, name }: { readonly name: string; readonly member?: string }) => ({
-  thing: thingId('pool', ...(member === undefined ? [] : [member]), name),
+  thing: thingOf('pool', ...(member === undefined ? [] : [member]), name),
   name: member === undefined ? name : `${name} of ${member}`,
   labels: { pool: name },
   ...ofMember(member),

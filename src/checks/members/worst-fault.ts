@@ -1,18 +1,19 @@
+import type { FaultName } from '../../engine/fault-names.ts';
 import type { FactsView } from '../../engine/insight.ts';
 import { type ClusterView, viewCluster } from '../../model/cluster-view.ts';
 import { isHealed, mayRunTwice } from '../../model/healing.ts';
 import { powerByMember } from '../../model/index-of-members.ts';
 import { reportedPhase } from '../../model/maintenance.ts';
 import { oncePerView } from '../../model/once-per-view.ts';
+import { thingId, thingOf } from '../../model/things.ts';
 import type { MemberFacts } from '../../sources/lxd/facts.ts';
 import type { Find } from '../check.ts';
 import type { Fault } from '../finding.ts';
-import { thingId } from '../things.ts';
 import { describeTlsError } from '../watching/unreachable.ts';
 
 /** The worst fault of a member, and the check that reports it. */
 type MemberFault = Pick<Fault, 'state' | 'text' | 'plural' | 'planned' | 'isOutOfService' | 'possibleCauses'> & {
-  readonly check: string;
+  readonly check: FaultName;
 };
 
 const memberFaults = oncePerView((facts: FactsView): readonly (Fault & MemberFault)[] => {
@@ -24,7 +25,7 @@ const memberFaults = oncePerView((facts: FactsView): readonly (Fault & MemberFau
     const outageStartSeconds = view.currentOutages?.get(name);
     const start = outageStartSeconds === undefined ? {} : { sinceMs: outageStartSeconds * 1000 };
     const dependsOn = ['lxd', 'incus'].map((source) => thingId('target', source, 'cluster'));
-    return [{ thing: thingId('server', name), name, member: name, dependsOn, ...fault, ...start }];
+    return [{ thing: thingOf('server', name), name, member: name, dependsOn, ...fault, ...start }];
   });
 });
 
@@ -99,7 +100,7 @@ function describeHealed(member: MemberFacts, view: ClusterView, isPowered: boole
 
 /** Ids of the servers that are in maintenance. With `running`, only of those that still run. */
 export const serversInMaintenance = (facts: FactsView, only?: 'running'): readonly string[] =>
-  memberFaults(facts).flatMap(({ planned, thing }) => (planned && planned === (only ?? planned) ? thing : []));
+  memberFaults(facts).flatMap(({ planned, thing }) => (planned && planned === (only ?? planned) ? thing.id : []));
 
 /** Reports the members whose worst fault belongs to the running check. */
 export const findMemberFaults: Find = ({ check, facts, targets }) =>

@@ -1,3 +1,4 @@
+import { thingOf } from '../../model/things.ts';
 import { ovnFacts, type VswitchFacts } from '../../sources/ovn/facts.ts';
 import { forEachTarget } from '../check.ts';
 import { ifItRepeats } from '../confirmation.ts';
@@ -6,7 +7,6 @@ import { ofMember, plural } from '../finding.ts';
 import { countLimit, ratioLimit } from '../limit.ts';
 import { fromFindings, heldAs, heldPerInstance } from '../recordings.ts';
 import { delay, promql, template } from '../template.ts';
-import { thingId } from '../things.ts';
 
 export const noVswitch: VswitchFacts = { member: '', failedInterfaces: [], uplinks: [] };
 
@@ -22,7 +22,7 @@ const ovnVswitchDown = defineFault({
       return [
         {
           state: instancePorts > 0 ? 'broken' : 'degraded',
-          thing: thingId('vswitch', member),
+          thing: thingOf('vswitch', member),
           name: member,
           text: `Open vSwitch of ${member} ${problem}${effect}`,
           plural: 'hosts have no working Open vSwitch',
@@ -56,7 +56,7 @@ const ovnVswitchPortFailed = defineFault({
     find: forEachTarget(ovnFacts, ({ vswitch: { failedInterfaces, member } = noVswitch }) =>
       failedInterfaces.map(({ error, name }) => ({
         state: 'degraded',
-        thing: thingId('link', member, name),
+        thing: thingOf('link', member, name),
         name: `${name} of ${member}`,
         isOutOfService: true,
         text: `Open vSwitch of ${member} cannot open the port ${name}`,
@@ -101,7 +101,7 @@ const connectionsNearlyFull = defineFault({
     find: forEachTarget(ovnFacts, ({ vswitch: { connectionsRatio = 0, member } = noVswitch }, { limits }) => {
       if (connectionsRatio <= limits.of(maxConnections)) return [];
       const text = `the connection tracking table of ${member} is ${Math.round(connectionsRatio * 100)} % full`;
-      return [{ state: 'degraded', thing: thingId('connections', member), name: member, text, ...ofMember(member) }];
+      return [{ state: 'degraded', thing: thingOf('connections', member), name: member, text, ...ofMember(member) }];
     }),
   },
   alert: {

@@ -5,6 +5,8 @@ import { networksByName } from '../../model/index-of-networks.ts';
 import { linksAndBonds } from '../../model/links.ts';
 import { meshLinks } from '../../model/mesh-links.ts';
 import { oncePerView } from '../../model/once-per-view.ts';
+import { thingId } from '../../model/things.ts';
+import { linkThing } from '../../model/things-of-facts.ts';
 import { type LinkFacts, lxdFacts } from '../../sources/lxd/facts.ts';
 import { type Find, forEachTarget } from '../check.ts';
 import {
@@ -15,10 +17,8 @@ import {
   mutedWithMember,
 } from '../definition.ts';
 import type { Fault } from '../finding.ts';
-import { linkId } from '../ids.ts';
 import { heldAs, heldMerged, lxdOrIncus } from '../recordings.ts';
 import { cluster, delay, promql, template } from '../template.ts';
-import { thingId } from '../things.ts';
 
 const linksByMember = oncePerView((facts) => groupBy(linksAndBonds(facts), ({ member }) => member));
 
@@ -28,7 +28,7 @@ const isBeingCreated = (facts: FactsView, { device }: LinkFacts): boolean =>
 
 /** Ids of the failed legs (ports) of a bond that is up. A leg has its own finding if it is configured as a link. */
 const listFailedLegs = ({ member, ports, up }: LinkFacts): readonly string[] =>
-  up ? ports.filter((port) => port.up === false).map(({ device }) => linkId({ device, member })) : [];
+  up ? ports.filter((port) => port.up === false).map(({ device }) => linkThing({ device, member }).id) : [];
 
 /** Reports faulty network links of all reachable members. */
 const findLinks = (
@@ -40,12 +40,12 @@ const findLinks = (
     const faulty = links.filter((link) => isFaulty(link) && !isBeingCreated(facts, link));
     return faulty.map((link) => {
       const { device, member } = link;
-      const thing = linkId(link);
+      const thing = linkThing(link);
       // A mesh link also goes down when the member at its other end (`peerMember`) is off. The facts about that member
       // expire after some minutes, so `dependsOn` of the previous finding is kept.
       const peers = meshLinks(facts).filter((other) => other.member === member && other.device === device);
       const servers = [member, ...peers.map(({ peerMember }) => peerMember)].map((name) => thingId('server', name));
-      const previousCauses = previousFindings.find((finding) => finding.thing === thing)?.dependsOn ?? [];
+      const previousCauses = previousFindings.find((finding) => finding.thing === thing.id)?.dependsOn ?? [];
       const dependsOn = [...new Set([...servers, ...findUnderlyingLink(link, links), ...previousCauses])];
       // Both ends of a mesh link report the same fault, so the end on the member that sorts first is the cause.
       const farEnds = meshLinks(facts).filter(
@@ -54,7 +54,11 @@ const findLinks = (
           other.member < member &&
           peers.some(({ peerMember }) => peerMember === other.member),
       );
-      const possibleCauses = [...listFailedLegs(link), ...listDisabledPorts(facts, link), ...farEnds.map(linkId)];
+      const possibleCauses = [
+        ...listFailedLegs(link),
+        ...listDisabledPorts(facts, link),
+        ...farEnds.map((end) => linkThing(end).id),
+      ];
       return {
         thing,
         name: `${device} of ${member}`,
@@ -120,7 +124,7 @@ function findUnderlyingLink(link: LinkFacts, links: readonly LinkFacts[]): reado
   const [lowest] = links
     .filter((other) => other.up === false && isRelated(other))
     .toSorted((a, b) => layerOf(a) - layerOf(b) || (a.device < b.device ? -1 : 1));
-  return lowest && lowest.device !== device ? [linkId(lowest)] : [];
+  return lowest && lowest.device !== device ? [linkThing(lowest).id] : [];
 }
 
 /** Ids of the switch ports behind the link's down ports. Empty unless all of these switch ports are err-disabled. */

@@ -1,6 +1,7 @@
 import { listBridgePools } from '../../model/bridges.ts';
 import { networkTitle } from '../../model/index-of-networks.ts';
 import { currentList } from '../../model/known-list.ts';
+import { thingOf } from '../../model/things.ts';
 import { lxdFacts } from '../../sources/lxd/facts.ts';
 import { ovnFacts } from '../../sources/ovn/facts.ts';
 import { allOf, type CheckInput, forEachTarget } from '../check.ts';
@@ -9,7 +10,6 @@ import { type Fault, ofMember } from '../finding.ts';
 import { ratioLimit } from '../limit.ts';
 import { heldAs, heldLxd } from '../recordings.ts';
 import { delay, promql, template } from '../template.ts';
-import { thingId } from '../things.ts';
 
 const networkUp = heldAs('network_up', '{__name__=~"(lxd|incus)_network_(up|member_up)"}');
 
@@ -24,7 +24,7 @@ const networkUnavailable = defineFault({
           .map(({ isIncomplete, name, project }) => ({
             // No instance can use a network before it is created.
             state: isIncomplete ? 'info' : 'degraded',
-            thing: thingId('network', project, name),
+            thing: thingOf('network', project, name),
             labels: { project, network: name },
             name: `${project}/${name}`,
             text: `the network ${project}/${name} is ${isIncomplete ? 'not created on all members' : 'not started'}`,
@@ -33,7 +33,7 @@ const networkUnavailable = defineFault({
       forEachTarget(lxdFacts, ({ failedNetworks = [] }) =>
         failedNetworks.map(({ member, name, project }) => ({
           state: 'degraded',
-          thing: thingId('network', project, name, member),
+          thing: thingOf('network', project, name, member),
           labels: { project, network: name },
           name: `${project}/${name} on ${member}`,
           text: `the network ${project}/${name} is not started on ${member}`,
@@ -107,13 +107,13 @@ const networkAddressesFew = defineFault({
 function findNearlyExhaustedPools({ facts, limits }: CheckInput): readonly Fault[] {
   const ovnPools = currentList(facts, ovnFacts, 'addressPools').map((pool) => ({
     pool,
-    thing: thingId('network', pool.network),
+    thing: thingOf('network', pool.network),
     labels: { network: pool.network },
     name: networkTitle(facts, pool.network),
   }));
   const bridgePools = listBridgePools(facts).map((pool) => {
     const { member, network, project } = pool;
-    const thing = thingId('network', project, network, member);
+    const thing = thingOf('network', project, network, member);
     return { pool, thing, name: `${project}/${network} on ${member}`, labels: { project, network }, member };
   });
   return [...ovnPools, ...bridgePools]
@@ -135,7 +135,7 @@ const networkPeerDown = defineFault({
         .filter(({ state }) => state === 'pending' || state === 'errored')
         .map(({ name, network, project }) => ({
           state: 'degraded',
-          thing: thingId('network', project, network, name),
+          thing: thingOf('network', project, network, name),
           labels: { project, network, peer: name },
           name: `${project}/${network} ${name}`,
           text: `the peer ${name} of network ${project}/${network} is not connected to another network`,

@@ -2,6 +2,7 @@ import type { FactsView } from '../../engine/insight.ts';
 import { listAt } from '../../engine/list-at.ts';
 import { currentList, knownList } from '../../model/known-list.ts';
 import { chassisBehind } from '../../model/redundancy/gateways.ts';
+import { thingOf } from '../../model/things.ts';
 import { currentVswitches } from '../../model/uplinks.ts';
 import { ovnFacts, type VswitchFacts } from '../../sources/ovn/facts.ts';
 import { forEachTarget } from '../check.ts';
@@ -10,7 +11,6 @@ import { enumerate, type Fault, ofMember } from '../finding.ts';
 import { amountLimit, inWords } from '../limit.ts';
 import { fromFindings, held, heldAs } from '../recordings.ts';
 import { cluster, delay, promql, template } from '../template.ts';
-import { thingId } from '../things.ts';
 import { noVswitch } from './datapath.ts';
 import { listServersWithoutQuorum } from './ovn-databases.ts';
 
@@ -75,7 +75,7 @@ const ovnChassisBehind = defineFault({
 
 function describeBehind(member: string, problem: string, chassis = ''): Fault {
   const name = member || chassis;
-  const thing = thingId('controller', name);
+  const thing = thingOf('controller', name);
   const text = `ovn-controller of ${name} ${problem}`;
   return { state: 'degraded', thing, name, text, ...ofMember(member) };
 }
@@ -89,7 +89,7 @@ const ovnChassisStale = defineFault({
         .filter(({ stale }) => stale)
         .map(({ chassis: id, hostname = id }) => ({
           state: 'info',
-          thing: thingId('chassis', id),
+          thing: thingOf('chassis', id),
           name: `${id} of ${hostname}`,
           text: `the chassis ${id} is a leftover of ${hostname}`,
           plural: 'chassis are leftovers',
@@ -122,7 +122,7 @@ const ovnSystemIdShared = defineFault({
         .map(([id, hosts]) => {
           const name = enumerate(hosts);
           const text = `${name} have the same system-id ${id}, and overwrite each other's chassis`;
-          return { state: 'broken', thing: thingId('controller', id), name, text };
+          return { state: 'broken', thing: thingOf('controller', id), name, text };
         }),
   },
   alert: {
@@ -183,7 +183,7 @@ const ovnControllerCutOff = defineFault({
       return [
         {
           ...judgeTraffic(vswitch, facts),
-          thing: thingId('controller', member),
+          thing: thingOf('controller', member),
           name: member,
           ...ofMember(member),
           possibleCauses: controller === 'disconnected' ? listServersWithoutQuorum(southbound) : [],

@@ -1,5 +1,6 @@
 import { listDatabases, unconfiguredMembers } from '../../model/ovn-voters.ts';
 import { createMemberLookup } from '../../model/survival/server-members.ts';
+import { thingId, thingOf } from '../../model/things.ts';
 import { type DatabaseServerFacts, type OvnFacts, ovnFacts } from '../../sources/ovn/facts.ts';
 import { type CheckInput, forEachTarget, type TargetInput } from '../check.ts';
 import { ifItRepeats } from '../confirmation.ts';
@@ -13,7 +14,6 @@ import {
 import { type Fault, ofMember } from '../finding.ts';
 import { fromFindings, held, heldAs } from '../recordings.ts';
 import { cluster, delay, promql, template } from '../template.ts';
-import { thingId } from '../things.ts';
 
 const absentServer = heldAs(
   'ovn_absent_server',
@@ -84,7 +84,7 @@ function findServerFaults(
     return servers.filter(rule.isFaulty).map(({ hasTimedOut, server, up }) => ({
       ...(hasTimedOut && ifItRepeats(ageSeconds)),
       state: 'degraded',
-      thing: thingId(db, server),
+      thing: thingOf(db, server),
       name: `${server} (${db})`,
       labels: { db, server },
       plural: rule.pluralText,
@@ -169,7 +169,7 @@ function findDeadMembers(ovn: Partial<OvnFacts>, { facts, servers = {} }: CheckI
       .filter(({ isInContact }) => !isInContact)
       .map(({ address, id }) => ({
         state: 'degraded',
-        thing: thingId(database.db, id),
+        thing: thingOf(database.db, id),
         name: `${id} at ${address} (${database.db})`,
         text: `the ${database.db} cluster counts the dead server ${id} at ${address} in its majority`,
         plural: 'dead database servers count in the majority',

@@ -1,5 +1,6 @@
 import type { FactsView } from '../../engine/insight.ts';
 import { networkTitle } from '../../model/index-of-networks.ts';
+import { thingId, thingOf } from '../../model/things.ts';
 import { uplinkOf } from '../../model/uplinks.ts';
 import { networkOfExternalPort, ovnFacts } from '../../sources/ovn/facts.ts';
 import { forEachTarget } from '../check.ts';
@@ -8,7 +9,6 @@ import { enumerate, type Fault } from '../finding.ts';
 import { amountLimit, inWords } from '../limit.ts';
 import { fromFindings, held, heldAs } from '../recordings.ts';
 import { cluster, delay, promql, template } from '../template.ts';
-import { thingId } from '../things.ts';
 
 const ovnGatewayUnbound = defineFault({
   name: 'OvnGatewayUnbound',
@@ -20,7 +20,7 @@ const ovnGatewayUnbound = defineFault({
         .filter(({ active }) => active === undefined)
         .map(({ network }) => ({
           state: 'broken',
-          thing: thingId('gateway', network),
+          thing: thingOf('gateway', network),
           labels: { network },
           name: networkTitle(facts, network),
           text: `${networkTitle(facts, network)} has no gateway`,
@@ -109,7 +109,7 @@ const ovnNextHopDown = defineFault({
           const title = network && networkTitle(facts, network);
           return {
             state: 'degraded',
-            thing: thingId('bfd', 'ovn', port, peer),
+            thing: thingOf('bfd', 'ovn', port, peer),
             name: `${title ?? port} with ${peer}`,
             text: `the router ${title ? `of ${title}` : `port ${port}`} does not reach its next hop ${peer}`,
             plural: 'next hops are down',
@@ -165,7 +165,7 @@ function findFailedUplink(facts: FactsView, network: string, member: string): re
   return [
     {
       state: 'broken',
-      thing: thingId('gateway', network),
+      thing: thingOf('gateway', network),
       name: networkTitle(facts, network),
       member,
       text: `${networkTitle(facts, network)} has no external access: ${reason} ${member}`,

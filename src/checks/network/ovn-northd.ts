@@ -1,3 +1,4 @@
+import { thingId, thingOf } from '../../model/things.ts';
 import { MAX_CHANGE_DELAY_MS, type OvnFacts, ovnFacts } from '../../sources/ovn/facts.ts';
 import { type CheckInput, forEachTarget } from '../check.ts';
 import { defineFault, type FaultDefinition, mutedWithMember } from '../definition.ts';
@@ -5,7 +6,6 @@ import type { Fault } from '../finding.ts';
 import { amountLimit } from '../limit.ts';
 import { fromFindings, held, heldAs } from '../recordings.ts';
 import { delay, promql, template } from '../template.ts';
-import { thingId } from '../things.ts';
 import { listServersWithoutQuorum } from './ovn-databases.ts';
 
 const sbCfgChanges5m = heldAs('ovn_sb_cfg_changes5m', 'changes(ovn_sb_cfg[5m]) and ovn_sb_cfg');
@@ -44,7 +44,7 @@ function findStuckNorthd(ovn: Partial<OvnFacts>, { nowMs }: CheckInput): readonl
   if (sinceMs === undefined) return [];
   // The local ovn-northd may be the active one, so a fault there counts as the cause.
   const fault = {
-    thing: thingId('northd', 'active'),
+    thing: thingOf('northd', 'active'),
     name: 'ovn-northd',
     sinceMs,
     possibleCauses: [thingId('northd', 'local')],
@@ -72,7 +72,7 @@ const ovnNorthdCutOff = defineFault({
         ? [
             {
               state: 'degraded',
-              thing: thingId('northd', 'local'),
+              thing: thingOf('northd', 'local'),
               name: 'ovn-northd',
               text: `the ovn-northd on the host of rackwatch ${northdStatusTexts[northd.status] ?? 'is not connected to both databases'}`,
               dependsOn: listServersWithoutQuorum(databases),

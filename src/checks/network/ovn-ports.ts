@@ -3,17 +3,17 @@ import { instanceName, instancesByUuid } from '../../model/index-of-instances.ts
 import { membersByName } from '../../model/index-of-members.ts';
 import { networkNames, networkProjectLookup } from '../../model/index-of-networks.ts';
 import { currentList } from '../../model/known-list.ts';
+import { thingId, thingOf } from '../../model/things.ts';
+import { missingThing } from '../../model/things-of-facts.ts';
 import { lxdFacts } from '../../sources/lxd/facts.ts';
 import { isMisplaced, type OvnFacts, ovnFacts, type PortFacts } from '../../sources/ovn/facts.ts';
 import { type CheckInput, forEachTarget } from '../check.ts';
 import { ifItLasts } from '../confirmation.ts';
 import { defineFault, type FaultDefinition, mutedWithMember } from '../definition.ts';
 import type { Fault } from '../finding.ts';
-import { missingThingId } from '../ids.ts';
 import { fromFindings, held, heldAs } from '../recordings.ts';
 import { dependenciesOf } from '../services/programs.ts';
 import { cluster, delay, promql, template } from '../template.ts';
-import { thingId } from '../things.ts';
 
 const ovnPortMisplaced = defineFault({
   name: 'OvnPortMisplaced',
@@ -61,7 +61,7 @@ function describePorts(
     return [
       {
         state: 'broken',
-        thing: thingId('nic', instance.project, instance.name, device),
+        thing: thingOf('nic', instance.project, instance.name, device),
         labels: { project: instance.project, name: instance.name, device },
         name,
         member,
@@ -71,7 +71,9 @@ function describePorts(
         // Without a working ovn-controller, the ports of the member are not bound.
         possibleCauses: [
           thingId('controller', member),
-          ...missing.filter((thing) => thing.kind === 'chassis' && thing.member === member).map(missingThingId),
+          ...missing
+            .filter((thing) => thing.kind === 'chassis' && thing.member === member)
+            .map((one) => missingThing(one).id),
         ],
       },
     ];
@@ -132,7 +134,7 @@ function findMissingPorts({ ports }: Partial<OvnFacts>, { facts }: CheckInput): 
         )
         .map(({ device }) => ({
           state: 'broken',
-          thing: thingId('nic', instance.project, instance.name, device),
+          thing: thingOf('nic', instance.project, instance.name, device),
           name: `${device} of ${instanceName(instance)}`,
           member: instance.member,
           text: `${instanceName(instance)} runs, but OVN has no port for its ${device}`,

@@ -1,3 +1,4 @@
+import { thingOf } from '../../model/things.ts';
 import { ovnFacts } from '../../sources/ovn/facts.ts';
 import { forEachTarget } from '../check.ts';
 import { defineFault, type FaultDefinition } from '../definition.ts';
@@ -6,7 +7,6 @@ import { releasedConstant } from '../limit.ts';
 import { held, readTwice, recorded } from '../recordings.ts';
 import { belowMinimum } from '../redundancy/missing-units.ts';
 import { cluster, delay, promql, template } from '../template.ts';
-import { thingId } from '../things.ts';
 import { silentServers } from './ovn-databases.ts';
 
 const dbNoQuorum = recorded(
@@ -93,7 +93,7 @@ const ovnDatabaseSplit = defineFault({
         );
         if (leaders.length < 2) return [];
         const text = `the ${db} database has two leaders: ${enumerate(leaders.map(({ server }) => server))}`;
-        return [{ state: 'broken', thing: thingId('database', db), name: `${db} database`, labels: { db }, text }];
+        return [{ state: 'broken', thing: thingOf('database', db), name: `${db} database`, labels: { db }, text }];
       }),
     ),
   },

@@ -1,15 +1,15 @@
 import { meshLinks } from '../../model/mesh-links.ts';
+import { thingId, thingOf } from '../../model/things.ts';
+import { linkThing } from '../../model/things-of-facts.ts';
 import { ovnFacts } from '../../sources/ovn/facts.ts';
 import { type CheckInput, forEachTarget } from '../check.ts';
 import { defineFault, type FaultDefinition, findingsOfChecks } from '../definition.ts';
-import { linkId } from '../ids.ts';
 import { amountLimit, inWords } from '../limit.ts';
 import { held, heldAs } from '../recordings.ts';
 import { delay, promql, template } from '../template.ts';
-import { thingId } from '../things.ts';
 
 const meshLinksBetween = (facts: CheckInput['facts'], member: string, peer: string): readonly string[] =>
-  meshLinks(facts).flatMap((link) => (link.member === member && link.peerMember === peer ? [linkId(link)] : []));
+  meshLinks(facts).flatMap((link) => (link.member === member && link.peerMember === peer ? [linkThing(link).id] : []));
 
 const ovnTunnelDown = defineFault({
   name: 'OvnTunnelDown',
@@ -21,7 +21,7 @@ const ovnTunnelDown = defineFault({
         .filter(({ up }) => up === false)
         .map(({ member, peer }) => ({
           state: 'degraded',
-          thing: thingId('tunnel', member, peer),
+          thing: thingOf('tunnel', member, peer),
           name: `${member} to ${peer}`,
           labels: { peer },
           member,

@@ -1,13 +1,13 @@
 import { reportsSupplies } from '../../model/redundancy/switches.ts';
+import { thingOf } from '../../model/things.ts';
+import { switchComponentThing } from '../../model/things-of-facts.ts';
 import { type SwitchComponentFacts, switchFacts } from '../../sources/switch/facts.ts';
 import { allOf, type Find, forEachTarget } from '../check.ts';
 import { defineFault, type FaultDefinition } from '../definition.ts';
 import { type Fault, severityItems } from '../finding.ts';
-import { switchComponentId } from '../ids.ts';
 import { releasedConstant } from '../limit.ts';
 import { held } from '../recordings.ts';
 import { cluster, promql, template } from '../template.ts';
-import { thingId } from '../things.ts';
 
 const normalSupply = releasedConstant(1);
 
@@ -24,7 +24,7 @@ const findUnhealthyComponents = (kind: SwitchComponentFacts['kind']): Find =>
       .filter((component) => component.kind === kind)
       .flatMap((component) =>
         describeHealth(component, target).map((fault) => ({
-          thing: switchComponentId(target, component),
+          thing: switchComponentThing(target, component),
           name: `${component.name} of ${target}`,
           labels: ['part', descriptionLabels[kind]].map((label) => ({ switch: target, [label]: component.name })),
           ...fault,
@@ -45,7 +45,7 @@ const switchSupplyFailed = defineFault({
       forEachTarget(switchFacts, (facts, { target }) => {
         if (reportsSupplies(facts)) return [];
         const text = `${target} does not report the state of its power supplies`;
-        return [{ state: 'unknown', thing: thingId('switch', target), name: target, text }];
+        return [{ state: 'unknown', thing: thingOf('switch', target), name: target, text }];
       }),
     ),
   },
@@ -159,7 +159,7 @@ const switchStackRingOpen = defineFault({
     find: forEachTarget(switchFacts, ({ isRingOpen }, { target }) => {
       const text = `the ring of the stack ${target} is open`;
       return isRingOpen
-        ? [{ state: 'degraded', labels: { switch: target }, thing: thingId('switch', target), name: target, text }]
+        ? [{ state: 'degraded', labels: { switch: target }, thing: thingOf('switch', target), name: target, text }]
         : [];
     }),
   },

@@ -2,18 +2,18 @@ import type { FactsView } from '../../engine/insight.ts';
 import { type Cable, findCables } from '../../model/cables.ts';
 import { oncePerView } from '../../model/once-per-view.ts';
 import { linkedPorts } from '../../model/redundancy/switches.ts';
+import { thingId } from '../../model/things.ts';
+import { linkThing, portThing } from '../../model/things-of-facts.ts';
 import { switchFacts } from '../../sources/switch/facts.ts';
 import { forEachTarget } from '../check.ts';
 import { defineFault, type FaultDefinition, mutedInMaintenance } from '../definition.ts';
 import type { Fault } from '../finding.ts';
-import { linkId, portId } from '../ids.ts';
 import { countLimit, inWords } from '../limit.ts';
 import { held, heldAs } from '../recordings.ts';
 import { cluster, promql, template } from '../template.ts';
-import { thingId } from '../things.ts';
 
 export const identifyPort = (target: string, ifName: string) => ({
-  thing: portId(target, ifName),
+  thing: portThing(target, ifName),
   name: `${ifName} of ${target}`,
   labels: { switch: target, ifName },
 });
@@ -61,7 +61,7 @@ const switchPortDown = defineFault({
 /** The cables to members, by the id of the switch port. */
 export const cablesByPort = oncePerView(
   (facts): ReadonlyMap<string, Cable> =>
-    new Map(findCables(facts).map((cable) => [portId(cable.switch, cable.ifName), cable])),
+    new Map(findCables(facts).map((cable) => [portThing(cable.switch, cable.ifName).id, cable])),
 );
 
 /**
@@ -73,11 +73,14 @@ function causesOfPortFault(
   target: string,
   ifName: string,
 ): Pick<Fault, 'dependsOn' | 'possibleCauses'> {
-  const port = portId(target, ifName);
+  const port = portThing(target, ifName).id;
   const cable = cablesByPort(facts).get(port);
   if (!cable) return { possibleCauses: [port] };
   const { bond, device, member } = cable;
-  return { dependsOn: [thingId('server', member)], possibleCauses: [port, linkId({ member, device: bond ?? device })] };
+  return {
+    dependsOn: [thingId('server', member)],
+    possibleCauses: [port, linkThing({ member, device: bond ?? device }).id],
+  };
 }
 
 const switchHalfDuplex = defineFault({

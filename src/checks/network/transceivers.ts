@@ -27,8 +27,8 @@ const findReadings = (describe: (reading: TransceiverFacts, fibre: Fibre) => str
       const port = identifyPort(input.target, reading.ifName);
       const fibre = findFibre(facts, input, reading.ifName);
       const text = describe(reading, fibre);
-      if (text === undefined || faults.has(port.thing)) continue;
-      faults.set(port.thing, { ...port, state: 'degraded', text, ...(fibre.member && { member: fibre.member }) });
+      if (text === undefined || faults.has(port.thing.id)) continue;
+      faults.set(port.thing.id, { ...port, state: 'degraded', text, ...(fibre.member && { member: fibre.member }) });
     }
     return [...faults.values()];
   });
@@ -70,7 +70,7 @@ function readingsOutOfRange({ ports = [], transceivers = [] }: Partial<SwitchFac
 
 function findFibre({ neighbors = [], ports = [] }: Partial<SwitchFacts>, input: TargetInput, ifName: string): Fibre {
   const { name: port, thing } = identifyPort(input.target, ifName);
-  const member = cablesByPort(input.facts).get(thing)?.member;
+  const member = cablesByPort(input.facts).get(thing.id)?.member;
   const neighbor = neighbors.find((candidate) => candidate.ifName === ifName);
   const [neighborName = ''] = neighbor?.name.split('.') ?? [];
   const otherSwitch = input.facts

@@ -1,10 +1,10 @@
 import type { ClusterPart } from '../../engine/cluster-part.ts';
 import { PROGRESS_WINDOW_MS, type QuorumName, quorumNames } from '../../model/progress.ts';
+import { thingOf } from '../../model/things.ts';
 import { defineFault, type FaultDefinition } from '../definition.ts';
 import { countLimit } from '../limit.ts';
 import { fromFindings } from '../recordings.ts';
 import { template } from '../template.ts';
-import { thingId } from '../things.ts';
 
 /** An OVN server hands over its leadership before it compacts its log, at most every ten minutes. */
 const maxElections = countLimit(
@@ -31,7 +31,7 @@ const leaderUnstable = defineFault({
         if (count <= limits.of(maxElections)) return [];
         const { name, part } = quorums[quorum];
         const text = `${name} has elected a leader at least ${count} times in ${PROGRESS_WINDOW_MS / 60_000} minutes`;
-        return [{ state: 'degraded', thing: thingId('database', quorum), name, part, text }];
+        return [{ state: 'degraded', thing: thingOf('database', quorum), name, part, text }];
       }),
   },
   alert: {

@@ -1,10 +1,11 @@
 import type { ClusterPart } from '../../engine/cluster-part.ts';
 import { type Component, type RedundancyRow, toleratedFailures } from '../../model/redundancy/row.ts';
+import { partOf, thingOf } from '../../model/things.ts';
 import type { Find } from '../check.ts';
 import type { SelectFindings } from '../definition.ts';
-import { enumerate, type Fault, type Finding, findingKey, type Labels, labelSetsOf, memberSuffix } from '../finding.ts';
+import type { NamedFault } from '../finding.ts';
+import { enumerate, type Fault, type Finding, type Labels, labelSetsOf, memberSuffix } from '../finding.ts';
 import { oneOf } from '../pattern.ts';
-import { thingId } from '../things.ts';
 import { familyTitle } from '../units.ts';
 
 /** Components that each server has for itself. */
@@ -127,7 +128,10 @@ const profiles: Readonly<Record<Component, ComponentProfile>> = {
  * with the same counts, such as the gateways of all networks, share a finding. Components with a known cause are
  * grouped separately from those without one.
  */
-export function redundancyFindings(rows: readonly RedundancyRow[], findings: readonly Finding[]): readonly Finding[] {
+export function redundancyFindings(
+  rows: readonly RedundancyRow[],
+  findings: readonly Finding[],
+): readonly NamedFault[] {
   const groups = new Map<string, Group>();
   for (const row of rows) {
     const isBelowMinimum = toleratedFailures(row) < 0;
@@ -145,10 +149,12 @@ export function redundancyFindings(rows: readonly RedundancyRow[], findings: rea
     group.causeIds.push(...causeIds);
   }
   const groupFindings = [...groups.values()].map((group) => ({ group, finding: describeGroup(group) }));
-  const keys = groupFindings.map(({ finding }) => findingKey(finding));
+  const keys = groupFindings.map(({ finding }) => `${finding.check} ${finding.thing.id}`);
   return groupFindings.map(({ finding, group }) => {
-    const isDuplicateKey = keys.filter((key) => key === findingKey(finding)).length > 1;
-    return isDuplicateKey ? { ...finding, thing: `${finding.thing}.${namesOf(group).toSorted()[0]}` } : finding;
+    const isDuplicateKey = keys.filter((key) => key === `${finding.check} ${finding.thing.id}`).length > 1;
+    return isDuplicateKey
+      ? { ...finding, thing: partOf(finding.thing, ...namesOf(group).toSorted().slice(0, 1)) }
+      : finding;
   });
 }
 
@@ -196,7 +202,7 @@ interface Group {
 
 const namesOf = ({ rows }: Group): readonly string[] => rows.flatMap(({ name }) => name ?? []);
 
-function describeGroup(group: Group): Finding {
+function describeGroup(group: Group): NamedFault {
   const { causeIds, isUnknown, rows } = group;
   const first = rows[0] as RedundancyRow;
   const { component, member } = first;
@@ -209,7 +215,7 @@ function describeGroup(group: Group): Finding {
     check: isBroken ? 'RedundancyBelowMinimum' : 'RedundancyExhausted',
     part: profiles[component].part,
     state: !isBroken ? 'degraded' : isUnknown ? 'unknown' : 'broken',
-    thing: thingId('redundancy', ...idSegments),
+    thing: thingOf('redundancy', ...idSegments),
     name: [component, member, titles.length === 1 ? titles[0] : undefined]
       .filter((segment) => segment !== undefined)
       .join(' '),

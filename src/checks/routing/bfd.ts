@@ -1,4 +1,5 @@
 import { createMemberLookup } from '../../model/survival/server-members.ts';
+import { thingId, thingOf } from '../../model/things.ts';
 import { isLinkLocal } from '../../model/vrrp.ts';
 import { type FrrBfdSession, frrFacts } from '../../sources/frr/facts.ts';
 import { forEachTarget } from '../check.ts';
@@ -7,7 +8,6 @@ import { type Fault, ofMember } from '../finding.ts';
 import { amountLimit, inWords } from '../limit.ts';
 import { held, heldAs } from '../recordings.ts';
 import { cluster, delay, promql, template } from '../template.ts';
-import { thingId } from '../things.ts';
 import { absentPeer } from './sessions.ts';
 
 const bfdSessionDown = defineFault({
@@ -49,7 +49,7 @@ function describeBfdSession(
   const peerName = isLinkLocal(peer) && device !== '' ? device : peer;
   return {
     state: 'degraded',
-    thing: thingId('bfd', router, vrf, peerName),
+    thing: thingOf('bfd', router, vrf, peerName),
     name: `${router} with ${peerName}`,
     labels: { router, vrf, peer, interface: device },
     text: `the BFD session of ${router} with ${peerName} is down`,

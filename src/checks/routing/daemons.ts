@@ -1,10 +1,10 @@
+import { thingOf } from '../../model/things.ts';
 import { frrFacts } from '../../sources/frr/facts.ts';
 import { forEachTarget } from '../check.ts';
 import { defineFault, type FaultDefinition } from '../definition.ts';
 import { amountLimit, inWords } from '../limit.ts';
 import { held, heldMerged } from '../recordings.ts';
 import { cluster, delay, promql, template } from '../template.ts';
-import { thingId } from '../things.ts';
 
 const daemonCrashes = amountLimit(
   3,
@@ -27,7 +27,7 @@ const frrDaemonDown = defineFault({
         .filter(({ up }) => !up)
         .map(({ name }) => ({
           state: 'degraded',
-          thing: thingId('daemon', router, name),
+          thing: thingOf('daemon', router, name),
           name: `${name} of ${router}`,
           labels: { router, daemon: name },
           text: `${name} of ${router} is down`,

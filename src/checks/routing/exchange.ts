@@ -11,15 +11,16 @@ import {
   sessionRoutesName,
 } from '../../model/inventories/connectivity-things.ts';
 import { families } from '../../model/routes/announcements.ts';
+import type { Thing } from '../../model/things.ts';
+import { partOf, thingId, thingOf } from '../../model/things.ts';
+import { sessionThing } from '../../model/things-of-facts.ts';
 import { type Direction, defaultRoutes, directions, frrFacts } from '../../sources/frr/facts.ts';
 import { allOf, type CheckInput, forEachTarget } from '../check.ts';
 import { ifItLasts } from '../confirmation.ts';
 import { defineFault, type FaultDefinition } from '../definition.ts';
 import { enumerate, type Fault } from '../finding.ts';
-import { sessionId } from '../ids.ts';
 import { fromFindings } from '../recordings.ts';
 import { template } from '../template.ts';
-import { thingId } from '../things.ts';
 import { familyTitle } from '../units.ts';
 import { titleOf } from './sessions.ts';
 
@@ -43,7 +44,7 @@ function listExchanges({ facts, missing }: CheckInput) {
           peer,
           family,
           direction,
-          thing: `${sessionId(router, peer)}.${direction}.${family}`,
+          thing: partOf(sessionThing(router, peer), direction, family),
           hasRoutes: peer.withRoutes?.[direction].includes(family) !== false,
           isLost: lost.has(`${router} ${sessionRoutes[direction]} ${sessionRoutesName(peer, family)}`),
         })),
@@ -51,8 +52,8 @@ function listExchanges({ facts, missing }: CheckInput) {
   );
 }
 
-const outageId = (vrf: string, direction: Direction, family: string) =>
-  thingId('route', 'providers', vrf, direction, family);
+const outageThing = (vrf: string, direction: Direction, family: string): Thing =>
+  thingOf('route', 'providers', vrf, direction, family);
 
 const bgpRoutesGone = defineFault({
   name: 'BgpRoutesGone',
@@ -70,7 +71,7 @@ const bgpRoutesGone = defineFault({
             name: `${routes} ${direction} by ${router} with ${titleOf(peer)}`,
             text: `${router} no longer ${change} ${titleOf(peer)}`,
             plural: `sessions with providers have no ${direction} routes`,
-            possibleCauses: [sessionId(router, peer), outageId(peer.vrf, direction, family)],
+            possibleCauses: [sessionThing(router, peer).id, outageThing(peer.vrf, direction, family).id],
             ...whenConverged,
           };
         }),
@@ -91,8 +92,11 @@ const bgpRoutesGone = defineFault({
 });
 
 function findEmptyDirections(input: CheckInput): readonly Fault[] {
-  const groups = groupBy(listExchanges(input), ({ direction, family, peer }) => outageId(peer.vrf, direction, family));
-  return [...groups].flatMap(([thing, exchanges]): Fault[] => {
+  const groups = groupBy(
+    listExchanges(input),
+    ({ direction, family, peer }) => outageThing(peer.vrf, direction, family).id,
+  );
+  return [...groups.values()].flatMap((exchanges): Fault[] => {
     const lost = exchanges.find(({ isLost }) => isLost);
     if (!lost || exchanges.some(({ hasRoutes }) => hasRoutes)) return [];
     const routes = `${familyTitle(lost.family)} routes${lost.peer.vrf === 'default' ? '' : ` in VRF ${lost.peer.vrf}`}`;
@@ -101,7 +105,14 @@ function findEmptyDirections(input: CheckInput): readonly Fault[] {
         ? `no provider sends ${routes}, so the cluster does not reach the internet`
         : `no router advertises ${routes} to a provider, so the internet does not reach the cluster`;
     return [
-      { state: 'broken', thing, name: `${routes} are ${lost.direction}`, text, affectsAll: true, ...whenConverged },
+      {
+        state: 'broken',
+        thing: outageThing(lost.peer.vrf, lost.direction, lost.family),
+        name: `${routes} are ${lost.direction}`,
+        text,
+        affectsAll: true,
+        ...whenConverged,
+      },
     ];
   });
 }
@@ -120,12 +131,12 @@ function findWithdrawnPrefixes({ facts, missing }: CheckInput): readonly Fault[]
     .filter(([prefix]) => !isAdvertised(prefix))
     .map(([prefix, things]) => ({
       state: 'broken',
-      thing: thingId('prefix', prefix, 'advertised'),
+      thing: thingOf('prefix', prefix, 'advertised'),
       name: `routes to ${prefix} are advertised`,
       text: `${prefix} is no longer advertised to any provider`,
       plural: 'prefixes are no longer advertised to any provider',
       details: [`${enumerate(things.map(({ target }) => target))} advertised it before.`],
-      possibleCauses: [outageId('default', 'advertised', familyOf(prefix))],
+      possibleCauses: [outageThing('default', 'advertised', familyOf(prefix)).id],
       ...whenConverged,
     }));
 }
@@ -145,7 +156,7 @@ function findLostDefaultRoutes({ facts, missing }: CheckInput): readonly Fault[]
     return [
       {
         state: 'broken',
-        thing: thingId('prefix', defaultRoutes[family], 'received'),
+        thing: thingOf('prefix', defaultRoutes[family], 'received'),
         name: `${route} is received`,
         text: `no provider sends the ${route}, so the cluster does not reach the internet`,
         affectsAll: true,
@@ -186,7 +197,7 @@ const bgpRoutesNotInstalled = defineFault({
           const routes = `${familyTitle(family)} routes${vrf === 'default' ? '' : ` in VRF ${vrf}`}`;
           return {
             state: 'broken',
-            thing: thingId('route', router, 'kernel', vrf, family),
+            thing: thingOf('route', router, 'kernel', vrf, family),
             name: `${routes} of ${router}`,
             text: `${router} receives ${routes}, but has installed none of them in its kernel`,
             dependsOn: [thingId('daemon', router, 'zebra')],

@@ -1,12 +1,12 @@
 import type { FactsView } from '../../engine/insight.ts';
 import { instanceName } from '../../model/index-of-instances.ts';
 import { instancesByPrefix } from '../../model/routes/plan.ts';
+import { thingId, thingOf } from '../../model/things.ts';
 import type { CheckInput } from '../check.ts';
 import { defineFault, type FaultDefinition } from '../definition.ts';
 import { enumerate } from '../finding.ts';
 import { held } from '../recordings.ts';
 import { promql, template } from '../template.ts';
-import { thingId } from '../things.ts';
 
 const routeMissing = defineFault({
   name: 'RouteMissing',
@@ -15,7 +15,7 @@ const routeMissing = defineFault({
     find: ({ missingRoutes }) =>
       missingRoutes.map(({ prefix, router }) => ({
         state: 'degraded',
-        thing: thingId('route', router, prefix),
+        thing: thingOf('route', router, prefix),
         name: `${prefix} of ${router}`,
         labels: { prefix },
         text: `${router} lacks the route ${prefix}`,
@@ -51,7 +51,7 @@ const prefixUnreachable = defineFault({
     find: ({ facts, missingRoutes, unreachablePrefixes = [] }) =>
       unreachablePrefixes.map((prefix) => ({
         state: 'broken',
-        thing: thingId('prefix', prefix),
+        thing: thingOf('prefix', prefix),
         name: prefix,
         labels: { prefix },
         isOutOfService: true,
@@ -100,7 +100,7 @@ const routeUnexpected = defineFault({
     find: ({ strayRoutes = [] }) =>
       strayRoutes.map(({ nexthop, prefix }) => ({
         state: 'degraded',
-        thing: thingId('prefix', prefix, nexthop),
+        thing: thingOf('prefix', prefix, nexthop),
         name: `${prefix} via ${nexthop}`,
         labels: { prefix, nexthop },
         text: `${prefix} is announced via ${nexthop}, but no network or instance there uses it`,

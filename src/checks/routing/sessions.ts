@@ -1,13 +1,13 @@
 import type { FactsView } from '../../engine/insight.ts';
 import { createPeerMemberLookup, findRouterOf, instancesOfRouters } from '../../model/survival/absences.ts';
 import { createMemberLookup } from '../../model/survival/server-members.ts';
+import { thingId } from '../../model/things.ts';
+import { instanceThing, sessionThing } from '../../model/things-of-facts.ts';
 import { type FrrPeer, frrFacts } from '../../sources/frr/facts.ts';
 import { type Find, forEachTarget } from '../check.ts';
 import { dependingOn, enumerate, type Fault, ofMember } from '../finding.ts';
-import { instanceId, sessionId } from '../ids.ts';
 import { heldAs } from '../recordings.ts';
 import { cluster, promql } from '../template.ts';
-import { thingId } from '../things.ts';
 
 /** Reports BGP sessions that are down or lack an expected address family, unless an administrator shut them down. */
 export const findFailedSessions = (isChecked: (peer: FrrPeer) => boolean): Find =>
@@ -38,9 +38,9 @@ function findPeerCauses(
     .of(frrFacts)
     .filter(({ target, up }) => up && target === otherRouter)
     .flatMap(({ facts: { peers = [] } }) => peers.filter((remote) => routerOf(remote) === router))
-    .map((remote) => sessionId(otherRouter, remote));
+    .map((remote) => sessionThing(otherRouter, remote).id);
   return {
-    dependsOn: [thingId('daemon', otherRouter, 'bgpd'), ...(instance ? [instanceId(instance)] : []), ...sessions],
+    dependsOn: [thingId('daemon', otherRouter, 'bgpd'), ...(instance ? [instanceThing(instance).id] : []), ...sessions],
     // Both routers report the same fault. The finding of the router whose name sorts first counts as the cause.
     possibleCauses: otherRouter < router ? sessions : [],
   };
@@ -54,7 +54,7 @@ const inactiveFamilies = ({ families, otherFamilies }: FrrPeer): readonly string
 export const titleOf = ({ description, name }: FrrPeer): string => description ?? name;
 
 export const identifySession = (peer: FrrPeer, router: string) => ({
-  thing: sessionId(router, peer),
+  thing: sessionThing(router, peer),
   name: `${router} with ${titleOf(peer)}`,
   labels: { router, vrf: peer.vrf, peer: peer.name },
 });
@@ -68,7 +68,7 @@ function describeSession(peer: FrrPeer, router: string, member?: string): Fault 
     plural: 'BGP sessions are down',
     text: `${router} ${problem} with ${titleOf(peer)}`,
     // Includes the session itself, so that BgpPrefixLimitHit or BgpPolicyMissing can be the cause.
-    dependsOn: [thingId('daemon', router, 'bgpd'), ...(ofMember(member).dependsOn ?? []), session.thing],
+    dependsOn: [thingId('daemon', router, 'bgpd'), ...(ofMember(member).dependsOn ?? []), session.thing.id],
   };
 }
 

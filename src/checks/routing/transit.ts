@@ -1,12 +1,12 @@
+import { thingId, thingOf } from '../../model/things.ts';
+import { missingThing } from '../../model/things-of-facts.ts';
 import { type FrrFacts, frrFacts } from '../../sources/frr/facts.ts';
 import type { CheckInput } from '../check.ts';
 import { defineFault, type FaultDefinition, findingsOfChecks } from '../definition.ts';
 import type { Fault } from '../finding.ts';
-import { missingThingId } from '../ids.ts';
 import { held, heldAs, readTwice, recorded } from '../recordings.ts';
 import { belowMinimum } from '../redundancy/missing-units.ts';
 import { cluster, delay, promql, template } from '../template.ts';
-import { thingId } from '../things.ts';
 import { findFailedSessions } from './sessions.ts';
 
 const routerUp = heldAs(
@@ -68,14 +68,16 @@ function findNoProviders({ facts, hasSeen, missing }: CheckInput): readonly Faul
   return [
     {
       state: 'broken',
-      thing: thingId('redundancy', 'providers'),
+      thing: thingOf('redundancy', 'providers'),
       name: 'providers',
       text: 'no router has a session with a provider any more',
       brief: 'the cluster has no internet access',
       affectsAll: true,
       possibleCauses: [
         ...routers.map(({ target }) => thingId('daemon', target, 'bgpd')),
-        ...missing.filter(({ kind, name }) => kind.startsWith('bgp_') || name === 'bgpd').map(missingThingId),
+        ...missing
+          .filter(({ kind, name }) => kind.startsWith('bgp_') || name === 'bgpd')
+          .map((one) => missingThing(one).id),
       ],
     },
   ];

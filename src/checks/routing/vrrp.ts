@@ -1,10 +1,10 @@
+import { thingOf } from '../../model/things.ts';
 import { countMasters } from '../../model/vrrp.ts';
 import { frrFacts } from '../../sources/frr/facts.ts';
 import { defineFault, type FaultDefinition } from '../definition.ts';
 import { amountLimit, inWords } from '../limit.ts';
 import { held, heldAs, readTwice, recorded } from '../recordings.ts';
 import { promql, template } from '../template.ts';
-import { thingId } from '../things.ts';
 
 const vrrpMastersWrong = recorded(
   'rackwatch_scrapes:frr_vrrp_masters_wrong',
@@ -22,7 +22,7 @@ const vrrpMasterCount = defineFault({
         .filter(({ count }) => count !== 1)
         .map(({ address, count, vrid }) => ({
           state: 'broken',
-          thing: thingId('vrrp', String(vrid), address),
+          thing: thingOf('vrrp', String(vrid), address),
           name: `${vrid} (${address})`,
           labels: { vrid: String(vrid), address },
           text: `virtual router ${vrid} (${address}) has ${count === 0 ? 'no master' : `${count} masters`}`,

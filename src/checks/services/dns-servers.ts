@@ -1,5 +1,7 @@
 import type { Service } from '../../config/services.ts';
 import { anycastAnswers, type DnsServerFacts, dnsServers } from '../../model/dns.ts';
+import { thingId } from '../../model/things.ts';
+import { dnsThing } from '../../model/things-of-facts.ts';
 import { dnsFacts } from '../../sources/dns/facts.ts';
 import { allOf, type CheckContext, forEachTarget } from '../check.ts';
 import { ifItRepeats } from '../confirmation.ts';
@@ -7,7 +9,6 @@ import { defineFault, type FaultDefinition, findingsOfChecks, mutedWithMember } 
 import { dependingOn, type Fault, rankOf } from '../finding.ts';
 import { fromFindings, held, heldAs, heldFindings, readTwice, recorded } from '../recordings.ts';
 import { cluster, promql, template } from '../template.ts';
-import { thingId } from '../things.ts';
 import { findUnmatchedRules, memberAndDependenciesOf } from './programs.ts';
 
 const dnsUp = held('dns_up');
@@ -61,23 +62,24 @@ function findUnresponsiveServers({ check, facts }: CheckContext): readonly Fault
   );
   const worstFirst = down
     .map(({ fault }) => fault)
-    .toSorted((a, b) => rankOf(a.state) - rankOf(b.state) || (a.thing < b.thing ? -1 : 1));
+    .toSorted((a, b) => rankOf(a.state) - rankOf(b.state) || (a.thing.id < b.thing.id ? -1 : 1));
   const state = check === 'DnsServiceDown' ? 'broken' : 'degraded';
   return down
     .filter(({ fault }) => fault.state === state)
     .map(({ fault, server }) => {
-      const cause = worstFirst.find(({ thing }) => dnsIdsOf(server).includes(thing));
+      const cause = worstFirst.find(({ thing }) => dnsIdsOf(server).includes(thing.id));
       const { ageSeconds } = facts.of(dnsFacts).find((target) => target.facts.server === server) ?? {};
-      return { ...dependingOn(fault, cause ? [cause.thing] : []), ...(server.hasTimedOut && ifItRepeats(ageSeconds)) };
+      return {
+        ...dependingOn(fault, cause ? [cause.thing.id] : []),
+        ...(server.hasTimedOut && ifItRepeats(ageSeconds)),
+      };
     });
 }
 
 type Server = DnsServerFacts['server'];
 
-export const dnsId = ({ name, project, role }: Server): string => thingId('dns', role, project, name);
-
 export const serverFields = (server: Server) => ({
-  thing: dnsId(server),
+  thing: dnsThing(server),
   name: server.name,
   labels: { role: server.role, project: server.project, name: server.name },
   ...memberAndDependenciesOf(server),
@@ -97,7 +99,7 @@ function describeUnresponsive(server: Server, all: readonly DnsServerFacts[]): F
   if (role === 'anycast') {
     const origins = all.filter((other) => other.server.role !== 'anycast' && other.server.group === group);
     const areAllDown = origins.every((origin) => !origin.server.hasAnswered);
-    const causes = areAllDown ? origins.map((origin) => dnsId(origin.server)) : [];
+    const causes = areAllDown ? origins.map((origin) => dnsThing(origin.server).id) : [];
     const text = `the anycast address ${name} does not answer`;
     return { ...dependingOn(fields, causes), state: 'broken', text, plural: 'anycast addresses do not answer' };
   }
@@ -105,7 +107,7 @@ function describeUnresponsive(server: Server, all: readonly DnsServerFacts[]): F
   const fault = { ...fields, text, plural: `${role} DNS servers do not answer` };
   return isGroupDown(server, all, ({ hasAnswered }) => hasAnswered)
     ? { ...fault, state: 'broken', labels: [fields.labels, { role }] }
-    : { ...fault, state: 'degraded', formerId: { check: 'DnsServiceDown', thing: fields.thing } };
+    : { ...fault, state: 'degraded', formerId: { check: 'DnsServiceDown', thing: fields.thing.id } };
 }
 
 /** Ids of the DNS servers in an instance. */
@@ -162,7 +164,7 @@ const dnsOriginMismatch = defineFault({
         .filter(({ isKnown }) => !isKnown)
         .map(({ server }) => ({
           state: 'degraded',
-          thing: dnsId(server),
+          thing: dnsThing(server),
           name: server.name,
           labels: { name: server.name },
           text: `the unknown server ${server.nsid} answers at the anycast address ${server.name}`,

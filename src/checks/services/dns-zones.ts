@@ -6,13 +6,14 @@ import {
   type ServedSerial,
   servedSerials,
 } from '../../model/dns.ts';
+import { partOf, thingId } from '../../model/things.ts';
+import { dnsThing } from '../../model/things-of-facts.ts';
 import { defineFault, type FaultDefinition, mutedWithMember } from '../definition.ts';
 import { enumerate, type Fault } from '../finding.ts';
 import { fromFindings, held } from '../recordings.ts';
 import { cluster, delay, promql, template } from '../template.ts';
-import { thingId } from '../things.ts';
-import { dnsId, serverFields } from './dns-servers.ts';
-import { nsdZoneId } from './nsd.ts';
+import { serverFields } from './dns-servers.ts';
+import { nsdZoneThing } from './nsd.ts';
 import { memberAndDependenciesOf } from './programs.ts';
 
 const dnsAnswerWrong = defineFault({
@@ -56,16 +57,16 @@ function findWrongAnswers(
   const target = server.project === '' ? server.name : `${server.project}/${server.name}`;
   const possibleCauses = [
     // The zone is missing from NSD, or has expired there.
-    ...wrongDomains.flatMap((zone) => [thingId('missing', 'nsd', target, 'zone', zone), nsdZoneId(server, zone)]),
+    ...wrongDomains.flatMap((zone) => [thingId('missing', 'nsd', target, 'zone', zone), nsdZoneThing(server, zone).id]),
     // A resolver that only answers from its cache soon fails for all names.
-    ...(server.resolvesUncached === false ? [dnsId(server)] : []),
+    ...(server.resolvesUncached === false ? [dnsThing(server).id] : []),
   ];
   const text = `${server.name} answers ${enumerate(wrongDomains)} incorrectly`;
   return [{ ...serverFields(server), state, items: wrongDomains, possibleCauses, text }];
 }
 
 const zoneFields = ({ server, zone }: ServedSerial) => ({
-  thing: `${dnsId(server)}.${zone}`,
+  thing: partOf(dnsThing(server), zone),
   name: `${zone} on ${server.name}`,
   labels: { project: server.project, name: server.name, zone },
   ...memberAndDependenciesOf(server),

@@ -1,5 +1,6 @@
 import { listAt } from '../../engine/list-at.ts';
 import { dnsServers, signedZones } from '../../model/dns.ts';
+import { thingOf } from '../../model/things.ts';
 import type { Signature } from '../../sources/dns/facts.ts';
 import type { CheckInput } from '../check.ts';
 import { defineFault, type FaultDefinition, mutedWithMember } from '../definition.ts';
@@ -7,7 +8,6 @@ import { enumerate, type Fault, plural } from '../finding.ts';
 import { amountLimit } from '../limit.ts';
 import { fromFindings } from '../recordings.ts';
 import { template } from '../template.ts';
-import { thingId } from '../things.ts';
 
 const minSignatureDays = amountLimit(
   2,
@@ -75,7 +75,7 @@ function findExpiringSignatures({ facts, limits, nowMs }: CheckInput): readonly 
     return [
       {
         state: isBroken ? 'broken' : 'degraded',
-        thing: thingId('zone', zone),
+        thing: thingOf('zone', zone),
         name: zone,
         text: `the signatures of ${zone} ${isNotYetValid(earliest, nowSeconds) ? 'are not valid yet' : expiry}`,
       },
@@ -114,7 +114,7 @@ function findBrokenDelegations({ facts }: CheckInput): readonly Fault[] {
     const isTrustedElsewhere = zones.some(({ isTrusted, zone }) => zone === name && isTrusted);
     return {
       state: isTrustedElsewhere ? 'degraded' : 'broken',
-      thing: thingId('zone', name),
+      thing: thingOf('zone', name),
       name,
       text: `no DS record of ${name} at its parent matches a key on ${enumerate(servers)}, so validating resolvers reject the zone`,
     };

@@ -1,4 +1,5 @@
 import { type Backend, backendsOf } from '../../model/backends.ts';
+import { thingOf } from '../../model/things.ts';
 import {
   defineFault,
   type FaultDefinition,
@@ -10,7 +11,6 @@ import { enumerate, type Fault } from '../finding.ts';
 import { countLimit, inPercent, ratioLimit } from '../limit.ts';
 import { fromFindings, held, heldAs } from '../recordings.ts';
 import { cluster, promql, template } from '../template.ts';
-import { thingId } from '../things.ts';
 import { type Balancer, balancersOf, createFault, forEachBalancer } from './haproxy.ts';
 import { dependenciesOf, memberAndDependenciesOf } from './programs.ts';
 
@@ -70,7 +70,7 @@ function findBackendOutage(backend: Backend): readonly Fault[] {
   return [
     {
       state: 'broken',
-      thing: thingId('backend', name),
+      thing: thingOf('backend', name),
       labels: { project, proxy },
       name,
       isOutOfService: true,
@@ -107,7 +107,7 @@ const haproxyServerDown = defineFault({
             .filter(({ isAdminDown, isUp }) => !isUp && !isAdminDown)
             .map(({ instance, name }) => ({
               state: 'degraded',
-              thing: thingId('backend', backend, name),
+              thing: thingOf('backend', backend, name),
               name: `${name} of ${backend}`,
               // Names may contain dots, so servers of different backends can have the same id.
               items: [backend],

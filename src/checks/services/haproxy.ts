@@ -1,3 +1,5 @@
+import { partOf } from '../../model/things.ts';
+import { programThing } from '../../model/things-of-facts.ts';
 import { type Frontend, type HaproxyFacts, haproxyFacts } from '../../sources/haproxy/facts.ts';
 import type { CheckInput, Find } from '../check.ts';
 import { defineFault, type FaultDefinition, mutedWithMember } from '../definition.ts';
@@ -5,7 +7,7 @@ import { type Fault, plural } from '../finding.ts';
 import { countLimit, ratioLimit } from '../limit.ts';
 import { fromFindings, held } from '../recordings.ts';
 import { type Limits, promql, template } from '../template.ts';
-import { checkControlChannel, memberAndDependenciesOf, programId } from './programs.ts';
+import { checkControlChannel, memberAndDependenciesOf } from './programs.ts';
 
 const haproxyDown = defineFault({
   name: 'HaproxyDown',
@@ -71,7 +73,7 @@ export const createFault = (
 ) => ({
   state: 'degraded' as const,
   name: subject === '' ? service.name : `${subject} on ${service.name}`,
-  thing: [programId('HAProxy', service), ...(subject === '' ? [] : [subject])].join('.'),
+  thing: partOf(programThing('HAProxy', service), ...(subject === '' ? [] : [subject])),
   labels: { project: service.project, name: service.name, proxy: subject },
   ...memberAndDependenciesOf(service),
   ...fault,

@@ -1,11 +1,14 @@
 import type { Service } from '../../config/services.ts';
+import type { Thing } from '../../model/things.ts';
+import { partOf } from '../../model/things.ts';
+import { programThing } from '../../model/things-of-facts.ts';
 import { nsdFacts } from '../../sources/nsd/facts.ts';
 import { forEachTarget } from '../check.ts';
 import { defineFault, type FaultDefinition, findingsOfChecks, mutedWithMember } from '../definition.ts';
 import { fromFindings, held } from '../recordings.ts';
 import { delay, promql, template } from '../template.ts';
 import { dnsIdsOf } from './dns-servers.ts';
-import { checkControlChannel, memberAndDependenciesOf, programId } from './programs.ts';
+import { checkControlChannel, memberAndDependenciesOf } from './programs.ts';
 
 const nsdDown = defineFault({
   name: 'NsdDown',
@@ -31,10 +34,10 @@ const nsdDown = defineFault({
 /** Placeholder for the target named `discovery`, which has no service and no zones. */
 const noService: Service = { project: '', name: '', member: '' };
 
-export const nsdZoneId = (service: Service, zone: string): string => `${programId('NSD', service)}.${zone}`;
+export const nsdZoneThing = (service: Service, zone: string): Thing => partOf(programThing('NSD', service), zone);
 
 const nsdZoneFields = (service: Service, zone: string) => ({
-  thing: nsdZoneId(service, zone),
+  thing: nsdZoneThing(service, zone),
   name: `${zone} on ${service.name}`,
   labels: { project: service.project, name: service.name, zone },
   ...memberAndDependenciesOf(service),

@@ -2,18 +2,20 @@ import type { FactsView } from '../../engine/insight.ts';
 import { isRunning } from '../../model/cluster-view.ts';
 import { instancesByUuid } from '../../model/index-of-instances.ts';
 import { networkTitle } from '../../model/index-of-networks.ts';
+import type { Thing } from '../../model/things.ts';
+import { thingOf } from '../../model/things.ts';
 import type { InstanceFacts } from '../../sources/lxd/facts.ts';
 import { type BackendFacts, type OvnFacts, ovnFacts, type VirtualServiceFacts } from '../../sources/ovn/facts.ts';
 import { forEachTarget } from '../check.ts';
 import { defineFault, type FaultDefinition, mutedInMaintenance, networkName } from '../definition.ts';
 import { held, heldAs, heldLxd } from '../recordings.ts';
 import { cluster, delay, promql, template } from '../template.ts';
-import { thingId } from '../things.ts';
 import { dependenciesOf } from './programs.ts';
 
 const hasNoOnlineBackend = ({ online }: VirtualServiceFacts): boolean => online === 0;
 
-const virtualServiceId = ({ protocol, vip }: VirtualServiceFacts): string => thingId('balanced', `${vip}/${protocol}`);
+const virtualServiceThing = ({ protocol, vip }: VirtualServiceFacts): Thing =>
+  thingOf('balanced', `${vip}/${protocol}`);
 
 const ovnLoadBalancerDown = defineFault({
   name: 'OvnLoadBalancerDown',
@@ -27,7 +29,7 @@ const ovnLoadBalancerDown = defineFault({
         const stopped = instances.flatMap((instance) => (instance && !isRunning(instance) ? [instance] : []));
         return {
           state: 'broken',
-          thing: virtualServiceId(virtualService),
+          thing: virtualServiceThing(virtualService),
           name: `${vip}/${protocol}`,
           labels: { vip, protocol },
           text: `no backend of ${vip}/${protocol} answers its health check`,
@@ -86,7 +88,7 @@ const ovnBackendDown = defineFault({
           service.network === network && service.protocol === protocol && service.backends.includes(backend);
         return {
           state: 'degraded',
-          thing: thingId('backend', network, backend, protocol),
+          thing: thingOf('backend', network, backend, protocol),
           name: backend,
           labels: { network, backend, protocol },
           text: `the backend ${backend} on ${networkTitle(facts, network)} is ${state}`,
@@ -95,7 +97,7 @@ const ovnBackendDown = defineFault({
           possibleCauses: (ovn.virtualServices ?? [])
             .filter(hasNoOnlineBackend)
             .filter(usesBackend)
-            .map(virtualServiceId),
+            .map((service) => virtualServiceThing(service).id),
         };
       }),
     ),

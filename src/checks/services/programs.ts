@@ -1,9 +1,10 @@
 import type { DiscoveryFacts, Service } from '../../config/services.ts';
 import type { FactsOf } from '../../engine/insight.ts';
+import { thingId, thingOf } from '../../model/things.ts';
+import { programThing } from '../../model/things-of-facts.ts';
 import { allOf, type Check, forEachTarget } from '../check.ts';
 import { ifItRepeats } from '../confirmation.ts';
 import { dependingOn, type Fault, ofMember } from '../finding.ts';
-import { thingId } from '../things.ts';
 import { findUnreachableTargets } from '../watching/unreachable.ts';
 
 /** Returns the member of a service, and the ids of the instance and the server that host it. */
@@ -22,7 +23,7 @@ export const findUnmatchedRules = (serviceTitle: string, instanceCount: number |
     ? [
         {
           state: 'degraded',
-          thing: thingId('program', serviceTitle),
+          thing: thingOf('program', serviceTitle),
           name: serviceTitle,
           text: `no running instance matches the rules for ${serviceTitle}`,
         },
@@ -34,9 +35,6 @@ interface ProgramFacts extends DiscoveryFacts {
   readonly answers: boolean;
   readonly hasTimedOut?: true;
 }
-
-export const programId = (program: string, { name, project }: Service): string =>
-  thingId('program', program, project, name);
 
 /**
  * Defines a check that reports a program (unbound, NSD or HAProxy) that does not answer on its control channel. Other
@@ -61,7 +59,7 @@ export function checkControlChannel(
     return [
       {
         state: 'degraded',
-        thing: programId(program, service),
+        thing: programThing(program, service),
         name: title,
         labels: { project: service.project, name: service.name },
         text,

@@ -1,10 +1,10 @@
 import type { FactsView } from '../../engine/insight.ts';
 import { instanceName } from '../../model/index-of-instances.ts';
 import { knownList } from '../../model/known-list.ts';
+import { thingId } from '../../model/things.ts';
 import { cephFacts } from '../../sources/ceph/facts.ts';
 import { lxdFacts } from '../../sources/lxd/facts.ts';
 import { type AffectedThing, enumerate, type Fault } from '../finding.ts';
-import { thingId } from '../things.ts';
 
 type Affected = Required<Pick<Fault, 'affects' | 'details'>>;
 

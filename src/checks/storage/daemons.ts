@@ -1,13 +1,13 @@
 import { isMemberDown } from '../../model/index-of-members.ts';
 import { monitorsOf } from '../../model/redundancy/ceph.ts';
 import { majorityOf } from '../../model/redundancy/row.ts';
+import { thingId, thingOf } from '../../model/things.ts';
 import { type CephFacts, cephFacts } from '../../sources/ceph/facts.ts';
 import type { TargetInput } from '../check.ts';
 import { defineFault, type FaultDefinition, mutedWithMember } from '../definition.ts';
 import { dependingOn, enumerate, type Fault, ofMember } from '../finding.ts';
 import { fromFindings, held, heldAs, readTwice, recorded } from '../recordings.ts';
 import { cluster, delay, promql, template } from '../template.ts';
-import { thingId } from '../things.ts';
 import { evenIfStale, ifFresh } from './freshness.ts';
 
 export const monitorsReachable = heldAs('ceph_monitors_reachable', 'rackwatch_ceph_mons_reachable');
@@ -63,7 +63,7 @@ function findLostQuorum(ceph: Partial<CephFacts>, { facts, target }: TargetInput
   return [
     {
       state: 'broken',
-      thing: thingId('ceph', target),
+      thing: thingOf('ceph', target),
       name: 'Ceph',
       text,
       brief: text,
@@ -107,7 +107,7 @@ const staleTexts: Readonly<Record<string, string>> = {
 
 function findStaleData({ staleReasons = [] }: Partial<CephFacts>, { target }: TargetInput): readonly Fault[] {
   if (staleReasons.length === 0) return [];
-  const thing = thingId('target', 'ceph', target);
+  const thing = thingOf('target', 'ceph', target);
   const reasons = enumerate(staleReasons.map((reason) => staleTexts[reason] ?? reason));
   const text = `the state of Ceph is out of date: ${reasons}`;
   return [{ state: 'unknown', thing, name: 'Ceph', text, dependsOn: [thingId('ceph', target)] }];
@@ -152,7 +152,7 @@ function findDownMonitors(ceph: Partial<CephFacts>, { target }: TargetInput): re
       // If the quorum is lost, that finding explains the faults of the monitors.
       ...dependingOn(ofMember(member), [thingId('ceph', target)]),
       state: 'degraded',
-      thing: thingId('mon', name),
+      thing: thingOf('mon', name),
       labels: { mon: name },
       name,
       isOutOfService: true,
@@ -190,7 +190,7 @@ function findUnservedFilesystems({ filesystems = [], mdss = [] }: Partial<CephFa
     .filter((name) => !mdss.some(({ filesystem, rank }) => filesystem === name && rank !== undefined))
     .map((name) => ({
       state: 'broken',
-      thing: thingId('filesystem', name),
+      thing: thingOf('filesystem', name),
       labels: { filesystem: name },
       name,
       text: `no MDS serves ${name}`,
@@ -210,7 +210,7 @@ const cephManagersConflict = defineFault({
     find: ifFresh(({ conflicts = [] }, { target }) =>
       conflicts.map((conflict) => ({
         state: 'degraded',
-        thing: thingId('ceph', target, conflict),
+        thing: thingOf('ceph', target, conflict),
         name: 'Ceph',
         text: conflictTexts[conflict] ?? conflict,
       })),

@@ -1,3 +1,4 @@
+import { thingId, thingOf } from '../../model/things.ts';
 import type { CephFacts } from '../../sources/ceph/facts.ts';
 import type { TargetInput } from '../check.ts';
 import { defineFault, type FaultDefinition, mutedInMaintenance } from '../definition.ts';
@@ -6,7 +7,6 @@ import { serversInMaintenance } from '../members/worst-fault.ts';
 import { oneOf } from '../pattern.ts';
 import { held, recorded } from '../recordings.ts';
 import { cluster, delay, promql, template } from '../template.ts';
-import { thingId } from '../things.ts';
 import { ifFresh } from './freshness.ts';
 
 const pausingFlags = oneOf('pause', 'pauserd', 'pausewr', 'full');
@@ -16,7 +16,7 @@ const findPausingFlags = ({ health }: Partial<CephFacts>, { target }: TargetInpu
     .filter((flag) => pausingFlags.matches(flag))
     .map((flag) => ({
       state: 'broken',
-      thing: thingId('ceph', target, flag),
+      thing: thingOf('ceph', target, flag),
       name: flag,
       text: `all clients of Ceph are paused by the flag ${flag}`,
       brief: 'all clients of Ceph are paused',
@@ -40,8 +40,8 @@ function inferPause(
     health.checks.some(({ name }) => name === 'OSDMAP_FLAGS');
   const writes = progress.get('cephWrites');
   if (!hasUnnamedFlag || !writes || writes.value !== completedWrites || nowMs - writes.sinceMs < PAUSE_MS) return [];
-  const thing = thingId('ceph', target, 'pause');
-  if (writes.changesAtMs.length === 0 && !previousFindings.some((finding) => finding.thing === thing)) return [];
+  const thing = thingOf('ceph', target, 'pause');
+  if (writes.changesAtMs.length === 0 && !previousFindings.some((finding) => finding.thing === thing.id)) return [];
   const text = 'Ceph seems to be paused: a flag is set, and no client writes any more';
   return [{ state: 'broken', thing, name: 'pause', text, brief: 'Ceph seems to be paused', affectsAll: true }];
 }
@@ -99,7 +99,7 @@ const findOtherFlags = ({ health }: Partial<CephFacts>, { facts, target }: Targe
     .filter((flag) => !pausingFlags.matches(flag) && !harmlessFlags.matches(flag))
     .map((flag) => ({
       state: 'degraded',
-      thing: thingId('ceph', target, flag),
+      thing: thingOf('ceph', target, flag),
       name: flag,
       labels: { flag },
       text: `the flag ${flag} is set in Ceph`,

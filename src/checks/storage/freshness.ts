@@ -6,8 +6,14 @@ import type { DatedFinding, Fault } from '../finding.ts';
 const previousFaults = (name: string, { previousFindings = [] }: CheckInput): readonly Fault[] =>
   previousFindings.filter(({ check, state }) => check === name && state !== 'unknown').map(toFault);
 
-const toFault = ({ acceptedUntilMs: _, cause: __, key: ___, isMaintenance: ____, ...fault }: DatedFinding): Fault =>
-  fault;
+const toFault = ({
+  acceptedUntilMs: _,
+  cause: __,
+  key: ___,
+  isMaintenance: ____,
+  subject,
+  ...fault
+}: DatedFinding): Fault => ({ ...fault, thing: subject });
 
 /** For a check that also runs while the data from the Ceph managers is stale. */
 export const evenIfStale = (find: FindOnTarget<CephFacts>): Find => forEachTarget(cephFacts, find, () => true);

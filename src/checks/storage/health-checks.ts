@@ -1,15 +1,18 @@
 import { describeCheck } from '../../model/ceph-checks.ts';
+import { mayHoldData } from '../../model/redundancy/ceph-pools.ts';
+import { thingId, thingOf } from '../../model/things.ts';
+import { missingThing } from '../../model/things-of-facts.ts';
 import type { CephCheckFacts, CephFacts } from '../../sources/ceph/facts.ts';
 import type { TargetInput } from '../check.ts';
 import { enumerate, type Fault } from '../finding.ts';
-import { missingThingId } from '../ids.ts';
 import { previousCauseOf } from '../members/earlier-faults.ts';
 import { findWrongClocks } from '../members/hosts.ts';
 import { serversInMaintenance } from '../members/worst-fault.ts';
 import { oneOf } from '../pattern.ts';
-import { thingId } from '../things.ts';
+import { listAffectedPools } from './affected-clients.ts';
 import { harmlessFlags } from './flags.ts';
 import { osdLimits, usedRatio } from './osds.ts';
+import { namesOf } from './pools.ts';
 
 type Ceph = Partial<CephFacts>;
 
@@ -32,7 +35,7 @@ export const findHealthFaults =
   (ceph: Ceph, input: TargetInput): readonly Fault[] => {
     const { target } = input;
     const { checks = [], status } = ceph.health ?? {};
-    const thing = thingId('ceph', target);
+    const thing = thingOf('ceph', target);
     if (!ceph.health) return [];
     if (status === undefined) {
       const text = 'the health of Ceph is unknown';
@@ -47,15 +50,16 @@ export const findHealthFaults =
     return checks
       .filter((check) => alertsOf(check, ceph).includes(alert))
       .map((check) => {
-        const thing = thingId('ceph', target, check.name);
+        const thing = thingOf('ceph', target, check.name);
         return {
           ...describeHealthFault(alert, check.name),
           thing,
           ...(oldKeyChecks.matches(check.name) ? { text: describeOldKeys(check) } : {}),
           ...(check.name === 'OSDMAP_FLAGS' && hasOnlyHarmlessFlags(ceph) && { state: 'info' as const }),
           ...(check.name === 'POOL_FULL' ? describeQuotas(ceph) : {}),
+          ...(alert === 'CephWritesRefused' && listFullPools(check, ceph, input)),
           possibleCauses: [...listRelatedThings(check, ceph, input), ...listIndependentCauses(check, input)],
-          dependsOn: listExplainingServers(check, thing, ceph, input),
+          dependsOn: listExplainingServers(check, thing.id, ceph, input),
           ...(check.summary === undefined ? {} : { details: describeCheck(check) }),
         };
       });
@@ -63,9 +67,9 @@ export const findHealthFaults =
 
 /** Things whose faults raise the health check, and which rackwatch detects independently of Ceph's current data. */
 function listIndependentCauses({ name }: CephCheckFacts, input: TargetInput): readonly string[] {
-  if (name === 'MON_CLOCK_SKEW') return findWrongClocks(input).map(({ thing }) => thing);
+  if (name === 'MON_CLOCK_SKEW') return findWrongClocks(input).map(({ thing }) => thing.id);
   const isCausedByMds = /^(FS_DEGRADED|FS_WITH_FAILED_MDS|MDS_INSUFFICIENT_STANDBY|MDS_UP_LESS_THAN_MAX)$/.test(name);
-  return isCausedByMds ? input.missing.filter(({ kind }) => kind === 'mds').map(missingThingId) : [];
+  return isCausedByMds ? input.missing.filter(({ kind }) => kind === 'mds').map((one) => missingThing(one).id) : [];
 }
 
 /** Managers before 16.2.8 report that there is a warning or an error, but not the names of the checks. */
@@ -147,6 +151,16 @@ function describeOldKeys({ details = [], name }: CephCheckFacts): string {
     : `Ceph accepts old keys (${name})`;
 }
 
+/** The pools that take no writes, if they are known. */
+function listFullPools({ name }: CephCheckFacts, ceph: Ceph, { facts, limits }: TargetInput): Pick<Fault, 'affects'> {
+  const { osds = [], pools = [] } = ceph;
+  const fullOsds = name === 'OSD_FULL' ? osds.filter((osd) => usedRatio(osd) > osdLimits(ceph, limits).full) : [];
+  const full = pools.filter((pool) =>
+    name === 'POOL_FULL' ? (pool.usedQuota ?? 0) >= 1 : fullOsds.some((osd) => mayHoldData(pool, osd)),
+  );
+  return full.length === 0 ? {} : { affects: listAffectedPools(facts, namesOf(full)).affects };
+}
+
 /** Ceph also raises POOL_FULL for a full OSD. */
 function describeQuotas({ pools = [] }: Ceph): { readonly text?: string } {
   const names = pools.filter(({ usedQuota = 0 }) => usedQuota >= 1).map(({ name }) => name);
@@ -179,7 +193,8 @@ function listExplainingServers(
   if (name === 'OSD_FLAGS' || name === 'HOST_IN_MAINTENANCE') return serversInMaintenance(input.facts);
   if (!causedByAbsence.matches(name)) return [];
   const running = serversInMaintenance(input.facts, 'running');
-  const isOfOsds = listRelatedThings({ name }, ceph, input).some((related) => related.startsWith('osd.'));
+  const downOsds = new Set(listDownOsds(ceph));
+  const isOfOsds = listRelatedThings({ name }, ceph, input).some((related) => downOsds.has(related));
   const previousCause = isOfOsds ? undefined : previousCauseOf(thing, input);
   return hostsOf(ceph).filter((server) => !running.includes(server) || server === previousCause);
 }

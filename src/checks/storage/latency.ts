@@ -1,4 +1,6 @@
 import { mayHoldData } from '../../model/redundancy/ceph-pools.ts';
+import type { Thing } from '../../model/things.ts';
+import { opaqueThing, thingId, thingOf } from '../../model/things.ts';
 import type { CephFacts } from '../../sources/ceph/facts.ts';
 import type { TargetInput } from '../check.ts';
 import { defineFault, type FaultDefinition } from '../definition.ts';
@@ -6,7 +8,6 @@ import { type Fault, plural } from '../finding.ts';
 import { amountLimit, inWords } from '../limit.ts';
 import { held, heldAs, recorded } from '../recordings.ts';
 import { cluster, delay, promql, template } from '../template.ts';
-import { thingId } from '../things.ts';
 import { listAffectedPools } from './affected-clients.ts';
 import { ifFresh } from './freshness.ts';
 import { identifyOsd } from './osds.ts';
@@ -39,12 +40,18 @@ const cephSlowOps = defineFault({
   },
 });
 
+/** @param daemon Ceph's name of it: `TYPE.NAME` */
+function daemonThing(daemon: string): Thing {
+  const type = (['osd', 'mon', 'mgr', 'mds'] as const).find((candidate) => daemon.startsWith(`${candidate}.`));
+  return type ? thingOf(type, daemon.slice(type.length + 1)) : opaqueThing(daemon);
+}
+
 function findSlowOps({ health, osds = [], pools = [] }: Partial<CephFacts>, { facts, target }: TargetInput) {
   return [...(health?.slowOps ?? [])]
     .filter(([, count]) => count > 0)
     .map(([daemon, count]): Fault => {
       const osd = osds.find(({ id }) => daemon === `osd.${id}`);
-      const identity = osd ? identifyOsd(osd) : { thing: daemon, name: daemon };
+      const identity = osd ? identifyOsd(osd) : { thing: daemonThing(daemon), name: daemon };
       return {
         ...identity,
         labels: { daemon },

@@ -1,3 +1,4 @@
+import { thingId, thingOf } from '../../model/things.ts';
 import { type CephFacts, type CephOsdFacts, cephFacts } from '../../sources/ceph/facts.ts';
 import type { Find, TargetInput } from '../check.ts';
 import { defineFault, type FaultDefinition, findingsOfChecks, mutedWithMember } from '../definition.ts';
@@ -7,14 +8,13 @@ import { previousCauseOf } from '../members/earlier-faults.ts';
 import { serversInMaintenance } from '../members/worst-fault.ts';
 import { held, heldAs } from '../recordings.ts';
 import { cluster, delay, type Limits, promql, template } from '../template.ts';
-import { thingId } from '../things.ts';
 import { ifFresh } from './freshness.ts';
 
 /** `text` is the part of the message after the name of the OSD. */
 type OsdFault = Pick<Fault, 'state' | 'text' | 'plural' | 'isOutOfService' | 'dependsOn'>;
 
 export const identifyOsd = ({ id, member }: CephOsdFacts) => ({
-  thing: thingId('osd', id),
+  thing: thingOf('osd', id),
   labels: { osd: id },
   name: member === '' ? `osd.${id}` : `osd.${id} of ${member}`,
   ...ofMember(member),

@@ -1,11 +1,11 @@
 import { onlineMembers } from '../../model/index-of-members.ts';
+import { thingId, thingOf } from '../../model/things.ts';
 import { type CephFacts, cephFacts } from '../../sources/ceph/facts.ts';
 import type { TargetInput } from '../check.ts';
 import { defineFault, type FaultDefinition } from '../definition.ts';
 import { type Fault, plural } from '../finding.ts';
 import { held, heldAs, heldFindings, recorded } from '../recordings.ts';
 import { cluster, delay, promql, template } from '../template.ts';
-import { thingId } from '../things.ts';
 import { listAffectedClients, listAffectedPools } from './affected-clients.ts';
 import { monitorsReachable } from './daemons.ts';
 import { ifFresh } from './freshness.ts';
@@ -20,7 +20,7 @@ const cephObjectsUnfound = defineFault({
         ? [
             {
               state: 'broken',
-              thing: thingId('ceph', target, 'unfound'),
+              thing: thingOf('ceph', target, 'unfound'),
               name: 'Ceph',
               text: `Ceph cannot find ${plural(health.unfoundObjects, 'object')}`,
             },
@@ -129,7 +129,7 @@ function findInactivePgs(
     .map(
       ({ name }): Fault => ({
         state: 'broken',
-        thing: thingId('cephpool', name),
+        thing: thingOf('cephpool', name),
         labels: { pool: name },
         name,
         text: `the pool ${name} does not serve all data`,
@@ -147,7 +147,7 @@ function findInactivePgs(
   return [
     {
       state: 'broken',
-      thing: thingId('ceph', target, 'pgs'),
+      thing: thingOf('ceph', target, 'pgs'),
       name: 'Ceph',
       text,
       affectsAll: true,

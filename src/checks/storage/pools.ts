@@ -1,3 +1,4 @@
+import { thingId, thingOf } from '../../model/things.ts';
 import type { CephPoolFacts } from '../../sources/ceph/facts.ts';
 import type { Find, TargetInput } from '../check.ts';
 import { defineFault, type FaultDefinition } from '../definition.ts';
@@ -5,7 +6,6 @@ import type { Fault } from '../finding.ts';
 import { amountLimit, inPercent, inWords, ratioLimit } from '../limit.ts';
 import { held, heldAs } from '../recordings.ts';
 import { promql, template } from '../template.ts';
-import { thingId } from '../things.ts';
 import { ifFresh } from './freshness.ts';
 
 const nearQuota = ratioLimit(0.9, 'Used part of the quota of a Ceph pool, as a ratio.');
@@ -17,7 +17,7 @@ export const forEachPool = (findFault: (pool: CephPoolFacts, input: TargetInput)
     pools.flatMap((pool) => {
       const fault = findFault(pool, input);
       return fault
-        ? [{ ...fault, thing: thingId('cephpool', pool.name), name: pool.name, labels: { pool: pool.name } }]
+        ? [{ ...fault, thing: thingOf('cephpool', pool.name), name: pool.name, labels: { pool: pool.name } }]
         : [];
     }),
   );

@@ -1,4 +1,5 @@
 import { isFresh } from '../../model/redundancy/ceph-pools.ts';
+import { thingId, thingOf } from '../../model/things.ts';
 import type { CephFacts } from '../../sources/ceph/facts.ts';
 import type { TargetInput } from '../check.ts';
 import { ifItLasts } from '../confirmation.ts';
@@ -7,7 +8,6 @@ import { type Fault, plural } from '../finding.ts';
 import { amountLimit } from '../limit.ts';
 import { fromFindings } from '../recordings.ts';
 import { template } from '../template.ts';
-import { thingId } from '../things.ts';
 import { evenIfStale } from './freshness.ts';
 
 /** Linux reports a task as hung after this time. */
@@ -41,7 +41,7 @@ function findStall(ceph: Partial<CephFacts>, input: TargetInput): readonly Fault
   return [
     {
       state: 'broken',
-      thing: thingId('ceph', target, 'writes'),
+      thing: thingOf('ceph', target, 'writes'),
       name: 'Ceph',
       text: `Ceph does not complete writes: ${evidence.text}`,
       brief: 'Ceph does not complete writes',
@@ -100,10 +100,11 @@ function findBlockedManager(
 ) {
   if (!staleReasons.every((reason) => reason === 'frozen' || reason === 'no_manager')) return undefined;
   if (managerReadsPools && staleReasons.join() === 'frozen') return { text: 'the manager is waiting for the pools' };
+  const monitors = previousFindings.flatMap(({ subject }) => (subject.kind === 'mon' ? subject.id : []));
   const wasBlocked = previousFindings.some(
     (finding) =>
       finding.check === check ||
-      (finding.thing === thingId('ceph', target, 'SLOW_OPS') && !finding.cause?.thing.startsWith('mon.')),
+      (finding.thing === thingId('ceph', target, 'SLOW_OPS') && !monitors.includes(finding.cause?.thing ?? '')),
   );
   return wasBlocked ? { text: 'operations were blocked, and then the manager stopped reporting' } : undefined;
 }

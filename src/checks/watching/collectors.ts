@@ -1,3 +1,4 @@
+import { thingOf } from '../../model/things.ts';
 import { bmcFacts } from '../../sources/bmc/facts.ts';
 import type { WatchedTarget } from '../check.ts';
 import { ifItRepeats } from '../confirmation.ts';
@@ -6,7 +7,6 @@ import type { Fault } from '../finding.ts';
 import { ratioLimit } from '../limit.ts';
 import { held, heldAs } from '../recordings.ts';
 import { cluster, delay, promql, template } from '../template.ts';
-import { thingId } from '../things.ts';
 
 /** A check that needs a failed collector reports `unknown` itself. */
 const describeFailedCollectors = ({
@@ -25,7 +25,7 @@ const describeFailedCollectors = ({
     state:
       refused.includes(collector) && !(source === bmcFacts.source && denied.includes(collector)) ? 'info' : 'degraded',
     isOutOfService: true,
-    thing: thingId('collector', source, target, collector),
+    thing: thingOf('collector', source, target, collector),
     name: `${source} ${target} ${collector}`,
     labels: { source, target, collector },
     text: `${profile.title} ${target}: the collector "${collector}" failed`,

@@ -4,13 +4,13 @@ import { isConnectivity } from '../../model/inventories/connectivity-things.ts';
 import { instanceOfTarget } from '../../model/inventories/deleted-things.ts';
 import type { KnownThing } from '../../model/inventories/things.ts';
 import { currentList } from '../../model/known-list.ts';
+import { thingId } from '../../model/things.ts';
+import { instanceThing, missingThing } from '../../model/things-of-facts.ts';
 import { cephFacts } from '../../sources/ceph/facts.ts';
 import { defineFault, type FaultDefinition, mutedWithMember } from '../definition.ts';
 import { type Fault, ofMember } from '../finding.ts';
-import { instanceId, missingThingId } from '../ids.ts';
 import { held } from '../recordings.ts';
 import { delay, promql, template } from '../template.ts';
-import { thingId } from '../things.ts';
 import { partsOfSource } from './targets.ts';
 import type { Causes } from './unreachable.ts';
 
@@ -64,7 +64,7 @@ function describeMissing(missing: KnownThing, part: ClusterPart | undefined): Fa
   const noun = nounOf(kind);
   return {
     state: 'degraded',
-    thing: missingThingId(missing),
+    thing: missingThing(missing),
     labels: { source: missing.source, target, kind, name },
     name: fullName,
     text: `the ${noun} ${network ? 'of ' : ''}${fullName} is gone`,
@@ -87,7 +87,7 @@ function findCausesOfMissing(thing: KnownThing, facts: FactsView): Partial<Cause
   if (kind === 'chassis') return { possibleCauses: [thingId('controller', member)] };
   // The target of a service disappears when its instance stops.
   const instance = instanceOfTarget(thing);
-  return instance ? { dependsOn: [instanceId(instance)] } : {};
+  return instance ? { dependsOn: [instanceThing(instance).id] } : {};
 }
 
 function pluralOf(noun: string): string {

@@ -1,7 +1,7 @@
+import { thingOf } from '../../model/things.ts';
 import { defineFault, type FaultDefinition } from '../definition.ts';
 import { heldPerInstance } from '../recordings.ts';
 import { promql, template } from '../template.ts';
-import { thingId } from '../things.ts';
 
 const configLastReloadSuccessful = heldPerInstance(
   'instance:rackwatch_config_last_reload_successful:newest',
@@ -75,7 +75,7 @@ const rackwatchStateNotSaved = defineFault({
       const text = `rackwatch cannot use its state folder: ${details[0]}`;
       return details.length === 0
         ? []
-        : [{ state: 'degraded', thing: thingId('program', 'rackwatch'), name: 'state folder', text, details }];
+        : [{ state: 'degraded', thing: thingOf('program', 'rackwatch'), name: 'state folder', text, details }];
     },
   },
   alert: {

@@ -34,7 +34,7 @@ const ovnVswitchSilent = defineFault({
     find: (context) =>
       findUnreachableTargets(context).map((fault) => ({
         ...fault,
-        formerId: { check: 'OvnSilent', thing: fault.thing },
+        formerId: { check: 'OvnSilent', thing: fault.thing.id },
       })),
   },
   alert: {

@@ -1,3 +1,4 @@
+import type { Thing } from '../../model/things.ts';
 import { allOf } from '../check.ts';
 import {
   defineFault,
@@ -98,11 +99,12 @@ const clusterSilent = defineFault({
   },
 });
 
+const isMemberTarget = ({ keys: [source = '', target = ''] }: Thing): boolean =>
+  ['lxd', 'incus'].includes(source) && !['cluster', 'instances'].includes(target);
+
 /** The check only reports a member without a worse fault, and none without a list of members. Its target is silent in any case. */
 const silentMembers: SelectFindings = (findings) =>
-  findings.filter(
-    ({ check, thing }) => check === 'TargetSilent' && /^target\.(lxd|incus)\.(?!(cluster|instances)$)/.test(thing),
-  );
+  findings.filter(({ check, subject }) => check === 'TargetSilent' && isMemberTarget(subject));
 
 const memberSilent = defineFault({
   name: 'MemberSilent',

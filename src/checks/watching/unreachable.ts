@@ -2,12 +2,12 @@ import type { FactsView } from '../../engine/insight.ts';
 import { findCables } from '../../model/cables.ts';
 import { homeMemberOf } from '../../model/index-of-instances.ts';
 import { instancesOfRouters } from '../../model/survival/absences.ts';
+import { partOf, thingId, thingOf } from '../../model/things.ts';
+import { instanceThing } from '../../model/things-of-facts.ts';
 import { bmcFacts } from '../../sources/bmc/facts.ts';
 import { frrFacts } from '../../sources/frr/facts.ts';
 import type { Find, WatchedTarget } from '../check.ts';
-import type { Fault, Finding } from '../finding.ts';
-import { instanceId } from '../ids.ts';
-import { thingId } from '../things.ts';
+import type { Fault, NamedFault } from '../finding.ts';
 import { partsOf } from './targets.ts';
 
 export type Causes = Required<Pick<Fault, 'dependsOn' | 'possibleCauses'>>;
@@ -18,7 +18,7 @@ function listCauses({ source, target }: WatchedTarget, facts: FactsView): Causes
   const cables = source === bmcFacts.source ? findCables(facts) : [];
   return {
     dependsOn: instance
-      ? [thingId('server', homeMemberOf(instance)), instanceId(instance)]
+      ? [thingId('server', homeMemberOf(instance)), instanceThing(instance).id]
       : [thingId('server', target)],
     possibleCauses: cables
       .filter(({ device, isUpAtSwitch, member }) => device === 'bmc' && member === target && !isUpAtSwitch)
@@ -43,23 +43,23 @@ function describeProblem(watched: WatchedTarget, name: string): string {
   return `${subject} ${target === 'instances' ? 'cannot be read' : 'does not answer'}`;
 }
 
-function describeUnreachable(watched: WatchedTarget, { dependsOn, possibleCauses }: Causes): readonly Finding[] {
+function describeUnreachable(watched: WatchedTarget, { dependsOn, possibleCauses }: Causes): readonly NamedFault[] {
   const { isOutdated, isPending, profile, source, target, tlsError } = watched;
   const name = target === 'cluster' || target === source ? profile.title : `${profile.title} ${target}`;
   const text = describeProblem(watched, name);
   // A member, a BMC and a switch have the name of their target.
   const labels = { source, target, member: target, switch: target };
   const common = { name, text, isPending, possibleCauses, labels, ...(tlsError && { details: [tlsError.message] }) };
-  const thing = thingId('target', source, target);
+  const thing = thingOf('target', source, target);
   // If the LXD target `cluster` is unreachable, it counts as the cause for the other unreachable LXD targets.
   const clusterTargetId = thingId('target', source, 'cluster');
   const check = profile.unreachableAlert(target);
   return [
-    ...partsOf(watched).map((part, index): Finding => {
+    ...partsOf(watched).map((part, index): NamedFault => {
       const unknownPart = { ...common, check, part, state: 'unknown' } as const;
       return index === 0
         ? { ...unknownPart, thing, dependsOn: [clusterTargetId, ...dependsOn], isOutOfService: true }
-        : { ...unknownPart, thing: `${thing}.${part}`, dependsOn: [thing] };
+        : { ...unknownPart, thing: partOf(thing, part), dependsOn: [thing.id] };
     }),
     {
       ...common,
@@ -67,7 +67,7 @@ function describeUnreachable(watched: WatchedTarget, { dependsOn, possibleCauses
       part: 'watching',
       state: isPending && !isOutdated ? 'unknown' : 'degraded',
       thing,
-      dependsOn: [clusterTargetId, thing, ...dependsOn],
+      dependsOn: [clusterTargetId, thing.id, ...dependsOn],
     },
   ];
 }

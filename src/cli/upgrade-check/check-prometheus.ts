@@ -73,7 +73,7 @@ const renames = Object.entries(newNames);
 /** Covers only alerts, because this release still ships the recording rules under their old names, in another file. */
 const oldNames = new Map(Object.entries(renamedAlerts).map(([oldName, newName]) => [newName, oldName]));
 
-const alertsWithSources = new Set(faults.flatMap(({ alert, name }) => (alert.sources ? [name] : [])));
+const alertsWithSources = new Set<string>(faults.flatMap(({ alert, name }) => (alert.sources ? [name] : [])));
 
 function locate(shipped: RuleFile, pathsByRule: ReadonlyMap<string, string>): LocatedFile {
   const name = `${shipped.name}.yml`;

@@ -1,6 +1,6 @@
 import { type CephFacts, cephFacts } from '../../sources/ceph/facts.ts';
 import { monitorsOf } from '../redundancy/ceph.ts';
-import { createLister, type Inventory, type Thing, type ThingId } from './things.ts';
+import { createLister, type Inventory, type ListedName, type ListedThing } from './things.ts';
 
 /** Monitors, managers, MDS daemons, OSDs, exporters and admin sockets. Lists nothing while Ceph's data is stale. */
 export const cephThings = createLister(cephFacts, (facts) => {
@@ -26,8 +26,11 @@ export const cephThings = createLister(cephFacts, (facts) => {
 const isReported = <T>(things: readonly T[] | undefined): things is readonly T[] =>
   things !== undefined && things.length > 0;
 
-const toThing = ({ member, name }: { readonly member: string; readonly name: string }): Thing => ({ name, member });
-const toExporter = ({ exporter: name, member }: CephFacts['exporters'][number]): Thing => ({ name, member });
+const toThing = ({ member, name }: { readonly member: string; readonly name: string }): ListedThing => ({
+  name,
+  member,
+});
+const toExporter = ({ exporter: name, member }: CephFacts['exporters'][number]): ListedThing => ({ name, member });
 
 /**
  * Admin sockets that answer. The socket of a daemon that is down does not count as missing, because the daemon is
@@ -52,7 +55,7 @@ function listSockets(facts: Partial<CephFacts>): Inventory | undefined {
 const kindByDaemonType: Readonly<Record<string, string>> = { osd: 'osd', mon: 'monitor', mds: 'mds' };
 
 /** The daemon that owns a socket, if it is an OSD, a monitor or an MDS. */
-function ownerOf(name: string): ThingId | undefined {
+function ownerOf(name: string): ListedName | undefined {
   const [, type = '', id = ''] = /^([^.]+)\.(.+)$/.exec(name) ?? [];
   const kind = kindByDaemonType[type];
   return kind === undefined ? undefined : { kind, name: id };

@@ -1,10 +1,10 @@
 import { type FrrBfdSession, type FrrFacts, frrFacts } from '../../sources/frr/facts.ts';
 import { isLinkLocal } from '../vrrp.ts';
 import { listRoutes } from './connectivity-things.ts';
-import { createLister, type Inventory, type Thing, type ThingId } from './things.ts';
+import { createLister, type Inventory, type ListedName, type ListedThing } from './things.ts';
 
-const daemonId = (name: string): ThingId => ({ kind: 'daemon', name });
-const instanceId = (vrf: string): ThingId => ({ kind: 'bgp_instance', name: vrf });
+const daemonId = (name: string): ListedName => ({ kind: 'daemon', name });
+const instanceId = (vrf: string): ListedName => ({ kind: 'bgp_instance', name: vrf });
 
 /** A router's daemons, BGP instances, address families, peers, routes, virtual addresses, BFD sessions and OSPF neighbours. */
 export const frrThings = createLister(frrFacts, (facts) => [
@@ -34,7 +34,7 @@ export const frrThings = createLister(frrFacts, (facts) => [
  * A virtual router is identified by VRID and address, because interfaces can be renamed. The interface is only added if
  * a router has the same VRID and address on several interfaces.
  */
-function vrrpThings(virtualRouters: FrrFacts['vrrp']): readonly Thing[] {
+function vrrpThings(virtualRouters: FrrFacts['vrrp']): readonly ListedThing[] {
   const addresses = virtualRouters.flatMap((router) =>
     router.addresses.map((address) => ({ name: `${router.vrid} ${address}`, device: router.interface })),
   );
@@ -52,7 +52,7 @@ function vrrpThings(virtualRouters: FrrFacts['vrrp']): readonly Thing[] {
 const isIdentified = (session: FrrBfdSession): boolean => !isLinkLocal(session.peer) || session.interface !== '';
 
 /** Names a link-local peer after the session's interface, because its address changes with its network card. */
-function sessionNames({ interface: device, name, peer, vrf }: FrrBfdSession): Pick<Thing, 'name' | 'formerly'> {
+function sessionNames({ interface: device, name, peer, vrf }: FrrBfdSession): Pick<ListedThing, 'name' | 'formerly'> {
   const nameWith = (peerName: string) => [vrf, peerName, ...(name === '' ? [] : [name])].join(' ');
   return isLinkLocal(peer)
     ? { name: nameWith(device), formerly: nameWith(`${peer}%${device}`) }
@@ -100,7 +100,7 @@ function bgpThings(facts: Partial<FrrFacts>): readonly Inventory[] {
 }
 
 /** Peer roles, such as `transit`. Once the last peer of a role is removed, the role's session alerts cannot fire. */
-function rolesOf(peers: FrrFacts['peers']): readonly Thing[] {
+function rolesOf(peers: FrrFacts['peers']): readonly ListedThing[] {
   const things = peers.flatMap(({ role, vrf }) =>
     role === 'other' ? [] : [[`${vrf} ${role}`, { name: `${vrf} ${role}`, of: instanceId(vrf) }] as const],
   );

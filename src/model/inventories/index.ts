@@ -8,7 +8,7 @@ import { cephThings } from './ceph-things.ts';
 import { listAddresses } from './connectivity-things.ts';
 import { frrThings } from './frr-things.ts';
 import { switchThings } from './switch-things.ts';
-import { createLister, type Lister, type Thing } from './things.ts';
+import { createLister, type ListedThing, type Lister } from './things.ts';
 
 /** Members, storage pools, configured network links, and addresses of instances. */
 export const lxdThings = createLister(lxdFacts, ({ links, linksComplete, members, pools, ...others }, view) => [
@@ -19,7 +19,7 @@ export const lxdThings = createLister(lxdFacts, ({ links, linksComplete, members
 ]);
 
 /** A managed bridge belongs to its network, and disappears with it. */
-const toLinkThing = ({ device: name, member }: LinkFacts, view: FactsView): Thing => ({
+const toLinkThing = ({ device: name, member }: LinkFacts, view: FactsView): ListedThing => ({
   name,
   member,
   ...(networksByName(view).get(`default/${name}`)?.kind === 'bridge' && { of: { kind: 'network', name } }),
@@ -35,7 +35,7 @@ export const ovnThings = createLister(ovnFacts, ({ chassis, gateways }, view) =>
 ]);
 
 /** Stores the name of the network in LXD, which cannot be found out after the gateway is gone. */
-const toGatewayThing = ({ logicalPort, network }: GatewayFacts, view: FactsView): Thing => ({
+const toGatewayThing = ({ logicalPort, network }: GatewayFacts, view: FactsView): ListedThing => ({
   name: logicalPort,
   ...(networkNames(view).has(network) && { of: { kind: 'network', name: networkTitle(view, network) } }),
 });

@@ -1,7 +1,7 @@
 import { switchFacts } from '../../sources/switch/facts.ts';
 import { createLister } from './things.ts';
 
-/** Maps the hardware kinds of the switch source to `ThingId.kind`. */
+/** Maps the hardware kinds of the switch source to `ListedName.kind`. */
 export const thingKinds = { supply: 'power_supply', fan: 'fan' } as const;
 
 /** Installed power supplies and fans. An empty slot is only reported if it was occupied before. */

@@ -1,7 +1,7 @@
 import type { FactsOf, FactsView, TargetFacts } from '../../engine/insight.ts';
 
 /** A component, peer or other item of a target. */
-export interface Thing {
+export interface ListedThing {
   /** Its identifier in the monitored system. Stable, and unique among the things of the same kind and target. */
   readonly name: string;
   /** Member to which the thing belongs, if any. */
@@ -11,10 +11,10 @@ export interface Thing {
   /** Name in the state files of earlier releases. */
   readonly formerly?: string | undefined;
   /** Parent thing, which contains this one. If both are missing, only the parent is reported. */
-  readonly of?: ThingId | undefined;
+  readonly of?: ListedName | undefined;
 }
 
-export interface ThingId {
+export interface ListedName {
   /** Singular noun, the same in all sources: `chassis`, `power_supply`, `bgp_peer`. */
   readonly kind: string;
   readonly name: string;
@@ -26,13 +26,13 @@ export interface ThingId {
  */
 export interface Inventory {
   readonly kind: string;
-  readonly things: readonly Thing[];
+  readonly things: readonly ListedThing[];
   /** Names of things without current data, which do not count as missing, or a test for them. `others`: all names not in `things`. */
   readonly unread?: readonly string[] | 'others' | ((name: string) => boolean);
   /** Output: `Expectations` adds the names of all known things of this kind, so the source has them after a restart. */
   readonly restoredNames?: Set<string>;
   /** Things in the configuration of the target. They are expected even if they were never seen. */
-  readonly configured?: readonly Thing[];
+  readonly configured?: readonly ListedThing[];
 }
 
 export interface TargetInventories {
@@ -68,12 +68,12 @@ export function createLister<F extends object>(
 }
 
 /** A thing that was seen or is listed in the configuration. */
-export interface KnownThing extends ThingId {
+export interface KnownThing extends ListedName {
   readonly source: string;
   /** Empty if the thing is itself a source or a target. */
   readonly target: string;
   readonly member?: string | undefined;
-  readonly of?: ThingId | undefined;
+  readonly of?: ListedName | undefined;
   /** When it was first seen, in milliseconds since the epoch. */
   readonly sinceMs: number;
   /** When it went missing; undefined while it exists. */

@@ -29,8 +29,8 @@ export interface Step {
   readonly status: string;
   /** The names of the thing that has a page, such as project and network. */
   readonly keys?: readonly string[];
-  /** The text of a finding about this step. */
-  readonly fault?: string;
+  /** The finding about this step. */
+  readonly fault?: PathFault;
 }
 
 export interface Path {
@@ -52,6 +52,26 @@ export interface PathFaults {
   about(kind: 'nic' | 'network' | 'gateway' | 'pool' | 'cephpool', ...keys: readonly string[]): PathFault | undefined;
   /** An outage of something that many paths share. @param cephPool for `writes`, which may only fail in some pools */
   outage(of: 'quorum' | 'writes' | 'filesystem' | 'routers' | 'providers', cephPool?: string): PathFault | undefined;
+  /** Whether the faults of such steps still wait for their confirmation. */
+  isSettling(step: StepKind): boolean;
+}
+
+/** A step that is down cuts no path until its fault is confirmed. */
+export const toPath = (name: string, steps: readonly Step[], faults: PathFaults): Path => ({
+  name,
+  steps: steps.map((step) =>
+    step.state === 'down' && !step.fault && faults.isSettling(step.kind) ? { ...step, state: 'unknown' } : step,
+  ),
+});
+
+const knownSteps = new WeakMap<PathFaults, Map<string, readonly Step[]>>();
+
+/** Computes steps only once for all paths that share them. */
+export function sharedSteps(faults: PathFaults, key: string, list: () => readonly Step[]): readonly Step[] {
+  const known = knownSteps.get(faults) ?? new Map<string, readonly Step[]>();
+  const steps = known.get(key) ?? list();
+  knownSteps.set(faults, known.set(key, steps));
+  return steps;
 }
 
 /** A finding can make a step worse than its facts say, but never better. */
@@ -64,7 +84,7 @@ export function withFaults(step: Step, ...faults: readonly (PathFault | undefine
     ...step,
     state,
     status: step.state === 'up' || step.state === 'unknown' ? 'has a fault' : step.status,
-    fault: fault.text,
+    fault,
   };
 }
 
@@ -75,9 +95,9 @@ export const stateOfUnits = (working: number, expected: number): StepState =>
 export function serverStep(facts: FactsView, member: string): Step {
   const step = { kind: 'server', name: member, keys: [member] } as const;
   if (powerByMember(facts).get(member) === false) return { ...step, state: 'down', status: 'powered off' };
-  if (isMemberDown(facts, member)) return { ...step, state: 'down', status: 'offline' };
   const known = membersByName(facts).get(member);
+  if (known?.status === 'offline' && isMemberDown(facts, member)) return { ...step, state: 'down', status: 'offline' };
   return known?.answers
-    ? { ...step, state: 'up', status: known.status }
+    ? { ...step, state: 'up', status: known.status === 'offline' ? 'answers' : known.status }
     : { ...step, state: 'unknown', status: 'not read' };
 }

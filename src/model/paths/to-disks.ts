@@ -3,7 +3,16 @@ import { type CephFacts, type CephPoolFacts, cephFacts } from '../../sources/cep
 import { type InstanceFacts, lxdFacts, type StoragePoolFacts } from '../../sources/lxd/facts.ts';
 import { knownList } from '../known-list.ts';
 import { isFresh, mayHoldData } from '../redundancy/ceph-pools.ts';
-import { type Path, type PathFaults, type Step, serverStep, stateOfUnits, withFaults } from './path.ts';
+import {
+  type Path,
+  type PathFaults,
+  type Step,
+  serverStep,
+  sharedSteps,
+  stateOfUnits,
+  toPath,
+  withFaults,
+} from './path.ts';
 
 /** The path from an instance to the disks of each of its storage pools. */
 export function pathsToDisks(facts: FactsView, instance: InstanceFacts, faults: PathFaults): readonly Path[] {
@@ -17,9 +26,9 @@ export function pathsToDisks(facts: FactsView, instance: InstanceFacts, faults: 
         faults.about('pool', name),
         faults.about('pool', instance.member, name),
       ),
-      ...(pool?.driver.startsWith('ceph') ? cephSteps(facts, pool, faults) : []),
+      ...(pool ? stepsInCeph(facts, pool, faults) : []),
     ];
-    return { name, steps };
+    return toPath(name, steps, faults);
   });
 }
 
@@ -31,11 +40,15 @@ const poolStep = (name: string, pool: StoragePoolFacts | undefined, isRoot: bool
   status: pool ? `${isRoot ? 'root disk' : 'volume'}, ${pool.driver}` : 'not read',
 });
 
-function cephSteps(
-  facts: FactsView,
-  { cephPool, driver, name }: StoragePoolFacts,
-  faults: PathFaults,
-): readonly Step[] {
+type Pool = Pick<StoragePoolFacts, 'cephPool' | 'driver' | 'name'>;
+
+/** Empty for a pool outside of Ceph. */
+export const stepsInCeph = (facts: FactsView, pool: Pool, faults: PathFaults): readonly Step[] =>
+  pool.driver.startsWith('ceph')
+    ? sharedSteps(faults, `${pool.driver} ${pool.cephPool ?? pool.name}`, () => cephSteps(facts, pool, faults))
+    : [];
+
+function cephSteps(facts: FactsView, { cephPool, driver, name }: Pool, faults: PathFaults): readonly Step[] {
   const [target] = facts.of(cephFacts);
   if (!target) return [{ kind: 'cephPool', name: cephPool ?? 'Ceph', state: 'unknown', status: 'not read' }];
   const ceph = target.up ? target.facts : {};

@@ -1,28 +1,34 @@
 import type { FactsView } from '../../engine/insight.ts';
+import { groupBy } from '../../engine/list-at.ts';
 import type { InstanceFacts, NetworkFacts, NicFacts } from '../../sources/lxd/facts.ts';
 import { ovnFacts, type PortFacts } from '../../sources/ovn/facts.ts';
 import { isRunning } from '../cluster-view.ts';
-import { networkNames, networkProjectLookup, networksByName } from '../index-of-networks.ts';
+import { gatewaysByNetwork, networkNames, networkProjectLookup, networksByName } from '../index-of-networks.ts';
 import { currentList } from '../known-list.ts';
 import { currentLinks, currentUplinks } from '../links.ts';
+import { oncePerView } from '../once-per-view.ts';
 import { linkSteps, routingSteps, uplinkSteps } from './beyond-server.ts';
-import { type Path, type PathFaults, type Step, serverStep, withFaults } from './path.ts';
+import { type Path, type PathFaults, type Step, serverStep, sharedSteps, toPath, withFaults } from './path.ts';
 
 /** The path from each network device of an instance to the internet, as far as the sources know it. */
 export const pathsToInternet = (facts: FactsView, instance: InstanceFacts, faults: PathFaults): readonly Path[] =>
   instance.nics.map((nic) => {
     const network = networksByName(facts).get(`${networkProjectLookup(facts)(instance.project)}/${nic.network}`);
-    const port = currentList(facts, ovnFacts, 'ports').find(
-      ({ device, instanceUuid }) => instanceUuid === instance.uuid && device === nic.device,
-    );
+    const port = portsByInstance(facts)
+      .get(instance.uuid ?? '')
+      ?.find(({ device }) => device === nic.device);
     const portFault = faults.about('nic', instance.project, instance.name, nic.device);
     const steps = [
       serverStep(facts, instance.member),
       withFaults(portStep(instance, nic, port, network?.kind === 'ovn'), portFault),
-      ...(network ? pathOfNetwork(facts, network, faults, instance.member) : unmanagedSteps(facts, instance, nic)),
+      ...(network ? stepsOfNetwork(facts, network, faults, instance.member) : unmanagedSteps(facts, instance, nic)),
     ];
-    return { name: nic.device, steps };
+    return toPath(nic.device, steps, faults);
   });
+
+const portsByInstance = oncePerView((facts) =>
+  groupBy(currentList(facts, ovnFacts, 'ports'), ({ instanceUuid }) => instanceUuid),
+);
 
 function portStep(instance: InstanceFacts, nic: NicFacts, port: PortFacts | undefined, isOvn: boolean): Step {
   const step = { kind: 'port', name: nic.device } as const;
@@ -48,12 +54,17 @@ function unmanagedSteps(
 }
 
 /** @param member where the traffic enters the network, if it is that of one instance */
-export function pathOfNetwork(
+export const stepsOfNetwork = (
   facts: FactsView,
   network: NetworkFacts,
   faults: PathFaults,
   member = '',
-): readonly Step[] {
+): readonly Step[] =>
+  sharedSteps(faults, `network ${network.project}/${network.name} ${member}`, () =>
+    networkSteps(facts, network, faults, member),
+  );
+
+function networkSteps(facts: FactsView, network: NetworkFacts, faults: PathFaults, member: string): readonly Step[] {
   const { kind, name, project, up } = network;
   const own: Step = {
     kind: 'network',
@@ -71,13 +82,9 @@ export function pathOfNetwork(
 }
 
 function ovnSteps(facts: FactsView, network: NetworkFacts, faults: PathFaults, member: string): readonly Step[] {
-  const names = networkNames(facts);
-  const gateway = currentList(facts, ovnFacts, 'gateways').find(({ network: nameInOvn }) => {
-    const known = names.get(nameInOvn);
-    return known?.lxdNetwork === network.name && known.project === network.project;
-  });
+  const gateway = gatewaysByNetwork(facts).get(`${network.project}/${network.name}`);
   if (!gateway) {
-    const isIsolated = names.size > 0 && network.uplink === 'none';
+    const isIsolated = networkNames(facts).size > 0 && network.uplink === 'none';
     return [
       {
         kind: 'gateway',
@@ -89,7 +96,7 @@ function ovnSteps(facts: FactsView, network: NetworkFacts, faults: PathFaults, m
   }
   const fault = faults.about('gateway', gateway.network);
   const host = gateway.active?.member;
-  const routing = routingSteps(facts, network, faults);
+  const routing = sharedSteps(faults, `routing ${gateway.network}`, () => routingSteps(facts, network, faults));
   if (host === undefined) {
     const unbound: Step = { kind: 'gateway', name: 'none', state: 'down', status: 'on no server' };
     return [withFaults(unbound, fault), ...routing];

@@ -1,7 +1,7 @@
 import { faults } from '../../checks/index.ts';
 import type { FiringAlert } from '../../protocols/prometheus/api.ts';
+import type { Look } from '../../verdict/states/looks.ts';
 import { useVisit } from '../context.ts';
-import type { Look } from '../looks.ts';
 import { alertsUrl, linksOf } from '../urls.ts';
 import { Card, Mark, Since } from './basics.tsx';
 import { RunbookLink } from './findings.tsx';

@@ -1,8 +1,9 @@
 import type { ComponentChildren, JSX } from 'preact';
 import type { Unit } from '../../usage/measures.ts';
+import type { Look } from '../../verdict/states/looks.ts';
 import { useVisit } from '../context.ts';
 import { formatDuration, formatTime, formatValue, type TimeStyle } from '../format.ts';
-import { type Look, wordOf } from '../looks.ts';
+import { wordOf } from '../looks.ts';
 import { relativeTo } from '../urls.ts';
 
 export interface Children {

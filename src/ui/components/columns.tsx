@@ -1,7 +1,8 @@
 import { type Measure, units } from '../../usage/measures.ts';
+import type { Look } from '../../verdict/states/looks.ts';
+import { rankOfLook } from '../../verdict/states/looks.ts';
 import type { Page } from '../context.ts';
 import { formatValue } from '../format.ts';
-import { type Look, rankOfLook } from '../looks.ts';
 import { urlOf } from '../urls.ts';
 import { Bar, Link, Name, State, showValue, Unknown } from './basics.tsx';
 import { halved, sparkline } from './sparkline.tsx';

@@ -2,8 +2,8 @@ import type { DatedFinding } from '../../checks/finding.ts';
 import { groupBy } from '../../engine/list-at.ts';
 import { formatDay } from '../../verdict/acceptances/acceptance.ts';
 import { acceptCommand, suggestedDay } from '../../verdict/acceptances/command.ts';
+import { lookOf } from '../../verdict/states/looks.ts';
 import { usePage } from '../context.ts';
-import { lookOf } from '../looks.ts';
 import { relativeTo, urlOf, urlOfThing } from '../urls.ts';
 import { Card, joined, Link, Mark, Since } from './basics.tsx';
 
@@ -95,11 +95,18 @@ function FindingRow({ finding }: OfFinding) {
   );
 }
 
+/** One line for a fault that several checks report in the same words, such as a disk that is nearly full and full. */
+const withoutRepetitions = (findings: readonly DatedFinding[]): readonly DatedFinding[] =>
+  [...groupBy(findings, ({ text, thing }) => `${thing} ${text}`).values()]
+    .flatMap((same) => same.slice(0, 1))
+    .filter(({ cause, supersededBy, thing }) => !(cause?.thing === thing && cause.check === supersededBy));
+
 const MAX_ROWS = 8;
 const MAX_COLLAPSED_ROWS = 60;
 
 /** One row for each finding. Those beyond the first few are collapsed. */
-export function FindingRows({ findings }: { readonly findings: readonly DatedFinding[] }) {
+export function FindingRows({ findings: all }: { readonly findings: readonly DatedFinding[] }) {
+  const findings = withoutRepetitions(all);
   const list = (from: number, count: number) => (
     <ul class="rows">
       {findings.slice(from, from + count).map((finding) => (
@@ -148,7 +155,7 @@ const MAX_NAMES = 24;
 /** The effects of an incident. The same fault of several things takes one row. */
 export function Effects({ findings }: { readonly findings: readonly DatedFinding[] }) {
   const { facts } = usePage();
-  const groups = groupBy(findings, ({ check, key, plural, state }) =>
+  const groups = groupBy(withoutRepetitions(findings), ({ check, key, plural, state }) =>
     plural === undefined ? key : `${check} ${state} ${plural}`,
   );
   const link = (finding: DatedFinding, text: string) => <Link to={urlOfThing(facts, finding)}>{text}</Link>;

@@ -1,6 +1,6 @@
 import type { ComponentChildren } from 'preact';
+import type { Look } from '../../verdict/states/looks.ts';
 import { rangeOf, useVisit } from '../context.ts';
-import type { Look } from '../looks.ts';
 import { changeQuery, type Dashboard, dashboardUrl, linksOf, relativeTo } from '../urls.ts';
 import { type Children, joined, Link, Mark } from './basics.tsx';
 

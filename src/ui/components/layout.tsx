@@ -1,8 +1,11 @@
 import { capitalized } from '../../checks/finding.ts';
+import type { Look } from '../../verdict/states/looks.ts';
+import { isFine, lookOf, worstLook } from '../../verdict/states/looks.ts';
+import type { KindWithPaths } from '../../verdict/states/parts.ts';
 import { version } from '../../version.ts';
 import { type Content, type Page, type Section, sections, useVisit } from '../context.ts';
 import { formatDuration } from '../format.ts';
-import { isFine, type Look, lookOf, wordOf, worstLook } from '../looks.ts';
+import { wordOf } from '../looks.ts';
 import { changeQuery, relativeTo, sectionOfPart } from '../urls.ts';
 import { joined, Link, Mark } from './basics.tsx';
 import { DemoBanner } from './demo-banner.tsx';
@@ -12,9 +15,16 @@ const AUTO_REFRESH_SECONDS = 5;
 export const lookOfCluster = (page: Page | undefined): Look =>
   !page || page.isOutdated ? 'unknown' : lookOf(page.verdict);
 
+const kindsOfSections: Partial<Record<Section, KindWithPaths>> = {
+  instances: 'instance',
+  storage: 'pool',
+  network: 'network',
+};
+
 function lookOfSection(page: Page | undefined, section: Section): Look {
   const parts = page?.verdict.parts.filter(({ part }) => sectionOfPart[part] === section) ?? [];
-  return worstLook(parts.map(lookOf));
+  const kind = kindsOfSections[section];
+  return kind && page?.states.hasCut(kind) ? 'broken' : worstLook(parts.map(lookOf));
 }
 
 interface LayoutProps {

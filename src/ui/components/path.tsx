@@ -1,8 +1,7 @@
-import type { Finding } from '../../checks/finding.ts';
-import { thingId } from '../../checks/things.ts';
-import { cutOf, type Path, type PathFaults, type Step, type StepKind, type StepState } from '../../model/paths/path.ts';
-import { type Page, usePage } from '../context.ts';
-import { isAbout, type Look, lookOf } from '../looks.ts';
+import { cutOf, type Path, type Step, type StepKind, type StepState } from '../../model/paths/path.ts';
+import { thingOf } from '../../model/things.ts';
+import type { Look } from '../../verdict/states/looks.ts';
+import { usePage } from '../context.ts';
 import { urlOf } from '../urls.ts';
 import { Card, Link, Mark, State } from './basics.tsx';
 
@@ -31,35 +30,6 @@ const stepLooks: Readonly<Record<StepState, Look>> = {
   unknown: 'unknown',
 };
 
-type Outage = Parameters<PathFaults['outage']>[0];
-
-/** Which findings of the state `broken` report each outage. */
-const outages: Readonly<Record<Outage, (finding: Finding, cephPool: string | undefined) => boolean>> = {
-  quorum: ({ check }) => check === 'CephQuorumLost',
-  writes: ({ affects = [], affectsAll = false, check, thing }, cephPool = '') =>
-    thing.startsWith('ceph.') &&
-    affectsAll &&
-    check !== 'CephQuorumLost' &&
-    (affects.length === 0 || affects.some((one) => one.thing === thingId('cephpool', cephPool))),
-  filesystem: ({ thing }) => thing.startsWith('filesystem.'),
-  routers: ({ check }) => check === 'VrrpMasterCount' || check === 'BgpRoutesNotInstalled',
-  providers: ({ check }) => check === 'BgpTransitLost' || check === 'BgpTransitWithoutRoutes',
-};
-
-/** Gives the model of paths the findings that it asks for. An accepted fault still cuts a path. */
-export function faultsForPaths({ findings }: Pick<Page, 'findings'>): PathFaults {
-  const broken = findings.filter(({ state }) => state === 'broken');
-  const worstFirst = [...broken, ...findings.filter(({ state }) => state === 'degraded')];
-  return {
-    about(kind, ...keys) {
-      const id = thingId(kind, ...keys);
-      // The address families of a port are its components. Those of a network are other members.
-      return worstFirst.find((finding) => (kind === 'nic' ? isAbout(finding, id) : finding.thing === id));
-    },
-    outage: (of, cephPool) => broken.find((finding) => outages[of](finding, cephPool)),
-  };
-}
-
 function StepBox({
   isBeyondCut,
   isCut,
@@ -69,11 +39,10 @@ function StepBox({
   readonly isCut: boolean;
   readonly isBeyondCut: boolean;
 }) {
-  const { findings } = usePage();
+  const { states } = usePage();
   const [title, pageOf] = kinds[step.kind];
   const url = pageOf(step.keys ?? []);
-  const absence = step.kind === 'server' && findings.find(({ thing }) => thing === thingId('server', step.name));
-  const isPlanned = absence && lookOf(absence) === 'maintenance';
+  const isPlanned = step.kind === 'server' && states.of(thingOf('server', step.name)) === 'maintenance';
   const look = isPlanned ? 'maintenance' : stepLooks[step.state];
   const content = (
     <>
@@ -86,7 +55,7 @@ function StepBox({
     </>
   );
   return (
-    <li class={`${look}${isCut ? ' cut' : ''}${isBeyondCut ? ' beyond' : ''}`} title={step.fault}>
+    <li class={`${look}${isCut ? ' cut' : ''}${isBeyondCut ? ' beyond' : ''}`} title={step.fault?.text}>
       {url === '' ? <span>{content}</span> : <Link to={url}>{content}</Link>}
     </li>
   );
@@ -96,7 +65,8 @@ function summarize(path: Path) {
   const cut = cutOf(path);
   const weak = path.steps.find(({ state }) => state === 'degraded');
   const unknown = path.steps.find(({ state }) => state === 'unknown');
-  const describe = ({ fault, kind, name, status }: Step) => `the ${kinds[kind][0]}: ${fault ?? `${name}, ${status}`}`;
+  const describe = ({ fault, kind, name, status }: Step) =>
+    `the ${kinds[kind][0]}: ${fault?.text ?? `${name}, ${status}`}`;
   if (cut) return <State look="broken">Cut at {describe(cut)}</State>;
   if (path.steps.some(({ state }) => state === 'idle')) return <State look="off">Not in use</State>;
   if (weak) return <State look="degraded">Weak at {describe(weak)}</State>;

@@ -3,6 +3,7 @@ import { knownList } from '../../model/known-list.ts';
 import { lxdFacts } from '../../sources/lxd/facts.ts';
 import { HISTORY_MS, type HistoryScope, type Span } from '../../verdict/history.ts';
 import type { LogEntry } from '../../verdict/incident-log.ts';
+import { lookOf, rankOfLook } from '../../verdict/states/looks.ts';
 import { Card, Empty, Link, State, Time } from '../components/basics.tsx';
 import { timeAxis } from '../components/chart.tsx';
 import { stateColumn } from '../components/columns.tsx';
@@ -10,7 +11,7 @@ import { Filter, Heading } from '../components/heading.tsx';
 import { type Column, Table } from '../components/table.tsx';
 import type { Page, View } from '../context.ts';
 import { formatDuration, formatTime } from '../format.ts';
-import { lookOf, partNames, rankOfLook, wordOf } from '../looks.ts';
+import { partNames, wordOf } from '../looks.ts';
 import { urlOf } from '../urls.ts';
 
 interface Period extends Span {

@@ -1,21 +1,20 @@
+import type { Finding } from '../../checks/finding.ts';
 import { plural } from '../../checks/finding.ts';
-import { instanceId } from '../../checks/ids.ts';
-import { thingId } from '../../checks/things.ts';
 import { isRunning, viewCluster } from '../../model/cluster-view.ts';
 import { instanceName } from '../../model/index-of-instances.ts';
 import { pathsToDisks } from '../../model/paths/to-disks.ts';
 import { pathsToInternet } from '../../model/paths/to-internet.ts';
+import { instanceThing } from '../../model/things-of-facts.ts';
 import type { InstanceFacts } from '../../sources/lxd/facts.ts';
 import { Alerts } from '../components/alerts.tsx';
 import { Empty, Link } from '../components/basics.tsx';
 import { Chart, Charts, trafficLines } from '../components/chart.tsx';
 import { Faults } from '../components/findings.tsx';
 import { Filter, Heading, Ranges } from '../components/heading.tsx';
-import { faultsForPaths, Paths } from '../components/path.tsx';
+import { Paths } from '../components/path.tsx';
 import { searchWords, Table } from '../components/table.tsx';
 import type { Page, View } from '../context.ts';
 import { formatCount, formatDuration, formatValue } from '../format.ts';
-import { isAbout } from '../looks.ts';
 import {
   addressesOfInstance,
   hasWords,
@@ -54,7 +53,7 @@ export const instances: View = (page) => {
       >
         <Filter hint="Name or address" selections={selections.filter(({ values }) => values.length > 1)} />
       </Heading>
-      <Faults of={({ part, thing }) => part === 'instances' && !thing.startsWith('instance.')} />
+      <Faults of={({ part, subject }) => part === 'instances' && subject.kind !== 'instance'} />
       {rows.length === 0 && (
         <Empty>{all.length === 0 ? 'No source reports an instance.' : 'Nothing matches the filter.'}</Empty>
       )}
@@ -75,7 +74,8 @@ function describeInstance(page: Page, instance: InstanceFacts) {
     [word, uptime, ' on ', <Link to={urlOf('servers', member)}>{member}</Link>],
     evacuateOrigin !== undefined && evacuateOrigin !== member && `evacuated from ${evacuateOrigin}`,
     addressesOfInstance(instance).slice(0, 4).join(', '),
-    used !== undefined && size !== undefined && `disk ${formatValue('bytes', used)} of ${formatValue('bytes', size)}`,
+    used !== undefined &&
+      `disk ${formatValue('bytes', used)}${size === undefined ? '' : ` of ${formatValue('bytes', size)}`}`,
   ];
 }
 
@@ -116,8 +116,10 @@ export const instance: View = (page) => {
   );
   if (!found) return undefined;
   const { name, project } = found;
-  const id = instanceId(found);
-  const faults = faultsForPaths(page);
+  const isOwn = page.states.concerning(instanceThing(found));
+  const isOfProgram = ({ subject: { keys, kind } }: Finding) =>
+    (kind === 'program' || kind === 'dns') && keys[1] === project && keys[2] === name;
+  const faults = page.states.pathFaults;
   const programs = programRows(page).filter(({ service }) => service.name === name && service.project === project);
   const body = (
     <>
@@ -129,14 +131,7 @@ export const instance: View = (page) => {
       >
         <Ranges dashboard={{ kind: 'instance', variables: { project, name } }} />
       </Heading>
-      <Faults
-        of={(finding) =>
-          isAbout(finding, id) ||
-          isAbout(finding, thingId('nic', project, name)) ||
-          (finding.part === 'services' && finding.thing.endsWith(`.${project}.${name}`)) ||
-          finding.affects?.some(({ thing }) => thing === id) === true
-        }
-      />
+      <Faults of={(finding) => isOwn(finding) || isOfProgram(finding)} />
       <Alerts labels={{ project, name }} />
       <Paths title="Path to the internet" paths={pathsToInternet(facts, found, faults)} />
       <Paths title="Path to the disks" paths={pathsToDisks(facts, found, faults)} />

@@ -1,10 +1,11 @@
 import type { ComponentChildren } from 'preact';
 import { capitalized, enumerate } from '../../checks/finding.ts';
+import type { Look } from '../../verdict/states/looks.ts';
 import { Card, markedLine } from '../components/basics.tsx';
 import { Faults } from '../components/findings.tsx';
 import { Heading } from '../components/heading.tsx';
 import type { Page, View } from '../context.ts';
-import { type Look, partNames } from '../looks.ts';
+import { partNames } from '../looks.ts';
 import { RedundancyTables } from '../tables/redundancy.tsx';
 import { Targets } from '../tables/targets.tsx';
 

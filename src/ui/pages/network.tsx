@@ -1,14 +1,13 @@
 import { plural } from '../../checks/finding.ts';
-import { pathOfNetwork } from '../../model/paths/to-internet.ts';
+import { thingOf } from '../../model/things.ts';
 import { WHOLE } from '../../usage/measures.ts';
 import { Empty, Link } from '../components/basics.tsx';
 import { Chart, Charts, trafficLines } from '../components/chart.tsx';
 import { Faults } from '../components/findings.tsx';
 import { Filter, Heading, Ranges } from '../components/heading.tsx';
-import { faultsForPaths, Paths } from '../components/path.tsx';
+import { Paths } from '../components/path.tsx';
 import { Table } from '../components/table.tsx';
 import type { View } from '../context.ts';
-import { isAbout } from '../looks.ts';
 import { ovnItems } from '../rack/network-items.ts';
 import { virtualRouterItem } from '../rack/router-cards.ts';
 import { componentItem } from '../rack/switch-cards.ts';
@@ -32,7 +31,6 @@ import {
   networksOf,
   subnetsOf,
   textOfNetwork,
-  thingsOfNetwork,
 } from '../tables/network.tsx';
 import { Sensors, switchSensorRows } from '../tables/sensors.tsx';
 import { instanceUrl } from '../urls.ts';
@@ -83,15 +81,14 @@ export const network: View = (page) => {
     listeners.length > 0 && `listens on ${listeners.slice(0, 6).join(', ')}`,
     gateway && `${gateway.network} in OVN`,
   ];
-  const paths =
-    facts.kind === 'ovn' ? [{ name: id, steps: pathOfNetwork(page.facts, facts, faultsForPaths(page)) }] : [];
+  const thing = thingOf('network', facts.project, facts.name);
   const body = (
     <>
       <Heading look={status.look} title={facts.name} note={facts.project} facts={description}>
         <Ranges dashboard={gateway ? { kind: 'gateway', variables: { network: gateway.network } } : { kind: 'link' }} />
       </Heading>
-      <Faults of={(finding) => thingsOfNetwork(row).some((thing) => isAbout(finding, thing))} />
-      <Paths title="Path to the internet" paths={paths} />
+      <Faults of={page.states.concerning(thing)} />
+      <Paths title="Path to the internet" paths={page.states.pathsOf(thing)} />
       <Charts>
         <Chart title="Traffic of its instances" lines={trafficLines('network', id)} />
       </Charts>
@@ -112,13 +109,13 @@ export const router: View = (page) => {
     facts.daemons?.map(({ name, up }) => (up ? name : `${name} (down)`)).join(', '),
     namesake && !other && ['instance ', <Link to={instanceUrl(namesake.instance)}>{namesake.id}</Link>],
   ];
-  const virtualRouters = (facts.vrrp ?? []).map((one) => ({ item: virtualRouterItem(one, id, ''), member: '' }));
+  const virtualRouters = (facts.vrrp ?? []).map((one) => ({ item: virtualRouterItem(one, id), member: '' }));
   const body = (
     <>
       <Heading look={status.look} title={id} note="router" facts={description}>
         <Ranges dashboard={{ kind: 'router', variables: { router: id } }} />
       </Heading>
-      <Faults of={row.isAbout} />
+      <Faults of={page.states.concerning(row.thing)} />
       <Charts>
         <Chart
           title="Established sessions"
@@ -155,7 +152,7 @@ export const networkSwitch: View = (page) => {
       >
         <Ranges dashboard={{ kind: 'port', variables: { switch: id } }} />
       </Heading>
-      <Faults of={row.isAbout} />
+      <Faults of={page.states.concerning(row.thing)} />
       <Charts>
         {outer.map(({ id: portKey, port }) => (
           <Chart title={port.ifAlias || port.ifName} lines={trafficLines('port', portKey)} />

@@ -1,12 +1,11 @@
 import { capitalized } from '../../checks/finding.ts';
-import { thingId } from '../../checks/things.ts';
+import { thingId, thingOf } from '../../model/things.ts';
 import { Alerts } from '../components/alerts.tsx';
 import { Card, Empty, joined, Link, State } from '../components/basics.tsx';
 import { Faults } from '../components/findings.tsx';
 import { Heading } from '../components/heading.tsx';
 import { Reboot } from '../components/reboot.tsx';
 import type { Page, View } from '../context.ts';
-import { isAbout } from '../looks.ts';
 import { allItems, type Rack } from '../rack/item.ts';
 import { buildRack } from '../rack/model.ts';
 import { Legend, RackPicture } from '../rack/picture.tsx';
@@ -16,8 +15,15 @@ import { headline } from './overview.tsx';
 function findItem(rack: Rack, id: string) {
   const server = rack.servers.find(({ name }) => thingId('server', name) === id);
   if (server)
-    return { ...server, kind: 'server', name: `server ${server.name}`, member: server.name, variables: undefined };
-  const item = allItems(rack).find((candidate) => candidate.id === id);
+    return {
+      ...server,
+      thing: thingOf('server', server.name),
+      kind: 'server',
+      name: `server ${server.name}`,
+      member: server.name,
+      variables: undefined,
+    };
+  const item = allItems(rack).find((candidate) => candidate.thing.id === id);
   return item && { ...item, member: rack.servers.find(({ items }) => items.includes(item))?.name };
 }
 
@@ -27,13 +33,15 @@ const kindsWithPage = ['server', 'instance', 'osd', 'gateway'];
 function panel(page: Page, rack: Rack, id: string) {
   const item = findItem(rack, id);
   if (!item) return <Empty>There is no data for {id}.</Empty>;
-  const { details, kind, member, name, state, status, variables } = item;
+  const { details, kind, member, name, state, status, thing, variables } = item;
   const grafana = dashboardUrl(
     { kind, variables: variables ?? (member === undefined ? {} : { member }) },
     linksOf(page),
   );
   const aside = [
-    kindsWithPage.includes(kind) && <Link to={urlOfThing(page.facts, { thing: id, part: 'network' })}>Its page →</Link>,
+    kindsWithPage.includes(kind) && (
+      <Link to={urlOfThing(page.facts, { subject: thing, part: 'network' })}>Its page →</Link>
+    ),
     grafana && (
       <a href={grafana} rel="noreferrer">
         Grafana ↗
@@ -51,16 +59,16 @@ function panel(page: Page, rack: Rack, id: string) {
       <Card title={capitalized(name)} id="part" aside={aside}>
         <dl>{rows.map(([label, value]) => [<dt>{label}</dt>, <dd>{value}</dd>])}</dl>
       </Card>
-      <Faults of={(finding) => (kind === 'server' ? finding.member === member : isAbout(finding, id))} />
+      <Faults of={kind === 'server' ? (finding) => finding.member === member : page.states.concerning(thing)} />
       {member !== undefined && <Alerts labels={{ member }} />}
     </>
   );
 }
 
 export const rack: View = (page) => {
-  const { app, facts, query, verdict } = page;
+  const { app, query } = page;
   const [part, without] = [query.get('part'), query.get('without')];
-  const picture = buildRack(facts, verdict, app.assessment.serverMembers, part ?? '');
+  const picture = buildRack(page, app.assessment.serverMembers, part ?? '');
   const members = [...(page.reboots?.keys() ?? [])];
   const choices = members.map((name) => (
     <Link

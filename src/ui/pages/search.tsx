@@ -1,14 +1,19 @@
 import { plural } from '../../checks/finding.ts';
 import { faults } from '../../checks/index.ts';
 import { instanceName } from '../../model/index-of-instances.ts';
+import { thingOf } from '../../model/things.ts';
+import { sessionThing } from '../../model/things-of-facts.ts';
 import type { InstanceFacts } from '../../sources/lxd/facts.ts';
+import { isFine } from '../../verdict/states/looks.ts';
 import { Empty, Link, State } from '../components/basics.tsx';
 import type { Status } from '../components/columns.tsx';
 import { Filter, Heading } from '../components/heading.tsx';
 import { containsAll, searchWords } from '../components/table.tsx';
 import type { Page, View } from '../context.ts';
-import { isFine } from '../looks.ts';
+import { statusOfLook } from '../looks.ts';
 import { hardwareItems } from '../rack/hardware-items.ts';
+import { sessionStatus } from '../rack/router-cards.ts';
+import { portStatus } from '../rack/switch-cards.ts';
 import { portRows, routerRows, sessionRows, switchRows } from '../tables/devices.tsx';
 import { addressesOfInstance, hasWords, instanceStatus, listInstances } from '../tables/instances.tsx';
 import { linkRows, networkRows, textOfNetwork } from '../tables/network.tsx';
@@ -84,6 +89,7 @@ const listNetworks = (page: Page): readonly Match[] => [
       name: peer.description ?? peer.name,
       url,
       aliases: [peer.name],
+      status: { look: page.states.of(sessionThing(row.id, peer)), word: sessionStatus(peer) },
     }));
     return [
       {
@@ -98,11 +104,12 @@ const listNetworks = (page: Page): readonly Match[] => [
   }),
   ...switchRows(page).flatMap((row) => {
     const url = urlOf('switches', row.id);
-    const ports = portRows(page, row).map(({ port }) => ({
+    const ports = portRows(page, row).map(({ port, thing }) => ({
       kind: `port of ${row.id}`,
       name: port.ifName,
       url,
       aliases: [port.ifAlias],
+      status: { look: page.states.of(thing), word: portStatus(port) },
     }));
     return [{ kind: 'switch', name: row.id, url, status: row.status }, ...ports];
   }),
@@ -121,9 +128,19 @@ const listRest = (page: Page): readonly Match[] => [
     url: withQuery('services', { q: name }),
     status,
   })),
-  ...backendRows(page).map(({ name }) => ({ kind: 'backend', name, url: withQuery('services', { q: name }) })),
+  ...backendRows(page).map(({ name }) => ({
+    kind: 'backend',
+    name,
+    url: withQuery('services', { q: name }),
+    status: statusOfLook(page.states.of(thingOf('backend', name)), 'up'),
+  })),
   ...[...hardwareItems(page.facts)].flatMap(([member, items]) =>
-    items.map(({ kind, label }) => ({ kind: `${kind} of ${member}`, name: label, url: urlOf('servers', member) })),
+    items.map(({ kind, label, status, thing }) => ({
+      kind: `${kind} of ${member}`,
+      name: label,
+      url: urlOf('servers', member),
+      status: { look: page.states.of(thing), word: status },
+    })),
   ),
   ...faults.map(({ name }) => ({ kind: 'runbook', name, url: urlOf('runbooks', name) })),
 ];

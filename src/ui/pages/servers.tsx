@@ -96,7 +96,7 @@ export const server: View = (page) => {
   const { id: name } = row;
   // Fans and sensors with a reading are in the table of sensors.
   const components = (hardwareItems(page.facts).get(name) ?? []).filter(
-    ({ id, kind }) => kind === 'supply' || id.startsWith('part.'),
+    ({ thing }) => thing.kind === 'supply' || thing.kind === 'part',
   );
   const body = (
     <>

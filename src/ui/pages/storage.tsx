@@ -1,6 +1,6 @@
 import { plural } from '../../checks/finding.ts';
-import { thingId } from '../../checks/things.ts';
 import { mayHoldData } from '../../model/redundancy/ceph-pools.ts';
+import { thingOf } from '../../model/things.ts';
 import { WHOLE } from '../../usage/measures.ts';
 import { Empty, Link } from '../components/basics.tsx';
 import { Chart, Charts } from '../components/chart.tsx';
@@ -16,7 +16,6 @@ import {
   cephPoolColumns,
   cephPoolRows,
   describeCopies,
-  isOfPool,
   osdColumns,
   osdRows,
   poolColumns,
@@ -38,7 +37,7 @@ export const storage: View = (page) => {
         <Filter hint="Name" />
         <Ranges dashboard={{ kind: 'monitor' }} />
       </Heading>
-      <Faults of={({ part, thing }) => part === 'storage' || thing.startsWith('pool.')} />
+      <Faults of={({ part, subject }) => part === 'storage' || subject.kind === 'pool'} />
       {pools.length + osds.length === 0 && <Empty>No source reports a storage pool.</Empty>}
       <Table
         title="Storage pools"
@@ -117,7 +116,7 @@ export const pool: View = (page) => {
       <Heading look={status.look} title={facts.name} note="storage pool" facts={description}>
         <Ranges dashboard={{ kind: 'monitor' }} />
       </Heading>
-      <Faults of={(finding) => isOfPool(finding, facts.name) || finding.thing === thingId('cephpool', cephPool)} />
+      <Faults of={page.states.concerning(thingOf('pool', facts.name))} />
       <Charts>
         {usedCharts}
         {cephPoolCharts(cephPool)}
@@ -146,7 +145,7 @@ export const cephPool: View = (page) => {
       <Heading look={status.look} title={id} note="Ceph pool" facts={description}>
         <Ranges dashboard={{ kind: 'osd' }} />
       </Heading>
-      <Faults of={({ thing }) => thing === thingId('cephpool', id)} />
+      <Faults of={page.states.concerning(thingOf('cephpool', id))} />
       <Charts>
         <Chart title="Stored" lines={[['cephPoolStored', id]]} />
         {cephPoolCharts(id)}
@@ -176,7 +175,7 @@ export const osd: View = (page) => {
       <Heading look={status.look} title={`osd.${id}`} note={facts.deviceClass} facts={description}>
         <Ranges dashboard={{ kind: 'osd', variables: facts.deviceClass ? { device_class: facts.deviceClass } : {} }} />
       </Heading>
-      <Faults of={({ thing }) => thing === thingId('osd', id)} />
+      <Faults of={page.states.concerning(thingOf('osd', id))} />
       <Charts>
         <Chart title="Latency" lines={[['osdLatency', id]]} />
         <Chart title="Operations" lines={[['osdOperations', id]]} />

@@ -1,23 +1,25 @@
+import type { DatedFinding } from '../../checks/finding.ts';
 import { affectsState } from '../../checks/finding.ts';
 import type { FactsView } from '../../engine/insight.ts';
+import { opaqueThing } from '../../model/things.ts';
+import { lookOf, worstLook } from '../../verdict/states/looks.ts';
+import type { States } from '../../verdict/states/states.ts';
 import type { Verdict } from '../../verdict/verdict.ts';
-import { worstLook } from '../looks.ts';
 import type { Card, Item } from './item.ts';
 import { routerCards } from './router-cards.ts';
 import { serviceCards } from './service-card.ts';
-import type { AddState } from './states.ts';
 import { switchCards } from './switch-cards.ts';
 
 /** Cards for everything that is not part of a known server. `unplaced` are the items whose server is unknown. */
 export function buildCards(
   facts: FactsView,
   verdict: Verdict,
-  addState: AddState,
+  states: States,
   unplaced: readonly Item[],
 ): readonly Card[] {
-  const cards = [...switchCards(facts, addState), ...serviceCards(facts, addState), ...routerCards(facts, addState)];
+  const cards = [...switchCards(facts, states), ...serviceCards(facts, states), ...routerCards(facts, states)];
   const cardItems = cards.flatMap(({ rows }) => rows).flatMap(({ items }) => items);
-  const findings = clusterWideFindings(verdict, cardItems);
+  const findings = clusterWideFindings(verdict, new Set(cardItems.flatMap(({ thing }) => states.findingsOf(thing))));
   return [...cardIfNotEmpty('whole cluster', findings), ...cards, ...cardIfNotEmpty('server unknown', unplaced)];
 }
 
@@ -30,13 +32,24 @@ function cardIfNotEmpty(title: string, items: readonly Item[]): readonly Card[] 
 const MAX_LABEL_LENGTH = 50;
 
 /** Active findings that belong to no member and that no card shows, such as a database with a split brain. */
-const clusterWideFindings = ({ parts }: Verdict, cardItems: readonly Item[]): readonly Item[] =>
+const clusterWideFindings = ({ parts }: Verdict, shown: ReadonlySet<DatedFinding>): readonly Item[] =>
   parts
     .flatMap(({ findings }) => findings.filter(affectsState))
     .filter(({ member, part }) => member === undefined && part !== 'watching')
-    .filter(({ thing }) => !cardItems.some(({ id }) => thing === id || thing.startsWith(`${id}.`)))
-    .flatMap(({ key, part, state, text }) => {
+    .filter((finding) => !shown.has(finding))
+    .flatMap((finding) => {
+      const { key, part, state, text } = finding;
       if (state === 'info' || state === 'unknown') return [];
       const label = text.length > MAX_LABEL_LENGTH ? `${text.slice(0, MAX_LABEL_LENGTH - 1)}…` : text;
-      return [{ id: `finding.${key}`, kind: 'finding', label, name: text, state, status: part, details: [] }];
+      return [
+        {
+          thing: opaqueThing(`finding.${key}`),
+          kind: 'finding',
+          label,
+          name: text,
+          state: lookOf(finding),
+          status: part,
+          details: [],
+        },
+      ];
     });

@@ -1,4 +1,6 @@
-import type { Look } from '../looks.ts';
+import type { Thing } from '../../model/things.ts';
+import type { Look } from '../../verdict/states/looks.ts';
+import type { States } from '../../verdict/states/states.ts';
 
 /** Kinds of items in the rack diagram on the status page, in the order in which they are drawn. */
 export const itemKinds = [
@@ -31,8 +33,7 @@ export type ItemKind = (typeof itemKinds)[number];
 
 /** A clickable element of the rack diagram, such as an OSD or a fan. */
 export interface Item {
-  /** Equals the `thing` of findings about this item: `osd.5`, `supply.abydos.PS1`. */
-  readonly id: string;
+  readonly thing: Thing;
   readonly kind: ItemKind;
   /** Short text that is shown in the diagram. */
   readonly label: string;
@@ -64,15 +65,17 @@ export interface Server {
   readonly omittedInstances: number;
 }
 
-/** An item before `AddState` has derived its `state` from the verdict. */
+/** An item as the facts describe it. */
 export type StatelessItem = Omit<Item, 'state' | 'details'> & {
   /** Rows without a value are omitted. */
   readonly details?: readonly (readonly [label: string, value: string | undefined])[];
-  /** Id of the target that reports the item. If the target does not answer, the state of the item is unknown. */
-  readonly target: string;
-  /** It does not run. Without a finding, that is intended. */
-  readonly isOff?: boolean;
 };
+
+export const withState = (states: States, { details = [], ...item }: StatelessItem): Item => ({
+  ...item,
+  details: details.filter((row): row is readonly [string, string] => Boolean(row[1])),
+  state: states.of(item.thing),
+});
 
 /** A box beside the servers: a switch, a router, or services. */
 export interface Card {

@@ -1,28 +1,24 @@
-import { instanceId, linkId } from '../../checks/ids.ts';
-import { thingId } from '../../checks/things.ts';
 import type { FactsView } from '../../engine/insight.ts';
-import { isRunning } from '../../model/cluster-view.ts';
 import { instanceName } from '../../model/index-of-instances.ts';
 import { membersByName } from '../../model/index-of-members.ts';
 import { linksAndBonds } from '../../model/links.ts';
+import { thingOf } from '../../model/things.ts';
+import { instanceThing, linkThing } from '../../model/things-of-facts.ts';
 import { type InstanceFacts, type LinkFacts, lxdFacts } from '../../sources/lxd/facts.ts';
 import type { StatelessItem } from './item.ts';
 import type { PlacedItem } from './storage-items.ts';
 
-export const memberItems = (facts: FactsView, instances: readonly InstanceFacts[]): PlacedItem[] => {
-  const source = facts.of(lxdFacts)[0]?.source ?? lxdFacts.source;
-  return [
-    ...voterItems(facts, source),
-    ...listLinks(facts).map((link) => ({
-      member: link.member,
-      item: linkItem(link, thingId('target', source, link.member)),
-    })),
-    ...instances.map((instance) => ({
-      member: instance.member,
-      item: instanceItem(instance, thingId('target', source, 'instances')),
-    })),
-  ];
-};
+export const memberItems = (facts: FactsView, instances: readonly InstanceFacts[]): PlacedItem[] => [
+  ...voterItems(facts),
+  ...listLinks(facts).map((link) => ({
+    member: link.member,
+    item: linkItem(link),
+  })),
+  ...instances.map((instance) => ({
+    member: instance.member,
+    item: instanceItem(instance),
+  })),
+];
 
 /** Includes the last known links of members that do not answer. */
 export const listLinks = (facts: FactsView): readonly LinkFacts[] => [
@@ -32,18 +28,16 @@ export const listLinks = (facts: FactsView): readonly LinkFacts[] => [
     .flatMap(({ facts: { links = [], lowerBonds = [] }, up }) => (up ? [] : [...links, ...lowerBonds])),
 ];
 
-const voterItems = (facts: FactsView, source: string): PlacedItem[] =>
+const voterItems = (facts: FactsView): PlacedItem[] =>
   [...membersByName(facts).values()].flatMap(({ answers, name, roles }): PlacedItem[] => {
     const isLeader = roles.includes('database-leader');
     if (!isLeader && !roles.includes('database')) return [];
     const item: StatelessItem = {
-      id: thingId('voter', name),
+      thing: thingOf('voter', name),
       kind: 'voter',
       label: isLeader ? 'DB ★' : 'DB',
       name: `database voter ${name}`,
       status: answers ? (isLeader ? 'leader' : 'voter') : 'does not answer',
-      target: thingId('target', source, answers ? 'cluster' : name),
-      isOff: !answers,
     };
     return [{ member: name, item }];
   });
@@ -54,29 +48,26 @@ const bondSuffix = ({ bondLegs = 0, bondLegsUp }: LinkFacts): string =>
 export const linkStatus = (link: LinkFacts): string =>
   link.up === undefined ? 'carrier not verified' : link.up ? `up${bondSuffix(link)}` : 'down';
 
-function linkItem(link: LinkFacts, target: string): StatelessItem {
+function linkItem(link: LinkFacts): StatelessItem {
   const { device, member, role } = link;
   return {
-    id: linkId(link),
+    thing: linkThing(link),
     kind: 'link',
     label: `${device}${bondSuffix(link)}`,
     name: `link ${device} of ${member}`,
-    target,
     status: linkStatus(link),
     details: [['Role', role]],
   };
 }
 
-function instanceItem(instance: InstanceFacts, target: string): StatelessItem {
+function instanceItem(instance: InstanceFacts): StatelessItem {
   const { evacuateOrigin, kind, member, name, project, state } = instance;
   const isEvacuated = evacuateOrigin !== undefined && evacuateOrigin !== member;
   return {
-    id: instanceId(instance),
+    thing: instanceThing(instance),
     kind: 'instance',
     variables: { project, name },
-    target,
     label: isEvacuated ? `→ ${name}` : name,
-    isOff: !isRunning(instance),
     name: `instance ${instanceName(instance)}`,
     status: state,
     details: [

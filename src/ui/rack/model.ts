@@ -1,27 +1,32 @@
-import { instanceId } from '../../checks/ids.ts';
 import type { FactsView } from '../../engine/insight.ts';
 import { listAt } from '../../engine/list-at.ts';
 import { viewCluster } from '../../model/cluster-view.ts';
 import { hostsByMember, powerByMember } from '../../model/index-of-members.ts';
 import type { ServerMembers } from '../../model/survival/server-members.ts';
+import { thingOf } from '../../model/things.ts';
+import { instanceThing } from '../../model/things-of-facts.ts';
 import { bmcFacts } from '../../sources/bmc/facts.ts';
 import type { InstanceFacts } from '../../sources/lxd/facts.ts';
-import { findingsOf, type Verdict } from '../../verdict/verdict.ts';
+import { isFine } from '../../verdict/states/looks.ts';
+import type { States } from '../../verdict/states/states.ts';
+import type { Cluster } from '../context.ts';
 import { formatValue } from '../format.ts';
-import { indexLooks, lookOf, worstLook } from '../looks.ts';
 import { buildCards } from './cards.ts';
 import { hardwareItems } from './hardware-items.ts';
 import type { Item, Rack, Server } from './item.ts';
+import { withState } from './item.ts';
 import { memberItems } from './member-items.ts';
 import { gatewayItems, ovnItems } from './network-items.ts';
-import { createStateAdder } from './states.ts';
 import { storageItems } from './storage-items.ts';
 
 /** Builds the data of the rack diagram: one server with its items for each member, and cards for everything else. */
-export function buildRack(facts: FactsView, verdict: Verdict, serverMembers: ServerMembers, selected = ''): Rack {
-  const addState = createStateAdder(indexLooks(findingsOf(verdict)));
+export function buildRack(
+  { facts, states, verdict }: Pick<Cluster, 'facts' | 'states' | 'verdict'>,
+  serverMembers: ServerMembers,
+  selected = '',
+): Rack {
   const hardware = hardwareItems(facts);
-  const { drawn, omitted } = selectInstances(facts, verdict, selected);
+  const { drawn, omitted } = selectInstances(facts, states, selected);
   const placed = [
     ...storageItems(facts),
     ...memberItems(facts, drawn),
@@ -31,25 +36,26 @@ export function buildRack(facts: FactsView, verdict: Verdict, serverMembers: Ser
   const members = (viewCluster(facts).members ?? []).map(({ name }) => name);
   const names = [...new Set([...members, ...hardware.keys(), ...placed.map(({ member }) => member)])].filter(Boolean);
   const byMember = new Map<string, Item[]>();
-  for (const { member, item } of placed) listAt(byMember, member).push(addState(item));
+  for (const { member, item } of placed) listAt(byMember, member).push(withState(states, item));
   return {
     servers: names.toSorted().map((name) => ({
-      ...describeServer(name, facts, verdict),
-      items: [...(hardware.get(name) ?? []).map(addState), ...(byMember.get(name) ?? [])],
+      ...describeServer(name, facts, states),
+      items: [...(hardware.get(name) ?? []).map((item) => withState(states, item)), ...(byMember.get(name) ?? [])],
       omittedInstances: omitted.get(name) ?? 0,
     })),
-    cards: buildCards(facts, verdict, addState, byMember.get('') ?? []),
+    cards: buildCards(facts, verdict, states, byMember.get('') ?? []),
   };
 }
 
 const MAX_INSTANCES_PER_SERVER = 24;
 
 /** The first instances of each server, those with a fault before others, and the one with the selected id. */
-function selectInstances(facts: FactsView, verdict: Verdict, selected: string) {
+function selectInstances(facts: FactsView, states: States, selected: string) {
   const { instances = [] } = viewCluster(facts);
-  const things = new Set(findingsOf(verdict).flatMap(({ thing }) => (thing.startsWith('instance.') ? thing : [])));
-  const faulty = things.size === 0 ? [] : instances.filter((instance) => things.has(instanceId(instance)));
-  const wanted = instances.filter((instance) => selected.endsWith(instance.name) && selected === instanceId(instance));
+  const faulty = states.hasFaults ? instances.filter((instance) => !isFine(states.of(instanceThing(instance)))) : [];
+  const wanted = instances.filter(
+    (instance) => selected.endsWith(instance.name) && selected === instanceThing(instance).id,
+  );
   const drawn = new Set<InstanceFacts>();
   // By member: the number of its instances beyond the limit, which starts negative.
   const excess = new Map<string, number>();
@@ -64,15 +70,13 @@ function selectInstances(facts: FactsView, verdict: Verdict, selected: string) {
   return { drawn: [...drawn], omitted: new Map([...excess].filter(([, count]) => count > 0)) };
 }
 
-function describeServer(name: string, facts: FactsView, verdict: Verdict): Omit<Server, 'items' | 'omittedInstances'> {
-  const ownFindings = verdict.parts
-    .flatMap(({ findings }) => findings)
-    .filter((finding) => finding.member === name && finding.state !== 'info');
+function describeServer(name: string, facts: FactsView, states: States): Omit<Server, 'items' | 'omittedInstances'> {
+  const thing = thingOf('server', name);
   const { members, reachable } = viewCluster(facts);
   const member = members?.find((candidate) => candidate.name === name);
   const host = reachable.get(name) === false ? undefined : hostsByMember(facts).get(name);
   const powered = powerByMember(facts).get(name);
-  const memberFinding = ownFindings.find(({ part }) => part === 'members');
+  const memberFinding = states.findingsOf(thing).find(({ part, state }) => part === 'members' && state !== 'info');
   const memoryRatio =
     host?.memoryUsedBytes !== undefined && host.memoryTotalBytes > 0
       ? host.memoryUsedBytes / host.memoryTotalBytes
@@ -81,7 +85,7 @@ function describeServer(name: string, facts: FactsView, verdict: Verdict): Omit<
   const airCelsius = bmc?.airCelsius;
   return {
     name,
-    state: worstLook(ownFindings.map(lookOf)),
+    state: states.of(thing),
     status: (memberFinding && withoutSubject(memberFinding.text, name)) ?? member?.status ?? 'not a member',
     powered,
     memoryRatio,

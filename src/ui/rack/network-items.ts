@@ -1,8 +1,8 @@
-import { thingId } from '../../checks/things.ts';
 import type { FactsView } from '../../engine/insight.ts';
 import { listAt } from '../../engine/list-at.ts';
 import { networkTitle } from '../../model/index-of-networks.ts';
 import { createMemberLookup, type ServerMembers } from '../../model/survival/server-members.ts';
+import { thingOf } from '../../model/things.ts';
 import {
   type DatabaseFacts,
   type DatabaseServerFacts,
@@ -15,22 +15,19 @@ import type { PlacedItem } from './storage-items.ts';
 /** The database servers and the tunnels. */
 export function ovnItems(facts: FactsView, serverMembers: ServerMembers): PlacedItem[] {
   const memberOf = createMemberLookup(facts, serverMembers);
-  return facts.of(ovnFacts).flatMap(({ facts: { databases = [], tunnels = [] }, target: name }) => {
-    const target = thingId('target', 'ovn', name);
-    return [
-      ...databases.flatMap((database) => databaseItems(database, memberOf, target)),
-      ...tunnelItems(tunnels, target),
-    ];
-  });
+  return facts
+    .of(ovnFacts)
+    .flatMap(({ facts: { databases = [], tunnels = [] } }) => [
+      ...databases.flatMap((database) => databaseItems(database, memberOf)),
+      ...tunnelItems(tunnels),
+    ]);
 }
 
 export const gatewayItems = (facts: FactsView): PlacedItem[] =>
   facts
     .of(ovnFacts)
-    .flatMap(({ facts: { gateways = [] }, target }) =>
-      gateways.map((gateway) =>
-        gatewayItem(gateway, networkTitle(facts, gateway.network), thingId('target', 'ovn', target)),
-      ),
+    .flatMap(({ facts: { gateways = [] } }) =>
+      gateways.map((gateway) => gatewayItem(gateway, networkTitle(facts, gateway.network))),
     );
 
 const databaseLabels = { northbound: 'NB', southbound: 'SB' } as const;
@@ -38,15 +35,13 @@ const databaseLabels = { northbound: 'NB', southbound: 'SB' } as const;
 const databaseItems = (
   { db, servers }: DatabaseFacts,
   memberOf: (server: string) => string | undefined,
-  target: string,
 ): PlacedItem[] =>
   servers.map((server) => ({
     member: memberOf(server.server) ?? '',
     item: {
-      id: thingId(db, server.server),
+      thing: thingOf(db, server.server),
       kind: db,
       name: `${db} database ${server.server}`,
-      target,
       label: `${databaseLabels[db]}${server.leader ? ' ★' : ''}`,
       status: databaseStatus(server),
       details: [['Server', server.server]],
@@ -59,14 +54,13 @@ function databaseStatus({ connected, leader, model, up }: DatabaseServerFacts): 
   return leader ? 'leader' : (model ?? 'up');
 }
 
-const gatewayItem = ({ active, network }: GatewayFacts, title: string, target: string): PlacedItem => ({
+const gatewayItem = ({ active, network }: GatewayFacts, title: string): PlacedItem => ({
   member: active?.member ?? '',
   item: {
-    id: thingId('gateway', network),
+    thing: thingOf('gateway', network),
     kind: 'gateway',
     variables: { network },
     name: `gateway of ${title}`,
-    target,
     label: `gw ${title}`,
     status: active ? `on ${active.member}` : 'not active on any member',
     details: [
@@ -77,7 +71,7 @@ const gatewayItem = ({ active, network }: GatewayFacts, title: string, target: s
 });
 
 /** One item for all tunnels of a member. Tunnels without BFD have no state and are left out. */
-function tunnelItems(tunnels: readonly TunnelFacts[], target: string): PlacedItem[] {
+function tunnelItems(tunnels: readonly TunnelFacts[]): PlacedItem[] {
   const byMember = new Map<string, TunnelFacts[]>();
   for (const tunnel of tunnels) if (tunnel.up !== undefined) listAt(byMember, tunnel.member).push(tunnel);
   return [...byMember].map(([member, memberTunnels]) => {
@@ -86,13 +80,12 @@ function tunnelItems(tunnels: readonly TunnelFacts[], target: string): PlacedIte
     return {
       member,
       item: {
-        id: thingId('tunnel', member),
+        thing: thingOf('tunnel', member),
         kind: 'tunnel',
         label: `tunnels ${upOfTotal}`,
         name: `tunnels of ${member}`,
         status: `${upOfTotal} up`,
         details: [['Unreachable peers', unreachable.join(', ')]],
-        target,
       },
     };
   });

@@ -1,6 +1,6 @@
+import { isFine, looks, rankOfLook } from '../../verdict/states/looks.ts';
 import { Link, Mark, State } from '../components/basics.tsx';
 import { formatValue } from '../format.ts';
-import { isFine, looks, rankOfLook } from '../looks.ts';
 import { itemUrl } from '../tables/items.tsx';
 import { urlOf, withQuery } from '../urls.ts';
 import type { Card, Item, ItemKind, ItemRow, Rack, Server } from './item.ts';
@@ -18,9 +18,9 @@ const serverRows: readonly (readonly [title: string, kinds: readonly ItemKind[]]
 /** Of a longer row, the items with a fault are drawn first. */
 const MAX_ITEMS = 32;
 
-const chip = ({ id, kind, label, name, state, status, usedRatio }: Item) => (
+const chip = ({ kind, label, name, state, status, thing, usedRatio }: Item) => (
   <li>
-    <Link to={itemUrl(id)} class={`item ${kind} ${state}`} title={`${name}: ${status}`}>
+    <Link to={itemUrl(thing)} class={`item ${kind} ${state}`} title={`${name}: ${status}`}>
       {state !== 'ok' && <Mark look={state} />}
       {label}
       {usedRatio !== undefined && (

@@ -1,32 +1,23 @@
-import { dnsId } from '../../checks/services/dns-servers.ts';
-import { programId } from '../../checks/services/programs.ts';
-import { thingId } from '../../checks/things.ts';
-import type { Service } from '../../config/services.ts';
-import type { FactsOf, FactsView, TargetFacts } from '../../engine/insight.ts';
+import type { FactsView, TargetFacts } from '../../engine/insight.ts';
 import { type Backend, backendsOf } from '../../model/backends.ts';
+import { listPrograms, programNames } from '../../model/programs.ts';
+import { thingOf } from '../../model/things.ts';
+import { dnsThing } from '../../model/things-of-facts.ts';
 import { type DnsFacts, dnsFacts } from '../../sources/dns/facts.ts';
-import { haproxyFacts } from '../../sources/haproxy/facts.ts';
-import { nsdFacts } from '../../sources/nsd/facts.ts';
-import { unboundFacts } from '../../sources/unbound/facts.ts';
-import { worstLook } from '../looks.ts';
+import { worstLook } from '../../verdict/states/looks.ts';
+import type { States } from '../../verdict/states/states.ts';
 import type { Card, ItemKind, StatelessItem } from './item.ts';
-import type { AddState } from './states.ts';
+import { withState } from './item.ts';
 
-export function serviceCards(facts: FactsView, addState: AddState): readonly Card[] {
+export function serviceCards(facts: FactsView, states: States): readonly Card[] {
   const rows = [
     { title: 'DNS', items: facts.of(dnsFacts).flatMap(dnsItem) },
-    {
-      title: 'DNS programs',
-      items: [
-        ...daemonItems(facts, unboundFacts, 'unbound', 'name-server'),
-        ...daemonItems(facts, nsdFacts, 'NSD', 'name-server'),
-      ],
-    },
-    { title: 'load balancers', items: daemonItems(facts, haproxyFacts, 'HAProxy', 'balancer') },
+    { title: 'DNS programs', items: programItems(facts, ['unbound', 'nsd'], 'name-server') },
+    { title: 'load balancers', items: programItems(facts, ['haproxy'], 'balancer') },
     { title: 'backends', items: backendsOf(facts).map(backendItem) },
   ]
     .filter(({ items }) => items.length > 0)
-    .map(({ items, title }) => ({ title, items: items.map(addState) }));
+    .map(({ items, title }) => ({ title, items: items.map((item) => withState(states, item)) }));
   if (rows.length === 0) return [];
   return [
     {
@@ -38,18 +29,17 @@ export function serviceCards(facts: FactsView, addState: AddState): readonly Car
   ];
 }
 
-function dnsItem({ facts: { server }, target }: TargetFacts<DnsFacts>): StatelessItem[] {
+function dnsItem({ facts: { server } }: TargetFacts<DnsFacts>): StatelessItem[] {
   if (!server) return [];
   const { hasAnswered, member, name, nsid, role } = server;
   return [
     {
-      id: dnsId(server),
+      thing: dnsThing(server),
       kind: 'dns',
       status: hasAnswered ? 'answers' : 'does not answer',
       variables: { name },
       label: `${name} ${role}`,
       name: `${role} DNS ${name}`,
-      target: thingId('target', 'dns', target),
       details: [
         ['Member', member],
         ['NSID', nsid],
@@ -58,38 +48,27 @@ function dnsItem({ facts: { server }, target }: TargetFacts<DnsFacts>): Stateles
   ];
 }
 
-const daemonItems = <F extends { readonly service: Service; readonly answers: boolean }>(
-  facts: FactsView,
-  source: FactsOf<F>,
-  program: string,
-  kind: ItemKind,
-): StatelessItem[] =>
-  facts.of(source).flatMap(({ facts: { answers, service }, target }) => {
-    if (!service) return [];
-    const { member, name } = service;
-    return [
-      {
-        id: programId(program, service),
-        kind,
-        status: answers === false ? 'does not answer' : 'answers',
-        label: `${program} ${name}`,
-        name: `${program} in ${name}`,
-        details: [['Member', member]],
-        variables: kind === 'name-server' ? { name } : {},
-        target: thingId('target', source.source, target),
-      },
-    ];
-  });
+const programItems = (facts: FactsView, sources: readonly string[], kind: ItemKind): StatelessItem[] =>
+  listPrograms(facts)
+    .filter(({ source }) => sources.includes(source))
+    .map(({ answers, service: { member, name }, source, thing }) => ({
+      thing,
+      kind,
+      status: answers ? 'answers' : 'does not answer',
+      label: `${programNames[source]} ${name}`,
+      name: `${programNames[source]} in ${name}`,
+      details: [['Member', member]],
+      variables: kind === 'name-server' ? { name } : {},
+    }));
 
 function backendItem({ name, proxy, servers }: Backend): StatelessItem {
   const upCount = servers.filter(({ isUp }) => isUp).length;
   const unusedServers = servers.filter(({ isUp }) => !isUp);
   const joinNames = (list: Backend['servers']) => list.map((server) => server.name).join(', ');
   return {
-    id: thingId('backend', name),
+    thing: thingOf('backend', name),
     kind: 'backend',
     name: `backend ${name}`,
-    target: '',
     variables: { proxy },
     label: `${name} ${upCount}/${servers.length}`,
     status: `${upCount} of ${servers.length} servers in use`,

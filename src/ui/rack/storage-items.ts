@@ -1,5 +1,5 @@
-import { thingId } from '../../checks/things.ts';
 import type { FactsView } from '../../engine/insight.ts';
+import { thingOf } from '../../model/things.ts';
 import { type CephFacts, type CephMonitorFacts, type CephOsdFacts, cephFacts } from '../../sources/ceph/facts.ts';
 import { formatValue } from '../format.ts';
 import type { StatelessItem } from './item.ts';
@@ -11,30 +11,28 @@ export interface PlacedItem {
 }
 
 export const storageItems = (facts: FactsView): PlacedItem[] =>
-  facts.of(cephFacts).flatMap(({ facts: { mdss = [], mgrs = [], mons, osds = [] }, target: name }) => {
-    const target = thingId('target', 'ceph', name);
-    return [
-      ...osds.map((osd) => ({ member: osd.member, item: osdItem(osd, target) })),
-      ...(mons?.mons ?? []).map((mon) => ({ member: mon.member, item: monitorItem(mon, target) })),
-      ...mgrs.map((mgr) => ({ member: mgr.member, item: managerItem(mgr, target) })),
-      ...mdss.map((mds) => ({ member: mds.member, item: mdsItem(mds, target) })),
-    ];
-  });
+  facts
+    .of(cephFacts)
+    .flatMap(({ facts: { mdss = [], mgrs = [], mons, osds = [] } }) => [
+      ...osds.map((osd) => ({ member: osd.member, item: osdItem(osd) })),
+      ...(mons?.mons ?? []).map((mon) => ({ member: mon.member, item: monitorItem(mon) })),
+      ...mgrs.map((mgr) => ({ member: mgr.member, item: managerItem(mgr) })),
+      ...mdss.map((mds) => ({ member: mds.member, item: mdsItem(mds) })),
+    ]);
 
 export function osdStatus({ in: isIn, up }: CephOsdFacts): string {
   const status = up === undefined ? 'unknown' : up ? 'up' : 'down';
   return isIn === false ? `${status} and out` : status;
 }
 
-function osdItem(osd: CephOsdFacts, target: string): StatelessItem {
+function osdItem(osd: CephOsdFacts): StatelessItem {
   const { deviceClass, id, pgs, sizeBytes = 0, usedBytes } = osd;
   const fill = usedBytes === undefined || sizeBytes === 0 ? undefined : usedBytes / sizeBytes;
   return {
-    id: thingId('osd', id),
+    thing: thingOf('osd', id),
     kind: 'osd',
     label: id,
     name: `osd.${id}`,
-    target,
     variables: deviceClass === '' ? {} : { device_class: deviceClass },
     status: osdStatus(osd),
     ...(fill === undefined ? {} : { usedRatio: fill }),
@@ -46,15 +44,13 @@ function osdItem(osd: CephOsdFacts, target: string): StatelessItem {
   };
 }
 
-const monitorItem = ({ inQuorum, name, reachable }: CephMonitorFacts, target: string): StatelessItem => ({
-  id: thingId('mon', name),
+const monitorItem = ({ inQuorum, name, reachable }: CephMonitorFacts): StatelessItem => ({
+  thing: thingOf('mon', name),
   kind: 'monitor',
   variables: {},
   label: 'MON',
   name: `Ceph monitor ${name}`,
   status: monitorStatus(inQuorum, reachable),
-  // A monitor in quorum gets no target id, so that it stays `ok` even if the other Ceph data is stale.
-  target: inQuorum ? '' : target,
 });
 
 function monitorStatus(inQuorum: boolean | undefined, reachable: boolean | undefined): string {
@@ -63,23 +59,21 @@ function monitorStatus(inQuorum: boolean | undefined, reachable: boolean | undef
   return reachable === false ? 'in quorum, not reached' : 'in quorum';
 }
 
-const managerItem = ({ active, name }: CephFacts['mgrs'][number], target: string): StatelessItem => ({
-  id: thingId('mgr', name),
+const managerItem = ({ active, name }: CephFacts['mgrs'][number]): StatelessItem => ({
+  thing: thingOf('mgr', name),
   kind: 'manager',
   variables: {},
   label: active ? 'MGR ★' : 'MGR',
   name: `Ceph manager ${name}`,
   status: active === undefined ? 'unknown' : active ? 'active' : 'standby',
-  target,
 });
 
-const mdsItem = ({ filesystem, name, rank }: CephFacts['mdss'][number], target: string): StatelessItem => ({
-  id: thingId('mds', name),
+const mdsItem = ({ filesystem, name, rank }: CephFacts['mdss'][number]): StatelessItem => ({
+  thing: thingOf('mds', name),
   kind: 'mds',
   variables: {},
   label: rank === undefined ? 'MDS' : 'MDS ★',
   name: `MDS ${name}`,
   status: rank === undefined ? 'standby' : `rank ${rank}`,
-  target,
   details: [['File system', filesystem]],
 });

@@ -1,15 +1,15 @@
-import { portId, switchComponentId } from '../../checks/ids.ts';
-import { thingId } from '../../checks/things.ts';
 import type { FactsView } from '../../engine/insight.ts';
 import { listAt } from '../../engine/list-at.ts';
 import { type Cable, findCables } from '../../model/cables.ts';
+import { thingOf } from '../../model/things.ts';
+import { portThing, switchComponentThing } from '../../model/things-of-facts.ts';
 import { type SwitchFacts, type SwitchPortFacts, switchFacts } from '../../sources/switch/facts.ts';
-import { worstLook } from '../looks.ts';
+import type { States } from '../../verdict/states/states.ts';
 import type { Card, Item, ItemRow, StatelessItem } from './item.ts';
-import type { AddState } from './states.ts';
+import { withState } from './item.ts';
 
 /** A card for each switch with its power supplies, fans, and ports grouped by connected member. */
-export function switchCards(facts: FactsView, addState: AddState): readonly Card[] {
+export function switchCards(facts: FactsView, states: States): readonly Card[] {
   const switchesByTarget = new Map(facts.of(switchFacts).map((entry) => [entry.target, entry]));
   return facts.reachability(switchFacts).map(({ target, up }) => {
     const { lagPorts = [], components = [], ports = [] } = switchesByTarget.get(target)?.facts ?? {};
@@ -21,9 +21,9 @@ export function switchCards(facts: FactsView, addState: AddState): readonly Card
         title: 'power, fans and temperature',
         items: components
           .filter(({ health }) => health !== 'absent')
-          .map((component) => addState(componentItem(component, target))),
+          .map((component) => withState(states, componentItem(component, target))),
       },
-      ...portRows(ports, cables, (port) => addState(portItem(port, cables.get(port.ifName), target))),
+      ...portRows(ports, cables, (port) => withState(states, portItem(port, cables.get(port.ifName), target))),
     ];
     const lagNames = new Set(lagPorts.map(({ bundle }) => bundle));
     const physicalPorts = ports.filter(({ ifName }) => !lagNames.has(ifName));
@@ -32,7 +32,7 @@ export function switchCards(facts: FactsView, addState: AddState): readonly Card
       status: up
         ? `switch, ${physicalPorts.filter(({ isUp }) => isUp).length} of ${physicalPorts.length} ports up`
         : 'does not answer',
-      state: up ? worstLook(rows.flatMap((row) => row.items.map(({ state }) => state))) : 'unknown',
+      state: states.of(thingOf('switch', target)),
       rows,
     };
   });
@@ -41,14 +41,13 @@ export function switchCards(facts: FactsView, addState: AddState): readonly Card
 const componentNouns = { supply: 'power supply', fan: 'fan', temperature: 'sensor' } as const;
 
 export const componentItem = (component: SwitchFacts['components'][number], target: string): StatelessItem => ({
-  id: switchComponentId(target, component),
+  thing: switchComponentThing(target, component),
   kind: 'switch-component',
   details: [],
   variables: { switch: target },
   label: component.name,
   name: `${componentNouns[component.kind]} ${component.name} of ${target}`,
   status: component.health,
-  target: thingId('target', 'switch', target),
 });
 
 /** Leaves out unused ports, which are only counted at the top of the card. */
@@ -70,14 +69,12 @@ export const portStatus = ({ isEnabled, isUp }: SwitchPortFacts): string =>
   isUp ? 'up' : isEnabled ? 'no link' : 'disabled';
 
 const portItem = (port: SwitchPortFacts, cable: Cable | undefined, target: string): StatelessItem => ({
-  id: portId(target, port.ifName),
+  thing: portThing(target, port.ifName),
   kind: 'port',
   name: `port ${port.ifName} of ${target}`,
   variables: { switch: target },
-  target: thingId('target', 'switch', target),
   label: cable?.device || withoutMemberName(port.ifAlias, cable?.member) || port.ifName,
   status: portStatus(port),
-  isOff: !port.isUp,
   details: [
     ['Description', port.ifAlias || 'none'],
     ['Connected to', cable ? `${cable.device} ${cable.member}`.trim() : 'unknown'],

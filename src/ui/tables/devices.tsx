@@ -1,15 +1,15 @@
-import { affectsState, plural } from '../../checks/finding.ts';
-import { portId, sessionId } from '../../checks/ids.ts';
-import { thingId } from '../../checks/things.ts';
 import type { FactsOf } from '../../engine/insight.ts';
 import { type Cable, findCables } from '../../model/cables.ts';
+import type { Thing, ThingKind } from '../../model/things.ts';
+import { thingOf } from '../../model/things.ts';
+import { portThing, sessionThing } from '../../model/things-of-facts.ts';
 import { type FrrFacts, type FrrPeer, frrFacts } from '../../sources/frr/facts.ts';
 import { type SwitchFacts, type SwitchPortFacts, switchFacts } from '../../sources/switch/facts.ts';
 import { Link } from '../components/basics.tsx';
 import { countColumn, graphColumn, nameColumn, type Status, stateColumn, usageColumn } from '../components/columns.tsx';
 import type { Column } from '../components/table.tsx';
 import type { Page } from '../context.ts';
-import { isAbout, lookOf, worstLook } from '../looks.ts';
+import { countFaults } from '../looks.ts';
 import { sessionStatus } from '../rack/router-cards.ts';
 import { portStatus } from '../rack/switch-cards.ts';
 import { urlOf } from '../urls.ts';
@@ -22,32 +22,22 @@ export interface DeviceRow<Facts> {
   readonly facts: Partial<Facts>;
   readonly status: Status;
   readonly reason: string | undefined;
-  readonly isAbout: (finding: Page['findings'][number]) => boolean;
+  readonly thing: Thing;
 }
 
-function deviceRows<F extends object>(page: Page, source: FactsOf<F>, thingsOf: (name: string) => readonly string[]) {
+function deviceRows<F extends object>(page: Page, source: FactsOf<F>, kind: ThingKind) {
   return page.facts.reachability(source).map(({ target: id, up }): DeviceRow<F> => {
-    const things = [thingId('target', source.source, id), thingId('missing', source.source, id), ...thingsOf(id)];
-    const isOwn: DeviceRow<F>['isAbout'] = (finding) => things.some((thing) => isAbout(finding, thing));
-    const faults = page.findings.filter((finding) => isOwn(finding) && finding.state !== 'info');
-    const active = faults.filter(affectsState).length;
-    const look = worstLook([...faults.map(lookOf), up ? 'ok' : 'unknown']);
-    const count = active > 0 ? plural(active, 'fault') : plural(faults.length, 'accepted fault');
+    const thing = thingOf(kind, id);
     const facts = (up && page.facts.of(source).find(({ target }) => target === id)?.facts) || {};
     const reason = up ? undefined : 'does not answer';
-    return { id, facts, reason, isAbout: isOwn, status: { look, word: reason ?? (faults.length > 0 ? count : 'up') } };
+    const word = reason ?? countFaults(page.states.findingsOf(thing)) ?? 'up';
+    return { id, facts, reason, thing, status: { look: page.states.of(thing), word } };
   });
 }
 
-export const routerRows = (page: Page): readonly DeviceRow<FrrFacts>[] =>
-  deviceRows(page, frrFacts, (name) =>
-    (['daemon', 'session', 'bfd', 'route'] as const).map((kind) => thingId(kind, name)),
-  );
+export const routerRows = (page: Page): readonly DeviceRow<FrrFacts>[] => deviceRows(page, frrFacts, 'router');
 
-export const switchRows = (page: Page): readonly DeviceRow<SwitchFacts>[] =>
-  deviceRows(page, switchFacts, (name) =>
-    (['switch', 'port', 'supply', 'fan', 'temperature'] as const).map((kind) => thingId(kind, name)),
-  );
+export const switchRows = (page: Page): readonly DeviceRow<SwitchFacts>[] => deviceRows(page, switchFacts, 'switch');
 
 const countUp = <T,>(all: readonly T[] | undefined, isUp: (one: T) => boolean) =>
   all && all.length > 0 ? ([all.filter(isUp).length, all.length] as const) : undefined;
@@ -95,15 +85,9 @@ export interface SessionRow {
 export const sessionRows = ({ facts, id: router }: DeviceRow<FrrFacts>): readonly SessionRow[] =>
   (facts.peers ?? []).map((peer) => ({ id: `${router}/${peer.vrf}/${peer.name}`, router, peer }));
 
-/** Something that does not work and has no finding is switched off or unused. */
-const unlessIdle = (status: Status, works: boolean): Status =>
-  status.look === 'ok' && !works ? { ...status, look: 'off' } : status;
-
 export const sessionColumns = (page: Page): readonly Column<SessionRow>[] => [
   { title: 'Peer', value: ({ peer }) => peer.description ?? peer.hostname ?? peer.name },
-  stateColumn(({ peer, router }) =>
-    unlessIdle({ look: page.lookOf(sessionId(router, peer)), word: sessionStatus(peer) }, peer.established),
-  ),
+  stateColumn(({ peer, router }) => ({ look: page.states.of(sessionThing(router, peer)), word: sessionStatus(peer) })),
   { title: 'Address', kind: 'text', isExtra: true, value: ({ peer }) => peer.name },
   { title: 'VRF', kind: 'text', isExtra: true, value: ({ peer }) => (peer.vrf === 'default' ? undefined : peer.vrf) },
   { title: 'AS', kind: 'text', isExtra: true, value: ({ peer }) => peer.remoteAs },
@@ -115,7 +99,7 @@ export const sessionColumns = (page: Page): readonly Column<SessionRow>[] => [
 export interface PortRow {
   /** `SWITCH/PORT` */
   readonly id: string;
-  readonly thing: string;
+  readonly thing: Thing;
   readonly port: SwitchPortFacts;
   readonly cable: Cable | undefined;
   readonly reason: string | undefined;
@@ -131,7 +115,7 @@ export function portRows(
   return ports
     .map((port) => ({
       id: `${name}/${port.ifName}`,
-      thing: portId(name, port.ifName),
+      thing: portThing(name, port.ifName),
       port,
       cable: cables.get(port.ifName),
       reason: port.isUp ? undefined : portStatus(port),
@@ -141,7 +125,7 @@ export function portRows(
 
 export const portColumns = (page: Page): readonly Column<PortRow>[] => [
   { title: 'Port', value: ({ port }) => port.ifName },
-  stateColumn(({ port, thing }) => unlessIdle({ look: page.lookOf(thing), word: portStatus(port) }, port.isUp)),
+  stateColumn(({ port, thing }) => ({ look: page.states.of(thing), word: portStatus(port) })),
   { title: 'Description', kind: 'text', isExtra: true, value: ({ port }) => port.ifAlias || undefined },
   {
     title: 'Connected to',

@@ -1,8 +1,9 @@
-import { instanceId } from '../../checks/ids.ts';
-import { thingId } from '../../checks/things.ts';
+import { groupBy } from '../../engine/list-at.ts';
 import { hasKnownState, isRunning, viewCluster } from '../../model/cluster-view.ts';
 import { instanceName } from '../../model/index-of-instances.ts';
-import { type InstanceFacts, lxdFacts } from '../../sources/lxd/facts.ts';
+import { instanceThing } from '../../model/things-of-facts.ts';
+import type { InstanceFacts } from '../../sources/lxd/facts.ts';
+import { isFine } from '../../verdict/states/looks.ts';
 import {
   graphColumn,
   nameColumn,
@@ -14,7 +15,6 @@ import {
 } from '../components/columns.tsx';
 import { type Column, Table } from '../components/table.tsx';
 import { type Page, usePage } from '../context.ts';
-import { isFine } from '../looks.ts';
 import { instanceUrl } from '../urls.ts';
 
 export interface InstanceRow {
@@ -37,21 +37,18 @@ export const listInstances = ({ facts }: Page): readonly InstanceFacts[] => view
 /** The instances with a fault first, then by name. */
 export function instanceRows(page: Page, isWanted: (instance: InstanceFacts) => boolean): readonly InstanceRow[] {
   const rows = listInstances(page).filter(isWanted).sort(byName).map(toInstanceRow);
-  const faulty = new Set(
-    page.findings.flatMap(({ name, state, thing }) => (thing.startsWith('instance.') && state !== 'info' ? name : [])),
-  );
-  if (faulty.size === 0) return rows;
-  return [...rows.filter(({ id }) => faulty.has(id)), ...rows.filter(({ id }) => !faulty.has(id))];
+  if (!page.states.hasFaults) return rows;
+  const groups = groupBy(rows, ({ instance }) => isFine(page.states.of(instanceThing(instance))));
+  return [...(groups.get(false) ?? []), ...(groups.get(true) ?? [])];
 }
 
-export function instanceStatus({ facts, lookOf }: Page, instance: InstanceFacts): Status {
-  const list = thingId('target', facts.of(lxdFacts)[0]?.source ?? lxdFacts.source, 'instances');
-  const look = lookOf(instanceId(instance), list);
+export function instanceStatus({ facts, states }: Pick<Page, 'facts' | 'states'>, instance: InstanceFacts): Status {
+  const thing = instanceThing(instance);
+  const look = states.of(thing);
   if (look === 'unknown') return { look, word: 'unknown' };
-  if (!hasKnownState(instance, viewCluster(facts)))
-    return look === 'ok' ? { look: 'unknown', word: 'unknown' } : { look, word: 'down' };
-  if (isRunning(instance)) return { look, word: isFine(look) ? instance.state : 'has a fault' };
-  return { look: look === 'ok' ? 'off' : look, word: instance.state };
+  if (!hasKnownState(instance, viewCluster(facts))) return { look, word: 'down' };
+  if (isFine(look) || !isRunning(instance)) return { look, word: instance.state };
+  return { look, word: states.cutsOf(thing).length > 0 ? 'cut off' : 'has a fault' };
 }
 
 export const addressesOfInstance = ({ nics }: InstanceFacts): readonly string[] =>

@@ -1,12 +1,13 @@
 import { capitalized } from '../../checks/finding.ts';
+import type { Thing } from '../../model/things.ts';
 import { nameColumn, serverColumn, stateColumn } from '../components/columns.tsx';
 import { Table } from '../components/table.tsx';
 import { usePage } from '../context.ts';
-import { createStateAdder } from '../rack/states.ts';
+import { withState } from '../rack/item.ts';
 import type { PlacedItem } from '../rack/storage-items.ts';
 import { withQuery } from '../urls.ts';
 
-export const itemUrl = (id: string): string => withQuery('rack', { part: id });
+export const itemUrl = ({ id }: Thing): string => withQuery('rack', { part: id });
 
 /** Daemons and components that have a state, but no values. */
 export function ItemTable({
@@ -18,8 +19,8 @@ export function ItemTable({
   readonly title: string;
   readonly items: readonly PlacedItem[];
 }) {
-  const addState = createStateAdder(usePage().lookOf);
-  const rows = items.map(({ item, member }) => ({ ...addState(item), member }));
+  const { states } = usePage();
+  const rows = items.map(({ item, member }) => ({ ...withState(states, item), member }));
   return (
     <Table<(typeof rows)[number]>
       id={id}
@@ -27,7 +28,7 @@ export function ItemTable({
       rows={rows}
       textOf={({ member, name }) => `${name} ${member}`}
       columns={[
-        nameColumn(({ id: thing, name }) => ({ name: capitalized(name), url: itemUrl(thing) })),
+        nameColumn(({ name, thing }) => ({ name: capitalized(name), url: itemUrl(thing) })),
         stateColumn(({ state, status }) => ({ look: state, word: state === 'unknown' ? 'unknown' : status })),
         serverColumn(({ member }) => member),
       ]}

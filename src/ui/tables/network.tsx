@@ -1,13 +1,12 @@
-import { linkId } from '../../checks/ids.ts';
-import { thingId } from '../../checks/things.ts';
 import type { FactsView } from '../../engine/insight.ts';
-import { groupBy } from '../../engine/list-at.ts';
 import { viewCluster } from '../../model/cluster-view.ts';
-import { networkNames, networkProjectLookup, networksByName } from '../../model/index-of-networks.ts';
-import { currentList } from '../../model/known-list.ts';
+import { gatewaysByNetwork, networkProjectLookup, networksByName } from '../../model/index-of-networks.ts';
 import { oncePerView } from '../../model/once-per-view.ts';
+import { thingOf } from '../../model/things.ts';
+import { linkThing } from '../../model/things-of-facts.ts';
 import type { InstanceFacts, LinkFacts, NetworkFacts } from '../../sources/lxd/facts.ts';
-import { type GatewayFacts, ovnFacts } from '../../sources/ovn/facts.ts';
+import type { GatewayFacts } from '../../sources/ovn/facts.ts';
+import { isFine } from '../../verdict/states/looks.ts';
 import {
   graphColumn,
   nameColumn,
@@ -18,7 +17,7 @@ import {
 } from '../components/columns.tsx';
 import type { Column } from '../components/table.tsx';
 import type { Page } from '../context.ts';
-import { isFine, type Look, wordOf, worstLook } from '../looks.ts';
+import { wordOf } from '../looks.ts';
 import { linkStatus, listLinks } from '../rack/member-items.ts';
 import { urlOf } from '../urls.ts';
 
@@ -46,19 +45,10 @@ const instanceCounts = oncePerView((facts) => {
   return counts;
 });
 
-export const thingsOfNetwork = ({ gateway, network }: Pick<NetworkRow, 'gateway' | 'network'>): readonly string[] => [
-  thingId('network', network.project, network.name),
-  ...(gateway ? [thingId('gateway', gateway.network), thingId('network', gateway.network)] : []),
-];
-
-export function networkRows({ facts, lookOf }: Page): readonly NetworkRow[] {
-  const gateways = groupBy(currentList(facts, ovnFacts, 'gateways'), ({ network }) => {
-    const names = networkNames(facts).get(network);
-    return names && `${names.project}/${names.lxdNetwork}`;
-  });
+export function networkRows({ facts, states }: Page): readonly NetworkRow[] {
   return [...networksByName(facts)].map(([id, network]) => {
-    const gateway = gateways.get(id)?.[0];
-    const look: Look = worstLook(thingsOfNetwork({ gateway, network }).map((thing) => lookOf(thing)));
+    const gateway = gatewaysByNetwork(facts).get(id);
+    const look = states.of(thingOf('network', network.project, network.name));
     return {
       id,
       network,
@@ -106,14 +96,11 @@ export interface LinkRow {
   readonly reason?: undefined;
 }
 
-export function linkRows({ facts, lookOf }: Page): readonly LinkRow[] {
+export function linkRows({ facts, states }: Page): readonly LinkRow[] {
   const { reachable } = viewCluster(facts);
   return listLinks(facts).map((link) => {
-    const look = lookOf(linkId(link));
-    const status: Status =
-      reachable.get(link.member) === false
-        ? { look: 'unknown', word: 'unknown' }
-        : { look: look === 'ok' && link.up === undefined ? 'unknown' : look, word: linkStatus(link) };
+    const word = reachable.get(link.member) === false ? 'unknown' : linkStatus(link);
+    const status = { look: states.of(linkThing(link)), word };
     return { id: `${link.member}/${link.device}`, link, status };
   });
 }

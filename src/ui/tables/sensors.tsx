@@ -1,14 +1,14 @@
-import { fanId, sensorId } from '../../checks/hardware/servers.ts';
+import { fanThing, sensorThing } from '../../checks/hardware/servers.ts';
 import { groupBy } from '../../engine/list-at.ts';
 import { bmcFacts } from '../../sources/bmc/facts.ts';
 import type { SwitchFacts } from '../../sources/switch/facts.ts';
 import { listSamples } from '../../usage/samples.ts';
+import { isFine, rankOfLook } from '../../verdict/states/looks.ts';
 import { Bar, State } from '../components/basics.tsx';
 import { type Status, stateColumn } from '../components/columns.tsx';
 import { type Column, Table } from '../components/table.tsx';
 import type { Page } from '../context.ts';
 import { formatCount } from '../format.ts';
-import { isFine, rankOfLook } from '../looks.ts';
 
 const formatCelsius = (value: number) => `${Math.round(value)} °C`;
 
@@ -53,18 +53,18 @@ export function serverSensorRows(page: Page, member: string): readonly SensorRow
       const [lower, upper] = [Math.max(...limits('lower')), Math.min(...limits('upper'))].map((limit) =>
         Number.isFinite(limit) ? limit : undefined,
       );
-      const id = isFan
-        ? fanId({ bmc: bmc?.facts ?? {}, owner: member }, { name, number })
-        : sensorId(member, { name, number });
+      const thing = isFan
+        ? fanThing({ bmc: bmc?.facts ?? {}, owner: member }, { name, number })
+        : sensorThing(member, { name, number });
       const word = bmc?.facts.faultySensors?.find((one) => one.name === name && one.number === number)?.health;
-      const look = page.lookOf(id);
+      const look = page.states.of(thing);
       return {
         name,
         value,
         format,
         lower,
         upper,
-        status: { look: word && look === 'ok' ? 'info' : look, word: word ?? 'ok' },
+        status: { look, word: word ?? 'ok' },
       };
     }),
   );

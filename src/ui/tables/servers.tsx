@@ -1,16 +1,18 @@
-import { affectsState, plural } from '../../checks/finding.ts';
-import { thingId } from '../../checks/things.ts';
+import { plural } from '../../checks/finding.ts';
 import type { FactsView } from '../../engine/insight.ts';
 import { groupBy } from '../../engine/list-at.ts';
 import { isRunning, viewCluster } from '../../model/cluster-view.ts';
-import { apiHostOf, hostsByMember, membersByName, powerByMember } from '../../model/index-of-members.ts';
+import { apiHostOf, hostsByMember, membersByName } from '../../model/index-of-members.ts';
 import { knownList } from '../../model/known-list.ts';
 import { currentLinks } from '../../model/links.ts';
 import { oncePerView } from '../../model/once-per-view.ts';
+import { thingOf } from '../../model/things.ts';
 import { bmcFacts } from '../../sources/bmc/facts.ts';
 import { cephFacts } from '../../sources/ceph/facts.ts';
 import type { HostFacts } from '../../sources/lxd/facts.ts';
 import type { Preflight } from '../../verdict/preflight/preflight.ts';
+import type { Look } from '../../verdict/states/looks.ts';
+import { readServer } from '../../verdict/states/readings.ts';
 import { Link, State } from '../components/basics.tsx';
 import {
   countColumn,
@@ -24,7 +26,7 @@ import {
 import type { Column } from '../components/table.tsx';
 import { naturalKey } from '../components/table.tsx';
 import type { Page } from '../context.ts';
-import { type Look, lookOf, worstLook } from '../looks.ts';
+import { countFaults } from '../looks.ts';
 import { urlOf } from '../urls.ts';
 
 export interface ServerRow {
@@ -42,31 +44,18 @@ const serverNames = oncePerView((facts): readonly string[] => {
   return [...names].sort((a, b) => (naturalKey(a) < naturalKey(b) ? -1 : 1));
 });
 
-function plainStatus(facts: FactsView, name: string): Status {
-  const [member, isPowered] = [membersByName(facts).get(name), powerByMember(facts).get(name)];
-  if (isPowered === false) return { look: 'off', word: 'powered off' };
-  if (member?.status === 'offline') return { look: 'unknown', word: 'offline' };
-  if (member)
-    return member.answers ? { look: 'ok', word: member.status } : { look: 'unknown', word: 'does not answer' };
-  return isPowered ? { look: 'ok', word: 'powered on' } : { look: 'unknown', word: 'not read' };
-}
-
-function statusOf({ facts, findings }: Page, name: string): Status {
-  const plain = plainStatus(facts, name);
-  const own = findings.filter(({ member, part, state }) => member === name && state !== 'info' && part !== 'instances');
-  const isOfServer = ({ thing }: (typeof own)[number]) => thing === thingId('server', name);
-  const absence = own.filter(isOfServer);
-  if (absence.length > 0 && plain.word !== 'online') return { ...plain, look: worstLook(absence.map(lookOf)) };
-  const faults = own.filter((finding) => finding.cause === undefined || isOfServer(finding));
-  const active = faults.filter(affectsState);
-  if (active.length > 0) return { look: worstLook(active.map(lookOf)), word: plural(active.length, 'fault') };
-  return faults.length > 0 ? { look: 'accepted', word: plural(faults.length, 'accepted fault') } : plain;
+function statusOf({ facts, states }: Page, name: string): Status {
+  const server = thingOf('server', name);
+  const [look, { word }] = [states.of(server), readServer(facts, name)];
+  const faults = states.findingsOf(server).filter(({ state }) => state !== 'info');
+  const isAbsent = word !== 'online' && faults.some(({ thing }) => thing === server.id);
+  return { look, word: (!isAbsent && countFaults(faults)) || word };
 }
 
 export function serverRows(page: Page): readonly ServerRow[] {
   const hosts = hostsByMember(page.facts);
   return serverNames(page.facts).map((id) => {
-    const { look, word } = plainStatus(page.facts, id);
+    const { look, word } = readServer(page.facts, id);
     return { id, status: statusOf(page, id), reason: look === 'ok' ? undefined : word, host: hosts.get(id) };
   });
 }

@@ -1,27 +1,21 @@
-import { dnsId } from '../../checks/services/dns-servers.ts';
-import { programId } from '../../checks/services/programs.ts';
-import { thingId } from '../../checks/things.ts';
 import type { Service } from '../../config/services.ts';
 import { type Backend, backendsOf } from '../../model/backends.ts';
+import { listPrograms, programNames } from '../../model/programs.ts';
+import { thingOf } from '../../model/things.ts';
+import { dnsThing } from '../../model/things-of-facts.ts';
 import { dnsFacts } from '../../sources/dns/facts.ts';
-import { type ServiceSource, serviceSources, WHOLE } from '../../usage/measures.ts';
+import { serviceSources, WHOLE } from '../../usage/measures.ts';
 import { listSamples } from '../../usage/samples.ts';
+import type { Look } from '../../verdict/states/looks.ts';
+import { isFine } from '../../verdict/states/looks.ts';
 import { joined, Link, Name, State, showValue } from '../components/basics.tsx';
 import type { Line } from '../components/chart.tsx';
 import { countColumn, graphColumn, type Status, serverColumn, stateColumn } from '../components/columns.tsx';
 import type { Column } from '../components/table.tsx';
 import type { Page } from '../context.ts';
-import { isFine, type Look, worstLook } from '../looks.ts';
 import { instanceUrl } from '../urls.ts';
 import { listInstances } from './instances.tsx';
 import { snapshotOf } from './sensors.tsx';
-
-const programNames: Readonly<Record<ServiceSource, string>> = {
-  haproxy: 'HAProxy',
-  nginx: 'nginx',
-  unbound: 'unbound',
-  nsd: 'NSD',
-};
 
 export const requestLines: readonly Line[] = serviceSources.map((source) => [
   `${source}Requests`,
@@ -40,32 +34,22 @@ export interface ServiceRow {
 }
 
 function statusOf(look: Look, answers: boolean): Status {
-  if (!answers) return { look: look === 'ok' ? 'unknown' : look, word: 'does not answer' };
+  if (!answers) return { look, word: 'does not answer' };
   return { look, word: isFine(look) ? 'answers' : 'has a fault' };
 }
 
-/** nginx has no facts. Its target is named `PROJECT/NAME/MEMBER`, without the parts that are not configured. */
-function serviceOfTarget(target: string): Service {
-  const [first = '', name, member = ''] = target.split('/');
-  return name === undefined ? { project: '', name: first, member } : { project: first, name, member };
-}
-
-export const programRows = ({ facts, lookOf }: Page): readonly ServiceRow[] =>
-  serviceSources.flatMap((source) =>
-    facts.reachability({ source }).flatMap(({ target, up }) => {
-      const known = facts.of<{ service: Service; answers: boolean }>({ source }).find((one) => one.target === target);
-      const service = source === 'nginx' ? serviceOfTarget(target) : known?.facts.service;
-      if (!service) return [];
-      const kind = programNames[source];
-      const look = lookOf(programId(kind, service), thingId('target', source, target));
-      return { id: `${source}/${target}`, kind, service, status: statusOf(look, up && known?.facts.answers !== false) };
-    }),
-  );
+export const programRows = ({ facts, states }: Page): readonly ServiceRow[] =>
+  listPrograms(facts).map(({ answers, service, source, target, thing }) => ({
+    id: `${source}/${target}`,
+    kind: programNames[source],
+    service,
+    status: statusOf(states.of(thing), answers),
+  }));
 
 export const dnsRows = (page: Page): readonly ServiceRow[] =>
   page.facts.of(dnsFacts).flatMap(({ facts: { server }, target }) => {
     if (!server) return [];
-    const look = page.lookOf(dnsId(server), thingId('target', 'dns', target));
+    const look = page.states.of(dnsThing(server));
     const times = listSamples(snapshotOf(page, 'dns', target), 'dns_response_seconds', []).map(({ value }) => value);
     const seconds = times.length === 0 ? undefined : Math.max(...times);
     return {
@@ -128,12 +112,11 @@ function listServers({ servers }: Backend) {
   return <span class="list">{joined([...names, servers.length > shown.length && '…'], ' ')}</span>;
 }
 
-export const backendColumns = ({ lookOf }: Page): readonly Column<Backend>[] => [
+export const backendColumns = ({ states }: Page): readonly Column<Backend>[] => [
   { title: 'Name', value: ({ name }) => name },
   stateColumn(({ name, servers }) => {
     const works = servers.some(({ isUp }) => isUp);
-    const look = worstLook([lookOf(thingId('backend', name)), works ? 'ok' : 'off']);
-    return { look: works || look !== 'ok' ? look : 'off', word: works ? 'up' : 'down' };
+    return { look: states.of(thingOf('backend', name)), word: works ? 'up' : 'down' };
   }),
   countColumn('In use', ({ servers }) => [servers.filter(({ isUp }) => isUp).length, servers.length], {}),
   { title: 'Servers', isExtra: true, value: ({ servers }) => servers[0]?.name, cell: listServers },

@@ -1,9 +1,11 @@
-import { thingId } from '../../checks/things.ts';
 import { groupBy } from '../../engine/list-at.ts';
 import { knownList } from '../../model/known-list.ts';
-import { isFresh, poolRedundancies } from '../../model/redundancy/ceph-pools.ts';
+import { poolRedundancies } from '../../model/redundancy/ceph-pools.ts';
+import { thingOf } from '../../model/things.ts';
 import { type CephOsdFacts, type CephPoolFacts, cephFacts } from '../../sources/ceph/facts.ts';
 import { lxdFacts, type StoragePoolFacts } from '../../sources/lxd/facts.ts';
+import type { Look } from '../../verdict/states/looks.ts';
+import { isFine } from '../../verdict/states/looks.ts';
 import { State, showValue } from '../components/basics.tsx';
 import {
   graphColumn,
@@ -16,14 +18,9 @@ import {
 } from '../components/columns.tsx';
 import type { Column } from '../components/table.tsx';
 import type { Page } from '../context.ts';
-import { isFine, type Look, wordOf, worstLook } from '../looks.ts';
+import { statusOfLook } from '../looks.ts';
 import { osdStatus } from '../rack/storage-items.ts';
 import { urlOf } from '../urls.ts';
-
-const statusOfLook = (look: Look, healthy: string): Status => ({
-  look,
-  word: isFine(look) ? healthy : wordOf(look).toLowerCase(),
-});
 
 export interface PoolRow {
   readonly pool: StoragePoolFacts;
@@ -38,7 +35,7 @@ export interface PoolRow {
 }
 
 export function poolRows(page: Page): readonly PoolRow[] {
-  const { facts, findings, lookOf, usage } = page;
+  const { facts, states, usage } = page;
   const idsByPool = groupBy(usage.ids('poolUsed'), (id) => id.split('/')[0]);
   return (knownList(facts, lxdFacts, 'pools') ?? []).map((pool) => {
     const ids = idsByPool.get(pool.name) ?? [];
@@ -46,16 +43,10 @@ export function poolRows(page: Page): readonly PoolRow[] {
     const ratioOf = ({ size, used }: (typeof sizes)[number]) => (used === undefined || !size ? -1 : used / size);
     const [fullest = { used: undefined, size: undefined }] = sizes.toSorted((a, b) => ratioOf(b) - ratioOf(a));
     const cephPool = pool.driver === 'ceph' ? (pool.cephPool ?? pool.name) : undefined;
-    const things = findings.filter((finding) => isOfPool(finding, pool.name)).map(({ thing }) => thing);
-    const look = worstLook([...things, thingId('cephpool', cephPool ?? '')].map((thing) => lookOf(thing)));
-    const status =
-      isFine(look) && fullest.used === undefined ? statusOfLook('unknown', '') : statusOfLook(look, 'available');
+    const status = statusOfLook(states.of(thingOf('pool', pool.name)), 'available');
     return { pool, ids, ...fullest, status, cephPool };
   });
 }
-
-export const isOfPool = ({ member, thing }: Page['findings'][number], name: string): boolean =>
-  thing === thingId('pool', name) || thing === thingId('pool', member ?? '', name);
 
 export const describePool = ({ ids, pool: { driver, shared } }: PoolRow): string =>
   shared || ids.length < 2 ? driver : `${driver}, fullest of ${ids.length} servers`;
@@ -119,11 +110,10 @@ interface CephRow<Facts> {
 export type CephPoolRow = CephRow<CephPoolFacts>;
 export type OsdRow = CephRow<CephOsdFacts>;
 
-export const cephPoolRows = ({ facts, lookOf }: Page): readonly CephPoolRow[] =>
-  facts.of(cephFacts).flatMap(({ facts: ceph, target }) =>
+export const cephPoolRows = ({ facts, states }: Page): readonly CephPoolRow[] =>
+  facts.of(cephFacts).flatMap(({ facts: ceph }) =>
     (ceph.pools ?? []).map((pool) => {
-      const look = lookOf(thingId('cephpool', pool.name), thingId('target', 'ceph', target));
-      const status = isFresh(ceph) || !isFine(look) ? statusOfLook(look, 'active') : statusOfLook('unknown', '');
+      const status = statusOfLook(states.of(thingOf('cephpool', pool.name)), 'active');
       return { id: pool.name, facts: pool, status };
     }),
   );
@@ -145,13 +135,12 @@ export const cephPoolColumns = (page: Page): readonly Column<CephPoolRow>[] => [
   spareColumn(page, ({ id }) => id),
 ];
 
-export const osdRows = ({ facts, lookOf }: Page): readonly OsdRow[] =>
-  facts.of(cephFacts).flatMap(({ facts: ceph, target }) =>
+export const osdRows = ({ facts, states }: Page): readonly OsdRow[] =>
+  facts.of(cephFacts).flatMap(({ facts: ceph }) =>
     (ceph.osds ?? []).map((osd) => {
-      const look = lookOf(thingId('osd', osd.id), thingId('target', 'ceph', target));
-      const isKnown = look !== 'unknown' && (isFresh(ceph) || !isFine(look));
-      const word = osd.up && !isFine(look) ? 'has a fault' : osdStatus(osd);
-      const status: Status = isKnown ? { look, word } : { look: 'unknown', word: 'unknown' };
+      const look = states.of(thingOf('osd', osd.id));
+      const word = osd.up && !isFine(look) && look !== 'maintenance' ? 'has a fault' : osdStatus(osd);
+      const status = { look, word: look === 'unknown' ? 'unknown' : word };
       return { id: osd.id, facts: osd, status, reason: osd.up ? undefined : word };
     }),
   );

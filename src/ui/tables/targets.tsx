@@ -2,11 +2,11 @@ import { plural } from '../../checks/finding.ts';
 import { groupBy } from '../../engine/list-at.ts';
 import { countSeries } from '../../engine/snapshot.ts';
 import type { TargetView } from '../../engine/target.ts';
+import { rankOfLook } from '../../verdict/states/looks.ts';
 import { showValue } from '../components/basics.tsx';
 import { type Status, stateColumn } from '../components/columns.tsx';
 import { type Column, Table } from '../components/table.tsx';
 import { formatCount, formatDuration } from '../format.ts';
-import { rankOfLook } from '../looks.ts';
 
 function statusOf({ isOutdated, lastCycle, up }: TargetView): Status {
   if (!lastCycle) return { look: 'unknown', word: 'not read yet' };

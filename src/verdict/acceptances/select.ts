@@ -1,4 +1,4 @@
-import type { Finding } from '../../checks/finding.ts';
+import type { Finding, FindingId } from '../../checks/finding.ts';
 
 type Named = Pick<Finding, 'thing' | 'name'>;
 
@@ -28,7 +28,7 @@ export interface FaultQuery {
   readonly word: string;
 }
 
-export const findByQuery = <F extends Named & Pick<Finding, 'check'>>(
+export const findByQuery = <F extends Named & FindingId>(
   faults: readonly F[],
   { check, word }: FaultQuery,
 ): readonly F[] =>

@@ -1,5 +1,5 @@
 import type { HasSeen } from '../../engine/insight.ts';
-import type { Inventory, KnownThing, Thing, ThingId } from '../../model/inventories/things.ts';
+import type { Inventory, KnownThing, ListedName, ListedThing } from '../../model/inventories/things.ts';
 
 /** Selects things for `rackwatch accept` or a configuration entry. An omitted key matches any value. */
 export interface Pattern {
@@ -74,7 +74,7 @@ export class ThingMemory {
   }
 
   /** Learns the things of one kind and target. Known things that are in neither `things` nor `unread` are missing. */
-  learn(id: GroupId, things: readonly Thing[], nowMs: number, unread: Inventory['unread'] = []): void {
+  learn(id: GroupId, things: readonly ListedThing[], nowMs: number, unread: Inventory['unread'] = []): void {
     const { kind, source, target } = id;
     const group = this.#getOrCreateGroup(id);
     const present = new Map(things.map((thing) => [thing.name, thing]));
@@ -93,7 +93,7 @@ export class ThingMemory {
   /** Marks things not in `present` as missing. Those in `unread` are not missing, even if they were missing before. */
   #updateMissing(
     group: Group,
-    present: ReadonlyMap<string, Thing>,
+    present: ReadonlyMap<string, ListedThing>,
     unread: NonNullable<Inventory['unread']>,
     nowMs: number,
   ): void {
@@ -112,7 +112,7 @@ export class ThingMemory {
   }
 
   /** Forgets the predecessor of a new thing in the same slot, such as a drive of another model. */
-  #forgetPredecessor(group: Group, slot: string, present: ReadonlyMap<string, Thing>): void {
+  #forgetPredecessor(group: Group, slot: string, present: ReadonlyMap<string, ListedThing>): void {
     const isInSlot = (name: string) => name.endsWith(` (${slot})`);
     // Several IPMI sensors can have the same slot without replacing each other.
     if ([...present.keys()].filter(isInSlot).length > 1) return;
@@ -153,7 +153,7 @@ export class ThingMemory {
     ].filter((thing) => thing?.missingSinceMs !== undefined) as readonly KnownThing[];
   }
 
-  #find(thing: GroupId & ThingId): KnownThing | undefined {
+  #find(thing: GroupId & ListedName): KnownThing | undefined {
     return this.#groups.get(groupKey(thing))?.get(thing.name);
   }
 
@@ -166,7 +166,7 @@ export class ThingMemory {
 }
 
 /** A parent that is known stays known, even if the source no longer names it. */
-const isUpToDate = (known: KnownThing, { member, name, of: parent }: Thing): boolean =>
+const isUpToDate = (known: KnownThing, { member, name, of: parent }: ListedThing): boolean =>
   known.name === name &&
   known.missingSinceMs === undefined &&
   known.member === member &&

@@ -1,4 +1,3 @@
-import { thingId } from '../../checks/things.ts';
 import type { Service as Program } from '../../config/services.ts';
 import { groupBy } from '../../engine/list-at.ts';
 import { type Backend, backendsOf } from '../../model/backends.ts';
@@ -6,6 +5,7 @@ import { instancesByUuid } from '../../model/index-of-instances.ts';
 import { networkTitle } from '../../model/index-of-networks.ts';
 import { currentList } from '../../model/known-list.ts';
 import { type Host, hostOfInstance } from '../../model/survival/hosts.ts';
+import { thingId } from '../../model/things.ts';
 import { haproxyFacts } from '../../sources/haproxy/facts.ts';
 import { ovnFacts } from '../../sources/ovn/facts.ts';
 import type { Cluster } from './reboot.ts';

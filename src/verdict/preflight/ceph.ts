@@ -1,10 +1,10 @@
 import { enumerate, plural } from '../../checks/finding.ts';
-import { thingId } from '../../checks/things.ts';
 import { currentList } from '../../model/known-list.ts';
 import { monitorsOf } from '../../model/redundancy/ceph.ts';
 import { isFresh } from '../../model/redundancy/ceph-pools.ts';
 import { majorityOf } from '../../model/redundancy/row.ts';
 import type { Host } from '../../model/survival/hosts.ts';
+import { thingId } from '../../model/things.ts';
 import { type CephFacts, type CephOsdFacts, cephFacts } from '../../sources/ceph/facts.ts';
 import { type Cluster, fateOf, isHostDown, isOff, type Reboot } from './reboot.ts';
 import { already, type Outcome, unknown } from './result.ts';

@@ -1,10 +1,10 @@
 import type { WatchedTarget } from '../../checks/check.ts';
 import { enumerate } from '../../checks/finding.ts';
-import { thingId } from '../../checks/things.ts';
 import type { FactsView } from '../../engine/insight.ts';
 import { membersByName } from '../../model/index-of-members.ts';
 import { knownList } from '../../model/known-list.ts';
 import type { Layer } from '../../model/layers.ts';
+import { thingId } from '../../model/things.ts';
 import { frrFacts } from '../../sources/frr/facts.ts';
 import { lxdFacts } from '../../sources/lxd/facts.ts';
 import { ovnFacts } from '../../sources/ovn/facts.ts';
@@ -52,7 +52,7 @@ const unknownMembers = unknown({
 });
 
 function judgeLists({ facts, targets }: Cluster): readonly Outcome[] {
-  const common = { check: 'TargetSilent', thing: 'cluster' };
+  const common = { check: 'TargetSilent', thing: 'cluster' } as const;
   const unread = (['instances', 'pools', 'networks'] as const).filter((key) => !knownList(facts, lxdFacts, key));
   if (unread.length > 0) {
     const remedy = 'enable or repair the collectors instances, shared-storage and networks';
@@ -73,7 +73,7 @@ const hasFacts: Partial<Record<Layer['layer'], (facts: FactsView) => boolean>> =
 
 const judgeLayers = ({ facts, layers }: Cluster): readonly Outcome[] =>
   layers.flatMap(({ coverage, evidence, layer, source, title }) => {
-    const common = { check: 'TargetSilent', thing: thingId('target', layer) };
+    const common = { check: 'TargetSilent', thing: thingId('target', layer) } as const;
     if (coverage === 'read') {
       const remedy = `make sure that the source ${source} answers, and reads all of its databases and collectors`;
       return hasFacts[layer]?.(facts) === false

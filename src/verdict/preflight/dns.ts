@@ -1,6 +1,6 @@
-import { thingId } from '../../checks/things.ts';
 import { groupBy } from '../../engine/list-at.ts';
 import { type DnsServerFacts, dnsServers, isOutdated, servedSerials } from '../../model/dns.ts';
+import { thingId } from '../../model/things.ts';
 import { nsdFacts } from '../../sources/nsd/facts.ts';
 import { unboundFacts } from '../../sources/unbound/facts.ts';
 import type { Cluster } from './reboot.ts';

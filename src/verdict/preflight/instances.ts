@@ -1,12 +1,12 @@
 import { enumerate, plural } from '../../checks/finding.ts';
-import { instanceId } from '../../checks/ids.ts';
-import { thingId } from '../../checks/things.ts';
 import { instanceName, instancesByName } from '../../model/index-of-instances.ts';
 import { currentList } from '../../model/known-list.ts';
 import { oncePerView } from '../../model/once-per-view.ts';
 import { chassisBehind } from '../../model/redundancy/gateways.ts';
 import { type Destination, isPinnedToMember } from '../../model/survival/destinations.ts';
 import { memoryLosses } from '../../model/survival/memory.ts';
+import { thingId } from '../../model/things.ts';
+import { instanceThing } from '../../model/things-of-facts.ts';
 import { currentVswitches } from '../../model/uplinks.ts';
 import { lxdFacts } from '../../sources/lxd/facts.ts';
 import { MAX_CHANGE_DELAY_MS, ovnFacts } from '../../sources/ovn/facts.ts';
@@ -35,7 +35,7 @@ function judgeInstances(reboot: Reboot, judgeOvn: OvnJudge): readonly Outcome[] 
 }
 
 function judgeDestination({ instance, members, obstacle }: Destination): readonly Outcome[] {
-  const common = { check: 'InstanceDown', thing: instanceId(instance) };
+  const common = { check: 'InstanceDown', thing: instanceThing(instance).id } as const;
   const name = instanceName(instance);
   if (members === undefined) {
     const remedy = 'evacuate the member, and ask again';
@@ -129,7 +129,7 @@ function prepareOvn({ facts, nowMs }: Cluster): OvnJudge {
       thing: thingId('northd', 'active'),
       text: 'network changes are waiting for ovn-northd, which moving instances need',
       remedy: 'wait, or restart the active ovn-northd',
-    };
+    } as const;
     if (nowMs - northdStalledSinceMs > MAX_CHANGE_DELAY_MS) return [already(objection)];
     return hasChangesOfUnknownAge ? [unknown(objection)] : [];
   });

@@ -1,11 +1,11 @@
 import { plural } from '../../checks/finding.ts';
-import { thingId } from '../../checks/things.ts';
 import type { FactsView } from '../../engine/insight.ts';
 import { viewCluster } from '../../model/cluster-view.ts';
 import { type KnownMember, membersByName } from '../../model/index-of-members.ts';
 import { knownList } from '../../model/known-list.ts';
 import { reportedPhase } from '../../model/maintenance.ts';
 import { oncePerView } from '../../model/once-per-view.ts';
+import { thingId } from '../../model/things.ts';
 import { lxdFacts } from '../../sources/lxd/facts.ts';
 import { countRemaining, isOff, type Reboot } from './reboot.ts';
 import { already, holds, note, type Outcome, unknown } from './result.ts';
@@ -36,7 +36,7 @@ const listUnsettled = oncePerView((facts) =>
 function judgeMember(facts: FactsView, member: KnownMember): Unsettled | undefined {
   const { answers, name } = member;
   const phase = reportedPhase(member, viewCluster(facts));
-  const common = { check: 'MemberInMaintenance', thing: thingId('server', name), text: `${name} is ${phase}` };
+  const common = { check: 'MemberInMaintenance', thing: thingId('server', name), text: `${name} is ${phase}` } as const;
   if (phase === 'evacuating' || phase === 'restoring')
     return { name, isChanging: true, outcome: already({ ...common, remedy: 'wait until the operation has ended' }) };
   if (phase === 'evacuated')

@@ -1,6 +1,4 @@
 import { plural } from '../../checks/finding.ts';
-import { linkId } from '../../checks/ids.ts';
-import { thingId } from '../../checks/things.ts';
 import type { FactsView } from '../../engine/insight.ts';
 import { groupBy } from '../../engine/list-at.ts';
 import { networkTitle } from '../../model/index-of-networks.ts';
@@ -9,6 +7,8 @@ import { currentLinks } from '../../model/links.ts';
 import { meshLinks } from '../../model/mesh-links.ts';
 import { oncePerView } from '../../model/once-per-view.ts';
 import { gatewayRedundancies } from '../../model/redundancy/gateways.ts';
+import { thingId } from '../../model/things.ts';
+import { linkThing } from '../../model/things-of-facts.ts';
 import { ovnFacts } from '../../sources/ovn/facts.ts';
 import { type Cluster, countRemaining, type Reboot, runningMembers } from './reboot.ts';
 import { already, holds, type Outcome } from './result.ts';
@@ -56,7 +56,7 @@ export const listLinkRoles = ({ facts }: Cluster): readonly Service[] =>
       thing: thingId('redundancy', 'link', role),
       units: links.map((link) => ({
         name: `${link.device} of ${link.member}`,
-        thing: linkId(link),
+        thing: linkThing(link).id,
         host: { name: link.member, member: link.member },
         works: link.up,
       })),
@@ -106,11 +106,11 @@ function judgeTunnels({ facts, member: rebooted }: Reboot): readonly Outcome[] {
 }
 
 const meshEnds = oncePerView((facts) => {
-  const peers = new Map(meshLinks(facts).map((link) => [linkId(link), link.peerMember]));
+  const peers = new Map(meshLinks(facts).map((link) => [linkThing(link).id, link.peerMember]));
   const ends = currentLinks(facts)
     .filter(({ role }) => role === 'mesh')
     // A link with an unknown peer may lead to a remaining member.
-    .map((link) => ({ link, member: link.member, peer: peers.get(linkId(link)) ?? link.member, up: link.up }));
+    .map((link) => ({ link, member: link.member, peer: peers.get(linkThing(link).id) ?? link.member, up: link.up }));
   return indexEnds(facts, ends);
 });
 
@@ -120,7 +120,7 @@ function judgeMesh({ facts, member }: Reboot): readonly Outcome[] {
   return down.map(({ link }) =>
     already({
       check: 'MeshLinkDown',
-      thing: linkId(link),
+      thing: linkThing(link).id,
       text: `the mesh link ${link.device} of ${link.member} is down`,
       remedy: 'repair the link',
     }),

@@ -1,7 +1,7 @@
 import { enumerate, plural } from '../../checks/finding.ts';
-import { thingId } from '../../checks/things.ts';
 import { groupBy } from '../../engine/list-at.ts';
 import { mayHoldData } from '../../model/redundancy/ceph-pools.ts';
+import { thingId } from '../../model/things.ts';
 import type { CephPoolFacts } from '../../sources/ceph/facts.ts';
 import { currentCeph, type OsdUnit } from './ceph.ts';
 import { adviseOnLocation } from './judge-services.ts';
@@ -48,7 +48,7 @@ interface PoolLoss {
   readonly assumedMinSize: number | undefined;
 }
 
-const idOf = ({ name }: CephPoolFacts) => ({ check: 'CephPgsInactive', thing: thingId('cephpool', name) });
+const idOf = ({ name }: CephPoolFacts) => ({ check: 'CephPgsInactive', thing: thingId('cephpool', name) }) as const;
 
 function judgePool(reboot: Reboot, pool: PoolWithOsds, loss: PoolLoss): readonly Outcome[] {
   const { inactivePgs, name } = pool;

@@ -1,10 +1,10 @@
 import type { CheckInput } from '../../checks/check.ts';
-import { instanceId } from '../../checks/ids.ts';
-import { thingId } from '../../checks/things.ts';
 import { groupBy } from '../../engine/list-at.ts';
 import { isRunning } from '../../model/cluster-view.ts';
 import { homeMemberOf, instanceName, knownInstances } from '../../model/index-of-instances.ts';
 import { membersByName } from '../../model/index-of-members.ts';
+import { thingId } from '../../model/things.ts';
+import { instanceThing } from '../../model/things-of-facts.ts';
 import { causesFirst, findingsOf, type Verdict } from '../verdict.ts';
 import { listHaproxyServices, listOvnBalancers } from './balancers.ts';
 import { judgeCephState, listCephServices, listOsds } from './ceph.ts';
@@ -144,7 +144,7 @@ function prepareUnits({ cluster: { facts }, osds, services }: Inventory): (membe
         works: units.some(({ host, works }) => works && !isHostDown(facts, host)),
       })),
       ...(instances.get(member) ?? []).map((instance) => ({
-        thing: instanceId(instance),
+        thing: instanceThing(instance).id,
         works: instance.member === member && isRunning(instance),
       })),
     ];

@@ -1,10 +1,10 @@
 import { enumerate } from '../../checks/finding.ts';
-import { thingId } from '../../checks/things.ts';
 import { membersByName } from '../../model/index-of-members.ts';
 import { oncePerView } from '../../model/once-per-view.ts';
 import { databaseQuorum, knownDatabases, type ListedDatabase, unconfiguredMembers } from '../../model/ovn-voters.ts';
 import { isVoter, possibleVoters } from '../../model/redundancy/lxd.ts';
 import { majorityOf } from '../../model/redundancy/row.ts';
+import { thingId } from '../../model/things.ts';
 import { type Cluster, isOff, type Reboot } from './reboot.ts';
 import { note, type Outcome, unknown } from './result.ts';
 import type { Service, ServiceKind } from './service.ts';
@@ -85,7 +85,7 @@ export const judgeOvnMembers = ({ facts }: Cluster): readonly Outcome[] => known
 
 function judgeMembers(database: ListedDatabase): readonly Outcome[] {
   const { db, members, servers } = database;
-  const common = { check: 'OvnDatabaseNoQuorum', thing: thingId('database', db) };
+  const common = { check: 'OvnDatabaseNoQuorum', thing: thingId('database', db) } as const;
   const quorum = databaseQuorum(database);
   if (!quorum) {
     const remedy = `make sure that rackwatch reaches the servers, and not only relays, in sources.ovn.${db}`;

@@ -1,3 +1,4 @@
+import type { FaultName } from '../../engine/fault-names.ts';
 import type { Identity } from './identity.ts';
 
 /** Whether a member can be rebooted now, with the proof or the reasons against it. */
@@ -29,7 +30,7 @@ export interface Reason {
   readonly isUnknown: boolean;
   readonly text: string;
   /** Name of the alert whose runbook describes the fault. */
-  readonly check: string;
+  readonly check: FaultName;
   readonly thing: string;
   /** What would end the reason, such as `wait until Ceph has recovered`. */
   readonly remedy: string;
@@ -44,7 +45,7 @@ export interface Condition {
 export interface Note {
   readonly text: string;
   /** Set if the note is a finding. */
-  readonly check?: string;
+  readonly check?: FaultName;
   readonly thing?: string;
 }
 

@@ -1,17 +1,18 @@
 import { enumerate } from '../../checks/finding.ts';
-import { thingId } from '../../checks/things.ts';
+import type { FaultName } from '../../engine/fault-names.ts';
 import { groupBy } from '../../engine/list-at.ts';
 import { knownInstances } from '../../model/index-of-instances.ts';
 import { exchangedFamilies, servesRoute } from '../../model/redundancy/routing.ts';
 import { createPeerMemberLookup } from '../../model/survival/absences.ts';
 import { hostOfInstance } from '../../model/survival/hosts.ts';
 import { createMemberLookup } from '../../model/survival/server-members.ts';
+import { thingId } from '../../model/things.ts';
 import { virtualAddresses } from '../../model/vrrp.ts';
 import { type FrrPeer, frrFacts } from '../../sources/frr/facts.ts';
 import { type Cluster, isOff } from './reboot.ts';
 import type { Service, ServiceKind, Unit } from './service.ts';
 
-const kindOf = (services: string, units: string, check: string): ServiceKind => ({
+const kindOf = (services: string, units: string, check: FaultName): ServiceKind => ({
   kind: 'network',
   services,
   units,

@@ -1,3 +1,4 @@
+import type { FaultName } from '../../engine/fault-names.ts';
 import type { Host } from '../../model/survival/hosts.ts';
 import type { Condition } from './result.ts';
 
@@ -19,7 +20,7 @@ export interface ServiceKind {
   /** Plural noun for their units, such as `gateway chassis`. */
   readonly units: string;
   /** The alert that fires if such a service fails. */
-  readonly check: string;
+  readonly check: FaultName;
   /** Set if each unit has a host name or address of its own, so that a server runs at most one of unknown location. */
   readonly hasOnePerHost?: true;
   /** Set if instances cannot start without such a service, so that a reboot makes its outage worse. */

@@ -4,9 +4,9 @@ import { viewCluster } from '../../../src/model/cluster-view.ts';
 import { cutOf } from '../../../src/model/paths/path.ts';
 import { pathsToDisks } from '../../../src/model/paths/to-disks.ts';
 import { pathsToInternet } from '../../../src/model/paths/to-internet.ts';
-import { faultsForPaths } from '../../../src/ui/components/path.tsx';
 import { renderLive } from '../../../src/ui/render.tsx';
 import { views } from '../../../src/ui/routes.ts';
+import { States } from '../../../src/verdict/states/states.ts';
 import { findingsOf } from '../../../src/verdict/verdict.ts';
 import { runLast } from '../../support/labs/priority.ts';
 import { passTimeTo } from '../../support/scenarios/simulated-time.ts';
@@ -26,7 +26,7 @@ afterAll(() => demo?.close());
 
 /** The kinds of links at which any path is cut, each with "all" or "some" instances. */
 function listCuts(): readonly string[] {
-  const [facts, faults] = [demo.app.facts(), faultsForPaths({ findings: findingsOf(demo.app.verdict()) })];
+  const [facts, faults] = [demo.app.facts(), new States(demo.app.facts(), findingsOf(demo.app.verdict())).pathFaults];
   const cutsByInstance = (viewCluster(facts).instances ?? []).map((instance) =>
     [...pathsToInternet(facts, instance, faults), ...pathsToDisks(facts, instance, faults)].flatMap(
       (path) => cutOf(path)?.kind ?? [],

@@ -1,13 +1,13 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { scenarioGroups } from '../../../src/demo/scenarios/index.ts';
-import { isFine } from '../../../src/ui/looks.ts';
 import { allItems } from '../../../src/ui/rack/item.ts';
-import { buildRack } from '../../../src/ui/rack/model.ts';
+import { isFine } from '../../../src/verdict/states/looks.ts';
 import { runLast } from '../../support/labs/priority.ts';
 import type { Selection } from '../../support/labs/sample.ts';
 import { expectations, type PartStates } from '../../support/scenarios/expectations.ts';
 import { passTimeTo } from '../../support/scenarios/simulated-time.ts';
 import { type WatchedDemo, watchDemo } from '../../support/scenarios/watched-demo.ts';
+import { pictureOf } from '../../ui/render.ts';
 
 /** Minutes before each attempt. Some values are read every five minutes, and some checks wait or remember for longer. */
 const pausesForFault = [2, 6, 6];
@@ -32,7 +32,7 @@ async function readUntil(demo: WatchedDemo, expected: PartStates, pauses: readon
 
 /** Number of things in the picture of the rack that are not ok. */
 function countMarks({ app }: WatchedDemo): number {
-  const rack = buildRack(app.facts(), app.verdict(), app.assessment.serverMembers);
+  const rack = pictureOf(app.facts(), app.verdict(), app.assessment.serverMembers);
   return [...rack.servers, ...allItems(rack)].filter(({ state }) => !isFine(state)).length;
 }
 

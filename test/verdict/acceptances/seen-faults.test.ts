@@ -3,8 +3,8 @@ import { readFileSync, statSync, writeFileSync } from 'node:fs';
 import pino from 'pino';
 import { expect, test } from 'vitest';
 import type { WatchedTarget } from '../../../src/checks/check.ts';
-import type { DatedFinding } from '../../../src/checks/finding.ts';
 import { readSeenFaults, SeenFaults } from '../../../src/verdict/acceptances/seen-faults.ts';
+import { findingAbout } from '../../checks/findings.ts';
 import { temporaryFile } from '../../support/temporary.ts';
 
 const [MINUTE_MS, HOUR_MS] = [60_000, 3_600_000];
@@ -12,7 +12,7 @@ const [MINUTE_MS, HOUR_MS] = [60_000, 3_600_000];
 function serve(file = temporaryFile('state.json')) {
   const seen = new SeenFaults(pino({ level: 'silent' }));
   const update = (nowMs: number, things: readonly string[], isPending = false) => {
-    const findings = things.map((thing) => ({ check: 'Hot', thing, name: thing, state: 'broken' }) as DatedFinding);
+    const findings = things.map((thing) => findingAbout('Hot', thing, { state: 'broken' }));
     seen.update(file, { findings, nowMs, targets: [{ isPending } as WatchedTarget] }, ['box']);
     return readSeenFaults(file, nowMs);
   };

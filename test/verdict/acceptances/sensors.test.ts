@@ -1,11 +1,11 @@
 import { appendFileSync, copyFileSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { allItems } from '../../../src/ui/rack/item.ts';
-import { buildRack } from '../../../src/ui/rack/model.ts';
 import { findingsOf } from '../../../src/verdict/verdict.ts';
 import { runCommand } from '../../cli/run-command.ts';
 import { pathOf } from '../../released/releases.ts';
 import { temporaryFile } from '../../support/temporary.ts';
+import { pictureOf } from '../../ui/render.ts';
 import { start, viewsOf } from '../assessing.ts';
 import { watchRack } from '../watched-rack.ts';
 
@@ -44,7 +44,7 @@ test.each(['abydos', 'orilla'])('a hot CPU is reported behind an accepted fan of
   const criticalFans = sensorsOf(/^bmc_sensor_state\{.*"FAN3".*state="critical"\} 1$/gm);
   expect(criticalFans).toHaveLength(1);
   expect(sensorsOf(/^rackwatch_alert_accepted_info\{.*"BmcSensorCritical".*$/gm)).toEqual(criticalFans);
-  const marked = allItems(buildRack(app.facts(), app.verdict(), {})).filter(({ state }) => state !== 'ok');
+  const marked = allItems(pictureOf(app.facts(), app.verdict(), {})).filter(({ state }) => state !== 'ok');
   expect(marked.map(({ name, state }) => [name, state === 'accepted'])).toEqual([
     [`fan FAN3 of ${member}`, true],
     [`sensor CPU1 Temp of ${member}`, false],

@@ -4,15 +4,13 @@ import { type DatedFinding, findingKey } from '../../../src/checks/finding.ts';
 import { type Acceptance, covers } from '../../../src/verdict/acceptances/acceptance.ts';
 import { toAcceptances } from '../../../src/verdict/acceptances/files.ts';
 import { settle } from '../../../src/verdict/acceptances/settle.ts';
+import { findingAbout } from '../../checks/findings.ts';
 import { fakeProfile } from '../../support/fakes/profile.ts';
 
 const former = { check: 'Hot', thing: 'shared' };
 
-const fault = (thing: string, more: Partial<DatedFinding> = {}): DatedFinding => ({
-  ...{ check: 'Hot', thing, key: `Hot ${thing}`, name: `name of ${thing}`, text: '' },
-  ...{ part: 'hardware', state: 'degraded', sinceMs: 0 },
-  ...more,
-});
+const fault = (thing: string, more: Partial<DatedFinding> = {}): DatedFinding =>
+  findingAbout('Hot', thing, { name: `name of ${thing}`, ...more });
 const renamed = (thing: string, more: Partial<DatedFinding> = {}) => fault(thing, { formerId: former, ...more });
 
 const target = (name: string, more: Partial<WatchedTarget> = {}): WatchedTarget => ({

@@ -1,8 +1,34 @@
+/** Something that can have a fault: an OSD, an instance, a power supply. */
+export interface Thing {
+  readonly kind: ThingKind;
+  /** Its names in the monitored system, from the whole to the part: member and device, for example. */
+  readonly keys: readonly string[];
+  /** See `thingId`. */
+  readonly id: string;
+}
+
 /**
- * Returns the id that identifies a thing in findings, in metrics and on the status page. The id consists of the kind
- * and the thing's names in the monitored system, as in `osd.5` and `instance.default.www1`. It never changes.
+ * The id of a thing in findings, metrics and files, as in `osd.5` and `instance.default.www1`. It never changes. Print
+ * and compare it, but do not parse it: keys contain dots too.
  */
 export const thingId = (kind: ThingKind, ...keys: readonly string[]): string => [kind, ...keys].join('.');
+
+export const thingOf = (kind: ThingKind, ...keys: readonly string[]): Thing => ({
+  kind,
+  keys,
+  id: thingId(kind, ...keys),
+});
+
+export const partOf = (whole: Thing, ...keys: readonly string[]): Thing => thingOf(whole.kind, ...whole.keys, ...keys);
+
+/** The ids of the thing and of all that it is a part of. A thing without keys stands for all things of its kind. */
+export const idsOfWholes = ({ id, keys, kind }: Thing): readonly string[] => [
+  id,
+  ...keys.map((_, length) => thingId(kind, ...keys.slice(0, length))),
+];
+
+/** A thing of which only the id is known, as in the files of earlier releases. */
+export const opaqueThing = (id: string): Thing => ({ kind: 'opaque', keys: [], id });
 
 export type ThingKind =
   /** A member of the cluster, or another machine with a BMC. */
@@ -69,4 +95,5 @@ export type ThingKind =
   | 'backend'
   | 'redundancy'
   /** A thing that existed earlier or is configured, and is gone. */
-  | 'missing';
+  | 'missing'
+  | 'opaque';

@@ -1,0 +1,77 @@
+import type { FactsView } from '../../engine/insight.ts';
+import { instancesByName, knownInstances } from '../../model/index-of-instances.ts';
+import { gatewaysByNetwork, networksByName } from '../../model/index-of-networks.ts';
+import { knownList } from '../../model/known-list.ts';
+import type { Path, PathFaults } from '../../model/paths/path.ts';
+import { toPath } from '../../model/paths/path.ts';
+import { pathsToDisks, stepsInCeph } from '../../model/paths/to-disks.ts';
+import { pathsToInternet, stepsOfNetwork } from '../../model/paths/to-internet.ts';
+import type { Thing, ThingKind } from '../../model/things.ts';
+import { thingOf } from '../../model/things.ts';
+import { instanceThing } from '../../model/things-of-facts.ts';
+import { frrFacts } from '../../sources/frr/facts.ts';
+import { lxdFacts } from '../../sources/lxd/facts.ts';
+import { switchFacts } from '../../sources/switch/facts.ts';
+import { kindsOfRouter, kindsOfSwitch } from './readings.ts';
+
+const poolNamed = (facts: FactsView, name: string) =>
+  knownList(facts, lxdFacts, 'pools')?.find((pool) => pool.name === name);
+
+/** The things whose faults count as those of this one, including itself. */
+export function partsOfThing(facts: FactsView, thing: Thing): readonly Thing[] {
+  const { keys, kind } = thing;
+  const name = keys.join('/');
+  const ofDevice = (source: string, kinds: readonly ThingKind[]) => [
+    thingOf('target', source, name),
+    thingOf('missing', source, name),
+    ...kinds.map((part) => thingOf(part, name)),
+  ];
+  switch (kind) {
+    case 'instance':
+      return [thing, thingOf('nic', ...keys)];
+    case 'router':
+      return ofDevice(frrFacts.source, kindsOfRouter);
+    case 'switch':
+      return ofDevice(switchFacts.source, kindsOfSwitch);
+    case 'network': {
+      const { network } = gatewaysByNetwork(facts).get(name) ?? {};
+      return network === undefined ? [thing] : [thing, thingOf('gateway', network), thingOf('network', network)];
+    }
+    case 'pool': {
+      const { cephPool = name, driver } = poolNamed(facts, name) ?? {};
+      return [thingOf('pool'), ...(driver === 'ceph' ? [thingOf('cephpool', cephPool)] : [])];
+    }
+    default:
+      return [thing];
+  }
+}
+
+/** The paths to what a thing needs. */
+export function pathsOfThing(facts: FactsView, { keys, kind }: Thing, faults: PathFaults): readonly Path[] {
+  const name = keys.join('/');
+  switch (kind) {
+    case 'instance': {
+      const instance = instancesByName(facts).get(name);
+      return instance ? [...pathsToDisks(facts, instance, faults), ...pathsToInternet(facts, instance, faults)] : [];
+    }
+    case 'network': {
+      const network = networksByName(facts).get(name);
+      return network?.kind === 'ovn' ? [toPath(name, stepsOfNetwork(facts, network, faults), faults)] : [];
+    }
+    case 'pool':
+    case 'cephpool': {
+      const pool = kind === 'pool' ? poolNamed(facts, name) : { name, driver: 'ceph' };
+      return pool ? [toPath(name, stepsInCeph(facts, pool, faults), faults)] : [];
+    }
+    default:
+      return [];
+  }
+}
+
+export type KindWithPaths = 'instance' | 'network' | 'pool';
+
+export function listThings(facts: FactsView, kind: KindWithPaths): readonly Thing[] {
+  if (kind === 'instance') return knownInstances(facts)?.map(instanceThing) ?? [];
+  if (kind === 'pool') return knownList(facts, lxdFacts, 'pools')?.map(({ name }) => thingOf(kind, name)) ?? [];
+  return [...networksByName(facts).values()].map(({ name, project }) => thingOf(kind, project, name));
+}

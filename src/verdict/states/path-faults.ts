@@ -1,0 +1,64 @@
+import type { Finding } from '../../checks/finding.ts';
+import type { PathFaults, StepKind } from '../../model/paths/path.ts';
+import type { Thing, ThingKind } from '../../model/things.ts';
+import { thingId, thingOf } from '../../model/things.ts';
+
+type Outage = Parameters<PathFaults['outage']>[0];
+
+const isCephCheck = ({ subject: { keys, kind } }: Finding, name: string): boolean =>
+  kind === 'ceph' && keys[1] === name;
+
+/** A quota only stops the pool that has it. Other faults may include a pool whose name is unknown. */
+function stopsPool(finding: Finding, cephPool: string | undefined): boolean {
+  const { affects = [] } = finding;
+  if (affects.length === 0) return !isCephCheck(finding, 'MDS_READ_ONLY');
+  if (cephPool === undefined) return !isCephCheck(finding, 'POOL_FULL');
+  return affects.some(({ thing }) => thing === thingId('cephpool', cephPool));
+}
+
+/** Which findings of the state `broken` report each outage. */
+const outages: Readonly<Record<Outage, (finding: Finding, cephPool: string | undefined) => boolean>> = {
+  quorum: ({ check }) => check === 'CephQuorumLost',
+  writes: (finding, cephPool) =>
+    finding.subject.kind === 'ceph' &&
+    finding.affectsAll === true &&
+    finding.check !== 'CephQuorumLost' &&
+    stopsPool(finding, cephPool),
+  filesystem: (finding) => finding.subject.kind === 'filesystem' || isCephCheck(finding, 'MDS_READ_ONLY'),
+  routers: ({ check }) => check === 'VrrpMasterCount' || check === 'BgpRoutesNotInstalled',
+  providers: ({ check }) => check === 'BgpTransitLost' || check === 'BgpTransitWithoutRoutes',
+};
+
+/** The kinds of things whose findings report that a step is down. */
+const thingsOfSteps: Partial<Record<StepKind, readonly ThingKind[]>> = {
+  port: ['nic'],
+  network: ['network'],
+  tunnel: ['tunnel'],
+  gateway: ['gateway'],
+  uplink: ['gateway', 'link'],
+  route: ['prefix'],
+  cephPool: ['cephpool'],
+};
+
+/**
+ * Gives the model of paths the findings that it asks for. An accepted fault still cuts a path.
+ * @param findingsAbout returns the findings about a thing and its parts
+ */
+export function faultsForPaths(
+  findings: readonly Finding[],
+  findingsAbout: (thing: Thing) => readonly Finding[],
+): PathFaults {
+  const broken = findings.filter(({ state, subject }) => state === 'broken' && subject.kind !== 'instance');
+  const unsettled = new Set(findings.flatMap(({ isUnconfirmed, subject }) => (isUnconfirmed ? subject.kind : [])));
+  for (const { subject } of broken) unsettled.delete(subject.kind);
+  return {
+    about(kind, ...keys) {
+      const thing = thingOf(kind, ...keys);
+      // The address families of a port are its parts. Those of a network are other members.
+      const own = findingsAbout(thing).filter((finding) => kind === 'nic' || finding.thing === thing.id);
+      return own.find(({ state }) => state === 'broken') ?? own.find(({ state }) => state === 'degraded');
+    },
+    outage: (of, cephPool) => broken.find((finding) => outages[of](finding, cephPool)),
+    isSettling: (step) => thingsOfSteps[step]?.some((kind) => unsettled.has(kind)) ?? false,
+  };
+}

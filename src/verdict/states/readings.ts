@@ -1,0 +1,93 @@
+import type { FactsOf, FactsView } from '../../engine/insight.ts';
+import { backendsOf } from '../../model/backends.ts';
+import { hostsByMember, membersByName, powerByMember } from '../../model/index-of-members.ts';
+import { currentList, knownList } from '../../model/known-list.ts';
+import { linksAndBonds } from '../../model/links.ts';
+import { listPrograms } from '../../model/programs.ts';
+import { isFresh } from '../../model/redundancy/ceph-pools.ts';
+import type { Thing, ThingKind } from '../../model/things.ts';
+import { thingOf } from '../../model/things.ts';
+import { dnsThing, linkThing, portThing, sessionThing } from '../../model/things-of-facts.ts';
+import { bmcFacts } from '../../sources/bmc/facts.ts';
+import { cephFacts } from '../../sources/ceph/facts.ts';
+import { dnsFacts } from '../../sources/dns/facts.ts';
+import { frrFacts } from '../../sources/frr/facts.ts';
+import { lxdFacts } from '../../sources/lxd/facts.ts';
+import { ovnFacts } from '../../sources/ovn/facts.ts';
+import { switchFacts } from '../../sources/switch/facts.ts';
+import type { Usage } from '../../usage/usage.ts';
+import type { Look } from './looks.ts';
+/** Things without current data. Their parts have none either. */
+export function listUnread(facts: FactsView): readonly Thing[] {
+  const silent = <F extends object>(source: FactsOf<F>) => facts.of(source).filter(({ up }) => !up);
+  const namesOfSilent = (source: FactsOf<object>) =>
+    facts.reachability(source).flatMap(({ target, up }) => (up ? [] : target));
+  const all = (kinds: readonly ThingKind[], ...keys: string[]) => kinds.map((kind) => thingOf(kind, ...keys));
+  return [
+    ...namesOfSilent(lxdFacts).flatMap((target) => {
+      if (target === 'instances') return thingOf('instance');
+      return target === 'cluster' ? all(['voter', 'network']) : all(['voter', 'link'], target);
+    }),
+    ...linksAndBonds(facts).flatMap((link) => (link.up === undefined ? linkThing(link) : [])),
+    ...facts.of(cephFacts).flatMap(({ facts: ceph, up }) => {
+      if (up && isFresh(ceph)) return [];
+      // The monitors report their quorum themselves.
+      const monitors = (ceph.mons?.mons ?? []).flatMap(({ inQuorum, name }) => (inQuorum ? [] : thingOf('mon', name)));
+      return [...all(['osd', 'mgr', 'mds', 'cephpool']), ...monitors];
+    }),
+    ...silent(ovnFacts).flatMap(({ facts: { databases, tunnels = [] } }) => [
+      ...(databases ? all(['northbound', 'southbound', 'gateway']) : []),
+      ...tunnels.map(({ member }) => thingOf('tunnel', member)),
+    ]),
+    ...silent(bmcFacts).flatMap(({ facts: bmc, target }) =>
+      all(['supply', 'fan', 'sensor', 'part'], bmc.member || target),
+    ),
+    ...namesOfSilent(switchFacts).flatMap((target) => all(kindsOfSwitch, target)),
+    ...namesOfSilent(frrFacts).flatMap((target) => all(kindsOfRouter, target)),
+    ...(facts.of(frrFacts).some(({ up }) => up) ? [] : all(['vrrp'])),
+    ...silent(dnsFacts).flatMap(({ facts: { server } }) => (server ? dnsThing(server) : [])),
+    ...listPrograms(facts).flatMap(({ answers, thing }) => (answers ? [] : thing)),
+  ];
+}
+
+/** The kinds of things whose first key is the name of a router, or of a switch. */
+export const kindsOfRouter: readonly ThingKind[] = ['router', 'daemon', 'session', 'bfd', 'route'];
+export const kindsOfSwitch: readonly ThingKind[] = ['switch', 'port', 'supply', 'fan', 'temperature'];
+
+/** Things that are not in operation. Without a finding, that is intended. */
+export const listIdle = (facts: FactsView): readonly Thing[] => [
+  ...facts
+    .of(frrFacts)
+    .flatMap(({ facts: { peers = [] }, target }) =>
+      peers.flatMap((peer) => (peer.established ? [] : sessionThing(target, peer))),
+    ),
+  ...facts
+    .of(switchFacts)
+    .flatMap(({ facts: { ports = [] }, target }) =>
+      ports.flatMap(({ ifName, isUp }) => (isUp ? [] : portThing(target, ifName))),
+    ),
+  ...backendsOf(facts).flatMap(({ name, servers }) =>
+    servers.some(({ isUp }) => isUp) ? [] : thingOf('backend', name),
+  ),
+  ...currentList(facts, cephFacts, 'osds').flatMap(({ id, up }) => (up ? [] : thingOf('osd', id))),
+];
+
+/** What the cluster and its BMC say about a server. */
+export function readServer(facts: FactsView, name: string): { readonly look: Look; readonly word: string } {
+  const [member, isPowered] = [membersByName(facts).get(name), powerByMember(facts).get(name)];
+  if (isPowered === false) return { look: 'off', word: 'powered off' };
+  if (member?.status === 'offline') return { look: 'unknown', word: member.answers ? 'misses heartbeats' : 'offline' };
+  if (member)
+    return member.answers ? { look: 'ok', word: member.status } : { look: 'unknown', word: 'does not answer' };
+  return isPowered ? { look: 'ok', word: 'powered on' } : { look: 'unknown', word: 'not read' };
+}
+
+/** A pool that reports no usage is not known to work. */
+export function listUnmeasuredPools(facts: FactsView, usage: Usage): readonly Thing[] {
+  const members = [...hostsByMember(facts).keys(), ...membersByName(facts).keys()];
+  return (knownList(facts, lxdFacts, 'pools') ?? [])
+    .filter(({ name }) =>
+      [name, ...members.map((member) => `${name}/${member}`)].every((id) => usage.now('poolUsed', id) === undefined),
+    )
+    .map(({ name }) => thingOf('pool', name));
+}

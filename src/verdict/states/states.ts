@@ -1,0 +1,117 @@
+import type { DatedFinding } from '../../checks/finding.ts';
+import { indexByThing } from '../../checks/finding.ts';
+import type { FactsView } from '../../engine/insight.ts';
+import { hasKnownState, isRunning, viewCluster } from '../../model/cluster-view.ts';
+import { instancesByName } from '../../model/index-of-instances.ts';
+import type { Path, PathFaults, Step } from '../../model/paths/path.ts';
+import { cutOf } from '../../model/paths/path.ts';
+import type { Thing, ThingKind } from '../../model/things.ts';
+import { idsOfWholes } from '../../model/things.ts';
+import type { Look } from './looks.ts';
+import { lookOf, worstLook } from './looks.ts';
+import type { KindWithPaths } from './parts.ts';
+import { listThings, partsOfThing, pathsOfThing } from './parts.ts';
+import { faultsForPaths } from './path-faults.ts';
+import { listIdle, listUnread, readServer } from './readings.ts';
+/** The state of each thing after one run of the checks. All pages take it from here. */
+export class States {
+  readonly pathFaults: PathFaults;
+  readonly #facts: FactsView;
+  readonly #findings: readonly DatedFinding[];
+  readonly #about: (thing: Thing) => readonly DatedFinding[];
+  readonly #unread: ReadonlySet<string>;
+  readonly #idle: ReadonlySet<string>;
+  readonly #looks = new Map<string, Look>();
+  readonly #kindsWithCut = new Map<ThingKind, boolean>();
+
+  /** @param unmeasured further things without current data */
+  constructor(facts: FactsView, findings: readonly DatedFinding[], unmeasured: readonly Thing[] = []) {
+    this.#facts = facts;
+    this.#findings = findings.filter(({ state }) => state !== 'info');
+    this.#about = indexByThing(findings);
+    this.#unread = new Set([...listUnread(facts), ...unmeasured].map(({ id }) => id));
+    this.#idle = new Set(listIdle(facts).map(({ id }) => id));
+    this.pathFaults = faultsForPaths(findings, this.#about);
+  }
+
+  /** False if no thing can have a fault, which spares the pages of a large cluster the search for one. */
+  get hasFaults(): boolean {
+    return this.#findings.length > 0;
+  }
+
+  /**
+   * A thing has the worst look of the findings about it and its parts. It is `broken` if it is out of service, even if
+   * the cluster tolerates that, or if the path to something that it needs is cut.
+   */
+  of(thing: Thing): Look {
+    const look = this.#looks.get(thing.id) ?? this.#judge(thing);
+    this.#looks.set(thing.id, look);
+    return look;
+  }
+
+  /** The findings about a thing and its parts. */
+  findingsOf(thing: Thing): readonly DatedFinding[] {
+    if (thing.kind === 'server') return this.#ofServer(thing);
+    const all = partsOfThing(this.#facts, thing).flatMap(this.#about);
+    // The member of a local pool comes before its name.
+    return thing.kind === 'pool'
+      ? all.filter(({ subject }) => subject.kind !== 'pool' || subject.keys.at(-1) === thing.keys[0])
+      : all;
+  }
+
+  /** Returns a test for the findings behind the state of a thing: its own, and those that cut its paths. */
+  concerning(thing: Thing): (finding: DatedFinding) => boolean {
+    const findings = new Set([...this.findingsOf(thing), ...this.cutsOf(thing).map(({ fault }) => fault)]);
+    return (finding) => findings.has(finding) || finding.affects?.some((one) => one.thing === thing.id) === true;
+  }
+
+  pathsOf(thing: Thing): readonly Path[] {
+    return pathsOfThing(this.#facts, thing, this.pathFaults);
+  }
+
+  cutsOf(thing: Thing): readonly Step[] {
+    return this.pathsOf(thing).flatMap((path) => cutOf(path) ?? []);
+  }
+
+  /** Whether any thing of the kind is broken by a cut path. */
+  hasCut(kind: KindWithPaths): boolean {
+    const isCut = (thing: Thing) => this.of(thing) === 'broken' && this.cutsOf(thing).length > 0;
+    const hasCut = this.#kindsWithCut.get(kind) ?? (this.hasFaults && listThings(this.#facts, kind).some(isCut));
+    this.#kindsWithCut.set(kind, hasCut);
+    return hasCut;
+  }
+
+  #judge(thing: Thing): Look {
+    const faults = this.findingsOf(thing).filter(({ state }) => state !== 'info');
+    const isDown = (finding: DatedFinding) =>
+      finding.isOutOfService && finding.thing === thing.id && thing.kind !== 'server' && lookOf(finding) === 'degraded';
+    const reading = this.#read(thing);
+    const look =
+      faults.length === 0 ? reading : worstLook(faults.map((fault) => (isDown(fault) ? 'broken' : lookOf(fault))));
+    const isInUse = reading !== 'off' && !faults.some((fault) => fault.isMaintenance && fault.thing === thing.id);
+    const isAccepted = ({ fault }: Step) => (fault ? faults.some((own) => own === fault) : true) && look === 'accepted';
+    return isInUse && !this.cutsOf(thing).every(isAccepted) ? 'broken' : look;
+  }
+
+  /** The look of a thing without a fault. */
+  #read(thing: Thing): Look {
+    const facts = this.#facts;
+    if (idsOfWholes(thing).some((id) => this.#unread.has(id))) return 'unknown';
+    if (thing.kind === 'server') return readServer(facts, thing.keys.join()).look;
+    const instance = thing.kind === 'instance' ? instancesByName(facts).get(thing.keys.join('/')) : undefined;
+    if (!instance) return this.#idle.has(thing.id) ? 'off' : 'ok';
+    if (hasKnownState(instance, viewCluster(facts))) return isRunning(instance) ? 'ok' : 'off';
+    return instance.lastKnownState === 'stopped' ? 'off' : 'unknown';
+  }
+
+  /** Its absence, or else the faults that begin on it. Its instances have states of their own. */
+  #ofServer(server: Thing): readonly DatedFinding[] {
+    const own = this.#about(server);
+    if (own.some(({ isOutOfService, state }) => isOutOfService && state !== 'unknown')) return own;
+    const others = this.#findings.filter(
+      ({ cause, member, part, thing }) =>
+        member === server.keys[0] && !cause && part !== 'instances' && thing !== server.id,
+    );
+    return [...own, ...others];
+  }
+}
