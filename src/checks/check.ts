@@ -6,7 +6,8 @@ import { merge } from '../engine/merge.ts';
 import type { KnownThing } from '../model/inventories/things.ts';
 import type { Layer } from '../model/layers.ts';
 import type { Progress } from '../model/progress.ts';
-import type { RedundancyRow } from '../model/redundancy/row.ts';
+import type { ServiceRow } from '../model/services/rows.ts';
+import type { Services } from '../model/services.ts';
 import type { ServerMembers } from '../model/survival/server-members.ts';
 import { thingOf } from '../model/things.ts';
 import type { LxdFacts } from '../sources/lxd/facts.ts';
@@ -48,8 +49,9 @@ export interface CheckInput {
   /** The layers that the cluster uses, and whether a source reads them. */
   readonly layers: readonly Layer[];
   readonly progress: Progress;
-  /** Working, expected and required units of each redundant component. */
-  readonly rows: readonly RedundancyRow[];
+  readonly services: Services;
+  /** The rows of `services`. Empty if the insight `redundancy` is disabled. */
+  readonly rows: readonly ServiceRow[];
   /** Expected routes that are missing on a router. */
   readonly missingRoutes: readonly { readonly router: string; readonly prefix: string }[];
   /** Expected prefixes that no router has. */

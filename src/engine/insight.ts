@@ -52,6 +52,8 @@ export interface InsightInput<Config = unknown> {
   readonly hasSeen?: HasSeen | undefined;
   /** Configuration of the insight. Empty if the insight has no `configSchema`. */
   readonly config: Config;
+  /** The configurations of all enabled insights, by name. */
+  readonly configs?: Readonly<Record<string, unknown>>;
 }
 
 /** A pure function from the facts of several sources to samples. */

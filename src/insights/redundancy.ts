@@ -1,8 +1,9 @@
 import { z } from 'zod';
 import { defineInsight } from '../engine/insight.ts';
 import { gauge } from '../engine/metric.ts';
-import { components, toleratedFailures } from '../model/redundancy/row.ts';
-import { redundancyRows } from '../model/redundancy.ts';
+import { toleratedFailures } from '../model/services/rows.ts';
+import { components } from '../model/services/service.ts';
+import { configuredServices } from './services.ts';
 
 const labels = ['component', 'member', 'name'] as const;
 
@@ -50,8 +51,8 @@ export const redundancy = defineInsight({
   metrics: [current, expected, minimum, faultsTolerated],
   configSchema,
   derive(input) {
-    const { config, emit, facts } = input;
-    for (const row of redundancyRows(facts, input, config)) {
+    const { emit } = input;
+    for (const row of configuredServices(input).rows) {
       const rowLabels = { component: row.component, member: row.member ?? '', name: row.name ?? '' };
       emit(current, rowLabels, row.current);
       emit(expected, rowLabels, row.expected);

@@ -8,6 +8,7 @@ import { instancesWithoutDestination } from '../model/survival/destinations.ts';
 import type { Loss } from '../model/survival/loss.ts';
 import { osdLosses } from '../model/survival/storage.ts';
 import { listLosses } from '../model/survival.ts';
+import { configuredServices } from './services.ts';
 
 const memberLabels = ['member', 'resource', 'name'] as const;
 const osdLabels = ['osd', 'member', 'device_class'] as const;
@@ -88,7 +89,7 @@ export const survival = defineInsight({
   configSchema,
   derive(input) {
     const { config, emit, facts } = input;
-    for (const loss of listLosses(input, config)) emitLoss(emit, loss);
+    for (const loss of listLosses(facts, configuredServices(input), config.usable_ratio)) emitLoss(emit, loss);
     for (const { deviceClass, marginBytes, member, osd, survives } of osdLosses(facts, config.usable_ratio)) {
       const labels = { osd, member, device_class: deviceClass };
       emit(survivesOsd, labels, survives ? 1 : 0);

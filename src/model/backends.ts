@@ -4,12 +4,9 @@ import type { FactsView } from '../engine/insight.ts';
 import { groupBy } from '../engine/list-at.ts';
 import { type BackendServer, haproxyFacts } from '../sources/haproxy/facts.ts';
 import type { InstanceFacts } from '../sources/lxd/facts.ts';
-import { isRunning } from './cluster-view.ts';
 import { homeMemberOf, instanceName, instancesByAddress, instancesByName } from './index-of-instances.ts';
-import { isMemberDown } from './index-of-members.ts';
+import { seemsToRun } from './index-of-members.ts';
 import { oncePerView } from './once-per-view.ts';
-import type { RedundancyRow } from './redundancy/row.ts';
-import type { Loss } from './survival/loss.ts';
 
 /** A backend of one load balancer, or of several that share its servers. */
 export interface Backend {
@@ -37,7 +34,7 @@ interface CombinedServer {
   readonly member: string | undefined;
   /** Member to which its instance returns after an evacuation. */
   readonly homeMember: string | undefined;
-  /** Whether its instance is not running or is on a member that does not answer. */
+  /** Whether its instance is not running or is on a server that is down. */
   readonly isInstanceDown: boolean;
 }
 
@@ -134,7 +131,7 @@ function combine(facts: FactsView, project: string, states: readonly BackendServ
     instance,
     member: instance?.member,
     homeMember: instance && homeMemberOf(instance),
-    isInstanceDown: instance !== undefined && (!isRunning(instance) || isMemberDown(facts, instance.member)),
+    isInstanceDown: instance !== undefined && !seemsToRun(facts, instance),
     isUp: states.some(({ isUp }) => isUp),
     isAdminDown: states.every(({ isAdminDown }) => isAdminDown),
     isFailing: states.some(({ isAdminDown, isUp }) => !isUp && !isAdminDown),
@@ -156,32 +153,6 @@ function findInstance(facts: FactsView, project: string, { address, name }: Back
 /** Backends with more than one server. */
 export const redundantBackends = (facts: FactsView): readonly Backend[] =>
   backendsOf(facts).filter(({ servers }) => servers.length > 1);
-
-/**
- * Redundancy of each backend, which needs at least one server. `expected` excludes servers in maintenance, but is never
- * less than two.
- */
-export const backendRows = (facts: FactsView): readonly RedundancyRow[] =>
-  redundantBackends(facts).map(({ name, servers }) => ({
-    component: 'backend',
-    name,
-    current: servers.filter(({ isUp }) => isUp).length,
-    expected: Math.max(2, servers.filter(({ isAdminDown }) => !isAdminDown).length),
-    minimum: 1,
-  }));
-
-/** For each member that runs servers of a backend: whether the backend still has a server after losing the member. */
-export const backendLosses = (facts: FactsView): readonly Loss[] =>
-  redundantBackends(facts).flatMap(({ name, servers }) => {
-    const members = servers.filter(({ isUp }) => isUp).map(({ member }) => member);
-    return [...new Set(members)].flatMap((lostMember): Loss[] => {
-      if (lostMember === undefined) return [];
-      const remaining = members.filter((member) => member !== lostMember);
-      const survives = remaining.some((member) => member !== undefined);
-      // No result if all remaining servers are on unknown members, because they may be on the lost one.
-      return survives || remaining.length === 0 ? [{ member: lostMember, resource: 'backend', name, survives }] : [];
-    });
-  });
 
 interface ServersDown {
   readonly project: string;

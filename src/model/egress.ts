@@ -7,8 +7,8 @@ import { isMemberDown } from './index-of-members.ts';
 import { networkNames, networksByName } from './index-of-networks.ts';
 import { currentList } from './known-list.ts';
 import { oncePerView } from './once-per-view.ts';
-import { exchangedFamilies } from './redundancy/routing.ts';
 import { missingRoutesOf } from './routes.ts';
+import { exchangedFamilies } from './services/routing.ts';
 import { uplinkOf } from './uplinks.ts';
 
 /** Segments of the path from a network to the internet, in order. */

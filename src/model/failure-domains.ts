@@ -1,8 +1,8 @@
 import type { FactsView } from '../engine/insight.ts';
 import { type CephPoolFacts, cephFacts } from '../sources/ceph/facts.ts';
+import { copiesOf, mayHoldData } from './ceph-layout.ts';
 import { changeFacts, changeTargets } from './changed-facts.ts';
 import { oncePerView } from './once-per-view.ts';
-import { copiesOf, mayHoldData } from './redundancy/ceph-pools.ts';
 
 /**
  * Without a key for Ceph's monitors, the failure domain of a pool can be unknown. This then returns two variants of the

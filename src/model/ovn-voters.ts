@@ -1,6 +1,6 @@
 import type { FactsView } from '../engine/insight.ts';
 import { type DatabaseFacts, type OvnFacts, ovnFacts, type RaftMemberFacts } from '../sources/ovn/facts.ts';
-import { majorityOf, type Quorum } from './redundancy/row.ts';
+import { majorityOf } from './services/service.ts';
 import { hostOf } from './survival/server-members.ts';
 
 /** A database with the members that its RAFT cluster lists, which are only known with a control socket. */
@@ -26,13 +26,19 @@ export function unconfiguredMembers({ members = [], servers }: ListedDatabase): 
   return unmatched.toSorted((a, b) => rankOf(a) - rankOf(b)).slice(silentHosts.length);
 }
 
+interface Quorum {
+  readonly working: readonly string[];
+  readonly expected: number;
+  readonly majority: number;
+}
+
 /**
  * Counts the members that the cluster lists, or else the configured servers except relays, which have no vote. A
  * clustered database needs a majority, and a standalone database needs one server. If one server is connected to a
  * majority, the quorum exists, even if the other servers are unreachable for rackwatch or not configured. Returns
  * undefined if no server responds, because rackwatch itself may be disconnected.
  */
-export function databaseQuorum(database: ListedDatabase): (Quorum & { readonly majority: number }) | undefined {
+export function databaseQuorum(database: ListedDatabase): Quorum | undefined {
   const { members, servers } = database;
   const voters = servers.filter(({ model }) => model !== 'relay');
   if (!voters.some(({ up }) => up)) return undefined;
@@ -42,5 +48,5 @@ export function databaseQuorum(database: ListedDatabase): (Quorum & { readonly m
   const working = [...connected.map(({ server }) => server), ...others.map(({ address }) => address)];
   const expected = (members ?? voters).length;
   const majority = voters.some(({ model }) => model === 'standalone') ? 1 : majorityOf(expected);
-  return { working, expected, minimum: Math.min(majority, working.length || majority), majority };
+  return { working, expected, majority };
 }

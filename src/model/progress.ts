@@ -2,8 +2,8 @@ import type { FactsView } from '../engine/insight.ts';
 import { cephFacts } from '../sources/ceph/facts.ts';
 import { lxdFacts } from '../sources/lxd/facts.ts';
 import { type OvnFacts, ovnFacts } from '../sources/ovn/facts.ts';
+import { isFresh } from './ceph-layout.ts';
 import { currentList } from './known-list.ts';
-import { isFresh } from './redundancy/ceph-pools.ts';
 
 export const quorumNames = ['cluster', 'ceph', 'northbound', 'southbound'] as const;
 export type QuorumName = (typeof quorumNames)[number];

@@ -2,7 +2,7 @@ import type { FactsView } from '../engine/insight.ts';
 import { cephFacts, type UnreportedValue } from '../sources/ceph/facts.ts';
 import { haproxyFacts } from '../sources/haproxy/facts.ts';
 import { switchFacts } from '../sources/switch/facts.ts';
-import { reportsSupplies } from './redundancy/switches.ts';
+import { reportsSupplies } from './services/switches.ts';
 
 interface UnreportedOfTarget extends UnreportedValue {
   readonly source: string;

@@ -5,12 +5,12 @@ import { frrFacts } from '../sources/frr/facts.ts';
 import { lxdFacts } from '../sources/lxd/facts.ts';
 import { ovnFacts } from '../sources/ovn/facts.ts';
 import { backendsOf } from './backends.ts';
+import { isFresh, isOsdUp } from './ceph-layout.ts';
 import { isRunning } from './cluster-view.ts';
 import { dnsServers } from './dns.ts';
 import { instancesByUuid } from './index-of-instances.ts';
 import { isInService } from './instances.ts';
 import { currentList } from './known-list.ts';
-import { isFresh } from './redundancy/ceph-pools.ts';
 
 /** `11 of 12 OSDs are up`, or nothing without items. The predicate is in the plural and in the singular. */
 function count<T>(
@@ -49,7 +49,7 @@ export function listVerified(facts: FactsView): readonly string[] {
     ]),
     ...count(
       ceph.flatMap(({ osds = [] }) => osds),
-      ({ up }) => up,
+      isOsdUp,
       ['OSDs are up', 'OSD is up'],
     ),
     ...count(

@@ -15,13 +15,12 @@ import type { TargetView } from '../engine/target.ts';
 import { redundancy } from '../insights/redundancy.ts';
 import { routes } from '../insights/routes.ts';
 import { type InsightResult, runInsight } from '../insights/run-insight.ts';
+import { configuredServices } from '../insights/services.ts';
 import { survival } from '../insights/survival.ts';
 import { membersByName } from '../model/index-of-members.ts';
 import { listLayers } from '../model/layers.ts';
 import type { FailureImpact } from '../model/next-failure/next-failure.ts';
 import { type Progress, shiftProgress, trackProgress } from '../model/progress.ts';
-import type { RedundancyRow } from '../model/redundancy/row.ts';
-import { redundancyRows } from '../model/redundancy.ts';
 import { routeFaults } from '../model/routes.ts';
 import type { ServerMembers } from '../model/survival/server-members.ts';
 import { osdLosses } from '../model/survival/storage.ts';
@@ -173,14 +172,23 @@ export class Assessment {
         notMonitored: this.#settings.notMonitored,
       }),
       progress: trackProgress(this.#progress, facts, nowMs),
-      rows: this.#redundancyRows(facts, nowMs, known.hasSeen),
+      ...this.#services(facts, nowMs, known.hasSeen),
       servers: this.serverMembers,
       ...(this.#withConfig(routes, (config) => routeFaults(facts, config)) ?? { missingRoutes: [] }),
     };
   }
 
-  #redundancyRows(facts: FactsView, nowMs: number, hasSeen = this.#expectations.hasSeen): readonly RedundancyRow[] {
-    return this.#withConfig(redundancy, (config) => redundancyRows(facts, { nowMs, hasSeen }, config)) ?? [];
+  get #configs(): Readonly<Record<string, unknown>> {
+    return Object.fromEntries(this.#settings.insights.map(({ config, insight }) => [insight.name, config]));
+  }
+
+  #services(
+    facts: FactsView,
+    nowMs: number,
+    hasSeen = this.#expectations.hasSeen,
+  ): Pick<CheckInput, 'services' | 'rows'> {
+    const services = configuredServices({ facts, nowMs, hasSeen, configs: this.#configs });
+    return { services, rows: this.#withConfig(redundancy, () => services.rows) ?? [] };
   }
 
   /**
@@ -209,18 +217,21 @@ export class Assessment {
 
   /** The redundancy of the cluster, and the effects of losing each member and each OSD. */
   failureImpact({ facts, nowMs }: InsightFacts): FailureImpact {
+    const { rows, services } = this.#services(facts, nowMs);
     const impact = this.#withConfig(survival, (config) => ({
-      losses: listLosses({ facts, nowMs }, config),
+      losses: listLosses(facts, services, config.usable_ratio),
       osds: osdLosses(facts, config.usable_ratio),
     }));
-    return { rows: this.#redundancyRows(facts, nowMs), ...(impact ?? { losses: [], osds: [] }) };
+    return { rows, ...(impact ?? { losses: [], osds: [] }) };
   }
 
   /** Runs the insights. Yields after each one, so that a large cluster does not block the event loop. */
   async deriveInsights(input: InsightFacts): Promise<InsightResult[]> {
     const results: InsightResult[] = [];
     for (const { config, insight } of this.#settings.insights) {
-      results.push(runInsight(insight, merge(input, { hasSeen: this.#expectations.hasSeen, config })));
+      results.push(
+        runInsight(insight, merge(input, { hasSeen: this.#expectations.hasSeen, config, configs: this.#configs })),
+      );
       await yieldIfNeeded();
     }
     return results;

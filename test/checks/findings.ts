@@ -1,6 +1,7 @@
 import type { DatedFinding } from '../../src/checks/finding.ts';
 import type { FaultName } from '../../src/engine/fault-names.ts';
-import type { ThingKind } from '../../src/model/things.ts';
+import type { RedundancyRow, ServiceRow } from '../../src/model/services/rows.ts';
+import type { Thing, ThingKind } from '../../src/model/things.ts';
 import { thingOf } from '../../src/model/things.ts';
 /** A degraded finding. No key of its thing may contain a dot. */
 export function findingAbout(check: string, thing: string, more: Partial<DatedFinding> = {}): DatedFinding {
@@ -11,3 +12,9 @@ export function findingAbout(check: string, thing: string, more: Partial<DatedFi
     ...more,
   };
 }
+
+/** A row of a service that names no unit, and needs these things. */
+export const rowNeeding = (row: RedundancyRow, ...needs: readonly Thing[]): ServiceRow => ({
+  ...row,
+  service: { of: { component: row.component }, units: [], needs },
+});

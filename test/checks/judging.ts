@@ -4,6 +4,8 @@ import { findFaults } from '../../src/checks/index.ts';
 import { defaultLimits } from '../../src/checks/limits.ts';
 import { toWatchedTarget } from '../../src/checks/watching/targets.ts';
 import { listLayers } from '../../src/model/layers.ts';
+import type { Override } from '../../src/model/services.ts';
+import { listServices } from '../../src/model/services.ts';
 import { sources } from '../../src/sources/index.ts';
 import { computeVerdict, type Verdict } from '../../src/verdict/verdict.ts';
 import { type ObservedCluster, viewOf } from '../insights/targets.ts';
@@ -21,11 +23,14 @@ export const targetsOf = (observed: ObservedCluster): WatchedTarget[] =>
     })),
   );
 
-export const inputOf = (observed: ObservedCluster, given: Partial<CheckInput> = {}): CheckInput => ({
+export type GivenInput = Partial<CheckInput> & { readonly overrides?: readonly Override[] };
+
+export const inputOf = (observed: ObservedCluster, given: GivenInput = {}): CheckInput => ({
   facts: viewOf(observed),
   targets: targetsOf(observed),
   layers: listLayers(viewOf(observed), { sources: Object.keys(observed), notMonitored: [] }),
   progress: new Map(),
+  services: listServices(given.facts ?? viewOf(observed), { nowMs: 0, ...given }),
   rows: [],
   missingRoutes: [],
   missing: [],

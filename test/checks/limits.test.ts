@@ -79,7 +79,7 @@ const cases: Readonly<Record<string, readonly [facts: object, limit: number]>> =
   ],
   CephWritesStalled: [
     ceph({
-      osds: [{ id: '1', up: true }],
+      osds: [{ id: '1', member: 'a', up: true }],
       health: {
         flags: [],
         checks: [{ name: 'SLOW_OPS', summary: 'oldest one blocked for 60 sec, osd.1 has slow ops' }],

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import type { FactsView } from '../../src/engine/insight.ts';
 import { listNotVerified } from '../../src/model/not-verified.ts';
-import { ovnRows } from '../../src/model/redundancy/ovn.ts';
-import { quorumLosses } from '../../src/model/survival/quorum.ts';
+import { serviceLosses } from '../../src/model/services/losses.ts';
+import { listServices } from '../../src/model/services.ts';
 import { parseClusterStatus } from '../../src/protocols/ovsdb/cluster-status.ts';
 import type { OvnClient } from '../../src/sources/ovn/client.ts';
 import { preparePreflight } from '../../src/verdict/preflight/preflight.ts';
@@ -36,7 +36,8 @@ async function observe(name: string, socket: number | undefined, configured = [1
   return { ask, facts: viewOf(observed), findings: findingsOf(observed, { servers }) };
 }
 
-const countsOf = (facts: FactsView) => ovnRows(facts, 0).map((row) => [row.current, row.expected, row.minimum]);
+const countsOf = (facts: FactsView) =>
+  listServices(facts, { nowMs: 0 }).rows.map((row) => [row.current, row.expected, row.minimum]);
 
 test.each([1, 2, 3])(
   'the old id of a reinstalled server counts, and is named by the socket of server %i',
@@ -54,7 +55,9 @@ test.each([1, 2, 3])(
     const runningIds = readServers(recordingPath('raft-rejoined')).map((server) => server?.status.slice(0, 4));
     expect(runningIds).not.toContain(findings[0]?.thing.slice(-4));
     expect(countsOf(facts)).toEqual([[3, 4, 3]]);
-    expect(quorumLosses(facts, servers).map(({ survives }) => survives)).toEqual([false, false, false]);
+    expect(
+      serviceLosses(facts, listServices(facts, { nowMs: 0, servers }).all).map(({ survives }) => survives),
+    ).toEqual([false, false, false]);
     for (const member of ['m1', 'm2', 'm3'])
       expect(ask(member).reasons[0]).toMatchObject({
         text: 'the southbound database would have 2 of 4 servers, and needs 3',

@@ -47,8 +47,8 @@ const lxd = {
     { name: 'local', driver: 'zfs', shared: false },
   ],
   instances: [
-    { project: 'default', name: 'www', pools: ['remote'], state: 'running' },
-    { project: 'default', name: 'ci', pools: ['local'], state: 'running' },
+    { project: 'default', name: 'www', pools: ['remote'], nics: [], state: 'running' },
+    { project: 'default', name: 'ci', pools: ['local'], nics: [], state: 'running' },
   ],
 };
 /** Client sessions as Ceph lists them: one that LXD also knows, and one of another cluster. */

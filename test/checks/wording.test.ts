@@ -12,7 +12,7 @@ const unboundPort = {
   ...lxd({ instances: [instance('web', 'a')] }),
   ...ovn({ ports: [{ network: 'incus-net1', instanceUuid: 'web', device: 'eth0', location: 'a', state: 'down' }] }),
 };
-const mons = { mons: ['a', 'b', 'c'].map((name) => ({ name, inQuorum: name !== 'c' })) };
+const mons = { mons: ['a', 'b', 'c'].map((name) => ({ name, member: '', inQuorum: name !== 'c' })) };
 
 test.each([
   ['OvnNorthdCutOff northd.local', 'the ovn-northd on the host of rackwatch is not running', northd('stopped')],

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { redundancy } from '../../src/insights/redundancy.ts';
 import { survival } from '../../src/insights/survival.ts';
-import { ledgerOf } from '../model/redundancy/ledger.ts';
+import { ledgerOf } from '../model/services/ledger.ts';
 import { memberLosses, osdLosses } from '../model/survival/losses.ts';
 import { rackFacts, withoutMember } from './rack-facts.ts';
 import { type ObservedCluster, valuesOf } from './targets.ts';

@@ -28,7 +28,12 @@ interface Circumstances {
 /** Sample lines of an insight with its configuration keys. Throws errors of the insight, and for duplicate series. */
 export function linesOf(insight: AnyInsight, facts: FactsView, { keys = {}, nowMs = 0 }: Circumstances = {}): string[] {
   const config = insight.configSchema?.parse(keys) ?? {};
-  const { failure, duplicates, text } = runInsight(insight, { facts, nowMs, config });
+  const { failure, duplicates, text } = runInsight(insight, {
+    facts,
+    nowMs,
+    config,
+    configs: { [insight.name]: config },
+  });
   if (failure || duplicates > 0) throw new Error(JSON.stringify({ failure, duplicates }));
   const page = Buffer.concat(expose(text ? [text] : [])).toString();
   return page.split('\n').filter((line) => line !== '' && !line.startsWith('#'));

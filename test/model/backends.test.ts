@@ -1,6 +1,12 @@
 import { expect, test } from 'vitest';
-import { backendLosses, backendRows, countServersDown, redundantBackends } from '../../src/model/backends.ts';
+import type { FactsView } from '../../src/engine/insight.ts';
+import { countServersDown, redundantBackends } from '../../src/model/backends.ts';
+import { serviceLosses } from '../../src/model/services/losses.ts';
+import { listServices } from '../../src/model/services.ts';
 import { viewOf } from '../insights/targets.ts';
+
+const backendRows = (view: FactsView) =>
+  listServices(view, { nowMs: 0 }).rows.filter(({ component }) => component === 'backend');
 
 const instance = (name: string, member: string, address: string, project = 'web') => ({
   project,
@@ -38,7 +44,9 @@ const instances = [
 
 const losses = (...balancers: readonly object[]) => {
   const view = viewOf({ haproxy: balancers as [], lxd: [{ facts: { instances } }] });
-  return backendLosses(view).map(({ member, name, survives }) => `${name} without ${member}: ${survives}`);
+  return serviceLosses(view, listServices(view, { nowMs: 0 }).all)
+    .filter(({ resource }) => resource === 'backend')
+    .map(({ member, name, survives }) => `${name} without ${member}: ${survives}`);
 };
 
 test.each<[string, readonly object[], readonly string[]]>([
@@ -150,7 +158,9 @@ test('the redundancy ledger counts working servers', () => {
     ],
   });
   expect(redundantBackends(view)).toHaveLength(1);
-  expect(backendRows(view)).toEqual([{ component: 'backend', name: 'web/www', current: 2, expected: 3, minimum: 1 }]);
+  expect(backendRows(view)).toMatchObject([
+    { component: 'backend', name: 'web/www', current: 2, expected: 3, minimum: 1 },
+  ]);
 });
 
 test('counts servers that are down for a load balancer by member', () => {
@@ -207,7 +217,9 @@ test('load balancers that number the servers of a backend in different orders', 
       ?.servers.filter(({ isUp }) => !isUp)
       .map(({ name }) => name),
   ).toEqual(['10.0.0.2']);
-  expect(backendRows(view)).toEqual([{ component: 'backend', name: 'web/www', current: 2, expected: 3, minimum: 1 }]);
+  expect(backendRows(view)).toMatchObject([
+    { component: 'backend', name: 'web/www', current: 2, expected: 3, minimum: 1 },
+  ]);
   const backend = { project: 'web', proxy: 'www' };
   expect(countServersDown(view)).toEqual([
     { ...backend, member: 'm1', count: 0 },

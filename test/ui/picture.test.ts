@@ -150,7 +150,7 @@ test('services show working and faulty servers, and the servers of load balancer
         ],
         'load balancers': [
           ['HAProxy lb1', 'ok', 'answers'],
-          ['HAProxy lb2', 'unknown', 'answers'],
+          ['HAProxy lb2', 'unknown', 'does not answer'],
         ],
         backends: [['infra/www 1/2', 'degraded', '1 of 2 servers in use']],
       },

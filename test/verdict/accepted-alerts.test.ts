@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest';
 import type { DatedFinding } from '../../src/checks/finding.ts';
+import { thingOf } from '../../src/model/things.ts';
 import { AcceptedAlerts } from '../../src/verdict/accepted-alerts.ts';
-import { findingAbout } from '../checks/findings.ts';
+import { findingAbout, rowNeeding } from '../checks/findings.ts';
 import { inputOf } from '../checks/judging.ts';
 
 const MINUTE_MS = 60_000;
@@ -45,7 +46,7 @@ test('the series outlasts its finding by an hour, but neither its acceptance nor
 });
 
 test('the lost redundancy is accepted with the fault of its unit', () => {
-  const rows = [{ component: 'ceph_mon', current: 2, expected: 3, minimum: 2 }];
+  const rows = [rowNeeding({ component: 'ceph_mon', current: 2, expected: 3, minimum: 2 }, thingOf('mon', 'a'))];
   const monitor = finding('CephMonitorDown', 'mon.a', { labels: { mon: 'a' }, ...accepted });
   expect(track()(0, [monitor], { rows })).toEqual(['CephMonitorDown a', 'RedundancyExhausted ceph_mon']);
 });

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
 import type { CheckInput } from '../../src/checks/check.ts';
-import { redundancyRows } from '../../src/model/redundancy.ts';
+import { listServices } from '../../src/model/services.ts';
 import { findingsOf, verdictOf } from '../checks/judging.ts';
 import { type ObservedCluster, viewOf } from '../insights/targets.ts';
 
 /** Findings that no other finding explains. One fault must have one. */
 const causesOf = (observed: ObservedCluster, given: Partial<CheckInput> = {}): readonly string[] =>
-  verdictOf(observed, { rows: redundancyRows(viewOf(observed), { nowMs: 0 }, { expected: [] }), ...given })
+  verdictOf(observed, { rows: listServices(viewOf(observed), { nowMs: 0 }).rows, ...given })
     .parts.flatMap(({ findings }) => findings)
     .filter(({ cause, state }) => !cause && state !== 'info')
     .map(({ check, thing }) => `${check} ${thing}`);

@@ -2,7 +2,7 @@ import pino from 'pino';
 import { expect, test } from 'vitest';
 import { expectationsConfig } from '../../src/config/expectations.ts';
 import { networkTitle } from '../../src/model/index-of-networks.ts';
-import { routingRows } from '../../src/model/redundancy/routing.ts';
+import { listServices } from '../../src/model/services.ts';
 import { Expectations } from '../../src/verdict/expectations/expectations.ts';
 import { preparePreflight } from '../../src/verdict/preflight/preflight.ts';
 import { findingsOf as listFindings, type Verdict } from '../../src/verdict/verdict.ts';
@@ -69,7 +69,9 @@ test('a network without a port is named by its addresses, unless another one has
 
 test('stopped copies are no anycast origins, and are not down', () => {
   const countOrigins = (instances: readonly object[], more: object = {}) =>
-    routingRows(viewOf(cluster({ instances, ...more })), 0).map(({ current, expected }) => `${current}/${expected}`);
+    listServices(viewOf(cluster({ instances, ...more })), { nowMs: 0 })
+      .rows.filter(({ component }) => component === 'anycast_origin')
+      .map(({ current, expected }) => `${current}/${expected}`);
   const copy = instance('copy', { ...stopped, autostart: true, neverStarted: true });
   expect(countOrigins([instance('a'), instance('b'), copy, instance('c', stopped)])).toEqual(['2/2']);
   expect(countOrigins([instance('a'), copy])).toEqual([]);

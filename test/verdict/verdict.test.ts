@@ -1,9 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import type { HasSeen } from '../../src/engine/insight.ts';
 import type { KnownThing } from '../../src/model/inventories/things.ts';
-import type { RedundancyRow } from '../../src/model/redundancy/row.ts';
-import { redundancyRows } from '../../src/model/redundancy.ts';
+import type { RedundancyRow } from '../../src/model/services/rows.ts';
+import { listServices } from '../../src/model/services.ts';
 import type { Verdict } from '../../src/verdict/verdict.ts';
+import { rowNeeding } from '../checks/findings.ts';
 import { targetsOf, verdictOf } from '../checks/judging.ts';
 import { type ObservedCluster, viewOf } from '../insights/targets.ts';
 import { renderAt, textOf } from '../ui/render.ts';
@@ -279,7 +280,7 @@ describe('faults', () => {
       { component: 'ceph_mon', current: 1, expected: 3, minimum: 2 },
       { component: 'ovn_gateway', name: 'lxd-net4', current: 3, expected: 3, minimum: 1 },
     ];
-    const verdict = verdictOf(healthy, { rows });
+    const verdict = verdictOf(healthy, { rows: rows.map((row) => rowNeeding(row)) });
     expect(bad(verdict)).toEqual({ hardware: 'degraded', storage: 'broken' });
     expect(verdict.sentence).toBe('Broken: Ceph has no quorum. 1 more fault.');
   });
@@ -355,7 +356,7 @@ test('several missing things of one kind have a plural', () => {
 test('components of one kind with equal gaps are one finding', () => {
   const gateway = { component: 'ovn_gateway', current: 2, expected: 3, minimum: 1 } as const;
   const rows: RedundancyRow[] = ['n4', 'n5', 'n6', 'n7', 'n8'].map((name) => ({ ...gateway, name }));
-  expect(verdictOf(healthy, { rows }).sentence).toBe(
+  expect(verdictOf(healthy, { rows: rows.map((row) => rowNeeding(row)) }).sentence).toBe(
     'Degraded: 2 of 3 gateway chassis work for n4, n5, n6 and 2 more.',
   );
 });
@@ -409,7 +410,7 @@ test('a dead server explains its router, its Ceph manager and the mesh links to 
     frr: [{ target: 'r1', up: false, facts: {} }],
   });
   const judge = (hasOldFacts: boolean, previous?: Verdict) => {
-    const rows = redundancyRows(viewOf(observed(hasOldFacts)), { nowMs: 0 }, { expected: [] });
+    const rows = listServices(viewOf(observed(hasOldFacts)), { nowMs: 0 }).rows;
     const verdict = verdictOf(observed(hasOldFacts), { rows, ...(previous ? { previous } : {}) });
     const causes = verdict.parts.flatMap(({ findings }) => findings.filter(({ cause }) => !cause));
     expect(causes.map(({ key }) => key)).toEqual(['MemberOffline server.a']);
@@ -535,7 +536,9 @@ test('missing information never hides a known fault', () => {
 test('the sentence counts all findings that it does not describe', () => {
   const osds = ['3', '4'].map((id) => ({ id, member: 'b', up: false, in: true, deviceClass: 'ssd' }));
   const rows: RedundancyRow[] = [{ component: 'ceph_mon', current: 1, expected: 3, minimum: 2 }];
-  expect(verdictOf(ceph({ osds }), { rows }).sentence).toBe('Broken: Ceph has no quorum. 2 more faults.');
+  expect(verdictOf(ceph({ osds }), { rows: rows.map((row) => rowNeeding(row)) }).sentence).toBe(
+    'Broken: Ceph has no quorum. 2 more faults.',
+  );
 });
 
 test('an empty bay is no fault unless it had a power supply', () => {
@@ -550,9 +553,7 @@ test('an empty bay is no fault unless it had a power supply', () => {
   });
   expect(removed.sentence).toBe('Degraded: power supply PS2 of a was removed.');
   const expectedOf = (hasSeen: HasSeen) =>
-    redundancyRows(viewOf(observed), { nowMs: 0, hasSeen }, { expected: [] }).find(
-      ({ component }) => component === 'psu',
-    )?.expected;
+    listServices(viewOf(observed), { nowMs: 0, hasSeen }).rows.find(({ component }) => component === 'psu')?.expected;
   expect([expectedOf(() => false), expectedOf(() => true)]).toEqual([1, 2]);
 });
 
@@ -563,7 +564,7 @@ test('a missing power supply of a switch still counts as expected', () => {
   ];
   const view = viewOf({ switch: [{ target: 'sw01', facts: { components } }] });
   const countsOf = (hasSeen: HasSeen) =>
-    redundancyRows(view, { nowMs: 0, hasSeen }, { expected: [] }).map(({ current, expected }) => [current, expected]);
+    listServices(view, { nowMs: 0, hasSeen }).rows.map(({ current, expected }) => [current, expected]);
   expect(countsOf(() => false)).toEqual([[1, 1]]);
   expect(countsOf(({ kind, name }) => kind === 'power_supply' && name === 'psu2')).toEqual([[1, 2]]);
 });

@@ -1,4 +1,4 @@
-import { isInstalled, removedSupplies, reportsHealth } from '../../model/redundancy/hardware.ts';
+import { isInstalled, removedSupplies, reportsHealth } from '../../model/services/hardware.ts';
 import { thingId, thingOf } from '../../model/things.ts';
 import type { BmcFacts } from '../../sources/bmc/facts.ts';
 import type { Find } from '../check.ts';

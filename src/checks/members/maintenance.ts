@@ -1,7 +1,7 @@
 import { viewCluster } from '../../model/cluster-view.ts';
 import { isHealed } from '../../model/healing.ts';
 import { reportedPhase } from '../../model/maintenance.ts';
-import { toleratedFailures } from '../../model/redundancy/row.ts';
+import { toleratedFailures } from '../../model/services/rows.ts';
 import { thingId, thingOf } from '../../model/things.ts';
 import type { CheckInput } from '../check.ts';
 import { defineFault, type FaultDefinition, findingsOfChecks } from '../definition.ts';

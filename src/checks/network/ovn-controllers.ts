@@ -1,7 +1,7 @@
 import type { FactsView } from '../../engine/insight.ts';
 import { listAt } from '../../engine/list-at.ts';
 import { currentList, knownList } from '../../model/known-list.ts';
-import { chassisBehind } from '../../model/redundancy/gateways.ts';
+import { chassisBehind } from '../../model/services/gateways.ts';
 import { thingOf } from '../../model/things.ts';
 import { currentVswitches } from '../../model/uplinks.ts';
 import { ovnFacts, type VswitchFacts } from '../../sources/ovn/facts.ts';

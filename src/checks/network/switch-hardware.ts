@@ -1,4 +1,4 @@
-import { reportsSupplies } from '../../model/redundancy/switches.ts';
+import { reportsSupplies } from '../../model/services/switches.ts';
 import { thingOf } from '../../model/things.ts';
 import { switchComponentThing } from '../../model/things-of-facts.ts';
 import { type SwitchComponentFacts, switchFacts } from '../../sources/switch/facts.ts';

@@ -1,7 +1,7 @@
 import type { FactsView } from '../../engine/insight.ts';
 import { type Cable, findCables } from '../../model/cables.ts';
 import { oncePerView } from '../../model/once-per-view.ts';
-import { linkedPorts } from '../../model/redundancy/switches.ts';
+import { linkedPorts } from '../../model/services/switches.ts';
 import { thingId } from '../../model/things.ts';
 import { linkThing, portThing } from '../../model/things-of-facts.ts';
 import { switchFacts } from '../../sources/switch/facts.ts';

@@ -1,12 +1,23 @@
 import type { ClusterPart } from '../../engine/cluster-part.ts';
-import { type Component, type RedundancyRow, toleratedFailures } from '../../model/redundancy/row.ts';
+import type { RedundancyRow, ServiceRow } from '../../model/services/rows.ts';
+import { toleratedFailures } from '../../model/services/rows.ts';
+import type { Component } from '../../model/services/service.ts';
 import { partOf, thingOf } from '../../model/things.ts';
 import type { Find } from '../check.ts';
 import type { SelectFindings } from '../definition.ts';
 import type { NamedFault } from '../finding.ts';
-import { enumerate, type Fault, type Finding, type Labels, labelSetsOf, memberSuffix } from '../finding.ts';
+import {
+  enumerate,
+  type Fault,
+  type Finding,
+  indexByThing,
+  type Labels,
+  labelSetsOf,
+  memberSuffix,
+} from '../finding.ts';
 import { oneOf } from '../pattern.ts';
 import { familyTitle } from '../units.ts';
+import { explainMissingUnits } from './explain-units.ts';
 
 /** Components that each server has for itself. */
 export const perServerComponents = oneOf('psu', 'fan', 'bond_leg', 'mesh_link');
@@ -19,84 +30,42 @@ interface ComponentProfile {
   readonly unitPlural?: string;
   /** The outage if there are too few units, for headlines. */
   readonly outage?: (names: string) => Pick<Fault, 'brief' | 'affectsAll'>;
-  /** Prefixes of the ids of things whose faults can explain a missing unit. */
-  readonly causePrefixes: (row: RedundancyRow) => string | readonly string[];
 }
-
-/** Name of the server or switch that has the power supply or fan. For a switch, it is the first word of `name`. */
-const ownerOf = ({ member = '', name = '' }: RedundancyRow): string => member || name.split(' ')[0] || '';
 
 const noQuorum = (database: string) => () => ({ brief: `${database} has no quorum` });
 
 const profiles: Readonly<Record<Component, ComponentProfile>> = {
-  psu: {
-    part: 'hardware',
-    unit: 'power supply',
-    unitPlural: 'power supplies',
-    causePrefixes: (row) => `supply.${ownerOf(row)}.`,
-  },
-  fan: { part: 'hardware', unit: 'fan', causePrefixes: (row) => `fan.${ownerOf(row)}.` },
-  bond_leg: {
-    part: 'network',
-    unit: 'bond leg',
-    // A row without a member belongs to a switch.
-    causePrefixes: ({ member, name = '' }) => (member ? `link.${member}.${name}` : `port.${name.split(' ')[0]}.`),
-  },
-  mesh_link: { part: 'network', unit: 'mesh link', causePrefixes: ({ member = '' }) => `link.${member}.` },
-  // A switch counts as failed if none of the links through it is up.
-  switch: { part: 'network', unit: 'switch', unitPlural: 'switches', causePrefixes: () => 'link.' },
+  psu: { part: 'hardware', unit: 'power supply', unitPlural: 'power supplies' },
+  fan: { part: 'hardware', unit: 'fan' },
+  bond_leg: { part: 'network', unit: 'bond leg' },
+  mesh_link: { part: 'network', unit: 'mesh link' },
+  switch: { part: 'network', unit: 'switch', unitPlural: 'switches' },
   ceph_mon: {
     part: 'storage',
     unit: 'Ceph monitor',
     outage: () => ({ brief: 'Ceph has no quorum', affectsAll: true }),
-    causePrefixes: () => 'mon.',
   },
-  ceph_mgr: {
-    part: 'storage',
-    unit: 'Ceph manager',
-    causePrefixes: () => ['mgr.', 'server.', 'missing.ceph.cluster.manager.'],
-  },
-  ceph_mds: {
-    part: 'storage',
-    unit: 'MDS',
-    unitPlural: 'MDS',
-    causePrefixes: ({ name = '' }) => [`filesystem.${name}`, 'server.', 'missing.ceph.cluster.mds.'],
-  },
-  ceph_osd_host: { part: 'storage', unit: 'OSD host', causePrefixes: () => 'osd.' },
+  ceph_mgr: { part: 'storage', unit: 'Ceph manager' },
+  ceph_mds: { part: 'storage', unit: 'MDS', unitPlural: 'MDS' },
+  ceph_osd_host: { part: 'storage', unit: 'OSD host' },
   ovn_nb: {
     part: 'network',
     unit: 'northbound database server',
     outage: noQuorum("OVN's northbound database"),
-    causePrefixes: () => 'northbound.',
   },
   ovn_sb: {
     part: 'network',
     unit: 'southbound database server',
     outage: noQuorum("OVN's southbound database"),
-    causePrefixes: () => 'southbound.',
   },
-  ovn_northd: { part: 'network', unit: 'ovn-northd', unitPlural: 'ovn-northd', causePrefixes: () => 'northd.' },
-  ovn_gateway: {
-    part: 'network',
-    unit: 'gateway chassis',
-    unitPlural: 'gateway chassis',
-    causePrefixes: ({ name = '' }) => [
-      ...['controller.', 'missing.ovn.ovn.chassis.', 'server.', 'link.'],
-      `gateway.${name}`,
-    ],
-  },
+  ovn_northd: { part: 'network', unit: 'ovn-northd', unitPlural: 'ovn-northd' },
+  ovn_gateway: { part: 'network', unit: 'gateway chassis', unitPlural: 'gateway chassis' },
   lxd_voter: {
     part: 'members',
     unit: 'database voter',
     outage: noQuorum('the cluster database'),
-    causePrefixes: () => 'server.',
   },
-  vrrp_backup: {
-    part: 'routing',
-    unit: 'VRRP router',
-    // The name is `VRID/ADDRESS`.
-    causePrefixes: ({ name = '' }) => ['target.frr.', `vrrp.${name.replace('/', '.')}`],
-  },
+  vrrp_backup: { part: 'routing', unit: 'VRRP router' },
   bgp_transit: {
     part: 'routing',
     unit: 'transit peer',
@@ -104,22 +73,9 @@ const profiles: Readonly<Record<Component, ComponentProfile>> = {
       brief: `the cluster has no internet access (${familyTitle(names)})`,
       affectsAll: true,
     }),
-    causePrefixes: () => 'session.',
   },
-  anycast_origin: {
-    part: 'routing',
-    unit: 'anycast origin',
-    causePrefixes: ({ failedInstances = [] }) =>
-      failedInstances.flatMap((instance) =>
-        ['instance', 'dns.authoritative', 'dns.resolver'].map((kind) => `${kind}.${instance.project}.${instance.name}`),
-      ),
-  },
-  backend: {
-    part: 'services',
-    unit: 'server of a backend',
-    unitPlural: 'servers of a backend',
-    causePrefixes: ({ name = '' }) => `backend.${name}`,
-  },
+  anycast_origin: { part: 'routing', unit: 'anycast origin' },
+  backend: { part: 'services', unit: 'server of a backend', unitPlural: 'servers of a backend' },
 };
 
 /**
@@ -128,19 +84,16 @@ const profiles: Readonly<Record<Component, ComponentProfile>> = {
  * with the same counts, such as the gateways of all networks, share a finding. Components with a known cause are
  * grouped separately from those without one.
  */
-export function redundancyFindings(
-  rows: readonly RedundancyRow[],
-  findings: readonly Finding[],
-): readonly NamedFault[] {
+export function redundancyFindings(rows: readonly ServiceRow[], findings: readonly Finding[]): readonly NamedFault[] {
+  const findingsAbout = indexByThing(findings);
   const groups = new Map<string, Group>();
   for (const row of rows) {
     const isBelowMinimum = toleratedFailures(row) < 0;
     if (row.current >= row.expected && !isBelowMinimum) continue;
-    const unitFindings = findingsOfUnits(row, findings);
-    if (!isBelowMinimum && unitFindings.length > 0) continue;
-    const causeIds = unitFindings.filter(({ state }) => state !== 'unknown').map(({ thing }) => thing);
-    // The result is unknown if the units in an unknown state would be enough to reach the minimum.
-    const isUnknown = row.current + unitFindings.length - causeIds.length >= row.minimum;
+    const { explaining, unitsInDoubt } = explainMissingUnits(row.service, findingsAbout);
+    if (!isBelowMinimum && explaining.length > 0) continue;
+    const causeIds = explaining.filter(({ state }) => state !== 'unknown').map(({ thing }) => thing);
+    const isUnknown = row.current + unitsInDoubt >= row.minimum;
     const { component, current, expected, member = '', minimum } = row;
     const key = [component, member, current, expected, minimum, isUnknown, causeIds.length > 0].join(' ');
     const group = groups.get(key) ?? { rows: [], causeIds: [], isUnknown };
@@ -158,21 +111,20 @@ export function redundancyFindings(
   });
 }
 
-/** The findings that can explain a missing unit of the component. */
-function findingsOfUnits<F extends Finding>(row: RedundancyRow, findings: readonly F[]): readonly F[] {
-  const prefixes = [profiles[row.component].causePrefixes(row)].flat();
-  return findings.filter(
-    (finding) => canExplainMissingUnit(finding) && prefixes.some((prefix) => matchesPrefix(finding.thing, prefix)),
-  );
-}
-
 const labelsOfRow = ({ component, member, name }: RedundancyRow): Labels => ({ part: component, member, name });
 
 /** Selects the faults of single units, which leave no finding about the redundancy of their component. */
-export const faultsOfUnits: SelectFindings = (findings, { rows }) =>
-  rows
+export const faultsOfUnits: SelectFindings = (findings, { rows }) => {
+  const findingsAbout = indexByThing(findings);
+  return rows
     .filter(({ current, expected }) => current < expected)
-    .flatMap((row) => findingsOfUnits(row, findings).map((finding) => ({ ...finding, labels: labelsOfRow(row) })));
+    .flatMap((row) =>
+      explainMissingUnits(row.service, findingsAbout).explaining.map((finding) => ({
+        ...finding,
+        labels: labelsOfRow(row),
+      })),
+    );
+};
 
 /** Selects findings of RedundancyBelowMinimum. `relabel` returns the labels in the other alert, if it reports them. */
 export const belowMinimum =
@@ -184,14 +136,6 @@ export const belowMinimum =
         ...finding,
         labels: labelSetsOf(finding).flatMap<Labels>((labels) => relabel(labels) ?? []),
       }));
-
-/** A server, instance or OSD with a known fault still counts as working unless its finding has `isOutOfService`. */
-const canExplainMissingUnit = ({ isOutOfService, state, thing }: Finding): boolean =>
-  state === 'unknown' || (state !== 'info' && (isOutOfService === true || !/^(server|instance|osd)\./.test(thing)));
-
-/** Compares whole segments of ids: `backend.app` matches itself and `backend.app.s1`, but not `backend.app2`. */
-const matchesPrefix = (thing: string, prefix: string): boolean =>
-  thing === prefix || thing.startsWith(prefix.endsWith('.') ? prefix : `${prefix}.`);
 
 interface Group {
   readonly rows: RedundancyRow[];

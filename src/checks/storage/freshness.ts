@@ -1,4 +1,4 @@
-import { isFresh } from '../../model/redundancy/ceph-pools.ts';
+import { isFresh } from '../../model/ceph-layout.ts';
 import { type CephFacts, cephFacts } from '../../sources/ceph/facts.ts';
 import { type CheckInput, type Find, type FindOnTarget, forEachTarget } from '../check.ts';
 import type { DatedFinding, Fault } from '../finding.ts';

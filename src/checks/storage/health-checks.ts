@@ -1,5 +1,5 @@
 import { describeCheck } from '../../model/ceph-checks.ts';
-import { mayHoldData } from '../../model/redundancy/ceph-pools.ts';
+import { mayHoldData } from '../../model/ceph-layout.ts';
 import { thingId, thingOf } from '../../model/things.ts';
 import { missingThing } from '../../model/things-of-facts.ts';
 import type { CephCheckFacts, CephFacts } from '../../sources/ceph/facts.ts';

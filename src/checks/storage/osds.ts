@@ -1,3 +1,4 @@
+import { isOsdUp } from '../../model/ceph-layout.ts';
 import { thingId, thingOf } from '../../model/things.ts';
 import { type CephFacts, type CephOsdFacts, cephFacts } from '../../sources/ceph/facts.ts';
 import type { Find, TargetInput } from '../check.ts';
@@ -62,7 +63,7 @@ const cephOsdDown = defineFault({
 function describeOsdState(osd: CephOsdFacts, ceph: Partial<CephFacts>, input: TargetInput): OsdFault | undefined {
   if (osd.up === undefined)
     return { state: 'unknown', text: 'has an unknown state', plural: 'OSDs have an unknown state' };
-  if (osd.up) return undefined;
+  if (isOsdUp(osd)) return undefined;
   const fault = { state: 'degraded', text: 'is down', plural: 'OSDs are down', isOutOfService: true } as const;
   return hasFailedAlone(osd, ceph, input) ? { ...fault, dependsOn: [] } : fault;
 }
@@ -72,7 +73,7 @@ function hasFailedAlone({ id, member }: CephOsdFacts, { osds = [] }: Partial<Cep
   const server = thingId('server', member);
   return (
     serversInMaintenance(input.facts, 'running').includes(server) &&
-    osds.some((other) => other.member === member && other.up) &&
+    osds.some((other) => other.member === member && isOsdUp(other)) &&
     previousCauseOf(thingId('osd', id), input) !== server
   );
 }

@@ -7,9 +7,18 @@ export function describeRedundancy(row: Redundancy): string {
   return `${subject}: ${current} of ${expected} working, ${minimum} needed: ${impact}`;
 }
 
-export function describeMemberLoss({ margin_bytes, margin_ratio, member, name, resource }: MemberLoss): string {
+export function describeMemberLoss({
+  margin_bytes,
+  margin_ratio,
+  member,
+  name,
+  resource,
+  servers_needed: needed,
+}: MemberLoss): string {
   const impact = lossTexts[resource] ?? `${resource} does not survive`;
   const suffix = name === null ? '' : ` (${name})`;
+  if (needed !== undefined && needed > 1)
+    return `without ${member}: a copy stays missing${suffix}, because ${needed} copies need ${needed} servers`;
   return `without ${member}: ${impact}${suffix}${describeMargin(margin_bytes, margin_ratio)}`;
 }
 

@@ -1,4 +1,5 @@
-import { type RedundancyRow, toleratedFailures } from '../redundancy/row.ts';
+import type { RedundancyRow } from '../services/rows.ts';
+import { toleratedFailures } from '../services/rows.ts';
 import type { Loss } from '../survival/loss.ts';
 import type { OsdLoss as OsdLossResult } from '../survival/storage.ts';
 
@@ -41,6 +42,8 @@ export interface MemberLoss {
   /** Capacity that would remain after the loss. Negative for a shortage. */
   readonly margin_bytes: number | null;
   readonly margin_ratio: number | null;
+  /** Only set if servers are lacking, and not space: the number that the copies need. */
+  readonly servers_needed?: number;
 }
 
 export interface OsdLoss {
@@ -55,12 +58,13 @@ export const predictNextFailure = ({ losses, osds, rows }: FailureImpact): NextF
   redundancy: listRedundancy(rows).filter((row) => row.faults_tolerated <= 0),
   member_loss: losses
     .filter(({ survives }) => !survives)
-    .map(({ margin, member, name, resource }) => ({
+    .map(({ copiesWithoutPlace, margin, member, name, resource }) => ({
       member,
       resource,
       name: name || null,
       margin_bytes: margin?.bytes ?? null,
       margin_ratio: margin?.ratio ?? null,
+      ...(copiesWithoutPlace !== undefined && { servers_needed: copiesWithoutPlace }),
     })),
   osd_loss: osds
     .filter(({ survives }) => !survives)

@@ -5,10 +5,10 @@ import { findCables } from '../cables.ts';
 import { currentList } from '../known-list.ts';
 import { currentUplinks, linksAndBonds } from '../links.ts';
 import { oncePerView } from '../once-per-view.ts';
-import { exchangedFamilies } from '../redundancy/routing.ts';
 import { auditTable } from '../routes/audit.ts';
 import { planRoutes } from '../routes/plan.ts';
 import { routesOf } from '../routes.ts';
+import { exchangedFamilies } from '../services/routing.ts';
 import { uplinkOf } from '../uplinks.ts';
 import { type PathFaults, type Step, stateOfUnits, withFaults } from './path.ts';
 

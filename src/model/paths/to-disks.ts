@@ -1,8 +1,8 @@
 import type { FactsView } from '../../engine/insight.ts';
 import { type CephFacts, type CephPoolFacts, cephFacts } from '../../sources/ceph/facts.ts';
 import { type InstanceFacts, lxdFacts, type StoragePoolFacts } from '../../sources/lxd/facts.ts';
+import { isFresh, isOsdUp, mayHoldData, takesData } from '../ceph-layout.ts';
 import { knownList } from '../known-list.ts';
-import { isFresh, mayHoldData } from '../redundancy/ceph-pools.ts';
 import {
   type Path,
   type PathFaults,
@@ -85,9 +85,9 @@ function cephPoolStep(ceph: Partial<CephFacts>, pool: CephPoolFacts | undefined,
 }
 
 function osdsStep(ceph: Partial<CephFacts>, pool: CephPoolFacts | undefined): Step {
-  const osds = (ceph.osds ?? []).filter((osd) => osd.in !== false && (!pool || mayHoldData(pool, osd)));
+  const osds = (ceph.osds ?? []).filter((osd) => takesData(osd) && (!pool || mayHoldData(pool, osd)));
   const step = { kind: 'osds', name: pool?.deviceClass ?? 'any class' } as const;
   if (osds.length === 0 || !isFresh(ceph)) return { ...step, state: 'unknown', status: 'not read' };
-  const upCount = osds.filter(({ up }) => up).length;
+  const upCount = osds.filter(isOsdUp).length;
   return { ...step, state: stateOfUnits(upCount, osds.length), status: `${upCount} of ${osds.length} up` };
 }

@@ -1,7 +1,7 @@
 import { groupBy } from '../../engine/list-at.ts';
 import { type CephFacts, type CephOsdFacts, type CephPoolFacts, cephFacts } from '../../sources/ceph/facts.ts';
+import { copiesOf, failureDomainOf, isFresh, isOsdKnown, isOsdServing, takesData } from '../ceph-layout.ts';
 import { oncePerView } from '../once-per-view.ts';
-import { copiesOf, failureDomainOf, isFresh } from '../redundancy/ceph-pools.ts';
 
 /** An OSD that is up and in. */
 export interface ServingOsd {
@@ -53,11 +53,11 @@ function deviceClassesOf(ceph: Partial<CephFacts>): DeviceClass[] {
         ? Math.min(maxHostCount, copiesOf(pool)?.size ?? 0) <= hostCount
         : pool.deviceClass === name;
     const layouts = copyLayoutsOf((ceph.pools ?? []).filter(usesClass), osds);
-    const running = osds.filter((osd) => osd.up && osd.in);
+    const running = osds.filter(isOsdServing);
     const serving = running.flatMap(toServing);
-    const isKnown = osds.every((osd) => osd.in === false || (osd.in && osd.member !== '' && osd.up !== undefined));
+    const isKnown = osds.every(isOsdKnown);
     if (layouts.length === 0 || !isKnown || serving.length < running.length) return [];
-    const used = osds.reduce((sum, osd) => sum + (osd.in ? (osd.usedBytes ?? osd.lastUsedBytes ?? 0) : 0), 0);
+    const used = osds.reduce((sum, osd) => sum + (takesData(osd) ? (osd.usedBytes ?? osd.lastUsedBytes ?? 0) : 0), 0);
     return [{ name, serving, used, copyLayouts: layouts }];
   });
 }

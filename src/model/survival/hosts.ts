@@ -5,6 +5,9 @@ import { isRunning } from '../cluster-view.ts';
 import { instanceName, instancesByAddress, instancesByName, knownInstances } from '../index-of-instances.ts';
 import { membersByName } from '../index-of-members.ts';
 import { oncePerView } from '../once-per-view.ts';
+import type { Thing } from '../things.ts';
+import { thingOf } from '../things.ts';
+import { instanceThing } from '../things-of-facts.ts';
 import { createMemberLookup, hostOf, type ServerMembers } from './server-members.ts';
 
 /** Where a daemon runs. */
@@ -14,7 +17,15 @@ export interface Host {
   /** The server that runs it, which need not be a member. Undefined if unknown. */
   readonly member?: string;
   readonly instance?: InstanceFacts;
+  /** Set if `name` is that of a machine, and not an address. */
+  readonly isMachine?: boolean;
 }
+
+/** The server whose loss stops the host, under the name by which rackwatch knows it. */
+export const serverOf = ({ isMachine, member, name }: Host): string | undefined =>
+  member ?? (isMachine ? name : undefined);
+
+export const hostOfMember = (member: string): Host => ({ name: member, member });
 
 /** What a source knows about the host of a daemon. */
 export interface HostHints {
@@ -70,3 +81,9 @@ function onlyInstance(candidates: readonly InstanceFacts[] = []): InstanceFacts 
   const [instance, ...others] = candidates.length > 1 ? candidates.filter(isRunning) : candidates;
   return others.length === 0 ? instance : undefined;
 }
+
+/** The instance and the server of a host, as far as they are known. */
+export const thingsOfHost = ({ instance, member }: Host): readonly Thing[] => [
+  ...(instance ? [instanceThing(instance)] : []),
+  ...(member ? [thingOf('server', member)] : []),
+];

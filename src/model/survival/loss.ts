@@ -7,6 +7,8 @@ export interface Loss {
   /** The resource would not survive even if everything worked. */
   readonly failsByDesign?: boolean;
   readonly margin?: Margin;
+  /** The number of copies, if fewer servers than that would remain. */
+  readonly copiesWithoutPlace?: number | undefined;
 }
 
 export type Resource =

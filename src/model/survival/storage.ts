@@ -1,33 +1,16 @@
 import type { FactsView } from '../../engine/insight.ts';
 import { groupBy } from '../../engine/list-at.ts';
 import { deriveForDomains } from '../failure-domains.ts';
-import { type PoolRedundancy, poolRedundancies } from '../redundancy/ceph-pools.ts';
 import { type DeviceClass, deviceClasses, type ServingOsd } from './device-classes.ts';
 import { type Loss, marginOf } from './loss.ts';
 
-/** For each host, whether each pool stays available without it, and whether each device class can recover. */
+/** For each host, whether each device class can recover without it. */
 export const storageLosses = (facts: FactsView, usableRatio: number): readonly Loss[] =>
   deriveForDomains(
     facts,
-    (assumedFacts) => [
-      ...poolRedundancies(assumedFacts).flatMap(availabilityLosses),
-      ...deviceClasses(assumedFacts).flatMap((deviceClass) => recoveryLosses(deviceClass, usableRatio)),
-    ],
+    (assumedFacts) => deviceClasses(assumedFacts).flatMap((deviceClass) => recoveryLosses(deviceClass, usableRatio)),
     ({ member, name, resource, survives }) => JSON.stringify([member, name, resource, survives]),
   );
-
-/** If the device class of a pool is ambiguous, the pool must survive on each possible class. */
-const availabilityLosses = ({ name, tolerances }: PoolRedundancy): Loss[] =>
-  [...new Set(tolerances.flatMap(({ survives }) => [...survives.keys()]))].map((member) => ({
-    member,
-    resource: 'storage_availability',
-    name,
-    survives: survivesWithout(member, tolerances),
-    failsByDesign: tolerances.some(({ essentialMembers }) => essentialMembers.has(member)),
-  }));
-
-const survivesWithout = (member: string, tolerances: PoolRedundancy['tolerances']): boolean =>
-  tolerances.every(({ survives }) => survives.get(member) ?? true);
 
 /**
  * Whether Ceph could restore all copies on the remaining hosts, each on a different host or rack, without exceeding
@@ -55,12 +38,17 @@ function recoveryLosses({ name, serving, copyLayouts, used }: DeviceClass, usabl
         else if (osds.some((osd) => osd.member !== member)) capacities.push(usableOf(osds, member));
       }
       const hasEnoughDomains = capacities.length >= copies;
-      return { hasEnoughDomains, bytes: hasEnoughDomains ? storableBytes(capacities, copies) - used : -lostBytes };
+      return {
+        copies,
+        hasEnoughDomains,
+        bytes: hasEnoughDomains ? storableBytes(capacities, copies) - used : -lostBytes,
+      };
     });
     const bytes = Math.min(...margins.map((margin) => margin.bytes));
     const margin = marginOf(bytes, usableOf(serving, member));
     const survives = bytes >= 0 && margins.every(({ hasEnoughDomains }) => hasEnoughDomains);
-    return { member, resource: 'storage_recovery', name, survives, margin };
+    const copiesWithoutPlace = margins.find(({ hasEnoughDomains }) => !hasEnoughDomains)?.copies;
+    return { member, resource: 'storage_recovery', name, survives, margin, copiesWithoutPlace };
   });
 }
 

@@ -4,7 +4,7 @@ import { rankOfLook } from '../../verdict/states/looks.ts';
 import type { Page } from '../context.ts';
 import { formatValue } from '../format.ts';
 import { urlOf } from '../urls.ts';
-import { Bar, Link, Name, State, showValue, Unknown } from './basics.tsx';
+import { Bar, Link, Name, State, showValue } from './basics.tsx';
 import { halved, sparkline } from './sparkline.tsx';
 import type { Column } from './table.tsx';
 
@@ -129,7 +129,7 @@ export function shareColumn<Row extends Pick<Measured, 'reason'>>(
           <span class="no-bar" />
         )}
         <span class="value">
-          {shown === undefined ? <Unknown reason={row.reason} /> : formatValue(showsBytes ? 'bytes' : 'ratio', shown)}
+          {showsBytes || shown === undefined ? showValue('bytes', used, row.reason) : formatValue('ratio', shown)}
         </span>
       </span>
     );

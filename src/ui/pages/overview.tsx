@@ -1,7 +1,7 @@
 import { plural } from '../../checks/finding.ts';
 import { viewCluster } from '../../model/cluster-view.ts';
 import { instanceName } from '../../model/index-of-instances.ts';
-import { toleratedFailures } from '../../model/redundancy/row.ts';
+import { toleratedFailures } from '../../model/services/rows.ts';
 import { lookOf, rankOfLook } from '../../verdict/states/looks.ts';
 import { Alerts } from '../components/alerts.tsx';
 import { Link, More, Time } from '../components/basics.tsx';

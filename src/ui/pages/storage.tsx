@@ -1,5 +1,5 @@
 import { plural } from '../../checks/finding.ts';
-import { mayHoldData } from '../../model/redundancy/ceph-pools.ts';
+import { mayHoldData } from '../../model/ceph-layout.ts';
 import { thingOf } from '../../model/things.ts';
 import { WHOLE } from '../../usage/measures.ts';
 import { Empty, Link } from '../components/basics.tsx';

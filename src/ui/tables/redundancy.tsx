@@ -5,7 +5,7 @@ import {
   type Redundancy,
 } from '../../model/next-failure/next-failure.ts';
 import { describeMemberLoss, describeOsdLoss } from '../../model/next-failure/next-failure-text.ts';
-import type { Component } from '../../model/redundancy/row.ts';
+import type { Component } from '../../model/services/service.ts';
 import { Card, Mark, State } from '../components/basics.tsx';
 import { countColumn } from '../components/columns.tsx';
 import { type Column, Table } from '../components/table.tsx';

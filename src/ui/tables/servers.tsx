@@ -1,6 +1,7 @@
 import { plural } from '../../checks/finding.ts';
 import type { FactsView } from '../../engine/insight.ts';
 import { groupBy } from '../../engine/list-at.ts';
+import { isOsdUp } from '../../model/ceph-layout.ts';
 import { isRunning, viewCluster } from '../../model/cluster-view.ts';
 import { apiHostOf, hostsByMember, membersByName } from '../../model/index-of-members.ts';
 import { knownList } from '../../model/known-list.ts';
@@ -76,7 +77,7 @@ const countBy = <T extends { readonly member: string }>(all: readonly T[], works
   );
 
 const instanceCounts = oncePerView((facts) => countBy(viewCluster(facts).instances ?? [], isRunning));
-const osdCounts = oncePerView((facts) => countBy(knownList(facts, cephFacts, 'osds') ?? [], ({ up }) => up === true));
+const osdCounts = oncePerView((facts) => countBy(knownList(facts, cephFacts, 'osds') ?? [], isOsdUp));
 
 export const rebootLooks: Readonly<Record<Preflight['answer'], Look>> = {
   yes: 'ok',

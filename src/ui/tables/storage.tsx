@@ -1,6 +1,6 @@
 import { groupBy } from '../../engine/list-at.ts';
 import { knownList } from '../../model/known-list.ts';
-import { poolRedundancies } from '../../model/redundancy/ceph-pools.ts';
+import { toleratedFailures } from '../../model/services/rows.ts';
 import { thingOf } from '../../model/things.ts';
 import { type CephOsdFacts, type CephPoolFacts, cephFacts } from '../../sources/ceph/facts.ts';
 import { lxdFacts, type StoragePoolFacts } from '../../sources/lxd/facts.ts';
@@ -52,12 +52,12 @@ export const describePool = ({ ids, pool: { driver, shared } }: PoolRow): string
   shared || ids.length < 2 ? driver : `${driver}, fullest of ${ids.length} servers`;
 
 /** How many more hosts a Ceph pool can lose without interrupting IO. */
-const spareColumn = <Row,>({ facts }: Page, nameOf: (row: Row) => string | undefined): Column<Row> => {
+const spareColumn = <Row,>({ result }: Page, nameOf: (row: Row) => string | undefined): Column<Row> => {
   const value = (row: Row) => {
-    const { tolerances = [] } = poolRedundancies(facts).find(({ name }) => name === nameOf(row)) ?? {};
-    return tolerances.length === 0
-      ? undefined
-      : Math.min(...tolerances.map(({ minimum, serving }) => serving - minimum));
+    const counts = result.input.services.rows.find(
+      ({ component, name }) => component === 'ceph_osd_host' && name === nameOf(row),
+    );
+    return counts && toleratedFailures(counts);
   };
   const cell = (row: Row) => {
     const spare = value(row);

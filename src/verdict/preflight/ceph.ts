@@ -1,98 +1,16 @@
 import { enumerate, plural } from '../../checks/finding.ts';
-import { currentList } from '../../model/known-list.ts';
-import { monitorsOf } from '../../model/redundancy/ceph.ts';
-import { isFresh } from '../../model/redundancy/ceph-pools.ts';
-import { majorityOf } from '../../model/redundancy/row.ts';
-import type { Host } from '../../model/survival/hosts.ts';
+import { isFresh } from '../../model/ceph-layout.ts';
+import type { OsdUnit } from '../../model/services/ceph.ts';
 import { thingId } from '../../model/things.ts';
-import { type CephFacts, type CephOsdFacts, cephFacts } from '../../sources/ceph/facts.ts';
+import { type CephFacts, cephFacts } from '../../sources/ceph/facts.ts';
 import { type Cluster, fateOf, isHostDown, isOff, type Reboot } from './reboot.ts';
 import { already, type Outcome, unknown } from './result.ts';
-import type { Service, ServiceKind, Unit } from './service.ts';
 
 type Ceph = Partial<CephFacts>;
 
 /** Only current data prove anything. */
 export const currentCeph = ({ facts }: Cluster): Ceph | undefined =>
   facts.of(cephFacts).find((target) => target.up && isFresh(target.facts))?.facts;
-
-/** `member` is Ceph's host name, unless it was matched to a member. The host can also be an instance on that member. */
-function locateDaemon(
-  { locate }: Cluster,
-  daemon: { member: string; host?: string | undefined; address?: string | undefined },
-): Host {
-  const { address, member, host = member } = daemon;
-  const byHost = locate({ name: host, address });
-  return byHost.instance?.member === member ? byHost : locate({ name: member, address });
-}
-
-export interface OsdUnit extends Unit {
-  readonly osd: CephOsdFacts;
-  readonly works: boolean;
-}
-
-export const listOsds = (cluster: Cluster): readonly OsdUnit[] =>
-  currentList(cluster.facts, cephFacts, 'osds').map((osd) => {
-    const host = locateDaemon(cluster, osd);
-    const name = thingId('osd', osd.id);
-    return { osd, name, thing: name, host, works: osd.up === true && !isHostDown(cluster.facts, host) };
-  });
-
-const common = { services: 'Ceph clusters', hasOnePerHost: true } as const;
-const monitors: ServiceKind = {
-  ...common,
-  kind: 'quorum',
-  units: 'monitors',
-  check: 'CephQuorumLost',
-  isNeededToStart: true,
-};
-const managers: ServiceKind = { ...common, kind: 'storage', units: 'managers', check: 'CephSilent' };
-const filesystems: ServiceKind = {
-  ...common,
-  kind: 'storage',
-  services: 'file systems',
-  units: 'MDS daemons',
-  check: 'CephFilesystemDown',
-  isNeededToStart: true,
-};
-
-/** The monitors, the managers, and the MDS daemons of each file system. */
-export function listCephServices(cluster: Cluster): readonly Service[] {
-  const ceph = currentCeph(cluster);
-  if (!ceph) return [];
-  // Managers and MDS daemons report no address, but usually share their host with a monitor or an OSD.
-  const addresses = new Map(
-    [...(ceph.osds ?? []), ...monitorsOf(ceph)].map(({ address, member }) => [member, address]),
-  );
-  const toUnit = (kind: 'mon' | 'mgr' | 'mds', { member, name }: { name: string; member: string }, works?: boolean) => {
-    const thing = thingId(kind, name);
-    return { name: thing, thing, works, host: locateDaemon(cluster, { member, address: addresses.get(member) }) };
-  };
-  const mons = monitorsOf(ceph).map((mon) => toUnit('mon', mon, mon.isDown ? false : mon.inQuorum));
-  const mgrs = (ceph.mgrs ?? []).map((mgr) => toUnit('mgr', mgr, mgr.active !== undefined));
-  const minimum = ceph.mons?.majority ?? majorityOf(mons.length);
-  return [
-    { of: monitors, title: 'Ceph', thing: thingId('ceph', 'quorum'), units: mons, minimum },
-    { of: managers, title: 'Ceph', thing: thingId('ceph', 'managers'), units: mgrs },
-    ...listFilesystems(ceph, (mds) => toUnit('mds', mds, true)),
-  ];
-}
-
-/** A standby can take over any rank of any file system, but only one. */
-function listFilesystems(ceph: Ceph, toUnit: (mds: CephFacts['mdss'][number]) => Unit): readonly Service[] {
-  const { filesystems: names = [], mdss = [], rankCounts } = ceph;
-  const toService = (title: string, served: readonly string[]): Service => ({
-    of: filesystems,
-    title,
-    thing: thingId('filesystem', served.join('+')),
-    units: mdss.filter(({ filesystem }) => filesystem === undefined || served.includes(filesystem)).map(toUnit),
-    minimum: served.reduce((sum, name) => sum + (rankCounts?.get(name) ?? 1), 0),
-  });
-  return [
-    ...names.map((name) => toService(`the file system ${name}`, [name])),
-    ...(names.length > 1 ? [toService('CephFS as a whole', names)] : []),
-  ];
-}
 
 /** Flags that keep Ceph from handling the stop or the return of an OSD. */
 const harmfulFlags: Readonly<Record<string, string>> = {
@@ -111,7 +29,7 @@ const harmfulChecks: Readonly<Record<string, readonly [text: string, remedy: str
 };
 
 /** Tests that Ceph's data are current, and that it is able to handle a reboot. */
-export function judgeCephState(reboot: Reboot, osds: readonly OsdUnit[]): readonly Outcome[] {
+export function judgeCephState(reboot: Reboot): readonly Outcome[] {
   const [target] = reboot.facts.of(cephFacts);
   const ceph = currentCeph(reboot);
   if (!ceph) return target ? judgeStaleData(reboot, target.facts) : [];
@@ -121,8 +39,10 @@ export function judgeCephState(reboot: Reboot, osds: readonly OsdUnit[]): readon
     const remedy = 'enable or repair its collectors osds, pools, monitors, daemons and health';
     return [unknown({ check: 'RackwatchCollectorFailing', thing: thingId('ceph', 'data'), text, remedy })];
   }
+  const { osds } = reboot.services;
   const isAffected =
-    reboot.moving.size > 0 || osds.some(({ host, works }) => works && fateOf(reboot, host) !== 'stays');
+    reboot.moving.size > 0 ||
+    osds.some(({ host, works }) => works && fateOf(reboot, host) !== 'stays' && !isHostDown(reboot.facts, host));
   return isAffected ? [...judgeFlags(ceph), ...judgeHealth(reboot, ceph, osds)] : [];
 }
 
@@ -166,7 +86,7 @@ function judgeHealth(reboot: Reboot, ceph: Ceph, osds: readonly OsdUnit[]): read
     .map(([name, [text, remedy]]) => already({ check: 'CephHealthError', thing: thingId('ceph', name), text, remedy }));
   // An OSD that hangs stays up for a while, or for good if only some of its peers are cut off.
   for (const { host, name, works } of osds)
-    if (works && slowOps?.get(name) && fateOf(reboot, host) !== 'stops') {
+    if (works && slowOps?.get(name) && fateOf(reboot, host) !== 'stops' && !isHostDown(reboot.facts, host)) {
       const text = `${name} has ${plural(slowOps.get(name) ?? 0, 'slow operation')}, and may hang`;
       outcomes.push(already({ check: 'CephSlowOps', thing: name, text, remedy: 'wait, or restart this OSD' }));
     }

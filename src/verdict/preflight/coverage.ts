@@ -10,7 +10,6 @@ import { lxdFacts } from '../../sources/lxd/facts.ts';
 import { ovnFacts } from '../../sources/ovn/facts.ts';
 import { type Cluster, fateOf, isHostDown, isOff, type Judge, type Reboot } from './reboot.ts';
 import { note, type Outcome, unknown } from './result.ts';
-import type { RouterUnit } from './routing.ts';
 
 const lxdCollectors = ['members', 'instances', 'shared-storage', 'networks', 'projects', 'hosts', 'links'];
 
@@ -34,13 +33,13 @@ const neededCompletely: ReadonlySet<string> = new Set(['members', 'osds', 'pools
 export const neededSources: readonly string[] = Object.keys(neededCollectors);
 
 /** Returns a test of whether rackwatch has read everything that the conditions need. */
-export function prepareCoverage(cluster: Cluster, routers: readonly RouterUnit[]): Judge {
+export function prepareCoverage(cluster: Cluster): Judge {
   const [lists, layers] = [judgeLists(cluster), judgeLayers(cluster)];
   const incomplete = cluster.targets.filter((target) => judgeTarget(target).length > 0);
   return (reboot) => [
     ...(membersByName(cluster.facts).has(reboot.member) ? lists : [unknownMembers]),
     ...layers,
-    ...incomplete.filter((target) => isNeeded(reboot, target, routers)).flatMap(judgeTarget),
+    ...incomplete.filter((target) => isNeeded(reboot, target)).flatMap(judgeTarget),
   ];
 }
 
@@ -91,8 +90,12 @@ const judgeLayers = ({ facts, layers }: Cluster): readonly Outcome[] =>
   });
 
 /** A target is not needed if the conditions can count it as down, or as gone with the member. */
-function isNeeded(reboot: Reboot, watched: WatchedTarget, routers: readonly RouterUnit[]): boolean {
-  const { facts, locate, member } = reboot;
+function isNeeded(reboot: Reboot, watched: WatchedTarget): boolean {
+  const {
+    facts,
+    member,
+    services: { locate, routers },
+  } = reboot;
   const { source, target, up } = watched;
   if (!neededSources.includes(source)) return false;
   if (source === 'lxd' || source === 'incus')

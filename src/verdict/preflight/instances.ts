@@ -2,7 +2,7 @@ import { enumerate, plural } from '../../checks/finding.ts';
 import { instanceName, instancesByName } from '../../model/index-of-instances.ts';
 import { currentList } from '../../model/known-list.ts';
 import { oncePerView } from '../../model/once-per-view.ts';
-import { chassisBehind } from '../../model/redundancy/gateways.ts';
+import { chassisBehind } from '../../model/services/gateways.ts';
 import { type Destination, isPinnedToMember } from '../../model/survival/destinations.ts';
 import { memoryLosses } from '../../model/survival/memory.ts';
 import { thingId } from '../../model/things.ts';

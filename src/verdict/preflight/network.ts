@@ -1,66 +1,15 @@
 import { plural } from '../../checks/finding.ts';
 import type { FactsView } from '../../engine/insight.ts';
 import { groupBy } from '../../engine/list-at.ts';
-import { networkTitle } from '../../model/index-of-networks.ts';
 import { currentList } from '../../model/known-list.ts';
 import { currentLinks } from '../../model/links.ts';
 import { meshLinks } from '../../model/mesh-links.ts';
 import { oncePerView } from '../../model/once-per-view.ts';
-import { gatewayRedundancies } from '../../model/redundancy/gateways.ts';
 import { thingId } from '../../model/things.ts';
 import { linkThing } from '../../model/things-of-facts.ts';
 import { ovnFacts } from '../../sources/ovn/facts.ts';
-import { type Cluster, countRemaining, type Reboot, runningMembers } from './reboot.ts';
+import { countRemaining, type Reboot, runningMembers } from './reboot.ts';
 import { already, holds, type Outcome } from './result.ts';
-import type { Service, ServiceKind } from './service.ts';
-
-const gateways: ServiceKind = {
-  kind: 'network',
-  services: 'OVN networks',
-  units: 'gateway chassis',
-  check: 'OvnGatewayUnbound',
-  hasOnePerHost: true,
-};
-const linkRoles: ServiceKind = { kind: 'network', services: 'link roles', units: 'links', check: 'LinkDown' };
-
-export function listGateways({ facts, locate, nowMs }: Cluster): readonly Service[] {
-  const availability = new Map(gatewayRedundancies(facts, nowMs).map(({ available, network }) => [network, available]));
-  return currentList(facts, ovnFacts, 'gateways').map(({ active, candidates, network }) => {
-    const available = new Set(availability.get(network));
-    const members = new Set([...candidates, ...(active ? [active] : [])].flatMap(({ member }) => member ?? []));
-    return {
-      of: gateways,
-      title: `the network ${networkTitle(facts, network)}`,
-      thing: thingId('gateway', network),
-      total: Math.max(candidates.length, members.size),
-      units: [...members].map((name) => ({
-        name: `the chassis and uplink of ${name}`,
-        thing: thingId('chassis', name),
-        host: locate({ name }),
-        // A chassis that lags keeps forwarding for the gateways that it has.
-        works: available.has(name) || (name === active?.member ? undefined : false),
-      })),
-    };
-  });
-}
-
-/** Each role of links, such as `wan`, needs a member on which such a link is up. */
-export const listLinkRoles = ({ facts }: Cluster): readonly Service[] =>
-  [...groupBy(currentLinks(facts), ({ role }) => role)]
-    .filter(([role, links]) => role !== 'mesh' && new Set(links.map(({ member }) => member)).size > 1)
-    // Without any carrier, the sessions and gateways on these links are the only evidence.
-    .filter(([, links]) => links.every(({ up }) => up !== undefined))
-    .map(([role, links]) => ({
-      of: linkRoles,
-      title: `the role ${role}`,
-      thing: thingId('redundancy', 'link', role),
-      units: links.map((link) => ({
-        name: `${link.device} of ${link.member}`,
-        thing: linkThing(link).id,
-        host: { name: link.member, member: link.member },
-        works: link.up,
-      })),
-    }));
 
 /** Tests the tunnels and mesh links between the remaining members. Their traffic may now take a detour over this one. */
 export const judgePaths = (reboot: Reboot): readonly Outcome[] =>

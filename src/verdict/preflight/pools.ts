@@ -1,120 +1,81 @@
 import { enumerate, plural } from '../../checks/finding.ts';
-import { groupBy } from '../../engine/list-at.ts';
-import { mayHoldData } from '../../model/redundancy/ceph-pools.ts';
+import type { OsdUnit } from '../../model/services/ceph.ts';
+import type { PoolService } from '../../model/services/pools.ts';
+import { countDegraded, countPgs, withData } from '../../model/services/pools.ts';
+import type { Remainder } from '../../model/services/remainder.ts';
+import { countLeft, remainsWithout } from '../../model/services/remainder.ts';
 import { thingId } from '../../model/things.ts';
 import type { CephPoolFacts } from '../../sources/ceph/facts.ts';
-import { currentCeph, type OsdUnit } from './ceph.ts';
+import { currentCeph } from './ceph.ts';
 import { adviseOnLocation } from './judge-services.ts';
-import {
-  countDegraded,
-  countPgs,
-  hasSize,
-  isRecovering,
-  type PlacedPool,
-  type PoolWithOsds,
-  remainingCopies,
-  withOsds,
-} from './pool-copies.ts';
-import { type Cluster, fateOf, isOff, type Judge, type Reboot } from './reboot.ts';
+import { isOff, type Judge, type Reboot } from './reboot.ts';
 import { already, holds, note, type Outcome, unknown, wouldFail } from './result.ts';
 
-/** Returns a test that each placement group keeps `min_size` complete copies, as `ceph osd ok-to-stop` does. */
-export function preparePools(cluster: Cluster, osds: readonly OsdUnit[]): Judge {
-  const ownHosts = new Set(osds.filter(({ host }) => !host.instance).map(({ host }) => host.member));
-  const pools = (currentCeph(cluster)?.pools ?? []).map((reported) => {
-    const pool = { ...reported, ...reported.knownLayout };
-    const usable = osds.filter(({ osd }) => mayHoldData(pool, osd));
-    const byMember = groupBy(
-      usable.filter(({ works }) => works),
-      ({ host }) => host.member,
-    );
-    const unlocated = [...groupBy(byMember.get(undefined) ?? [], ({ host }) => host.name)];
-    return { pool: withOsds(pool, usable), byMember, unlocated, assumedMinSize: reported.minSize };
-  });
-  return (reboot) =>
-    pools.flatMap(({ assumedMinSize, byMember, pool, unlocated }) => {
-      // A host name that matches no member can be another name of this one, unless Ceph knows it by its own name.
-      const possible = unlocated.filter(([name]) => !ownHosts.has(reboot.member) || name === '').map(([, of]) => of);
-      return judgePool(reboot, pool, { own: byMember.get(reboot.member) ?? [], possible, assumedMinSize });
-    });
-}
+/** Tests that each placement group keeps `min_size` complete copies, as `ceph osd ok-to-stop` does. */
+export const judgePools: Judge = (reboot) =>
+  currentCeph(reboot) ? reboot.services.pools.flatMap((pool) => judgePool(reboot, pool)) : [];
 
-interface PoolLoss {
-  /** The working OSDs of the pool on the member, including those in instances that move. */
-  readonly own: readonly OsdUnit[];
-  /** The working OSDs of each host that may be the member. */
-  readonly possible: readonly (readonly OsdUnit[])[];
-  /** Ceph's default, if `min_size` is unknown. It can justify a no, but no yes. */
-  readonly assumedMinSize: number | undefined;
-}
+type Left = Remainder<OsdUnit>;
 
 const idOf = ({ name }: CephPoolFacts) => ({ check: 'CephPgsInactive', thing: thingId('cephpool', name) }) as const;
 
-function judgePool(reboot: Reboot, pool: PoolWithOsds, loss: PoolLoss): readonly Outcome[] {
+function judgePool(reboot: Reboot, service: PoolService): readonly Outcome[] {
+  const { pool } = service;
+  const left = remainsWithout(service, reboot.departure);
   const { inactivePgs, name } = pool;
-  const isUsed = loss.own.length + loss.possible.length > 0;
+  const isUsed = left.stopping.length + left.moving.length + left.uncertain.length > 0;
   if (inactivePgs && (isUsed || !isOff(reboot.facts, reboot.member))) {
     const text = `the pool ${name} has ${plural(inactivePgs, 'inactive placement group')}`;
-    return [already({ ...idOf(pool), text, remedy: adviseOnOsds(pool) ?? 'wait until they are active' })];
+    return [already({ ...idOf(pool), text, remedy: adviseOnOsds(left) ?? 'wait until they are active' })];
   }
   if (!isUsed) return [holds('storage', `the pool ${name} has no running OSD on ${reboot.member}`)];
-  if (!hasSize(pool) || inactivePgs === undefined || !pool.pgStates?.has('degraded')) {
+  if (pool.size === undefined || inactivePgs === undefined || !pool.pgStates?.has('degraded')) {
     const text = `the size of the pool ${name}, or the state of its placement groups, is unknown`;
     return [unknown({ ...idOf(pool), text, remedy: 'make sure that rackwatch reads the active manager' })];
   }
-  return judgePgStates(pool) ?? judgeCopies(reboot, pool, loss);
+  return judgePgStates(service, left) ?? judgeCopies(pool, left);
 }
 
-function judgePgStates(pool: PlacedPool): readonly Outcome[] | undefined {
+function judgePgStates({ isRecovering, pool }: PoolService, left: Left): readonly Outcome[] | undefined {
   const object = (count: number, state: string, remedy: string) => [
     already({ ...idOf(pool), text: `the pool ${pool.name} has ${plural(count, `${state} placement group`)}`, remedy }),
   ];
-  if (isRecovering(pool, pool.failureDomain ?? 'host'))
-    return object(countDegraded(pool), 'degraded', adviseOnOsds(pool) ?? 'wait until Ceph has recovered');
+  if (isRecovering(left.down))
+    return object(countDegraded(pool), 'degraded', adviseOnOsds(left) ?? 'wait until Ceph has recovered');
   if (pool.inconsistentPgs) return object(pool.inconsistentPgs, 'inconsistent', 'repair them with ceph pg repair');
   const laggyPgs = countPgs(pool, 'laggy', 'wait');
   return laggyPgs > 0 ? object(laggyPgs, 'laggy', 'check the network between the OSDs') : undefined;
 }
 
-function judgeCopies(
-  reboot: Reboot,
-  pool: PlacedPool,
-  { assumedMinSize, own, possible }: PoolLoss,
-): readonly Outcome[] {
-  const { failureDomain, minSize, name, size } = pool;
-  const required = minSize ?? assumedMinSize ?? 1;
-  // An OSD that moves is only away for a moment. That is acceptable while no other copy is missing.
-  const isIntact = countDegraded(pool) === 0 && pool.stopped.length === 0;
-  const lost = own.filter(({ host }) => !isIntact || fateOf(reboot, host) === 'stops');
-  const keptWith = (domain: string, hosts: PoolLoss['possible']) =>
-    Math.min(...[[], ...hosts].map((osds) => remainingCopies(pool, domain, [...lost, ...osds])));
+function judgeCopies(pool: CephPoolFacts, left: Left): readonly Outcome[] {
+  const { minSize, name, size } = pool;
+  const { atBest, atWorst, down, minimum, moving, service, stopping, uncertain, whileMoving } = left;
   const unit = pool.redundancy?.kind === 'erasure' ? 'chunks' : 'copies';
   const describe = (kept: number) =>
-    `${kept} of ${size} ${unit}, and needs ${required} (${minSize === undefined ? 'the default ' : ''}min_size)`;
-  const atBest = keptWith(failureDomain ?? 'host', []);
-  if (atBest < required) {
+    `${kept} of ${size} ${unit}, and needs ${minimum} (${minSize === undefined ? 'the default ' : ''}min_size)`;
+  if (atBest < minimum) {
     const text = `the pool ${name} could be left with ${describe(atBest)}`;
-    return [wouldFail({ ...idOf(pool), text, remedy: adviseOnCopies(pool) })];
+    return [wouldFail({ ...idOf(pool), text, remedy: adviseOnOsds(left) ?? adviseOnCopies(pool) })];
   }
-  const atWorst = keptWith(failureDomain ?? 'osd', possible);
+  const inWorstDomain = countLeft(service, { how: 'reboots', isWorst: true, down, moving, lost: stopping });
+  // Ceph's default of `min_size` can justify a no, but no yes.
   const doubts = [
     ...(minSize === undefined ? [missingSetting(pool, 'min_size')] : []),
-    ...(keptWith(failureDomain ?? 'osd', []) < required ? [missingSetting(pool, 'failure_domain')] : []),
+    ...(inWorstDomain < minimum ? [missingSetting(pool, 'failure_domain')] : []),
   ];
   if (doubts.length > 0) return doubts;
-  if (atWorst < required) {
-    const remedy = adviseOnLocation(possible.flat().map(({ host }) => host));
+  if (atWorst < minimum) {
+    const remedy = adviseOnLocation(uncertain.map(({ host }) => host));
     const text = `the pool ${name} may be left with ${describe(atWorst)}`;
     return [unknown({ ...idOf(pool), text, remedy }, 'then')];
   }
-  const pauses = lost.length < own.length && remainingCopies(pool, failureDomain ?? 'osd', own) < required;
   return [
     holds('storage', `the pool ${name} keeps ${describe(atWorst)}; no placement group is recovering`),
-    ...(pauses ? [note(`the pool ${name} may pause while its OSDs move`)] : []),
+    ...(whileMoving < minimum ? [note(`the pool ${name} may pause while its OSDs move`)] : []),
   ];
 }
 
-const missingSetting = (pool: PlacedPool, key: string): Outcome =>
+const missingSetting = (pool: CephPoolFacts, key: string): Outcome =>
   unknown(
     {
       ...idOf(pool),
@@ -124,14 +85,13 @@ const missingSetting = (pool: PlacedPool, key: string): Outcome =>
     'then',
   );
 
-function adviseOnOsds(pool: PoolWithOsds): string | undefined {
-  const stopped = pool.stopped.map(({ name }) => name);
+function adviseOnOsds({ down }: Left): string | undefined {
+  const stopped = withData(down).map(({ name }) => name);
   if (stopped.length === 0) return undefined;
   return `start ${enumerate(stopped)}, or mark ${stopped.length === 1 ? 'it' : 'them'} out, and wait for the recovery`;
 }
 
-const adviseOnCopies = (pool: PlacedPool): string =>
-  adviseOnOsds(pool) ??
-  (countPgs(pool, 'remapped') > 0
+const adviseOnCopies = (pool: CephPoolFacts): string =>
+  countPgs(pool, 'remapped') > 0
     ? `wait until no placement group is remapped (now ${countPgs(pool, 'remapped')})`
-    : 'give the pool more copies than min_size, each on another server');
+    : 'give the pool more copies than min_size, each on another server';

@@ -3,23 +3,23 @@ import { groupBy } from '../../engine/list-at.ts';
 import { isRunning } from '../../model/cluster-view.ts';
 import { homeMemberOf, instanceName, knownInstances } from '../../model/index-of-instances.ts';
 import { membersByName } from '../../model/index-of-members.ts';
+import { listPrefixes } from '../../model/services/routing.ts';
 import { thingId } from '../../model/things.ts';
 import { instanceThing } from '../../model/things-of-facts.ts';
+import { cephFacts } from '../../sources/ceph/facts.ts';
 import { causesFirst, findingsOf, type Verdict } from '../verdict.ts';
-import { listHaproxyServices, listOvnBalancers } from './balancers.ts';
-import { judgeCephState, listCephServices, listOsds } from './ceph.ts';
+import { judgeCephState } from './ceph.ts';
 import { judgeFreshness, prepareCoverage } from './coverage.ts';
-import { listDnsServices } from './dns.ts';
 import { identify } from './identity.ts';
 import { prepareInstances } from './instances.ts';
 import { prepareServices } from './judge-services.ts';
 import { judgeMembers, listOperations } from './members.ts';
-import { judgePaths, listGateways, listLinkRoles } from './network.ts';
-import { preparePools } from './pools.ts';
-import { judgeOvnMembers, listClusterDatabase, listOvnDatabases } from './quorums.ts';
-import { isHostDown, type Judge, planReboot, type Reboot, toCluster } from './reboot.ts';
+import { judgePaths } from './network.ts';
+import { judgePools } from './pools.ts';
+import { judgeOvnMembers } from './quorums.ts';
+import type { Cluster } from './reboot.ts';
+import { isHostDown, type Judge, planReboot, type Reboot } from './reboot.ts';
 import { holds, type Note, type Preflight, type Reason } from './result.ts';
-import { listAnycastAddresses, listRouters, listRoutingServices } from './routing.ts';
 
 export type { Preflight } from './result.ts';
 
@@ -35,13 +35,12 @@ interface PreflightOptions {
  * that the answers for all of them cost little more than one.
  */
 export function preparePreflight(input: CheckInput, options: PreflightOptions = {}): (member: string) => Preflight {
-  const inventory = listInventory(input);
-  const judgeReboot = prepareConditions(inventory);
-  const listUnits = prepareUnits(inventory);
+  const judgeReboot = prepareConditions(input);
+  const listUnits = prepareUnits(input);
   const faults = options.verdict ? listFaults(options.verdict) : [];
   const identity = identify(input.facts);
   return (member) => {
-    const reboot = planReboot(inventory.cluster, member);
+    const reboot = planReboot(input, member);
     const outcomes = [...judgeReboot(reboot), ...judgeFreshness(options.freshnessFailures ?? new Map())];
     const reasons = outcomes
       .flatMap((outcome) => ('reason' in outcome ? [outcome.reason] : []))
@@ -62,29 +61,10 @@ export function preparePreflight(input: CheckInput, options: PreflightOptions = 
   };
 }
 
-function listInventory(input: CheckInput) {
-  const cluster = toCluster(input);
-  const routers = listRouters(cluster);
-  const cephServices = listCephServices(cluster);
-  const services = [
-    ...cephServices,
-    ...listOvnDatabases(cluster),
-    ...listGateways(cluster),
-    ...listLinkRoles(cluster),
-    ...listRoutingServices(cluster, routers),
-    ...listAnycastAddresses(cluster),
-    ...listDnsServices(cluster),
-    ...listHaproxyServices(cluster),
-    ...listOvnBalancers(cluster),
-  ];
-  return { cluster, routers, cephServices, services, osds: listOsds(cluster) };
-}
-
-type Inventory = ReturnType<typeof listInventory>;
-
-function prepareConditions({ cephServices, cluster, osds, routers, services }: Inventory): Judge {
-  const general = [judgeMembers, prepareCoverage(cluster, routers), listOperations];
-  const storage = [(reboot: Reboot) => judgeCephState(reboot, osds), preparePools(cluster, osds)];
+function prepareConditions(cluster: Cluster): Judge {
+  const { missingRoutes, services } = cluster;
+  const general = [judgeMembers, prepareCoverage(cluster), listOperations];
+  const storage = [judgeCephState, judgePools];
   const all =
     (...judges: readonly Judge[]): Judge =>
     (reboot) =>
@@ -93,8 +73,7 @@ function prepareConditions({ cephServices, cluster, osds, routers, services }: I
     const ovnMembers = judgeOvnMembers(cluster);
     return all(
       ...general,
-      (reboot) => prepareServices(cluster, listClusterDatabase(reboot))(reboot),
-      prepareServices(cluster, services),
+      prepareServices(cluster, [...services.all, ...listPrefixes(missingRoutes, services.routers)]),
       () => ovnMembers,
       ...storage,
       judgePaths,
@@ -102,13 +81,13 @@ function prepareConditions({ cephServices, cluster, osds, routers, services }: I
     );
   }
   // The reboot of a single server always interrupts its services. It must not stop a Ceph cluster that others share.
-  const isCephShared = new Set(osds.map(({ host }) => host.member ?? host.name)).size > 1;
+  const isCephShared = new Set(services.osds.map(({ host }) => host.member ?? host.name)).size > 1;
   return all(
     ({ member }) => [
       holds('instances', `${member} is the only member, so all its instances and services stop until it is back`),
     ],
     ...general,
-    ...(isCephShared ? [prepareServices(cluster, cephServices), ...storage] : []),
+    ...(isCephShared ? [prepareServices(cluster, services.cephDaemons), ...storage] : []),
   );
 }
 
@@ -129,9 +108,12 @@ const describeEvacuation = ({ destinations }: Reboot): Pick<Preflight, 'moves' |
 });
 
 /** Returns a function that lists the units of a member. A daemon with several functions works if any of them does. */
-function prepareUnits({ cluster: { facts }, osds, services }: Inventory): (member: string) => Preflight['units'] {
+function prepareUnits({ facts, services }: Cluster): (member: string) => Preflight['units'] {
+  const osds = facts.of(cephFacts).some(({ up }) => up) ? services.osds : [];
   const daemons = groupBy(
-    [...osds, ...services.flatMap(({ units }) => units)].filter(({ thing }) => thing !== undefined),
+    [...osds, ...services.all.flatMap(({ subject, units }) => (subject ? units : []))].filter(
+      ({ thing }) => thing !== undefined,
+    ),
     ({ host }) => (host.instance ? homeMemberOf(host.instance) : host.member),
   );
   const instances = groupBy(knownInstances(facts) ?? [], homeMemberOf);
@@ -139,7 +121,7 @@ function prepareUnits({ cluster: { facts }, osds, services }: Inventory): (membe
     const { answers = false, status } = membersByName(facts).get(member) ?? {};
     return [
       { thing: thingId('server', member), works: answers && status === 'online' },
-      ...[...groupBy(daemons.get(member) ?? [], ({ thing = '' }) => thing)].map(([thing, units]) => ({
+      ...[...groupBy(daemons.get(member) ?? [], ({ thing }) => thing?.id ?? '')].map(([thing, units]) => ({
         thing,
         works: units.some(({ host, works }) => works && !isHostDown(facts, host)),
       })),

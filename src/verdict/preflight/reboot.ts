@@ -5,21 +5,14 @@ import { isRunning } from '../../model/cluster-view.ts';
 import { instanceName } from '../../model/index-of-instances.ts';
 import { membersByName } from '../../model/index-of-members.ts';
 import { oncePerView } from '../../model/once-per-view.ts';
+import type { Departure } from '../../model/services/remainder.ts';
 import { type Destination, findDestinations } from '../../model/survival/destinations.ts';
-import { createLocator, type Host, type Locate } from '../../model/survival/hosts.ts';
+import type { Host } from '../../model/survival/hosts.ts';
 import { lxdFacts } from '../../sources/lxd/facts.ts';
 import type { Outcome } from './result.ts';
 
 /** The facts that are the same for the reboot of any member. */
-export interface Cluster
-  extends Pick<CheckInput, 'facts' | 'nowMs' | 'targets' | 'layers' | 'rows' | 'missingRoutes' | 'servers'> {
-  readonly locate: Locate;
-}
-
-export const toCluster = (input: CheckInput): Cluster => ({
-  ...input,
-  locate: createLocator(input.facts, input.servers ?? {}),
-});
+export type Cluster = Pick<CheckInput, 'facts' | 'nowMs' | 'targets' | 'layers' | 'services' | 'missingRoutes'>;
 
 /** The evacuation and reboot of one member. */
 export interface Reboot extends Cluster {
@@ -27,6 +20,7 @@ export interface Reboot extends Cluster {
   readonly destinations: readonly Destination[];
   /** Names of the instances that the evacuation moves. */
   readonly moving: ReadonlySet<string>;
+  readonly departure: Departure;
 }
 
 /** Tests some conditions of a reboot. It is prepared once, with everything that is the same for all members. */
@@ -39,8 +33,16 @@ export function planReboot(cluster: Cluster, member: string): Reboot {
     (destination): Destination =>
       isEvacuated ? { instance: destination.instance, members: [], obstacle: 'policy' } : destination,
   );
-  const moving = destinations.filter(({ members }) => members?.length !== 0);
-  return { ...cluster, member, destinations, moving: new Set(moving.map(({ instance }) => instanceName(instance))) };
+  const moving = new Set(
+    destinations.flatMap(({ instance, members }) => (members?.length === 0 ? [] : instanceName(instance))),
+  );
+  const departure: Departure = {
+    how: 'reboots',
+    member,
+    moves: (host) => fateOf({ member, moving }, host) === 'moves',
+    mayBeDown: (host) => isHostDown(cluster.facts, host),
+  };
+  return { ...cluster, member, destinations, moving, departure };
 }
 
 /**
@@ -57,7 +59,10 @@ export const withoutRootPools = oncePerView((facts) =>
 );
 
 /** What the reboot does to the daemons on a host. */
-export function fateOf({ member, moving }: Reboot, host: Host): 'stays' | 'moves' | 'stops' | 'unknown' {
+export function fateOf(
+  { member, moving }: Pick<Reboot, 'member' | 'moving'>,
+  host: Host,
+): 'stays' | 'moves' | 'stops' | 'unknown' {
   if (host.member === undefined) return 'unknown';
   if (host.member !== member) return 'stays';
   return host.instance && moving.has(instanceName(host.instance)) ? 'moves' : 'stops';
@@ -69,7 +74,7 @@ export function isOff(facts: FactsView, name: string): boolean {
   return member?.status === 'offline' || (member?.status === 'evacuated' && !member.answers);
 }
 
-/** Whether the daemons on a host are down. Ceph and BGP can take much longer to notice that. */
+/** Whether preflight counts the daemons on a host as down. Ceph and BGP can take much longer to notice that. */
 export const isHostDown = (facts: FactsView, { instance, member = '' }: Host): boolean =>
   isOff(facts, member) || (instance !== undefined && !instance.configUnknown && !isRunning(instance));
 

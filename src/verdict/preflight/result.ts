@@ -1,4 +1,5 @@
 import type { FaultName } from '../../engine/fault-names.ts';
+import type { RebootCondition } from '../../model/services/service.ts';
 import type { Identity } from './identity.ts';
 
 /** Whether a member can be rebooted now, with the proof or the reasons against it. */
@@ -37,7 +38,7 @@ export interface Reason {
 }
 
 export interface Condition {
-  readonly kind: 'quorum' | 'storage' | 'network' | 'service' | 'instances';
+  readonly kind: RebootCondition['kind'] | 'instances';
   /** A sentence with its numbers, such as `Ceph keeps 2 of 3 monitors, and needs 2`. */
   readonly text: string;
 }

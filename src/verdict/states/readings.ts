@@ -1,10 +1,10 @@
 import type { FactsOf, FactsView } from '../../engine/insight.ts';
 import { backendsOf } from '../../model/backends.ts';
+import { isFresh } from '../../model/ceph-layout.ts';
 import { hostsByMember, membersByName, powerByMember } from '../../model/index-of-members.ts';
 import { currentList, knownList } from '../../model/known-list.ts';
 import { linksAndBonds } from '../../model/links.ts';
 import { listPrograms } from '../../model/programs.ts';
-import { isFresh } from '../../model/redundancy/ceph-pools.ts';
 import type { Thing, ThingKind } from '../../model/things.ts';
 import { thingOf } from '../../model/things.ts';
 import { dnsThing, linkThing, portThing, sessionThing } from '../../model/things-of-facts.ts';

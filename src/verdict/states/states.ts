@@ -82,7 +82,8 @@ export class States {
   }
 
   #judge(thing: Thing): Look {
-    const faults = this.findingsOf(thing).filter(({ state }) => state !== 'info');
+    // A silent device is `degraded` for the monitoring, but its own state is unknown.
+    const faults = this.findingsOf(thing).filter(({ part, state }) => state !== 'info' && part !== 'watching');
     const isDown = (finding: DatedFinding) =>
       finding.isOutOfService && finding.thing === thing.id && thing.kind !== 'server' && lookOf(finding) === 'degraded';
     const reading = this.#read(thing);

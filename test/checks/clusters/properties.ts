@@ -1,9 +1,9 @@
 import fc, { type GeneratorValue } from 'fast-check';
 import type { WatchedTarget } from '../../../src/checks/check.ts';
 import type { DatedFinding } from '../../../src/checks/finding.ts';
-import { redundancyRows } from '../../../src/model/redundancy.ts';
 import { origins } from '../../../src/model/routes/announcements.ts';
 import { routeFaults } from '../../../src/model/routes.ts';
+import { listServices } from '../../../src/model/services.ts';
 import type { Verdict } from '../../../src/verdict/verdict.ts';
 import { alerts } from '../../alerts/shipped.ts';
 import { type ObservedCluster, viewOf } from '../../insights/targets.ts';
@@ -24,7 +24,7 @@ export function assess(observed: ObservedCluster, targets: readonly WatchedTarge
   return verdictOf(observed, {
     nowMs,
     targets,
-    rows: redundancyRows(facts, { nowMs }, { expected: [] }),
+    rows: listServices(facts, { nowMs }).rows,
     ...routeFaults(facts, { ignore: [], expect: [], origins: [...origins] }),
   });
 }

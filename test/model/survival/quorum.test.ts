@@ -25,13 +25,13 @@ const mons = (...places: string[]) => ({
 test.each([
   ['one on each', mons('a', 'b', 'c'), { 'a ceph_quorum': [1], 'b ceph_quorum': [1], 'c ceph_quorum': [1] }],
   ['two on one', mons('a', 'a', 'b'), { 'a ceph_quorum': [0], 'b ceph_quorum': [1] }],
-  ['one is at an unknown address', mons('a', 'b', ''), {}],
+  ['one is at an unknown address', mons('a', 'b', ''), { 'a ceph_quorum': [1], 'b ceph_quorum': [1] }],
 ])('monitors: %s', (_name, observed, expected) => {
   expect(memberLosses(observed)).toEqual(expected);
 });
 
 test('monitors: a member without a monitor can fail', () => {
-  const { 'd ceph_quorum': line } = memberLosses({ ...mons('a', 'b'), lxd: cluster(members('d')) });
+  const { 'd ceph_quorum': line } = memberLosses({ ...mons('a', 'b'), lxd: cluster(members('abd')) });
   expect(line).toEqual([1]);
 });
 
@@ -75,8 +75,9 @@ test.each([
   ['whose address belongs to two members', cluster(members('abc', () => 'https://10.0.0.1:8443'))],
   ['whose address belongs to no member', cluster(members('abc'))],
   ['behind a unix socket', cluster(members('a', () => 'unix:///var/lib/lxd/unix.socket'))],
-])('no values for a server %s', (_name, lxd) => {
-  expect(found(threeServers, lxd)).toEqual({});
+])('no values if the quorum depends on a server %s', (_name, lxd) => {
+  expect(found(threeServers, lxd)['a ovn_sb_quorum']).toEqual([1]);
+  expect(found(database('10.0.0.1:6642', '10.0.0.2:6642'), lxd)).toEqual({});
 });
 
 test('no values for a database without a responding server', () => {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { CheckInput } from '../../../src/checks/check.ts';
-import { redundancyRows } from '../../../src/model/redundancy.ts';
+import { listServices } from '../../../src/model/services.ts';
 import type { Acceptance } from '../../../src/verdict/acceptances/acceptance.ts';
 import { appendAcceptances, readAcceptances } from '../../../src/verdict/acceptances/files.ts';
 import { computeVerdict, findingsOf } from '../../../src/verdict/verdict.ts';
@@ -110,7 +110,7 @@ test('an accepted server does not hide that a second failure causes an outage', 
     ],
   });
   const evaluate = (observed: ObservedCluster) => {
-    const rows = redundancyRows(inputOf(observed).facts, { nowMs: 0 }, { expected: [] });
+    const rows = listServices(inputOf(observed).facts, { nowMs: 0 }).rows;
     return judge(file, observed, { rows, servers: { a: 'a', b: 'b', c: 'c' } });
   };
   expect(evaluate(withServers({ up: false }, answers, answers)).state).toBe('ok');

@@ -1,10 +1,10 @@
-import type { CheckInput } from '../../../src/checks/check.ts';
 import { type Preflight, preparePreflight } from '../../../src/verdict/preflight/preflight.ts';
 import { computeVerdict } from '../../../src/verdict/verdict.ts';
+import type { GivenInput } from '../../checks/judging.ts';
 import { inputOf } from '../../checks/judging.ts';
 import type { ObservedCluster, ObservedTarget } from '../../insights/targets.ts';
 
-export function ask(observed: ObservedCluster, name = 'a', given: Partial<CheckInput> = {}): Preflight {
+export function ask(observed: ObservedCluster, name = 'a', given: GivenInput = {}): Preflight {
   const input = inputOf(observed, given);
   return preparePreflight(input, { verdict: computeVerdict(input) })(name);
 }

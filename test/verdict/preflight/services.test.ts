@@ -1,12 +1,11 @@
 import { describe, expect, test } from 'vitest';
-import type { CheckInput } from '../../../src/checks/check.ts';
 import { preparePreflight } from '../../../src/verdict/preflight/preflight.ts';
+import type { GivenInput } from '../../checks/judging.ts';
 import { inputOf } from '../../checks/judging.ts';
 import type { ObservedCluster } from '../../insights/targets.ts';
 import { host, instance, lxd, names, pinned, texts } from './asking.ts';
 
-const ask = (observed: ObservedCluster, given: Partial<CheckInput> = {}) =>
-  preparePreflight(inputOf(observed, given))('a');
+const ask = (observed: ObservedCluster, given: GivenInput = {}) => preparePreflight(inputOf(observed, given))('a');
 
 /** The instances s1, s2 and s3, one on each member. */
 const instances = names.map((on, index) => pinned(`s${index + 1}`, on));
@@ -127,8 +126,8 @@ describe('HAProxy', () => {
   });
 
   test('a configured minimum applies', () => {
-    const rows = [{ component: 'backend', name: 'p/www', current: 2, expected: 2, minimum: 2 }] as const;
-    expect(ask({ ...onEach, haproxy: [balancer('s2', { s1: true, s3: true })] }, { rows }).answer).toBe('no');
+    const overrides = [{ component: 'backend', name: 'p/www', minimum: 2 }] as const;
+    expect(ask({ ...onEach, haproxy: [balancer('s2', { s1: true, s3: true })] }, { overrides }).answer).toBe('no');
   });
 });
 

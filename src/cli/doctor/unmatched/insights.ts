@@ -1,7 +1,8 @@
 import { listers } from '../../../model/inventories/index.ts';
-import { redundancyRows } from '../../../model/redundancy.ts';
 import { planRoutes } from '../../../model/routes/plan.ts';
 import { coveredBy, parsePrefix } from '../../../model/routes/prefix.ts';
+import type { Override } from '../../../model/services.ts';
+import { listServices } from '../../../model/services.ts';
 import { frrFacts } from '../../../sources/frr/facts.ts';
 import { matches, type Pattern } from '../../../verdict/expectations/memory.ts';
 import { readState, stateFiles } from '../../../verdict/expectations/state-file.ts';
@@ -83,8 +84,8 @@ export function unmatchedIgnoredRoutes({ config, facts, views }: DoctorInput): r
 export function unmatchedRedundancyEntries({ config, facts, nowMs }: DoctorInput): readonly UnmatchedLine[] {
   const settings = config.insights['redundancy'];
   if (typeof settings !== 'object' || settings === null) return [];
-  const { expected } = settings as Parameters<typeof redundancyRows>[2];
-  const rows = redundancyRows(facts, { nowMs }, { expected: [] });
+  const { expected } = settings as { expected: readonly Override[] };
+  const { rows } = listServices(facts, { nowMs });
   return expected.flatMap(({ component, member, name }, index) => {
     const componentRows = rows.filter((row) => row.component === component);
     const hasMatch = componentRows.some(

@@ -51,10 +51,19 @@ test('monitors without data do not count as failed', () => {
 });
 
 test.each([
-  ['none serves a page, and the monitors list both', { mgrs: [{ active: true }, { active: false }] }, [2, 2, 1, 1]],
-  ['the monitors list one', { mgrs: [{ active: true }] }, [1, 2, 1, 0]],
+  [
+    'none serves a page, and the monitors list both',
+    {
+      mgrs: [
+        { name: 'a', member: 'a', active: true },
+        { name: 'b', member: 'b', active: false },
+      ],
+    },
+    [2, 2, 1, 1],
+  ],
+  ['the monitors list one', { mgrs: [{ name: 'a', member: 'a', active: true }] }, [1, 2, 1, 0]],
   ['none serves a page, without other data', {}, undefined],
-  ['the list is outdated', { staleReasons: ['frozen'], mgrs: [{ active: true }] }, undefined],
+  ['the list is outdated', { staleReasons: ['frozen'], mgrs: [{ name: 'a', member: 'a', active: true }] }, undefined],
 ])('managers that do not respond to rackwatch: %s', (_name, facts, line) => {
   const managers = [manager('unavailable'), manager('unavailable')];
   const observed = ceph({ managers, mons: { majority: 1, mons: [mon(true)] }, ...facts });
@@ -212,10 +221,10 @@ test.each([
   ],
   ['the class of the pool', [...hosts('abc'), ...hosts('ab', 'ssd')], pool({ deviceClass: 'hdd' }), [3, 3, 2, 1]],
   [
-    'the weakest class if that of the pool is unknown',
+    'a dead OSD of any class if that of the pool is unknown',
     [...hosts('abc'), osd('a', 'ssd'), osd('b', 'ssd', false)],
     pool({ redundancy: { kind: 'replicated', size: 2 } }),
-    [1, 2, 1, 0],
+    [3, 3, 3, 0],
   ],
   ['not a class with fewer hosts than copies', [...hosts('abc'), ...hosts('a', 'ssd')], pool({}), [3, 3, 2, 1]],
   ['the same while one is down', [...hosts('ab'), osd('c', 'hdd', false), osd('a', '')], pool({}), [2, 3, 2, 0]],

@@ -1,41 +1,42 @@
 import { groupBy } from '../../engine/list-at.ts';
-import { type DnsServerFacts, dnsServers, isOutdated, servedSerials } from '../../model/dns.ts';
-import { thingId } from '../../model/things.ts';
 import { nsdFacts } from '../../sources/nsd/facts.ts';
 import { unboundFacts } from '../../sources/unbound/facts.ts';
-import type { Cluster } from './reboot.ts';
-import type { Service, ServiceKind } from './service.ts';
+import { type DnsServerFacts, dnsServers, isOutdated, servedSerials } from '../dns.ts';
+import type { Thing } from '../things.ts';
+import { thingOf } from '../things.ts';
+import type { Service, ServiceKind, Survey } from './service.ts';
 
-const dns: ServiceKind = { kind: 'service', services: 'DNS services', units: 'servers', check: 'DnsServiceDown' };
+const dns: ServiceKind = {
+  condition: { kind: 'service', services: 'DNS services', units: 'servers', check: 'DnsServiceDown' },
+};
 
 /** Each group of servers, and each zone or name that it must answer correctly. */
-export function listDnsServices(cluster: Cluster): readonly Service[] {
-  const servers = dnsServers(cluster.facts).filter(({ server }) => server.role !== 'anycast');
+export function listDnsServices(survey: Survey): readonly Service[] {
+  const servers = dnsServers(survey.facts).filter(({ server }) => server.role !== 'anycast');
   return [
-    ...[...groupBy(servers, ({ server }) => server.group)].flatMap(([group, all]) => listOfGroup(cluster, group, all)),
-    ...listPrograms(cluster, servers),
+    ...[...groupBy(servers, ({ server }) => server.group)].flatMap(([group, all]) => listOfGroup(survey, group, all)),
+    ...listPrograms(survey, servers),
   ];
 }
 
-function listOfGroup({ facts, locate, nowMs }: Cluster, group: string, all: readonly DnsServerFacts[]): Service[] {
-  const toService = (title: string, thing: string, isCorrect: (facts: DnsServerFacts) => boolean): Service => ({
+function listOfGroup({ facts, locate, nowMs }: Survey, group: string, all: readonly DnsServerFacts[]): Service[] {
+  const toService = (title: string, thing: Thing, isCorrect: (facts: DnsServerFacts) => boolean): Service => ({
     of: dns,
-    title,
-    thing,
+    subject: { title, thing },
     units: all.map((serverFacts) => {
       const { hasAnswered, name, project, role } = serverFacts.server;
       const host = locate(serverFacts.server);
-      return { name, host, thing: thingId('dns', role, project, name), works: hasAnswered && isCorrect(serverFacts) };
+      return { name, host, thing: thingOf('dns', role, project, name), works: hasAnswered && isCorrect(serverFacts) };
     }),
   });
   const outdated = servedSerials(facts).filter((served) => isOutdated(served, nowMs));
   const domains = new Set(all.flatMap(({ isCorrectByDomain }) => [...(isCorrectByDomain?.keys() ?? [])]));
   return [
-    toService(`the DNS group ${group}`, thingId('dns', group), ({ server }) => server.resolvesUncached !== false),
+    toService(`the DNS group ${group}`, thingOf('dns', group), ({ server }) => server.resolvesUncached !== false),
     ...[...domains].map((domain) =>
       toService(
         `${domain} in the DNS group ${group}`,
-        thingId('zone', group, domain),
+        thingOf('zone', group, domain),
         ({ isCorrectByDomain, server }) =>
           isCorrectByDomain?.get(domain) === true &&
           !outdated.some((served) => served.server === server && served.zone === domain),
@@ -45,7 +46,7 @@ function listOfGroup({ facts, locate, nowMs }: Cluster, group: string, all: read
 }
 
 /** unbound and NSD by project, unless the source `dns` tests servers of their role. */
-function listPrograms({ facts, locate }: Cluster, tested: readonly DnsServerFacts[]): readonly Service[] {
+function listPrograms({ facts, locate }: Survey, tested: readonly DnsServerFacts[]): readonly Service[] {
   const programs = [
     { title: 'unbound', role: 'resolver', targets: facts.of(unboundFacts) },
     { title: 'NSD', role: 'authoritative', targets: facts.of(nsdFacts) },
@@ -56,11 +57,13 @@ function listPrograms({ facts, locate }: Cluster, tested: readonly DnsServerFact
     );
     return [...groupBy(servers, ({ service }) => service.project)].map(([project, ofProject]) => ({
       of: dns,
-      title: project === '' ? title : `${title} in the project ${project}`,
-      thing: thingId('program', title, project),
+      subject: {
+        title: project === '' ? title : `${title} in the project ${project}`,
+        thing: thingOf('program', title, project),
+      },
       units: ofProject.map(({ service, works }) => ({
         name: service.name,
-        thing: thingId('program', title, project, service.name),
+        thing: thingOf('program', title, project, service.name),
         host: locate(service),
         works,
       })),

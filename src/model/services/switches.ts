@@ -1,44 +1,45 @@
 import type { FactsView, HasSeen } from '../../engine/insight.ts';
+import { groupBy } from '../../engine/list-at.ts';
 import { type SwitchFacts, switchFacts } from '../../sources/switch/facts.ts';
 import { type CabledPort, findCabledPorts, rolesOf } from '../cables/cabled-ports.ts';
 import { findCables } from '../cables.ts';
 import { thingKinds } from '../inventories/switch-things.ts';
-import type { RedundancyRow } from './row.ts';
+import type { Thing } from '../things.ts';
+import { thingOf } from '../things.ts';
+import type { Component, Service, Survey } from './service.ts';
+import { unitsIn } from './service.ts';
 
-/** Counts the switches of each link role, and the power supplies, fans and LACP bundle ports of each switch. */
-export const switchRows = (facts: FactsView, hasSeen: HasSeen): readonly RedundancyRow[] => [
-  ...countSwitches(findCabledPorts(facts)),
-  ...countUnitsOfSwitches(facts, hasSeen),
+/** Lists the switches of each link role, and the power supplies, fans and LACP bundle ports of each switch. */
+export const listSwitchServices = ({ facts, hasSeen }: Survey): readonly Service[] => [
+  ...listSwitches(findCabledPorts(facts)),
+  ...listPartsOfSwitches(facts, hasSeen),
 ];
 
 /**
- * Counts the switches that carry links of each role. A switch counts as working if one of these links is up. A role
+ * Lists the switches that carry links of each role. A switch counts as working if one of these links is up. A role
  * with a direct link between members has no row, because it does not depend on a switch.
  */
-const countSwitches = (ports: readonly CabledPort[]): readonly RedundancyRow[] =>
+const listSwitches = (ports: readonly CabledPort[]): readonly Service[] =>
   rolesOf(ports).flatMap((role) => {
     const rolePorts = ports.filter((port) => port.role === role);
-    const countOf = (selected: readonly CabledPort[]) => new Set(selected.map((port) => port.switch)).size;
-    const [current, expected] = [countOf(rolePorts.filter(({ isUp }) => isUp !== false)), countOf(rolePorts)];
-    const needsSwitch = rolePorts.every((port) => port.switch !== undefined);
-    return needsSwitch ? [{ component: 'switch', name: role, current, expected, minimum: 1 } as const] : [];
+    if (rolePorts.some((port) => port.switch === undefined)) return [];
+    const states = [...groupBy(rolePorts, (port) => port.switch).values()].map((own) =>
+      own.some(({ isUp }) => isUp !== false),
+    );
+    return toService('switch', role, states, thingOf('link'));
   });
 
-function countUnitsOfSwitches(facts: FactsView, hasSeen: HasSeen): readonly RedundancyRow[] {
+function listPartsOfSwitches(facts: FactsView, hasSeen: HasSeen): readonly Service[] {
   const switches = facts.of(switchFacts).filter(({ up }) => up);
   const bondPorts = new Set(
     findCables(facts).flatMap((cable) => (cable.bond ? [`${cable.switch} ${cable.ifName}`] : [])),
   );
   const legs = switches.flatMap((target) => linkedLegs(target.facts, target.target, bondPorts));
-  return [...switches.flatMap((target) => countComponents(target.facts, target.target, hasSeen)), ...countLegs(legs)];
+  return [...switches.flatMap((target) => listComponents(target.facts, target.target, hasSeen)), ...listBundles(legs)];
 }
 
-/** Counts power supplies and fans, including removed ones. One supply is sufficient, and one fan may fail. */
-function countComponents(
-  { components = [] }: Partial<SwitchFacts>,
-  name: string,
-  hasSeen: HasSeen,
-): readonly RedundancyRow[] {
+/** Lists power supplies and fans, including removed ones. One supply is sufficient, and one fan may fail. */
+function listComponents({ components = [] }: Partial<SwitchFacts>, name: string, hasSeen: HasSeen): readonly Service[] {
   const ofKind = (kind: 'supply' | 'fan') => {
     const thing = { source: 'switch', target: name, kind: thingKinds[kind] };
     return components.filter(
@@ -48,8 +49,8 @@ function countComponents(
   };
   const [fans, supplies] = [ofKind('fan'), ofKind('supply')];
   return [
-    ...countUnits('psu', name, supplies.map(isWorking), 1),
-    ...countUnits('fan', name, fans.map(isWorking), Math.max(1, fans.length - 1)),
+    toService('psu', name, supplies.map(isWorking), thingOf('supply', name)),
+    { ...toService('fan', name, fans.map(isWorking), thingOf('fan', name)), minimum: Math.max(1, fans.length - 1) },
   ];
 }
 
@@ -65,6 +66,7 @@ export const reportsSupplies = ({ components }: Partial<SwitchFacts>): boolean =
 interface Leg {
   /** `SWITCH BUNDLE`, such as `sw01 Po1`. */
   readonly name: string;
+  readonly target: string;
   readonly partner: string | undefined;
   readonly isInSync: boolean;
   /** Whether the bond may have further ports on a switch that is not monitored or does not use LACP. */
@@ -83,7 +85,7 @@ function linkedLegs(
     .filter(({ bundle, ifName }) => bundle !== '' && linked.has(ifName))
     .map(({ bundle, ifName, isInSync, partner }) => {
       const mayHaveMoreLegs = bondPorts.has(`${target} ${ifName}`) || (partner === undefined && hasOneLeg(bundle));
-      return { name: `${target} ${bundle}`, partner, isInSync, mayHaveMoreLegs };
+      return { name: `${target} ${bundle}`, target, partner, isInSync, mayHaveMoreLegs };
     });
 }
 
@@ -91,24 +93,27 @@ function linkedLegs(
  * Ports with the same LACP partner are counted together, because a bond can span two switches (vPC, MLAG). A bundle
  * with a single port has no row if the bond may have further ports, because the member's `bond_leg` row counts all.
  */
-const countLegs = (legs: readonly Leg[]): readonly RedundancyRow[] =>
-  [...new Set(legs.map(({ name }) => name))].flatMap((name) => {
+const listBundles = (legs: readonly Leg[]): readonly Service[] =>
+  [...new Map(legs.map(({ name, target }) => [name, target]))].map(([name, target]) => {
     const partners = new Set(legs.flatMap((leg) => (leg.name === name ? (leg.partner ?? []) : [])));
     const bondLegs = legs.filter((leg) => leg.name === name || partners.has(leg.partner ?? ''));
     const units = bondLegs.length === 1 && bondLegs[0]?.mayHaveMoreLegs ? [] : bondLegs.map((leg) => leg.isInSync);
-    return countUnits('bond_leg', name, units, 1);
+    return toService('bond_leg', name, units, thingOf('port', target));
   });
 
 const isWorking = ({ health }: SwitchFacts['components'][number]): boolean | undefined =>
   health === 'unknown' ? undefined : health === 'ok' || health === 'warning';
 
-/** Returns no row if the state of a unit is unknown. */
-const countUnits = (
-  component: RedundancyRow['component'],
+/** @param parts the things whose faults explain a missing unit */
+const toService = (
+  component: Component,
   name: string,
-  units: readonly (boolean | undefined)[],
-  minimum: number,
-): RedundancyRow[] =>
-  units.length === 0 || units.includes(undefined)
-    ? []
-    : [{ component, name, current: units.filter(Boolean).length, expected: units.length, minimum }];
+  states: readonly (boolean | undefined)[],
+  parts: Thing,
+): Service => ({
+  of: { component },
+  name,
+  units: unitsIn(name, states),
+  isUncounted: states.length === 0 || states.includes(undefined),
+  needs: [parts],
+});

@@ -1,16 +1,20 @@
-import type { FactsView, HasSeen } from '../../engine/insight.ts';
+import type { HasSeen } from '../../engine/insight.ts';
 import { type BmcFacts, bmcFacts } from '../../sources/bmc/facts.ts';
 import { componentName, INSTALLED_SUPPLY } from '../inventories/bmc-things.ts';
-import type { RedundancyRow } from './row.ts';
+import { thingOf } from '../things.ts';
+import type { Service, Survey } from './service.ts';
+import { unitsIn } from './service.ts';
 
 type PowerSupply = BmcFacts['powerSupplies'][number];
 
-/** Power supplies and fans of servers with a reachable BMC. Rows have the target's name if the member is unknown. */
-export const hardwareRows = (facts: FactsView, hasSeen: HasSeen): readonly RedundancyRow[] =>
+/** Power supplies and fans of servers with a reachable BMC. They have the target's name if the member is unknown. */
+export const listHardware = ({ facts, hasSeen }: Survey): readonly Service[] =>
   facts.of(bmcFacts).flatMap(({ facts: bmc, target }) => {
     const owner = bmc.member ? { member: bmc.member } : { name: target };
     const removedCount = removedSupplies(bmc, target, hasSeen).length;
-    return [...countSupplies(bmc, removedCount), ...countFans(bmc)].map((row) => ({ ...row, ...owner }));
+    return [...listSupplies(bmc, bmc.member || target, removedCount), ...listFans(bmc, bmc.member || target)].map(
+      (service) => ({ ...service, ...owner }),
+    );
   });
 
 /** BMCs also list empty slots. */
@@ -28,12 +32,12 @@ export const removedSupplies = (
   );
 
 /**
- * Counts only the power supplies that are or were installed, because BMCs also list slots that were always empty. A
+ * Lists only the power supplies that are or were installed, because BMCs also list slots that were always empty. A
  * supply works if it has a valid input and no failure or configuration error. A predicted failure is ignored. The
  * minimum comes from a redundancy sensor, or else from the server's peak power.
- * Returns no row if the state of a supply is unknown.
+ * Returns nothing if the state of a supply is unknown.
  */
-function countSupplies(bmc: Partial<BmcFacts>, removedCount: number): RedundancyRow[] {
+function listSupplies(bmc: Partial<BmcFacts>, owner: string, removedCount: number): Service[] {
   const { peakWatts = 0, powerOn, powerSupplies = [], redundancies = [] } = bmc;
   const installed = powerSupplies.filter(isInstalled);
   // While a server is off, some BMCs do not report whether its supplies are present, or report them as disabled.
@@ -46,7 +50,19 @@ function countSupplies(bmc: Partial<BmcFacts>, removedCount: number): Redundancy
   );
   const current = working.length;
   const minimum = minimumFromSensors('power_supply', redundancies, current) ?? countRequired(working, peakWatts);
-  return [{ component: 'psu', current, expected: installed.length + removedCount, minimum }];
+  const units = unitsIn(
+    owner,
+    installed.map((supply) => working.includes(supply)),
+  );
+  return [
+    {
+      of: { component: 'psu' },
+      units,
+      expected: units.length + removedCount,
+      minimum,
+      needs: [thingOf('supply', owner)],
+    },
+  ];
 }
 
 /** Some BMCs list power supplies without their state. */
@@ -60,11 +76,14 @@ function countRequired(supplies: readonly PowerSupply[], watts: number): number 
 }
 
 /**
- * Counts the fans with a reading. Unused fan headers have no reading, and many BMCs report a removed fan in the same
+ * Lists the fans with a reading. Unused fan headers have no reading, and many BMCs report a removed fan in the same
  * way. A fan works unless its speed is critical. Without a redundancy sensor, the loss of one fan is tolerated. Returns
- * no row while the server is off.
+ * nothing while the server is off.
  */
-function countFans({ failedFans = [], fans = [], powerOn, redundancies = [] }: Partial<BmcFacts>): RedundancyRow[] {
+function listFans(
+  { failedFans = [], fans = [], powerOn, redundancies = [] }: Partial<BmcFacts>,
+  owner: string,
+): Service[] {
   const present = fans.filter(({ health }) => health !== 'absent');
   // A fan without a state counts as working if its speed is above 0.
   const isUnknown = present.some(({ health, hasSpeed }) => health === undefined && !hasSpeed);
@@ -74,9 +93,13 @@ function countFans({ failedFans = [], fans = [], powerOn, redundancies = [] }: P
     fans.some((other) => other !== fan && other.name === fan.name) ? fan.number : physicalFanOf(fan.name);
   const failedKeys = new Set([...failed.map(keyOf), ...failedFans.map(physicalFanOf)]);
   const all = [...new Set(present.map(keyOf))];
-  const current = all.filter((key) => !failedKeys.has(key)).length;
+  const units = unitsIn(
+    owner,
+    all.map((key) => !failedKeys.has(key)),
+  );
+  const current = units.filter(({ works }) => works).length;
   const minimum = minimumFromSensors('fan', redundancies, current) ?? Math.max(1, all.length - 1);
-  return [{ component: 'fan', current, expected: all.length, minimum }];
+  return [{ of: { component: 'fan' }, units, minimum, needs: [thingOf('fan', owner)] }];
 }
 
 /** The same for the sensors of one fan: its speed, duty cycle and state, and each of its two rotors (`Fan1A RPM`). */

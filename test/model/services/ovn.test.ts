@@ -4,7 +4,8 @@ import { ledgerOf } from './ledger.ts';
 const ovn = (facts: object) => ({ ovn: [{ facts }] });
 const server = (up: boolean, connected?: boolean, model = 'clustered') =>
   up ? { server: 's', up, connected, model } : { server: 's', up };
-const database = (...servers: object[]) => ovn({ databases: [{ db: 'northbound', servers }] });
+const database = (...servers: object[]) =>
+  ovn({ databases: [{ db: 'northbound', servers: servers.map((one, index) => ({ ...one, server: `s${index}` })) }] });
 
 test.each([
   ['three', [server(true, true), server(true, true), server(true, true)], [3, 3, 2, 1]],

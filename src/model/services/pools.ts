@@ -1,0 +1,120 @@
+import { groupBy } from '../../engine/list-at.ts';
+import type { CephPoolFacts } from '../../sources/ceph/facts.ts';
+import { cephFacts } from '../../sources/ceph/facts.ts';
+import {
+  failureDomainOf,
+  isFresh,
+  isOsdKnown,
+  isOsdServing,
+  mayHoldData,
+  rawCopiesOf,
+  takesData,
+} from '../ceph-layout.ts';
+import { serverOf } from '../survival/hosts.ts';
+import { thingOf } from '../things.ts';
+import type { OsdUnit } from './ceph.ts';
+import type { Service, ServiceKind, Shortfall, Survey } from './service.ts';
+export interface PoolService extends Service<OsdUnit> {
+  /** Without assumed values. */
+  readonly pool: CephPoolFacts;
+  /**
+   * Whether copies are missing on OSDs that are up. Ceph only reports the number of such placement groups, so any of
+   * them may have a complete copy on a member. Without recovery, exactly the copies on stopped OSDs are missing.
+   */
+  isRecovering(down: readonly OsdUnit[]): boolean;
+}
+
+const pools: ServiceKind = { component: 'ceph_osd_host', resource: 'storage_availability', hasOnePerHost: true };
+
+/** Number of placement groups in the most frequent of these states. */
+export const countPgs = ({ pgStates }: CephPoolFacts, ...states: readonly string[]): number =>
+  Math.max(0, ...states.map((state) => pgStates?.get(state) ?? 0));
+
+const recoveryStates = [
+  ...['recovering', 'recovery_wait', 'recovery_toofull', 'recovery_unfound', 'forced_recovery'],
+  ...['backfilling', 'backfill_wait', 'backfill_toofull', 'backfill_unfound', 'forced_backfill', 'remapped'],
+];
+
+export const countDegraded = (pool: CephPoolFacts): number =>
+  Math.max(countPgs(pool, 'degraded'), pool.undersizedPgs ?? 0);
+
+export const withData = (osds: readonly OsdUnit[]): readonly OsdUnit[] => osds.filter(({ osd }) => takesData(osd));
+
+export const listPools = ({ facts }: Survey, osds: readonly OsdUnit[]): readonly PoolService[] =>
+  facts
+    .of(cephFacts)
+    .flatMap(({ facts: ceph }) => (isFresh(ceph) ? (ceph.pools ?? []) : []).map((pool) => toService(pool, osds)));
+
+function toService(reported: CephPoolFacts, siblings: readonly OsdUnit[]): PoolService {
+  const pool = { ...reported, ...reported.knownLayout };
+  const { failureDomain, inactivePgs, name, rule, undersizedPgs } = pool;
+  const assumed = rawCopiesOf(reported);
+  const size = pool.size ?? assumed?.size ?? 0;
+  const units = siblings.filter(({ osd }) => mayHoldData(pool, osd));
+  const groups = groupOsds(units, failureDomain);
+  const { isRecovering, ...counters } = countCopies(pool, size, units);
+  // Nothing is assumed about an unusual rule, nor about a pool with more copies than hosts.
+  const isPlaced = failureDomain !== undefined || (rule === undefined && groups.length >= size);
+  // An OSD that works only adds redundancy, wherever it is.
+  const isKnown = groups.length > 0 && units.every(({ osd }) => isOsdKnown(osd) || isOsdServing(osd));
+  return {
+    of: pools,
+    name,
+    pool,
+    units,
+    minimum: Math.max(pool.minSize ?? 1, assumed?.minSize ?? 1),
+    isServing: inactivePgs === undefined && !undersizedPgs ? undefined : !inactivePgs,
+    isUncounted: !(assumed && isPlaced && isKnown),
+    needs: inactivePgs ? [thingOf('cephpool', name)] : units.flatMap(({ osd, thing }) => (takesData(osd) ? [] : thing)),
+    copies: { ...counters, groups, siblings },
+    isRecovering,
+  };
+}
+
+/** By server, or by the failure domain if that is larger. */
+function groupOsds(units: readonly OsdUnit[], domain = 'host'): readonly (readonly OsdUnit[])[] {
+  const keyOf = ({ host, osd }: OsdUnit) =>
+    ['osd', 'host'].includes(domain) ? serverOf(host) : failureDomainOf(osd, domain);
+  const groups = groupBy(
+    units.filter(({ osd }) => osd.member !== ''),
+    keyOf,
+  );
+  return [...groups.values()].map((group) => group.filter(({ osd }) => isOsdServing(osd)));
+}
+
+/** An unknown failure domain is `host` at best, and `osd` at worst. A server takes no more copies along in a larger one. */
+function countCopies(pool: CephPoolFacts, size: number, units: readonly OsdUnit[]) {
+  const { copiesPerDomain = 1, failureDomain } = pool;
+  const placeIn = (domain: string) => {
+    // One machine can have several CRUSH buckets of the type `host`.
+    const copiesOn = (osds: readonly OsdUnit[]) =>
+      new Set(osds.map(({ osd }) => osd.place?.get(domain) ?? failureDomainOf(osd, domain))).size * copiesPerDomain;
+    // Fewer than `size` if too few failure domains are in.
+    return { copiesOn, placed: Math.min(size, ...possibleOsds(pool, units).map((osds) => copiesOn(withData(osds)))) };
+  };
+  const best = placeIn(failureDomain ?? 'host');
+  const worst = failureDomain === undefined ? placeIn('osd') : best;
+  const isDegraded = countDegraded(pool) > 0;
+  const isCopying = countPgs(pool, ...recoveryStates) > 0 || countPgs(pool, 'degraded') > (pool.undersizedPgs ?? 0);
+  const isRecovering = (down: readonly OsdUnit[]) =>
+    isDegraded && (isCopying || (withData(down).length === 0 && best.placed === size));
+  const remaining = ({ down, how, isWorst, lost, moving }: Shortfall<OsdUnit>): number => {
+    const { copiesOn, placed } = isWorst ? worst : best;
+    const stopped = withData(down);
+    const complete = placed - (isRecovering(down) ? 1 : 0);
+    if (how === 'fails') return Math.max(0, complete - copiesOn([...stopped, ...withData(lost)]));
+    // An OSD that moves is only away for a moment. That is acceptable while no other copy is missing.
+    const away = isDegraded || stopped.length > 0 ? [...new Set([...lost, ...moving])] : lost;
+    // A remapped placement group need not follow its rule, and can have a copy on each OSD of a host.
+    const ifRemapped = countPgs(pool, 'remapped') > 0 ? away.length + copiesOn(stopped) : 0;
+    return Math.max(0, complete - Math.max(ifRemapped, copiesOn([...stopped, ...away])));
+  };
+  const designed = Math.min(size, best.copiesOn(units));
+  return { isRecovering, remaining, remainingByDesign: (lost: readonly OsdUnit[]) => designed - best.copiesOn(lost) };
+}
+
+/** If the rule of a degraded pool is unknown, it may be limited to any device class. */
+function possibleOsds(pool: CephPoolFacts, units: readonly OsdUnit[]): readonly (readonly OsdUnit[])[] {
+  const isClassUnknown = pool.deviceClass === undefined && pool.rule === undefined && countDegraded(pool) > 0;
+  return isClassUnknown ? [...groupBy(units, ({ osd }) => osd.deviceClass).values()] : [units];
+}
