@@ -36,6 +36,8 @@ groups:
         expr: max without (instance, replica, job) (rackwatch_member_maintenance) or rackwatch_scrapes:member_maintenance and on (cluster) lxd:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:member_maintenance[5m]) and on (cluster) lxd:rackwatch_scrapes:down
       - record: rackwatch_scrapes:member_reachable
         expr: max without (instance, replica, job) (rackwatch_member_reachable) or rackwatch_scrapes:member_reachable and on (cluster) lxd:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:member_reachable[5m]) and on (cluster) lxd:rackwatch_scrapes:down
+      - record: rackwatch_scrapes:member_failed
+        expr: rackwatch_scrapes:member_offline or rackwatch_scrapes:member_healed == 1
       - record: rackwatch_scrapes:spare_needed
         expr: >-
           max without (instance, replica, job) (rackwatch_redundancy_expected{component!~"psu|fan|bond_leg|mesh_link"} - rackwatch_redundancy_current > 1
@@ -120,12 +122,15 @@ groups:
       - record: rackwatch_scrapes:link_utilization
         expr: max without (instance, replica, job) (member_device:link_utilization:ratio5m and on (cluster, member, device) {__name__=~"(lxd|incus)_link_speed_bytes_per_second"}) or rackwatch_scrapes:link_utilization and on (cluster) lxd:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:link_utilization[5m]) and on (cluster) lxd:rackwatch_scrapes:down
 
+      # Once it fires, one reading keeps it firing. After the return of the member, MemberInMaintenance mutes the
+      # effects, which end later.
       - alert: MemberOffline
         expr: >-
-          (rackwatch_scrapes:member_offline unless on (cluster) lxd:rackwatch_scrapes:slow or rackwatch_scrapes:member_offline and rackwatch_scrapes:member_offline offset 1m)
+          (rackwatch_scrapes:member_offline unless on (cluster) lxd:rackwatch_scrapes:slow or rackwatch_scrapes:member_offline and rackwatch_scrapes:member_offline offset 1m
+          or rackwatch_scrapes:member_offline and on (cluster, member) ALERTS{alertname="MemberOffline", alertstate="firing"})
           unless on (cluster, member) rackwatch_scrapes:lxd_accepted{alert="MemberOffline"}
         for: 1m # LXD itself waits for 20 s (cluster.offline_threshold)
-        keep_firing_for: 12m # the alerts that it mutes end later, and would otherwise be sent after the recovery
+        keep_firing_for: 5m
         labels: { severity: critical, component: lxd, absent: "{{ $labels.member }}" }
         annotations:
           summary: Member {{ $labels.member }} is offline
@@ -151,7 +156,7 @@ groups:
         expr: >-
           (rackwatch_scrapes:member_healed_while_powered == 1)
           unless on (cluster, member) rackwatch_scrapes:lxd_accepted{alert="HealedMemberStillPowered"}
-        keep_firing_for: 14m # longer than MemberHealedAway, which it mutes
+        keep_firing_for: 7m # longer than MemberHealedAway, which it mutes
         labels: { severity: critical, component: lxd }
         annotations:
           summary: "{{ $labels.member }} was replaced by healing, and is still powered on"
@@ -171,7 +176,7 @@ groups:
         expr: >-
           (rackwatch_scrapes:member_healed == 1)
           unless on (cluster, member) rackwatch_scrapes:lxd_accepted{alert="MemberHealedAway"}
-        keep_firing_for: 12m # like MemberOffline
+        keep_firing_for: 5m
         labels: { severity: critical, component: lxd, absent: "{{ $labels.member }}" }
         annotations:
           summary: "{{ $labels.member }} has failed, and its instances were started on other members"
@@ -227,19 +232,22 @@ groups:
       # Sends no notification, but mutes the expected alerts of a reboot. The state in LXD is not sufficient: it is
       # "online" as soon as a restore starts, and remains "evacuated" if the member does not return. Immediate, so
       # that it starts before them.
-      # It also fires for a failed member whose fault is accepted, so that the effects remain muted.
+      # It also fires for a failed member that has returned or whose fault is accepted, so that the effects remain
+      # muted. A new name would be unknown to the inhibition rules of existing installations.
       - alert: MemberInMaintenance
         expr: >-
           rackwatch_scrapes:member_maintenance == 1
-          or (rackwatch_scrapes:member_offline or rackwatch_scrapes:member_healed == 1)
+          or (rackwatch_scrapes:member_failed offset 1m unless rackwatch_scrapes:member_failed)
+          and on (cluster, member) ALERTS{alertname=~"MemberOffline|MemberHealedAway", alertstate="firing"}
+          or rackwatch_scrapes:member_failed
           and on (cluster, member) rackwatch_scrapes:lxd_accepted{alert=~"MemberOffline|MemberHealedAway"}
         keep_firing_for: 12m # muted faults may last five minutes after the restore, and their alerts five minutes longer
         labels: { severity: none, component: lxd, absent: "{{ $labels.member }}" }
         annotations:
-          summary: "{{ $labels.member }} is in maintenance"
+          summary: "{{ $labels.member }} is in maintenance or recovering"
           description: >-
-            An evacuation of {{ $labels.member }} has started, and its restore has not ended. Expected alerts are muted, all
-            others are not.
+            An evacuation of {{ $labels.member }} has started, and its restore has not ended, or it has just returned after a
+            failure. Expected alerts are muted, all others are not.
           runbook_url: /runbooks/MemberInMaintenance.md
           dashboard_url: /d/rackwatch-cluster
           dashboard_panel: "86611" # Members

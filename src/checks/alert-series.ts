@@ -1,7 +1,7 @@
 import type { CheckInput } from './check.ts';
 import type { FaultDefinition } from './definition.ts';
 import type { DatedFinding } from './finding.ts';
-import { type Labels, labelSetsOf } from './finding.ts';
+import { type Labels, labelSetsOf, lacksCollector } from './finding.ts';
 import { faults } from './index.ts';
 
 /** One thing for which an alert can fire, and the findings that it reports. */
@@ -34,10 +34,6 @@ export function seriesOfFindings(
       }
   return series;
 }
-
-/** Such a finding only means that the check could not run. RackwatchCollectorFailing reports the reason. */
-const lacksCollector = ({ state, subject }: DatedFinding): boolean =>
-  state === 'unknown' && subject.kind === 'collector';
 
 const reportedFindings = ({ alert, name }: FaultDefinition, findings: readonly DatedFinding[], input: CheckInput) =>
   alert.thingLabels

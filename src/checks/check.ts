@@ -38,6 +38,8 @@ export interface WatchedTarget {
   readonly refused: readonly string[];
   /** Those of `refused` for which a right is missing. */
   readonly denied: readonly string[];
+  /** Set if a target that has recently answered is down because of a timeout. */
+  readonly timeout?: NonNullable<Fault['timeout']>;
   /** Age of the target's data. */
   readonly ageSeconds: number;
 }

@@ -1,28 +1,74 @@
-import type { DatedFinding, Fault, Finding } from './finding.ts';
+import { merge } from '../engine/merge.ts';
+import { chainOfCauses, findDirectCauses } from './causes.ts';
+import type { CheckInput } from './check.ts';
+import type { DatedFinding, Finding, Wait } from './finding.ts';
+import { findingKey, lacksCollector } from './finding.ts';
+import type { Settling } from './settling.ts';
 
-/** The fault is `info` until it has lasted. For a condition that is normal for a while, such as a session without routes just after it was established. */
-export const ifItLasts = (afterMs: number): Pick<Fault, 'confirmation'> => ({
-  confirmation: { afterMs, state: 'info' },
-});
+/* The one place that delays findings. The field `settles` of their definitions says when, and for how long. */
 
-/** Distinguishes another read from the same one, whose time is only known within some milliseconds. */
-const NEXT_READ_MS = 200;
-
-/**
- * The fault is `unknown` until a later read finds it again. For a fault that rests on a timeout.
- * @param ageSeconds age of the target's data
- * @param cachedMs how long the source reuses the result
- */
-export const ifItRepeats = (ageSeconds = 0, cachedMs = 0): Pick<Fault, 'confirmation'> => ({
-  confirmation: { afterMs: cachedMs + NEXT_READ_MS, state: 'unknown', ageSeconds },
-});
-
-/** Lowers the state of a fault that is not confirmed yet. @param previous the same finding in the last verdict */
-export function confirm<F extends Finding>(fault: F, previous: DatedFinding | undefined, nowMs: number): F {
-  const { confirmation } = fault;
-  if (!confirmation || (previous && !previous.isUnconfirmed)) return fault;
-  const { afterMs, ageSeconds = 0, state } = confirmation;
-  if (nowMs - 1000 * ageSeconds - (previous?.sinceMs ?? nowMs) >= afterMs) return fault;
-  const { affectsAll: _, brief: __, ...rest } = fault;
-  return { ...rest, state, isUnconfirmed: true, text: `${fault.text} (not confirmed yet)` } as F;
+interface Past {
+  readonly input: CheckInput;
+  readonly previous: ReadonlyMap<string, DatedFinding>;
+  /** Whether the last verdict rests on a complete read. */
+  readonly isComplete: boolean;
 }
+
+export const pastOf = (input: CheckInput): Past => ({
+  input,
+  previous: new Map(input.previousFindings?.map((finding) => [finding.key, finding])),
+  isComplete: input.previousFindings?.every(({ isPending }) => !isPending) ?? false,
+});
+
+/** Adds the first wait that is not over. If it does not depend on causes, later checks already see the lower state. */
+export function beginWait(finding: Finding, past: Past, settles: readonly Settling[] = []): Finding {
+  if (settles.length === 0 || !mayWait(finding, past) || lacksCollector(finding)) return finding;
+  const { nowMs } = past.input;
+  const { sinceMs = nowMs, wait: previous } = past.previous.get(findingKey(finding)) ?? {};
+  const circumstances = merge(past.input, { previous, hasPast: past.isComplete || previous?.includesEffects === true });
+  const wait = settles
+    .flatMap((settling) => settling(finding, circumstances) ?? [])
+    .filter(({ isForChange }) => isForChange || !finding.isCertain)
+    .find(({ afterMs, ageSeconds = 0 }) => nowMs - 1000 * ageSeconds - sinceMs < afterMs);
+  if (!wait) return finding;
+  return wait.includesEffects ? { ...finding, wait } : lower(finding, wait);
+}
+
+/** Applies the waits that depend on causes, once all checks have run. */
+export function shareWaits(findings: readonly Finding[], past: Past): readonly Finding[] {
+  if (!findings.some(({ wait }) => wait?.includesEffects)) return findings;
+  const causes = findDirectCauses(findings);
+  return findings.map((finding) => {
+    const chain = chainOfCauses(finding, causes);
+    const { wait } =
+      chain.find((one) => one.wait?.includesEffects && (!one.wait.isForChange || one === chain.at(-1))) ?? {};
+    return wait && mayWait(finding, past) ? lower(asConfirmed(finding), wait) : finding;
+  });
+}
+
+/** A confirmed fault stays so until it ends. */
+function mayWait(finding: Finding, past: Past): boolean {
+  const previous = past.previous.get(findingKey(finding));
+  return (
+    finding.state !== 'info' && (!previous || previous.isUnconfirmed === true || previous.wait?.state === 'degraded')
+  );
+}
+
+function lower({ affectsAll, brief, ...finding }: Finding, wait: Wait): Finding {
+  const { state, text } = finding;
+  if (wait.state === 'degraded') return { ...finding, wait, state: wait.state };
+  return {
+    ...finding,
+    wait,
+    isUnconfirmed: true,
+    ifConfirmed: { state, text, ...(affectsAll && { affectsAll }), ...(brief !== undefined && { brief }) },
+    state: wait.state,
+    text: wait.isForChange ? `${text}, during a change` : `${text} (not confirmed yet)`,
+  };
+}
+
+/** The finding as its check has reported it. */
+export const asConfirmed = ({ ifConfirmed, isUnconfirmed: _, wait: __, ...finding }: Finding): Finding => ({
+  ...finding,
+  ...ifConfirmed,
+});

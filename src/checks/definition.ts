@@ -1,6 +1,7 @@
 import type { FaultName } from '../engine/fault-names.ts';
 import type { Check, CheckInput } from './check.ts';
 import type { DatedFinding } from './finding.ts';
+import type { Settling } from './settling.ts';
 import type { Limit } from './template.ts';
 import { type Comment, cluster, type Text, template } from './template.ts';
 
@@ -12,11 +13,23 @@ export interface FaultDefinition {
   readonly limit?: Limit;
   /** Further thresholds, which `limits:` sets as `NAME.KEY`. */
   readonly otherLimits?: Readonly<Record<string, Limit>>;
-  /** A worse fault of the same thing. Its finding is the cause of this one, and its acceptance covers this one. */
-  readonly supersededBy?: FaultName;
+  /** The reasons for which a finding first waits for its confirmation (settling.ts). */
+  readonly settles?: readonly Settling[];
+  /** A lesser fault of the same thing. This one is its cause, and an acceptance of this one covers it. */
+  readonly explains?: FaultName;
+  /** The alerts that Alertmanager holds back while this one fires. */
+  readonly mutes?: readonly Muted[];
   /** Alerts on rates, trends and the monitoring itself have no check. */
   readonly check?: Check;
   readonly alert: AlertDefinition;
+}
+
+export interface Muted {
+  readonly faults: readonly FaultName[];
+  /** Labels that both alerts must have in common, beside `cluster`. */
+  readonly equal?: readonly string[];
+  /** Labels that the muted alert must have. */
+  readonly labels?: Readonly<Record<string, string>>;
 }
 
 /** Users list the files in their configuration, so do not add new ones. */

@@ -55,16 +55,14 @@ export interface Fault {
   readonly possibleCauses?: readonly string[];
   /** The thing is gone or out of service, which explains the faults of everything that depends on it. */
   readonly isOutOfService?: boolean;
-  /** The absence of a member in maintenance. With `running`, its server still runs, and only its instances are gone. */
+  /** Planned work has taken the thing away. With `running`, a server still runs, and only its instances are gone. */
   readonly planned?: 'running' | 'absent';
-  /** Set it with a function of confirmation.ts. */
-  readonly confirmation?: {
-    readonly afterMs: number;
-    readonly state: 'unknown' | 'info';
-    readonly ageSeconds?: number;
-  };
-  /** Set while the fault has a lower state, until it is confirmed (confirmation.ts, verdict/work-in-progress.ts). */
-  readonly isUnconfirmed?: true;
+  /** Until when the work is taken to go on without a further sign of it, in milliseconds since the epoch. */
+  readonly plannedUntilMs?: number;
+  /** The fault rests on a timeout: the age of that result, and how long the source reuses it. See `ifItRepeats`. */
+  readonly timeout?: { readonly ageSeconds?: number | undefined; readonly cachedMs?: number };
+  /** The evidence shows that the fault will not pass by itself, so it only waits for a change. */
+  readonly isCertain?: boolean;
   /** True if the finding only means that the target has not been read yet. */
   readonly isPending?: boolean;
   /** Start of the fault as the system reports it, in milliseconds since the epoch. */
@@ -85,8 +83,25 @@ export interface Finding extends Omit<Fault, 'thing'> {
   /** Name of the check, and of the alert that reports the same fault: `BmcPsuFailed`. */
   readonly check: FaultName;
   readonly part: ClusterPart;
-  /** From the definition of the fault. */
+  /** The fault whose definition `explains` this one. */
   readonly supersededBy?: FaultName;
+  /** Set while the finding has a lower state, until it is confirmed (confirmation.ts). */
+  readonly isUnconfirmed?: true;
+  readonly wait?: Wait;
+  readonly ifConfirmed?: Pick<Fault, 'state' | 'text' | 'brief' | 'affectsAll'>;
+}
+
+/** How long a finding waits for its confirmation. */
+export interface Wait {
+  readonly afterMs: number;
+  /** Age of the data. Only a read that comes after the wait confirms the finding. */
+  readonly ageSeconds?: number;
+  /** The state of the finding until then. With `degraded`, the fault is certain, and only the outage is not. */
+  readonly state: 'info' | 'unknown' | 'degraded';
+  /** The wait is that for a change. It does not apply if a confirmed fault explains the finding. */
+  readonly isForChange?: true;
+  /** The new findings that this one explains wait with it. */
+  readonly includesEffects?: true;
 }
 
 export interface FindingId {
@@ -116,6 +131,10 @@ export function indexByThing<F extends Finding>(findings: readonly F[]): (thing:
   for (const finding of findings) for (const id of idsOfWholes(finding.subject)) listAt(index, id).push(finding);
   return ({ id }) => index.get(id) ?? [];
 }
+
+/** Such a finding only means that the check could not run. RackwatchCollectorFailing reports the reason. */
+export const lacksCollector = ({ state, subject }: Finding): boolean =>
+  state === 'unknown' && subject.kind === 'collector';
 
 export const findingKey = ({ check, thing }: FindingId): string => `${check} ${thing}`;
 

@@ -1,8 +1,8 @@
 import { merge } from '../engine/merge.ts';
 import { type CheckInput, runCheck } from './check.ts';
-import { confirm } from './confirmation.ts';
+import { beginWait, pastOf, shareWaits } from './confirmation.ts';
 import type { FaultDefinition } from './definition.ts';
-import { type Finding, findingKey } from './finding.ts';
+import type { Finding } from './finding.ts';
 import { componentFaults } from './hardware/components.ts';
 import { eventLogFaults } from './hardware/event-log.ts';
 import { sensorFaults } from './hardware/sensors.ts';
@@ -140,19 +140,17 @@ export const faultsWithoutPromql = faults.filter(({ alert }) => alert.expr === f
 
 export const checkNames: readonly string[] = faults.flatMap(({ check, name }) => (check ? [name] : []));
 
+const worseFaults = new Map(faults.flatMap(({ explains, name }) => (explains ? [[explains, name]] : [])));
+
 /** Runs all checks. */
 export function findFaults(input: CheckInput): readonly Finding[] {
   const findings: Finding[] = [];
-  const previous = new Map(input.previousFindings?.map((finding) => [finding.key, finding]));
+  const past = pastOf(input);
   const context = merge(input, { check: '', findings });
-  for (const { check, name, supersededBy } of faults) {
-    if (!check) continue;
-    for (const finding of runCheck(check, { ...context, check: name })) {
-      const confirmed = finding.confirmation
-        ? confirm(finding, previous.get(findingKey(finding)), input.nowMs)
-        : finding;
-      findings.push(supersededBy ? { ...confirmed, supersededBy } : confirmed);
-    }
+  for (const { check, name, settles } of faults) {
+    const supersededBy = worseFaults.get(name);
+    for (const finding of check ? runCheck(check, { ...context, check: name }) : [])
+      findings.push(beginWait(supersededBy ? { ...finding, supersededBy } : finding, past, settles));
   }
-  return findings;
+  return shareWaits(findings, past);
 }

@@ -23,6 +23,8 @@ export interface TargetView {
   readonly lastCycle?: Snapshot;
   readonly up: boolean;
   readonly ageSeconds?: number;
+  /** Age of `lastCycle`, if it has failed. */
+  readonly failureAgeSeconds?: number;
   /** Set if no cycle has ended within `stale_after`, because nobody asked for one. `up` is then out of date. */
   readonly isOutdated?: true;
   readonly errorCounts: ReadonlyMap<string, ReadonlyMap<ErrorCode, number>>;
@@ -80,13 +82,15 @@ export class Target {
 
   view(): TargetView {
     const { clock, settings, source } = this.#input;
+    const failed = this.#lastCycle && !hasAnswered(this.#lastCycle) ? this.#lastCycle : undefined;
     const view: TargetView = {
       source: source.name,
       target: this.name,
       errorCounts: this.#errorCounts,
       ...(this.#lastCycle ? { lastCycle: this.#lastCycle } : {}),
       ...(this.#isOutdated() ? { isOutdated: true } : {}),
-      up: this.#lastCycle ? hasAnswered(this.#lastCycle) : false,
+      ...(failed ? { failureAgeSeconds: (clock.monotonic() - failed.takenAt) / 1000 } : {}),
+      up: this.#lastCycle !== undefined && !failed,
     };
     const ageMs = clock.monotonic() - (this.#exposedSnapshot?.takenAt ?? Number.NEGATIVE_INFINITY);
     if (!this.#exposedSnapshot || ageMs >= settings.stale_after) return view;

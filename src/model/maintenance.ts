@@ -1,6 +1,8 @@
-import type { MemberFacts } from '../sources/lxd/facts.ts';
-import { type ClusterView, runningElsewhere } from './cluster-view.ts';
+import type { FactsView } from '../engine/insight.ts';
+import type { InstanceFacts, MemberFacts } from '../sources/lxd/facts.ts';
+import { type ClusterView, runningElsewhere, viewCluster } from './cluster-view.ts';
 import { isHealed } from './healing.ts';
+import { oncePerView } from './once-per-view.ts';
 
 export const phases = ['evacuating', 'evacuated', 'restoring'] as const;
 export type Phase = (typeof phases)[number];
@@ -41,3 +43,14 @@ export function startTimeOf(member: string, view: ClusterView): number | undefin
   const times = [seenAt, operation?.startedAt, ...moveTimes].filter((time) => time !== undefined);
   return times.length > 0 ? Math.min(...times) : undefined;
 }
+
+const changingMembers = oncePerView((facts): readonly string[] => {
+  const view = viewCluster(facts);
+  return (view.members ?? []).flatMap((member) =>
+    ['evacuating', 'restoring'].includes(reportedPhase(member, view) ?? '') ? member.name : [],
+  );
+});
+
+/** The member whose evacuation or restore may be stopping, moving or starting the instance at present. */
+export const memberThatMoves = (facts: FactsView, { evacuateOrigin, member }: InstanceFacts): string | undefined =>
+  changingMembers(facts).find((name) => name === member || name === evacuateOrigin);

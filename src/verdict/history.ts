@@ -47,8 +47,9 @@ export class VerdictHistory {
       for (const scope of this.#spans.keys()) this.#addState(scope, { state: 'unknown' }, this.#gapFromMs);
     this.#gapFromMs = undefined;
     const isReading = findingsOf(verdict).some(({ isPending }) => isPending);
+    const confirmed = verdict.incidents.filter(({ cause }) => !cause.isUnconfirmed);
     // An incident that is gone after a restart was last seen before it.
-    this.#log.update(verdict.incidents, nowMs, isReading ? undefined : (this.#restoredAtMs ?? nowMs));
+    this.#log.update(confirmed, nowMs, isReading ? undefined : (this.#restoredAtMs ?? nowMs));
     if (!isReading) this.#restoredAtMs = undefined;
     this.#addState('cluster', verdict, nowMs);
     for (const part of verdict.parts) this.#addState(part.part, part, nowMs);

@@ -81,7 +81,7 @@ export class LastVerdict {
     const file = verdictFile(stateFile);
     const stored = readOrMoveAside(file, () => readVersioned(file, fileSchema), this.#log, this.#isWriter);
     if (!stored || Math.abs(nowMs - stored.atMs) >= MAX_AGE_MS) return undefined;
-    return { ...(renameFields(stored.verdict, internalNames) as PreviousVerdict), isStored: true };
+    return { ...(renameFields(stored.verdict, internalNames) as PreviousVerdict), atMs: stored.atMs, isStored: true };
   }
 
   /** Writes the verdict if its findings have changed, and every ten minutes. */

@@ -1,10 +1,10 @@
+import { findCauses } from '../checks/causes.ts';
 import type { CheckInput, WatchedTarget } from '../checks/check.ts';
 import {
   affectsState,
   capitalized,
   type DatedFinding,
   enumerate,
-  type Finding,
   findingKey,
   isCritical,
   isWorse,
@@ -18,15 +18,13 @@ import { findFaults } from '../checks/index.ts';
 import { findEarlierFaults } from '../checks/members/earlier-faults.ts';
 import { partsOfSource } from '../checks/watching/targets.ts';
 import { type ClusterPart, clusterParts } from '../engine/cluster-part.ts';
-import { merge } from '../engine/merge.ts';
 import type { Layer } from '../model/layers.ts';
 import { listVerified } from '../model/verified.ts';
 import { type AcceptanceList, covers } from './acceptances/acceptance.ts';
-import { findCauses } from './causes.ts';
 import { describeIncidents, stateWord } from './describe.ts';
 import { type Incident, listIncidents } from './incidents.ts';
 import { listAllNotVerified, type NotVerifiedItem } from './not-verified.ts';
-import { awaitConfirmation } from './work-in-progress.ts';
+import { addStartTimes } from './start-times.ts';
 
 export interface PartVerdict {
   readonly part: ClusterPart;
@@ -50,6 +48,8 @@ export interface Verdict {
   /** The state, the headline, all other outages, and the layers that no source reads. */
   readonly sentence: string;
   readonly sinceMs: number;
+  /** When it was reached. */
+  readonly atMs?: number;
   /** The worst first. */
   readonly incidents: readonly Incident[];
   readonly layers: readonly Layer[];
@@ -63,7 +63,7 @@ export interface Verdict {
 }
 
 /** The fields of a verdict that the next one needs. */
-export interface PreviousVerdict extends Pick<Verdict, 'state' | 'sinceMs' | 'parts'> {
+export interface PreviousVerdict extends Pick<Verdict, 'state' | 'sinceMs' | 'atMs' | 'parts'> {
   /** Set if it is from before a restart. Its findings may then have the ids of an earlier release. */
   readonly isStored?: true;
 }
@@ -78,6 +78,7 @@ export function shiftVerdict(verdict: PreviousVerdict, stepMs: number): Previous
   });
   return {
     ...shift(verdict),
+    atMs: (verdict.atMs ?? 0) + stepMs,
     parts: verdict.parts.map((part) => ({ ...shift(part), findings: part.findings.map(shift) })),
   };
 }
@@ -90,11 +91,8 @@ export function computeVerdict(
 ): Verdict {
   const { nowMs, targets } = input;
   const previousFindings = previous ? findingsOf(previous) : [];
-  const faults = findFaults({ ...input, previousFindings });
-  const wasRead = previous !== undefined && !previousFindings.some(({ isPending }) => isPending);
-  const datedFaults = addStartTimes(faults, previous, nowMs);
-  const confirmed = awaitConfirmation(datedFaults, wasRead ? previousFindings : undefined, input);
-  const findings = addCausesAndAcceptances(confirmed, acceptances, { nowMs, previousFindings });
+  const faults = addStartTimes(findFaults(previous ? { ...input, previousFindings } : input), previous, nowMs);
+  const findings = addCausesAndAcceptances(faults, acceptances, { nowMs, previousFindings });
   const monitoredParts = new Set<ClusterPart>([
     'watching',
     // The parts that the sources cover, healthy or not.
@@ -112,6 +110,7 @@ export function computeVerdict(
     isMaintenance,
     ...describeCluster({ state, isMaintenance, incidents }, input),
     sinceMs: previous?.state === state ? previous.sinceMs : nowMs,
+    atMs: nowMs,
     incidents,
     layers: input.layers,
     verified: listVerified(input.facts),
@@ -119,31 +118,6 @@ export function computeVerdict(
     parts,
     unwatched: clusterParts.filter((part) => !monitoredParts.has(part)),
   };
-}
-
-/** Keeps only the worst finding per check and thing. A fault that gets worse keeps its start time. */
-function addStartTimes(
-  faults: readonly Finding[],
-  previous: PreviousVerdict | undefined,
-  nowMs: number,
-): readonly DatedFinding[] {
-  const startTimes = new Map((previous ? findingsOf(previous) : []).map(({ key, sinceMs }) => [key, sinceMs]));
-  const formerStart = ({ formerId }: Finding) =>
-    previous?.isStored && formerId ? startTimes.get(findingKey(formerId)) : undefined;
-  const worstByKey = new Map<string, DatedFinding>();
-  for (const fault of faults) {
-    const key = findingKey(fault);
-    const existing = worstByKey.get(key);
-    if (existing && !isWorse(fault.state, existing.state)) continue;
-    worstByKey.set(
-      key,
-      merge(fault, {
-        key,
-        sinceMs: fault.sinceMs ?? startTimes.get(key) ?? formerStart(fault) ?? nowMs,
-      }),
-    );
-  }
-  return [...worstByKey.values()];
 }
 
 /** An unreachable target is `unknown` for its parts, and `degraded` for rackwatch itself. That is the same fault. */

@@ -53,12 +53,15 @@ export const countsEvents = (expr: string): boolean =>
 
 /** Whether the expression itself waits for a second reading if scrapes are more than a minute apart. */
 const waitsIfSlow = (expr: string): boolean =>
-  /^\(?(\S+) unless on \(cluster\) \w+:rackwatch_scrapes:slow or \1 and \1 offset 1m($|\) unless )/.test(expr);
+  /^\(?(\S+) unless on \(cluster\) \w+:rackwatch_scrapes:slow or \1 and \1 offset 1m($|\) unless | or \1 and on .* ALERTS)/.test(
+    expr,
+  );
 
 const guardSecondsOf = (expr: string): number => (waitsIfSlow(expr) ? 60 : 0);
 
 /** The shortest `keep_firing_for` with which an alert continues while rackwatch is down, and after its return. */
-export const minKeepSeconds = (expr: string): number => MAX_PAUSE_SECONDS + guardSecondsOf(expr);
+export const minKeepSeconds = (expr: string): number =>
+  MAX_PAUSE_SECONDS + (expr.includes('ALERTS{') ? 0 : guardSecondsOf(expr));
 
 /** Longest time from the first reading of a fault until its alert fires. */
 export const startSecondsOf = (alert: Timed): number => secondsOf(alert.for ?? '0s') + guardSecondsOf(alert.expr);

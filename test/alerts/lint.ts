@@ -145,7 +145,8 @@ const selector =
     if (node.name !== 'VectorSelector' || !isAlert) return [];
     const name = slice(node).replace(/\{.*/s, '');
     const problems: string[] = [];
-    if (isCurrent(node, slice) && !name.includes(':'))
+    // Like recordings, ALERTS comes from Prometheus itself.
+    if (isCurrent(node, slice) && !name.includes(':') && name !== 'ALERTS')
       problems.push(`unclear whether ${name} has ended: use a recording`);
     // node_exporter has one target per host, so `instance` can be the only label of the host.
     const hasInstance = !/^(node_|host:)/.test(name) && labelsOf(slice(node), catalogue).labels.has('instance');

@@ -50,7 +50,15 @@ test('MemberOffline starts no later than the alerts that it mutes', () => {
   expect(earlier.map(({ alert }) => alert)).toEqual([]);
 });
 
-describe.each(sources)('$alert', (source) => {
+/** MemberInMaintenance takes over from these when the member returns. */
+const failures = ['MemberOffline', 'MemberHealedAway'];
+
+test.each(failures)('%s ends as soon as other faults, and its successor mutes the same alerts', (name) => {
+  expect(endSecondsOf(alertNamed(name))).toBe(endSecondsOf(alertNamed('CephOsdDown')));
+  expect(mutedBy(alertNamed('MemberInMaintenance'))).toEqual(mutedBy(alertNamed(name)));
+});
+
+describe.each(sources.filter(({ alert }) => !failures.includes(alert)))('$alert', (source) => {
   const targets = mutedBy(source);
 
   test('ends at least one scrape after the alerts that it mutes, so that a repair raises no new alarm', () => {

@@ -49,9 +49,8 @@ test.each(['MemberOffline', 'MemberHealedAway'])('%s mutes the same alerts as a 
 test('alerts that end within five minutes after an absence send no notification', () => {
   const keptFor = (names: readonly string[]) => alerts.filter(({ alert }) => names.includes(alert)).map(keepSecondsOf);
   const longest = Math.max(...keptFor([...ofCluster, ...ofMember, ...ofConnections]));
-  const absences = keptFor(['MemberInMaintenance', 'MemberOffline', 'MemberHealedAway']);
-  expect(absences).toHaveLength(3);
-  expect(Math.min(...absences)).toBeGreaterThanOrEqual(300 + longest);
+  // It also takes over when a failed member returns.
+  expect(keptFor(['MemberInMaintenance'])[0]).toBeGreaterThanOrEqual(300 + longest);
 });
 
 test.each([

@@ -45,14 +45,16 @@ test.each(faults.filter(({ alert }) => alert.thingLabels))('the thingLabels of $
 });
 
 describe('a superseded fault', () => {
-  const superseded = faults.filter(({ supersededBy }) => supersededBy);
+  const superseded = faults.flatMap((fault) =>
+    faults.filter(({ explains }) => explains === fault.name).map(({ name }) => ({ ...fault, supersededBy: name })),
+  );
   const labelsByName = (name = '') => ({ alertname: name, ...alerts.find(({ alert }) => alert === name)?.labels });
 
   test.each(superseded)('$name names a check', ({ supersededBy }) => {
     expect(faults.find(({ name }) => name === supersededBy)?.check).toBeDefined();
   });
 
-  const isMuted = ({ name, supersededBy }: (typeof faults)[number]) =>
+  const isMuted = ({ name, supersededBy }: (typeof superseded)[number]) =>
     inhibitRules.some(
       ({ source_matchers, target_matchers }) =>
         source_matchers.every((matcher) => matches(matcher, labelsByName(supersededBy))) &&

@@ -24,7 +24,7 @@ export interface Given {
   readonly monitoring?: Visit['monitoring'];
 }
 
-function findRoute(path: string): { readonly view: View; readonly params: Visit['params'] } {
+export function findRoute(path: string): { readonly view: View; readonly params: Visit['params'] } {
   for (const [route, view] of Object.entries(views)) {
     const match = new RegExp(`^${route.replaceAll(/:(\w+)/g, '(?<$1>[^/]+)')}$`).exec(path);
     const params = Object.entries(match?.groups ?? {}).map(([name, value]) => [name, decodeURIComponent(value)]);

@@ -36,11 +36,11 @@ export const viewsOf = (observed: ObservedCluster, isPending = false): TargetVie
     }),
   );
 
-/** Returns a function that lets minutes pass, with a read of the cluster in each, and returns the last verdict. */
-export function watch(assessment = start()): (observed: ObservedCluster, minutes?: number) => Verdict {
+/** Returns a function that lets minutes or other steps pass, with a read of the cluster in each, and returns the last verdict. */
+export function watch(assessment = start(), stepMs = 60_000): (observed: ObservedCluster, minutes?: number) => Verdict {
   let nowMs = 0;
   const read = (observed: ObservedCluster) => {
-    nowMs += 60_000;
+    nowMs += stepMs;
     return assessment.update(viewsOf(structuredClone(observed)), nowMs).verdict;
   };
   return (observed, minutes = 1) => {

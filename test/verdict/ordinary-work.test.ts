@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import { expectationsConfig } from '../../src/config/expectations.ts';
 import { networkTitle } from '../../src/model/index-of-networks.ts';
 import { listServices } from '../../src/model/services.ts';
+import { stateWord } from '../../src/verdict/describe.ts';
 import { Expectations } from '../../src/verdict/expectations/expectations.ts';
 import { preparePreflight } from '../../src/verdict/preflight/preflight.ts';
 import { findingsOf as listFindings, type Verdict } from '../../src/verdict/verdict.ts';
@@ -181,4 +182,21 @@ test('other faults are reported at once', () => {
   expect(stateOf(unbound(work), verdictOf(unbound({}), { nowMs: 90_000 })), 'older than the change').toBe('broken');
   const offline = cluster({ ...work, members: [{ ...members[0], status: 'offline' }] });
   expect(stateOf(offline, healthy), 'of a member').toBe('broken');
+});
+
+test.each([
+  ['evacuating', 'Maintenance'],
+  ['evacuated', 'Broken'],
+  ['online', 'Broken'],
+])('the lost route of a running instance on a member that is %s: %s', (status, word) => {
+  const prefix = '203.0.113.53/32';
+  const observed = cluster({
+    members: [{ name: 'm1', url: '', status, roles: [] }],
+    networks: [network('shop', 3, { hasBgpPeers: true })],
+    instances: [
+      instance('ns1', { nics: [{ device: 'eth0', network: 'shop', addresses: [], externalRoutes: [prefix] }] }),
+    ],
+  });
+  const routes = { missingRoutes: [{ router: 'r', prefix }], unreachablePrefixes: [prefix] };
+  expect(stateWord(verdictOf(observed, routes))).toBe(word);
 });

@@ -189,10 +189,10 @@ describe('the parts of a silent source are unknown, whatever it reported before'
 describe('faults', () => {
   test.each<[string, ObservedCluster, object, RegExp]>([
     [
-      'a member is offline',
+      'a member misses heartbeats',
       withCluster({ members: [member('a', 'offline'), member('b'), member('c')] }),
-      { members: 'broken' },
-      /a is offline/,
+      { members: 'degraded' },
+      /a is listed as offline, but answers/,
     ],
     [
       'a server without power',

@@ -83,6 +83,7 @@ const findFaultStates: Find = forEachServer((server, { check }) => {
 
 const bmcSensorCritical = defineFault({
   name: 'BmcSensorCritical',
+  explains: 'BmcSensorWarning',
   check: {
     part: 'hardware',
     needs: needsBmc('sensors'),
@@ -116,7 +117,6 @@ const bmcSensorCritical = defineFault({
 
 const bmcSensorWarning = defineFault({
   name: 'BmcSensorWarning',
-  supersededBy: 'BmcSensorCritical',
   check: {
     part: 'hardware',
     find: findSensors(['noncritical']),

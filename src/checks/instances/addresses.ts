@@ -4,18 +4,19 @@ import { networkProjectLookup } from '../../model/index-of-networks.ts';
 import { ADDRESS, addressSlots } from '../../model/inventories/connectivity-things.ts';
 import { partOf, thingId, thingOf } from '../../model/things.ts';
 import type { CheckInput } from '../check.ts';
-import { ifItLasts } from '../confirmation.ts';
 import { defineFault, type FaultDefinition, mutedWithMember } from '../definition.ts';
 import type { Fault } from '../finding.ts';
 import { fromFindings } from '../recordings.ts';
+import { ifItLasts } from '../settling.ts';
 import { template } from '../template.ts';
 import { familyTitle } from '../units.ts';
 
 /** A state that was read before DHCP had answered is cached for five minutes. */
-const ADDRESS_DELAY_MS = 6 * 60_000;
+const ADDRESS_DELAY_SECONDS = 360;
 
 const instanceAddressLost = defineFault({
   name: 'InstanceAddressLost',
+  settles: [ifItLasts(ADDRESS_DELAY_SECONDS)],
   check: { part: 'instances', find: findLostAddresses },
   alert: {
     file: 'lxd',
@@ -50,7 +51,6 @@ function findLostAddresses({ facts, missing }: CheckInput): readonly Fault[] {
           text: `${instanceName(instance)} has lost its ${familyTitle(family)} address on ${device}`,
           plural: 'addresses of running instances are gone',
           possibleCauses: [port.id, thingId('network', networkProjectLookup(facts)(project), network)],
-          ...ifItLasts(ADDRESS_DELAY_MS),
         };
       }),
   );

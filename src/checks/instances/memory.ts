@@ -2,11 +2,11 @@ import { instanceName } from '../../model/index-of-instances.ts';
 import { instanceThing } from '../../model/things-of-facts.ts';
 import { lxdFacts, type MemoryFacts } from '../../sources/lxd/facts.ts';
 import { forEachTarget } from '../check.ts';
-import { ifItLasts } from '../confirmation.ts';
 import { defineFault, type FaultDefinition } from '../definition.ts';
 import type { Fault } from '../finding.ts';
 import { ratioLimit } from '../limit.ts';
 import { fromFindings } from '../recordings.ts';
+import { ifItLasts } from '../settling.ts';
 import { template } from '../template.ts';
 import { percent } from '../units.ts';
 
@@ -14,6 +14,7 @@ const maxMemoryUsed = ratioLimit(0.97, 'Used memory of an instance without its p
 
 const instanceMemoryExhausted = defineFault({
   name: 'InstanceMemoryExhausted',
+  settles: [ifItLasts(180)],
   limit: maxMemoryUsed,
   check: {
     part: 'instances',
@@ -24,7 +25,6 @@ const instanceMemoryExhausted = defineFault({
           thing: instanceThing(memory),
           name: instanceName(memory),
           ...describeMemory(memory),
-          ...ifItLasts(3 * 60_000),
         })),
     ),
   },

@@ -7,11 +7,13 @@ import { lxdFacts } from '../../sources/lxd/facts.ts';
 import { defineFault, type FaultDefinition, mutedWithMember } from '../definition.ts';
 import { ofMember } from '../finding.ts';
 import { fromFindings, held, heldAs, heldLxd } from '../recordings.ts';
+import { afterAChange } from '../settling.ts';
 import { delay, promql, template } from '../template.ts';
 import { findDownInstances, instanceFields } from './stopped.ts';
 
 const instanceDown = defineFault({
   name: 'InstanceDown',
+  settles: [afterAChange],
   check: {
     part: 'instances',
     needs: { source: lxdFacts, collectors: ['instances'], subject: 'the state of the instances' },

@@ -4,14 +4,15 @@ import { instanceName } from '../../model/index-of-instances.ts';
 import { powerByMember } from '../../model/index-of-members.ts';
 import { isInService } from '../../model/instances.ts';
 import { knownList } from '../../model/known-list.ts';
-import { type Phase, phaseOf } from '../../model/maintenance.ts';
+import { memberThatMoves, type Phase, phaseOf } from '../../model/maintenance.ts';
 import { instancesOfRouters } from '../../model/survival/absences.ts';
-import { thingId } from '../../model/things.ts';
-import { instanceThing } from '../../model/things-of-facts.ts';
+import type { Thing } from '../../model/things.ts';
+import { thingId, thingOf } from '../../model/things.ts';
+import { instanceThing, programThing } from '../../model/things-of-facts.ts';
 import { frrFacts } from '../../sources/frr/facts.ts';
 import { haproxyFacts } from '../../sources/haproxy/facts.ts';
 import { type InstanceFacts, lxdFacts } from '../../sources/lxd/facts.ts';
-import type { CheckContext } from '../check.ts';
+import type { CheckContext, WatchedTarget } from '../check.ts';
 import { dependingOn, type Fault } from '../finding.ts';
 import { findEarlierFaults } from '../members/earlier-faults.ts';
 
@@ -42,7 +43,7 @@ export function findDownInstances(context: CheckContext): readonly Fault[] {
     if (isKnown && ((hasPower && isRunning(instance)) || !isInService(instance))) return [];
     const fields = instanceFields(instance);
     const { name, thing } = fields;
-    const lostService = describeLastUnit(instance, facts);
+    const lostService = describeLastUnit(instance, context);
     const isEvacuated = phases.get(instance.member) === 'evacuated';
     if (!isKnown && hasPower && !(lostService && isEvacuated))
       return [
@@ -75,10 +76,8 @@ function memberThatStopped(
   phases: ReadonlyMap<string, Phase | 'none' | undefined>,
   facts: FactsView,
 ): string | undefined {
-  const { evacuateOrigin, member } = instance;
-  const moving = [member, evacuateOrigin].find((name) =>
-    ['evacuating', 'restoring'].includes(phases.get(name ?? '') ?? ''),
-  );
+  const { member } = instance;
+  const moving = memberThatMoves(facts, instance);
   return moving ?? (phases.get(member) === 'evacuated' && !shouldHaveMoved(instance, facts) ? member : undefined);
 }
 
@@ -94,14 +93,24 @@ function shouldHaveMoved(
 }
 
 /** The outage if the instance is a router or a load balancer, and no other one answers. */
-function describeLastUnit(instance: InstanceFacts, facts: FactsView): Pick<Fault, 'brief' | 'affectsAll'> | undefined {
-  const isInstance = (other: Pick<InstanceFacts, 'name' | 'project'>) => instanceName(other) === instanceName(instance);
-  if (!facts.reachability(frrFacts).some(({ up }) => up) && [...instancesOfRouters(facts).values()].some(isInstance))
+function describeLastUnit(
+  instance: InstanceFacts,
+  { facts, previousFindings = [], targets }: CheckContext,
+): Pick<Fault, 'brief' | 'affectsAll'> | undefined {
+  const isInstance = (other?: Pick<InstanceFacts, 'name' | 'project'>) =>
+    other?.name === instance.name && other.project === instance.project;
+  // After a timeout, another one may still work.
+  const isInDoubt = ({ id }: Thing) =>
+    !previousFindings.some(({ isUnconfirmed, thing }) => thing === id && !isUnconfirmed);
+  const routers = instancesOfRouters(facts);
+  const mayRoute = ({ source, target, timeout, up }: WatchedTarget) =>
+    source === frrFacts.source &&
+    (up || (timeout && !isInstance(routers.get(target)) && isInDoubt(thingOf('target', source, target))));
+  if ([...routers.values()].some(isInstance) && !targets.some(mayRoute))
     return { brief: 'no router is left', affectsAll: true };
-  const balancers = facts
-    .of(haproxyFacts)
-    .flatMap(({ facts: { answers, service } }) => (service ? { answers, service } : []));
-  const isLastBalancer =
-    !balancers.some(({ answers }) => answers) && balancers.some(({ service }) => isInstance(service));
+  const balancers = facts.of(haproxyFacts).map((target) => target.facts);
+  const mayBalance = ({ answers, hasTimedOut, service }: (typeof balancers)[number]) =>
+    service && (answers || (hasTimedOut && !isInstance(service) && isInDoubt(programThing('HAProxy', service))));
+  const isLastBalancer = balancers.some(({ service }) => isInstance(service)) && !balancers.some(mayBalance);
   return isLastBalancer ? { brief: 'no load balancer is left' } : undefined;
 }

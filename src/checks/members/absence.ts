@@ -5,7 +5,8 @@ import { allOf } from '../check.ts';
 import { defineFault, type FaultDefinition, findingsOfChecks, mutedWithMember } from '../definition.ts';
 import { forEachServer, needsBmc } from '../hardware/servers.ts';
 import { held, heldAs, lxdOrIncus, readTwice, recorded } from '../recordings.ts';
-import { delay, promql, template } from '../template.ts';
+import { ifItLasts } from '../settling.ts';
+import { cluster, delay, promql, template } from '../template.ts';
 import { findMemberFaults } from './worst-fault.ts';
 
 const memberStatus = heldAs('member_status', lxdOrIncus('cluster_member_status'));
@@ -17,6 +18,8 @@ export const offlineMembers = recorded(
 
 const memberOffline = defineFault({
   name: 'MemberOffline',
+  // After a fault of the network, Incus can list members that answer as offline for a minute.
+  settles: [ifItLasts(90, 'degraded')],
   check: {
     part: 'members',
     needs: { source: lxdFacts, collectors: ['members'], subject: 'the state of the members' },
@@ -26,9 +29,15 @@ const memberOffline = defineFault({
     file: 'lxd',
     component: 'lxd',
     severity: 'critical',
-    expr: readTwice(offlineMembers),
+    comment: [
+      'Once it fires, one reading keeps it firing. After the return of the member, MemberInMaintenance mutes the',
+      'effects, which end later.',
+    ],
+    expr: promql`
+      ${readTwice(offlineMembers)}
+      or ${offlineMembers} and on (${cluster}, member) ALERTS{alertname="MemberOffline", alertstate="firing"}
+    `,
     for: ['1m', 'LXD itself waits for 20 s (cluster.offline_threshold)'],
-    keepFiringFor: ['12m', 'the alerts that it mutes end later, and would otherwise be sent after the recovery'],
     labels: { absent: '{{ $labels.member }}' },
     thingLabels: ['member'],
     reports: findingsOfChecks('BmcPoweredOff'),
@@ -80,6 +89,7 @@ const bmcPoweredOff = defineFault({
 
 const healedMemberStillPowered = defineFault({
   name: 'HealedMemberStillPowered',
+  mutes: [{ faults: ['MemberHealedAway'], equal: ['member'] }],
   check: {
     part: 'members',
     find: findMemberFaults,
@@ -90,7 +100,7 @@ const healedMemberStillPowered = defineFault({
     severity: 'critical',
     comment: ['Immediate, because two writers on one RBD image destroy it.'],
     expr: promql`${held('rackwatch_member_healed_while_powered')} == 1`,
-    keepFiringFor: ['14m', 'longer than MemberHealedAway, which it mutes'],
+    keepFiringFor: ['7m', 'longer than MemberHealedAway, which it mutes'],
     thingLabels: ['member'],
     summary: '{{ $labels.member }} was replaced by healing, and is still powered on',
     description: template`
@@ -117,7 +127,6 @@ const memberHealedAway = defineFault({
       'a member. Immediate, because LXD has already waited for cluster.healing_threshold.',
     ],
     expr: promql`${held('rackwatch_member_healed')} == 1`,
-    keepFiringFor: ['12m', 'like MemberOffline'],
     labels: { absent: '{{ $labels.member }}' },
     thingLabels: ['member'],
     reports: findingsOfChecks('HealedMemberStillPowered'),

@@ -71,7 +71,6 @@ const certificateExpiry = heldAs(
 
 const certificateExpiring = defineFault({
   name: 'CertificateExpiring',
-  supersededBy: 'CertificateExpiresSoon',
   limit: minDaysLeft,
   otherLimits: { acme: minAcmeDaysLeft },
   check: {
@@ -114,6 +113,7 @@ const memberCertificateExpiry = heldAs(
 
 const certificateExpiresSoon = defineFault({
   name: 'CertificateExpiresSoon',
+  explains: 'CertificateExpiring',
   limit: urgentDaysLeft,
   check: {
     part: 'members',

@@ -7,7 +7,7 @@ import type { CheckInput } from '../check.ts';
 import { defineFault, type FaultDefinition, findingsOfChecks } from '../definition.ts';
 import { enumerate, type Fault } from '../finding.ts';
 import { ratioLimit } from '../limit.ts';
-import { held, heldAcceptances, heldAs } from '../recordings.ts';
+import { held, heldAcceptances, heldAs, recorded } from '../recordings.ts';
 import { perServerComponents } from '../redundancy/missing-units.ts';
 import { cluster, delay, promql, template } from '../template.ts';
 import { offlineMembers } from './absence.ts';
@@ -17,6 +17,7 @@ const memberMaintenance = held('rackwatch_member_maintenance');
 
 const evacuatedMemberUnreachable = defineFault({
   name: 'EvacuatedMemberUnreachable',
+  mutes: [{ faults: ['MaintenanceOverrun'], equal: ['member'] }],
   check: {
     part: 'members',
     find: findMemberFaults,
@@ -43,6 +44,11 @@ const evacuatedMemberUnreachable = defineFault({
   },
 });
 
+const failedMembers = recorded(
+  'rackwatch_scrapes:member_failed',
+  promql`${offlineMembers} or ${held('rackwatch_member_healed')} == 1`,
+);
+
 const memberInMaintenance = defineFault({
   name: 'MemberInMaintenance',
   check: {
@@ -57,11 +63,14 @@ const memberInMaintenance = defineFault({
       'Sends no notification, but mutes the expected alerts of a reboot. The state in LXD is not sufficient: it is',
       '"online" as soon as a restore starts, and remains "evacuated" if the member does not return. Immediate, so',
       'that it starts before them.',
-      'It also fires for a failed member whose fault is accepted, so that the effects remain muted.',
+      'It also fires for a failed member that has returned or whose fault is accepted, so that the effects remain',
+      'muted. A new name would be unknown to the inhibition rules of existing installations.',
     ],
     expr: promql`
       ${memberMaintenance} == 1
-      or (${offlineMembers} or ${held('rackwatch_member_healed')} == 1)
+      or (${failedMembers} offset 1m unless ${failedMembers})
+      and on (${cluster}, member) ALERTS{alertname=~"MemberOffline|MemberHealedAway", alertstate="firing"}
+      or ${failedMembers}
       and on (${cluster}, member) ${heldAcceptances}{alert=~"MemberOffline|MemberHealedAway"}
     `,
     keepFiringFor: [
@@ -69,10 +78,10 @@ const memberInMaintenance = defineFault({
       'muted faults may last five minutes after the restore, and their alerts five minutes longer',
     ],
     labels: { absent: '{{ $labels.member }}' },
-    summary: '{{ $labels.member }} is in maintenance',
+    summary: '{{ $labels.member }} is in maintenance or recovering',
     description: template`
-      An evacuation of {{ $labels.member }} has started, and its restore has not ended. Expected alerts are muted, all
-      others are not.
+      An evacuation of {{ $labels.member }} has started, and its restore has not ended, or it has just returned after a
+      failure. Expected alerts are muted, all others are not.
     `,
     dashboard: ['rackwatch-cluster', 'Members'],
   },

@@ -3,11 +3,11 @@ import { thingId, thingOf } from '../../model/things.ts';
 import { cephFacts } from '../../sources/ceph/facts.ts';
 import { type LxdFacts, lxdFacts } from '../../sources/lxd/facts.ts';
 import { type FindOnTarget, forEachTarget } from '../check.ts';
-import { ifItRepeats } from '../confirmation.ts';
 import { defineFault, type FaultDefinition } from '../definition.ts';
 import { dependingOn, type Fault, ofMember } from '../finding.ts';
 import { ratioLimit } from '../limit.ts';
 import { heldAs, heldLxd } from '../recordings.ts';
+import { afterAChange, ifItRepeats } from '../settling.ts';
 import { delay, type Limit, promql, template } from '../template.ts';
 import { percent } from '../units.ts';
 
@@ -21,6 +21,7 @@ export const poolFields = ({ member, name }: { readonly name: string; readonly m
 
 const storagePoolUnavailable = defineFault({
   name: 'StoragePoolUnavailable',
+  settles: [ifItRepeats, afterAChange],
   check: {
     part: 'members',
     needs: {
@@ -42,7 +43,7 @@ const storagePoolUnavailable = defineFault({
           state: 'broken',
           text: `the storage pool ${fields.name} cannot be used`,
           isOutOfService: true,
-          ...(pool.timeoutCachedMs !== undefined && ifItRepeats(ageSeconds, pool.timeoutCachedMs)),
+          ...(pool.timeoutCachedMs !== undefined && { timeout: { ageSeconds, cachedMs: pool.timeoutCachedMs } }),
         };
       }),
     ),
@@ -80,7 +81,6 @@ const localPoolInodesUsedRatio = heldAs(
 
 const storagePoolNearlyFull = defineFault({
   name: 'StoragePoolNearlyFull',
-  supersededBy: 'StoragePoolFull',
   limit: nearlyFull,
   check: {
     part: 'members',
@@ -127,6 +127,8 @@ function findFullPools(limit: Limit, state: Fault['state']): FindOnTarget<LxdFac
 
 const storagePoolFull = defineFault({
   name: 'StoragePoolFull',
+  explains: 'StoragePoolNearlyFull',
+  mutes: [{ faults: ['StoragePoolNearlyFull'], equal: ['member', 'pool'] }],
   limit: full,
   check: {
     part: 'members',

@@ -12,7 +12,10 @@ import type { Fault } from '../finding.ts';
 import { describeTlsError } from '../watching/unreachable.ts';
 
 /** The worst fault of a member, and the check that reports it. */
-type MemberFault = Pick<Fault, 'state' | 'text' | 'plural' | 'planned' | 'isOutOfService' | 'possibleCauses'> & {
+type MemberFault = Pick<
+  Fault,
+  'state' | 'text' | 'plural' | 'planned' | 'isCertain' | 'isOutOfService' | 'possibleCauses'
+> & {
   readonly check: FaultName;
 };
 
@@ -56,8 +59,7 @@ function findWorstFault(
     return phase
       ? { check: 'BmcPoweredOff', ...planned, text: `${name} ${phaseTexts[phase]} and powered off` }
       : { check: 'BmcPoweredOff', ...gone, text: `${name} is powered off`, plural: 'servers are powered off' };
-  if (status === 'offline')
-    return { check: 'MemberOffline', ...gone, text: `${name} is offline`, plural: 'servers are offline' };
+  if (status === 'offline') return describeOffline(name, view);
   if (phase) {
     const text = `${name} ${phaseTexts[phase]}`;
     return isUnreachable
@@ -81,6 +83,18 @@ function findWorstFault(
     isOutOfService: true,
     ...(possibleCauses.length > 0 && { possibleCauses }),
   };
+}
+
+/** A busy member misses heartbeats too. The cluster then stops reporting its instances, but they keep running. */
+function describeOffline(name: string, { reachable }: ClusterView): MemberFault {
+  const common = { check: 'MemberOffline', state: 'broken', isOutOfService: true } as const;
+  return reachable.get(name)
+    ? {
+        ...common,
+        text: `${name} is listed as offline, but answers`,
+        plural: 'servers are listed as offline, but answer',
+      }
+    : { ...common, isCertain: true, text: `${name} is offline`, plural: 'servers are offline' };
 }
 
 function describeHealed(member: MemberFacts, view: ClusterView, isPowered: boolean | undefined): MemberFault {
@@ -110,5 +124,12 @@ export const findMemberFaults: Find = ({ check, facts, targets }) =>
       ({ profile, target }) => target === fault.name && profile.unreachableAlert(target) === check,
     );
     const tlsProblem = own && describeTlsError(own);
-    return [{ ...fault, part: 'members' as const, ...(tlsProblem && { text: `${fault.name} ${tlsProblem}` }) }];
+    return [
+      {
+        ...fault,
+        part: 'members' as const,
+        ...(own?.timeout && { timeout: own.timeout }),
+        ...(tlsProblem && { text: `${fault.name} ${tlsProblem}` }),
+      },
+    ];
   });

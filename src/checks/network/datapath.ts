@@ -1,17 +1,18 @@
 import { thingOf } from '../../model/things.ts';
 import { ovnFacts, type VswitchFacts } from '../../sources/ovn/facts.ts';
 import { forEachTarget } from '../check.ts';
-import { ifItRepeats } from '../confirmation.ts';
 import { defineFault, type FaultDefinition, mutedWithMember } from '../definition.ts';
 import { ofMember, plural } from '../finding.ts';
 import { countLimit, ratioLimit } from '../limit.ts';
 import { fromFindings, heldAs, heldPerInstance } from '../recordings.ts';
+import { ifItRepeats } from '../settling.ts';
 import { delay, promql, template } from '../template.ts';
 
 export const noVswitch: VswitchFacts = { member: '', failedInterfaces: [], uplinks: [] };
 
 const ovnVswitchDown = defineFault({
   name: 'OvnVswitchDown',
+  settles: [ifItRepeats],
   check: {
     part: 'network',
     find: forEachTarget(ovnFacts, ({ vswitch = noVswitch }, { ageSeconds }) => {
@@ -28,7 +29,7 @@ const ovnVswitchDown = defineFault({
           plural: 'hosts have no working Open vSwitch',
           isOutOfService: true,
           ...ofMember(member),
-          ...(vswitchd === 'silent' && ifItRepeats(ageSeconds)),
+          ...(vswitchd === 'silent' && { timeout: { ageSeconds } }),
         },
       ];
     }),

@@ -18,6 +18,7 @@ import {
 } from '../definition.ts';
 import type { Fault } from '../finding.ts';
 import { heldAs, heldMerged, lxdOrIncus } from '../recordings.ts';
+import { afterAChange } from '../settling.ts';
 import { cluster, delay, promql, template } from '../template.ts';
 
 const linksByMember = oncePerView((facts) => groupBy(linksAndBonds(facts), ({ member }) => member));
@@ -82,6 +83,8 @@ const linkUp = heldAs('link_up', '{__name__=~"(lxd|incus|rackwatch)_link_up"}');
 
 const linkDown = defineFault({
   name: 'LinkDown',
+  settles: [afterAChange],
+  mutes: [{ faults: ['BondLegLost', 'MeshBondLegLost'], equal: ['member', 'device'] }],
   check: {
     part: 'network',
     needs: { source: lxdFacts, collectors: ['links'], subject: 'the state of the links' },
@@ -143,6 +146,7 @@ const absentMeshPeer = heldAs(
 
 const meshLinkDown = defineFault({
   name: 'MeshLinkDown',
+  mutes: [{ faults: ['BondLegLost', 'MeshBondLegLost'], equal: ['member', 'device'] }],
   check: {
     part: 'network',
     find: findLinks((link) => link.up === false && isMesh(link), describeDown),

@@ -9,12 +9,14 @@ import { defineFault, type FaultDefinition, mutedInMaintenance, networkName } fr
 import { type Fault, ofMember } from '../finding.ts';
 import { ratioLimit } from '../limit.ts';
 import { heldAs, heldLxd } from '../recordings.ts';
+import { afterAChange } from '../settling.ts';
 import { delay, promql, template } from '../template.ts';
 
 const networkUp = heldAs('network_up', '{__name__=~"(lxd|incus)_network_(up|member_up)"}');
 
 const networkUnavailable = defineFault({
   name: 'NetworkUnavailable',
+  settles: [afterAChange],
   check: {
     part: 'network',
     find: allOf(

@@ -26,7 +26,6 @@ const confirmations5m = heldAs(
 
 const ovnChassisBehind = defineFault({
   name: 'OvnChassisBehind',
-  supersededBy: 'OvnControllerCutOff',
   check: {
     part: 'network',
     needs: { source: ovnFacts, collectors: ['chassis'], subject: 'the state of the chassis' },
@@ -174,6 +173,7 @@ function judgeTraffic(
 
 const ovnControllerCutOff = defineFault({
   name: 'OvnControllerCutOff',
+  explains: 'OvnChassisBehind',
   check: {
     part: 'network',
     find: forEachTarget(ovnFacts, ({ vswitch = noVswitch }, { facts }) => {

@@ -3,7 +3,6 @@ import { createMemberLookup } from '../../model/survival/server-members.ts';
 import { thingId, thingOf } from '../../model/things.ts';
 import { type DatabaseServerFacts, type OvnFacts, ovnFacts } from '../../sources/ovn/facts.ts';
 import { type CheckInput, forEachTarget, type TargetInput } from '../check.ts';
-import { ifItRepeats } from '../confirmation.ts';
 import {
   defineFault,
   type FaultDefinition,
@@ -13,6 +12,7 @@ import {
 } from '../definition.ts';
 import { type Fault, ofMember } from '../finding.ts';
 import { fromFindings, held, heldAs } from '../recordings.ts';
+import { ifItRepeats } from '../settling.ts';
 import { cluster, delay, promql, template } from '../template.ts';
 
 const absentServer = heldAs(
@@ -33,6 +33,7 @@ const dbUp = held('ovn_db_up');
 
 const ovnDatabaseServerDown = defineFault({
   name: 'OvnDatabaseServerDown',
+  settles: [ifItRepeats],
   check: {
     part: 'network',
     needs: { source: ovnFacts, collectors: ['databases'], subject: 'the state of the databases' },
@@ -82,7 +83,7 @@ function findServerFaults(
     // If the database has no majority, the stopped servers count as the cause for the running, disconnected ones.
     const stopped = servers.some(({ connected }) => connected) ? [] : servers.filter(({ up }) => !up);
     return servers.filter(rule.isFaulty).map(({ hasTimedOut, server, up }) => ({
-      ...(hasTimedOut && ifItRepeats(ageSeconds)),
+      ...(hasTimedOut && { timeout: { ageSeconds } }),
       state: 'degraded',
       thing: thingOf(db, server),
       name: `${server} (${db})`,

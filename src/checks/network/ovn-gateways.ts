@@ -8,10 +8,12 @@ import { defineFault, type FaultDefinition, mutedInMaintenance, mutedWithMember,
 import { enumerate, type Fault } from '../finding.ts';
 import { amountLimit, inWords } from '../limit.ts';
 import { fromFindings, held, heldAs } from '../recordings.ts';
+import { afterAChange } from '../settling.ts';
 import { cluster, delay, promql, template } from '../template.ts';
 
 const ovnGatewayUnbound = defineFault({
   name: 'OvnGatewayUnbound',
+  settles: [afterAChange],
   check: {
     part: 'network',
     needs: { source: ovnFacts, collectors: ['gateways'], subject: 'the state of the gateways' },
@@ -135,6 +137,7 @@ const ovnNextHopDown = defineFault({
 
 const ovnUplinkDown = defineFault({
   name: 'OvnUplinkDown',
+  settles: [afterAChange],
   check: {
     part: 'network',
     find: forEachTarget(ovnFacts, ({ gateways = [] }, { facts }) =>

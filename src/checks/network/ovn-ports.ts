@@ -8,15 +8,16 @@ import { missingThing } from '../../model/things-of-facts.ts';
 import { lxdFacts } from '../../sources/lxd/facts.ts';
 import { isMisplaced, type OvnFacts, ovnFacts, type PortFacts } from '../../sources/ovn/facts.ts';
 import { type CheckInput, forEachTarget } from '../check.ts';
-import { ifItLasts } from '../confirmation.ts';
 import { defineFault, type FaultDefinition, mutedWithMember } from '../definition.ts';
 import type { Fault } from '../finding.ts';
 import { fromFindings, held, heldAs } from '../recordings.ts';
 import { dependenciesOf } from '../services/programs.ts';
+import { afterAChange, ifItLasts } from '../settling.ts';
 import { cluster, delay, promql, template } from '../template.ts';
 
 const ovnPortMisplaced = defineFault({
   name: 'OvnPortMisplaced',
+  settles: [afterAChange],
   check: {
     part: 'network',
     find: forEachTarget(ovnFacts, ({ ports = [] }, input) =>
@@ -84,6 +85,7 @@ const runningInstance = heldAs('ovn_running_instance', '{__name__=~"(lxd|incus)_
 
 const ovnPortDown = defineFault({
   name: 'OvnPortDown',
+  settles: [afterAChange],
   check: {
     part: 'network',
     needs: { source: ovnFacts, collectors: ['ports'], subject: 'the state of the ports' },
@@ -141,14 +143,14 @@ function findMissingPorts({ ports }: Partial<OvnFacts>, { facts }: CheckInput): 
           plural: 'interfaces of running instances have no port in OVN',
           dependsOn: dependenciesOf(instance),
           possibleCauses: [thingId('northd', 'active')],
-          // The list of instances may be a minute older than the ports.
-          ...ifItLasts(2 * 60_000),
         })),
     );
 }
 
 const ovnPortMissing = defineFault({
   name: 'OvnPortMissing',
+  // The list of instances may be a minute older than the ports.
+  settles: [ifItLasts(120)],
   check: { part: 'network', find: forEachTarget(ovnFacts, findMissingPorts) },
   alert: {
     file: 'ovn',

@@ -6,6 +6,7 @@ import { type CheckInput, forEachTarget } from '../check.ts';
 import { defineFault, type FaultDefinition, findingsOfChecks } from '../definition.ts';
 import { amountLimit, inWords } from '../limit.ts';
 import { held, heldAs } from '../recordings.ts';
+import { afterAChange } from '../settling.ts';
 import { delay, promql, template } from '../template.ts';
 
 const meshLinksBetween = (facts: CheckInput['facts'], member: string, peer: string): readonly string[] =>
@@ -13,6 +14,7 @@ const meshLinksBetween = (facts: CheckInput['facts'], member: string, peer: stri
 
 const ovnTunnelDown = defineFault({
   name: 'OvnTunnelDown',
+  settles: [afterAChange],
   check: {
     part: 'network',
     needs: { source: ovnFacts, collectors: ['tunnels'], subject: 'the state of the tunnels' },

@@ -92,7 +92,9 @@ export function redundancyFindings(rows: readonly ServiceRow[], findings: readon
     if (row.current >= row.expected && !isBelowMinimum) continue;
     const { explaining, unitsInDoubt } = explainMissingUnits(row.service, findingsAbout);
     if (!isBelowMinimum && explaining.length > 0) continue;
-    const causeIds = explaining.filter(({ state }) => state !== 'unknown').map(({ thing }) => thing);
+    const causeIds = explaining
+      .filter(({ isUnconfirmed, state }) => state !== 'unknown' || isUnconfirmed)
+      .map(({ thing }) => thing);
     const isUnknown = row.current + unitsInDoubt >= row.minimum;
     const { component, current, expected, member = '', minimum } = row;
     const key = [component, member, current, expected, minimum, isUnknown, causeIds.length > 0].join(' ');

@@ -1,5 +1,6 @@
 import { defineFault, type FaultDefinition, mutedInMaintenance } from '../definition.ts';
 import { heldAs } from '../recordings.ts';
+import { afterAChange, onlyFor } from '../settling.ts';
 import { cluster, promql, template } from '../template.ts';
 import { faultsOfUnits, findMissingUnits, perServerComponents } from './missing-units.ts';
 
@@ -8,8 +9,14 @@ const redundancyFaultsTolerated = heldAs(
   'max without (component) (label_replace(rackwatch_redundancy_faults_tolerated, "part", "$1", "component", "(.*)"))',
 );
 
+const afterAMove = onlyFor(
+  ([component]) => component === 'ovn_gateway' || component === 'anycast_origin',
+  afterAChange,
+);
+
 const redundancyBelowMinimum = defineFault({
   name: 'RedundancyBelowMinimum',
+  settles: [afterAMove],
   check: {
     // Each finding has the part of its component.
     part: 'members',
@@ -43,6 +50,7 @@ const redundancyDesigned = heldAs(
 
 const redundancyExhausted = defineFault({
   name: 'RedundancyExhausted',
+  settles: [afterAMove],
   check: {
     // Each finding has the part of its component.
     part: 'members',

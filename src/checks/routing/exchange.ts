@@ -16,16 +16,16 @@ import { partOf, thingId, thingOf } from '../../model/things.ts';
 import { sessionThing } from '../../model/things-of-facts.ts';
 import { type Direction, defaultRoutes, directions, frrFacts } from '../../sources/frr/facts.ts';
 import { allOf, type CheckInput, forEachTarget } from '../check.ts';
-import { ifItLasts } from '../confirmation.ts';
 import { defineFault, type FaultDefinition } from '../definition.ts';
 import { enumerate, type Fault } from '../finding.ts';
 import { fromFindings } from '../recordings.ts';
+import { ifItLasts } from '../settling.ts';
 import { template } from '../template.ts';
 import { familyTitle } from '../units.ts';
 import { titleOf } from './sessions.ts';
 
 /** A new session gets its routes within seconds, and the kernel's table is read once a minute. */
-const whenConverged = ifItLasts(2 * 60_000);
+const whenConverged = ifItLasts(120);
 
 /** Each working session with a provider, once per address family and direction. */
 function listExchanges({ facts, missing }: CheckInput) {
@@ -57,6 +57,7 @@ const outageThing = (vrf: string, direction: Direction, family: string): Thing =
 
 const bgpRoutesGone = defineFault({
   name: 'BgpRoutesGone',
+  settles: [whenConverged],
   check: {
     part: 'routing',
     find: (input) =>
@@ -72,7 +73,6 @@ const bgpRoutesGone = defineFault({
             text: `${router} no longer ${change} ${titleOf(peer)}`,
             plural: `sessions with providers have no ${direction} routes`,
             possibleCauses: [sessionThing(router, peer).id, outageThing(peer.vrf, direction, family).id],
-            ...whenConverged,
           };
         }),
   },
@@ -111,7 +111,6 @@ function findEmptyDirections(input: CheckInput): readonly Fault[] {
         name: `${routes} are ${lost.direction}`,
         text,
         affectsAll: true,
-        ...whenConverged,
       },
     ];
   });
@@ -137,7 +136,6 @@ function findWithdrawnPrefixes({ facts, missing }: CheckInput): readonly Fault[]
       plural: 'prefixes are no longer advertised to any provider',
       details: [`${enumerate(things.map(({ target }) => target))} advertised it before.`],
       possibleCauses: [outageThing('default', 'advertised', familyOf(prefix)).id],
-      ...whenConverged,
     }));
 }
 
@@ -160,7 +158,6 @@ function findLostDefaultRoutes({ facts, missing }: CheckInput): readonly Fault[]
         name: `${route} is received`,
         text: `no provider sends the ${route}, so the cluster does not reach the internet`,
         affectsAll: true,
-        ...whenConverged,
       },
     ];
   });
@@ -168,6 +165,7 @@ function findLostDefaultRoutes({ facts, missing }: CheckInput): readonly Fault[]
 
 const bgpTransitWithoutRoutes = defineFault({
   name: 'BgpTransitWithoutRoutes',
+  settles: [whenConverged],
   check: { part: 'routing', find: allOf(findEmptyDirections, findWithdrawnPrefixes, findLostDefaultRoutes) },
   alert: {
     file: 'frr',
@@ -186,6 +184,7 @@ const bgpTransitWithoutRoutes = defineFault({
 
 const bgpRoutesNotInstalled = defineFault({
   name: 'BgpRoutesNotInstalled',
+  settles: [whenConverged],
   check: {
     part: 'routing',
     find: forEachTarget(frrFacts, (facts, { missing, target: router }) =>
@@ -201,7 +200,6 @@ const bgpRoutesNotInstalled = defineFault({
             name: `${routes} of ${router}`,
             text: `${router} receives ${routes}, but has installed none of them in its kernel`,
             dependsOn: [thingId('daemon', router, 'zebra')],
-            ...whenConverged,
           };
         }),
     ),

@@ -1,18 +1,21 @@
 import type { FactsView } from '../../engine/insight.ts';
 import { instanceName } from '../../model/index-of-instances.ts';
+import { memberThatMoves } from '../../model/maintenance.ts';
 import { instancesByPrefix } from '../../model/routes/plan.ts';
 import { thingId, thingOf } from '../../model/things.ts';
 import type { CheckInput } from '../check.ts';
 import { defineFault, type FaultDefinition } from '../definition.ts';
 import { enumerate } from '../finding.ts';
 import { held } from '../recordings.ts';
+import { afterAChange } from '../settling.ts';
 import { promql, template } from '../template.ts';
 
 const routeMissing = defineFault({
   name: 'RouteMissing',
+  settles: [afterAChange],
   check: {
     part: 'routing',
-    find: ({ missingRoutes }) =>
+    find: ({ facts, missingRoutes }) =>
       missingRoutes.map(({ prefix, router }) => ({
         state: 'degraded',
         thing: thingOf('route', router, prefix),
@@ -20,7 +23,11 @@ const routeMissing = defineFault({
         labels: { prefix },
         text: `${router} lacks the route ${prefix}`,
         plural: 'routes are missing',
-        dependsOn: [thingId('daemon', router, 'bgpd'), thingId('prefix', prefix)],
+        dependsOn: [
+          thingId('daemon', router, 'bgpd'),
+          thingId('prefix', prefix),
+          ...listMovingMembers(facts, prefix).map((name) => thingId('server', name)),
+        ],
       })),
   },
   alert: {
@@ -46,6 +53,8 @@ const routeMissing = defineFault({
 
 const prefixUnreachable = defineFault({
   name: 'PrefixUnreachable',
+  settles: [afterAChange],
+  mutes: [{ faults: ['RouteMissing'], equal: ['prefix'] }],
   check: {
     part: 'routing',
     find: ({ facts, missingRoutes, unreachablePrefixes = [] }) =>
@@ -79,15 +88,22 @@ const prefixUnreachable = defineFault({
   },
 });
 
+/** One for each moving instance with the prefix. It loses its routes while it is still listed as running. */
+const listMovingMembers = (facts: FactsView, prefix: string): readonly string[] =>
+  (instancesByPrefix(facts).get(prefix) ?? []).flatMap((instance) => memberThatMoves(facts, instance) ?? []);
+
 /** Names the instances that have the prefix. Its possible causes are bgpd of the routers, and their silent members. */
 function describeOrigins(facts: FactsView, prefix: string, missingRoutes: CheckInput['missingRoutes']) {
   const instances = instancesByPrefix(facts).get(prefix) ?? [];
   const routers = missingRoutes.filter((route) => route.prefix === prefix).map(({ router }) => router);
   const members = instances.flatMap(({ configUnknown, member }) => (configUnknown ? [member] : []));
+  const moving = listMovingMembers(facts, prefix);
+  const isPlanned = moving.length > 0 && moving.length === instances.length;
   return {
+    ...(isPlanned && { state: 'degraded' as const }),
     dependsOn: [
       ...routers.map((name) => thingId('daemon', name, 'bgpd')),
-      ...members.map((name) => thingId('server', name)),
+      ...[...members, ...moving].map((name) => thingId('server', name)),
     ],
     ...(instances.length > 0 && { details: [`It belongs to ${enumerate(instances.map(instanceName))}.`] }),
   };
@@ -95,6 +111,7 @@ function describeOrigins(facts: FactsView, prefix: string, missingRoutes: CheckI
 
 const routeUnexpected = defineFault({
   name: 'RouteUnexpected',
+  settles: [afterAChange],
   check: {
     part: 'routing',
     find: ({ strayRoutes = [] }) =>

@@ -33,6 +33,7 @@ const transitLost = recorded(
 
 const bgpTransitLost = defineFault({
   name: 'BgpTransitLost',
+  mutes: [{ faults: ['BgpTransitPeerDown', 'BgpTransitSessionDown'], equal: ['vrf', 'afi'] }],
   alert: {
     file: 'frr',
     component: 'frr',
@@ -114,6 +115,7 @@ const bgpTransitGone = defineFault({
 
 const bgpTransitPeerDown = defineFault({
   name: 'BgpTransitPeerDown',
+  mutes: [{ faults: ['BgpTransitSessionDown'], equal: ['vrf', 'afi', 'peer'] }],
   alert: {
     file: 'frr',
     component: 'frr',
@@ -142,6 +144,8 @@ const bgpTransitPeerDown = defineFault({
 
 const bgpTransitSessionDown = defineFault({
   name: 'BgpTransitSessionDown',
+  // BFD fails together with the BGP session that it monitors.
+  mutes: [{ faults: ['BfdSessionDown'], equal: ['router', 'vrf', 'peer'] }],
   check: {
     // Only this BGP check has `needs`, so that a failed collector is reported once.
     part: 'routing',

@@ -4,10 +4,10 @@ import { thingId } from '../../model/things.ts';
 import { dnsThing } from '../../model/things-of-facts.ts';
 import { dnsFacts } from '../../sources/dns/facts.ts';
 import { allOf, type CheckContext, forEachTarget } from '../check.ts';
-import { ifItRepeats } from '../confirmation.ts';
 import { defineFault, type FaultDefinition, findingsOfChecks, mutedWithMember } from '../definition.ts';
 import { dependingOn, type Fault, rankOf } from '../finding.ts';
 import { fromFindings, held, heldAs, heldFindings, readTwice, recorded } from '../recordings.ts';
+import { ifItRepeats } from '../settling.ts';
 import { cluster, promql, template } from '../template.ts';
 import { findUnmatchedRules, memberAndDependenciesOf } from './programs.ts';
 
@@ -28,6 +28,9 @@ const serviceDown = recorded(
 
 const dnsServiceDown = defineFault({
   name: 'DnsServiceDown',
+  settles: [ifItRepeats],
+  explains: 'DnsOriginDown',
+  mutes: [{ faults: ['RedundancyBelowMinimum'], labels: { part: 'anycast_origin' } }],
   check: {
     part: 'services',
     needs: { source: dnsFacts, collectors: ['answers', 'instances'], subject: 'the state of the DNS servers' },
@@ -71,7 +74,7 @@ function findUnresponsiveServers({ check, facts }: CheckContext): readonly Fault
       const { ageSeconds } = facts.of(dnsFacts).find((target) => target.facts.server === server) ?? {};
       return {
         ...dependingOn(fault, cause ? [cause.thing.id] : []),
-        ...(server.hasTimedOut && ifItRepeats(ageSeconds)),
+        ...(server.hasTimedOut && { timeout: { ageSeconds } }),
       };
     });
 }
@@ -120,7 +123,8 @@ const roleOf = (group: string): string => group.replace('resolvers', 'resolver')
 
 const dnsOriginDown = defineFault({
   name: 'DnsOriginDown',
-  supersededBy: 'DnsServiceDown',
+  settles: [ifItRepeats],
+  mutes: [{ faults: ['UnboundDown', 'NsdDown'], equal: ['project', 'name'] }],
   check: {
     part: 'services',
     find: allOf(

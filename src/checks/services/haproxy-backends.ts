@@ -21,6 +21,7 @@ const backendLost = heldAs(
 
 const haproxyNoServers = defineFault({
   name: 'HaproxyNoServers',
+  mutes: [{ faults: ['HaproxyServerDown', 'HaproxyErrors'], equal: ['project', 'proxy'] }],
   check: {
     part: 'services',
     find: (input) => {

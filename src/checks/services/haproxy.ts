@@ -6,11 +6,13 @@ import { defineFault, type FaultDefinition, mutedWithMember } from '../definitio
 import { type Fault, plural } from '../finding.ts';
 import { countLimit, ratioLimit } from '../limit.ts';
 import { fromFindings, held } from '../recordings.ts';
+import { ifItRepeats } from '../settling.ts';
 import { type Limits, promql, template } from '../template.ts';
 import { checkControlChannel, memberAndDependenciesOf } from './programs.ts';
 
 const haproxyDown = defineFault({
   name: 'HaproxyDown',
+  settles: [ifItRepeats],
   check: checkControlChannel('HAProxy', haproxyFacts),
   alert: {
     file: 'haproxy',

@@ -6,12 +6,14 @@ import { nsdFacts } from '../../sources/nsd/facts.ts';
 import { forEachTarget } from '../check.ts';
 import { defineFault, type FaultDefinition, findingsOfChecks, mutedWithMember } from '../definition.ts';
 import { fromFindings, held } from '../recordings.ts';
+import { ifItRepeats } from '../settling.ts';
 import { delay, promql, template } from '../template.ts';
 import { dnsIdsOf } from './dns-servers.ts';
 import { checkControlChannel, memberAndDependenciesOf } from './programs.ts';
 
 const nsdDown = defineFault({
   name: 'NsdDown',
+  settles: [ifItRepeats],
   check: checkControlChannel('NSD', nsdFacts, dnsIdsOf),
   alert: {
     file: 'nsd',
@@ -73,6 +75,7 @@ const nsdCatalogInvalid = defineFault({
 
 const nsdZoneExpired = defineFault({
   name: 'NsdZoneExpired',
+  mutes: [{ faults: ['DnsAnswerWrong'], equal: ['project', 'name', 'zone'] }],
   check: {
     part: 'services',
     find: forEachTarget(nsdFacts, ({ answers, expired = [], service = noService }) =>

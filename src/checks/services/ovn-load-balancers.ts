@@ -9,6 +9,7 @@ import { type BackendFacts, type OvnFacts, ovnFacts, type VirtualServiceFacts } 
 import { forEachTarget } from '../check.ts';
 import { defineFault, type FaultDefinition, mutedInMaintenance, networkName } from '../definition.ts';
 import { held, heldAs, heldLxd } from '../recordings.ts';
+import { afterAChange } from '../settling.ts';
 import { cluster, delay, promql, template } from '../template.ts';
 import { dependenciesOf } from './programs.ts';
 
@@ -19,6 +20,7 @@ const virtualServiceThing = ({ protocol, vip }: VirtualServiceFacts): Thing =>
 
 const ovnLoadBalancerDown = defineFault({
   name: 'OvnLoadBalancerDown',
+  settles: [afterAChange],
   check: {
     part: 'services',
     needs: { source: ovnFacts, collectors: ['load-balancers'], subject: 'the state of the load balancers' },
@@ -79,6 +81,7 @@ const serviceMonitorState = held('ovn_service_monitor_state');
 
 const ovnBackendDown = defineFault({
   name: 'OvnBackendDown',
+  settles: [afterAChange],
   check: {
     part: 'network',
     find: forEachTarget(ovnFacts, (ovn, { facts }) =>

@@ -3,7 +3,6 @@ import type { FactsOf } from '../../engine/insight.ts';
 import { thingId, thingOf } from '../../model/things.ts';
 import { programThing } from '../../model/things-of-facts.ts';
 import { allOf, type Check, forEachTarget } from '../check.ts';
-import { ifItRepeats } from '../confirmation.ts';
 import { dependingOn, type Fault, ofMember } from '../finding.ts';
 import { findUnreachableTargets } from '../watching/unreachable.ts';
 
@@ -64,7 +63,7 @@ export function checkControlChannel(
         labels: { project: service.project, name: service.name },
         text,
         ...location,
-        ...(hasTimedOut && ifItRepeats(ageSeconds)),
+        ...(hasTimedOut && { timeout: { ageSeconds } }),
       },
     ];
   });

@@ -2,12 +2,14 @@ import { unboundFacts } from '../../sources/unbound/facts.ts';
 import { defineFault, type FaultDefinition, mutedWithMember } from '../definition.ts';
 import { countLimit, ratioLimit } from '../limit.ts';
 import { held, heldAs, recorded } from '../recordings.ts';
+import { ifItRepeats } from '../settling.ts';
 import { cluster, promql, template } from '../template.ts';
 import { dnsIdsOf } from './dns-servers.ts';
 import { checkControlChannel } from './programs.ts';
 
 const unboundDown = defineFault({
   name: 'UnboundDown',
+  settles: [ifItRepeats],
   check: checkControlChannel('unbound', unboundFacts, dnsIdsOf),
   alert: {
     file: 'unbound',

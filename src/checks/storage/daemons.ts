@@ -115,6 +115,7 @@ function findStaleData({ staleReasons = [] }: Partial<CephFacts>, { target }: Ta
 
 const cephMonitorDown = defineFault({
   name: 'CephMonitorDown',
+  mutes: [{ faults: ['CephHealthWarning'], labels: { maintenance: 'expected' } }],
   check: {
     // Monitors answer rackwatch directly, even while the data from the managers is stale.
     part: 'storage',
@@ -163,6 +164,7 @@ function findDownMonitors(ceph: Partial<CephFacts>, { target }: TargetInput): re
 
 const cephFilesystemDown = defineFault({
   name: 'CephFilesystemDown',
+  mutes: [{ faults: ['CephHealthError'] }, { faults: ['RedundancyBelowMinimum'], labels: { part: 'ceph_mds' } }],
   check: {
     part: 'storage',
     needs: { source: cephFacts, collectors: ['daemons'], subject: 'the state of the file systems' },

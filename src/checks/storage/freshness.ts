@@ -1,19 +1,15 @@
 import { isFresh } from '../../model/ceph-layout.ts';
 import { type CephFacts, cephFacts } from '../../sources/ceph/facts.ts';
 import { type CheckInput, type Find, type FindOnTarget, forEachTarget } from '../check.ts';
+import { asConfirmed } from '../confirmation.ts';
 import type { DatedFinding, Fault } from '../finding.ts';
 
 const previousFaults = (name: string, { previousFindings = [] }: CheckInput): readonly Fault[] =>
   previousFindings.filter(({ check, state }) => check === name && state !== 'unknown').map(toFault);
 
-const toFault = ({
-  acceptedUntilMs: _,
-  cause: __,
-  key: ___,
-  isMaintenance: ____,
-  subject,
-  ...fault
-}: DatedFinding): Fault => ({ ...fault, thing: subject });
+function toFault({ acceptedUntilMs: _, cause: __, key: ___, isMaintenance: ____, ...finding }: DatedFinding): Fault {
+  return { ...asConfirmed(finding), thing: finding.subject };
+}
 
 /** For a check that also runs while the data from the Ceph managers is stale. */
 export const evenIfStale = (find: FindOnTarget<CephFacts>): Find => forEachTarget(cephFacts, find, () => true);

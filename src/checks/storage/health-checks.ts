@@ -11,6 +11,7 @@ import { serversInMaintenance } from '../members/worst-fault.ts';
 import { oneOf } from '../pattern.ts';
 import { listAffectedPools } from './affected-clients.ts';
 import { harmlessFlags } from './flags.ts';
+import { findPlannedOsds } from './osd-work.ts';
 import { osdLimits, usedRatio } from './osds.ts';
 import { namesOf } from './pools.ts';
 
@@ -213,7 +214,14 @@ const relatedThings: readonly (readonly [
     /^(OSD_([A-Z_]+_)?DOWN|PG_AVAILABILITY|PG_DEGRADED|OBJECT_MISPLACED|TOO_FEW_OSDS|OBJECT_UNFOUND)$/,
     (ceph) => listDownOsds(ceph),
   ],
-  [/^PG_AVAILABILITY$/, ({ pools = [] }) => pools.map(({ name }) => thingId('cephpool', name))],
+  [
+    /^PG_AVAILABILITY$/,
+    ({ pools = [] }, { target }) => [
+      thingId('ceph', target, 'pgs'),
+      ...pools.map(({ name }) => thingId('cephpool', name)),
+    ],
+  ],
+  [/^PG_(AVAILABILITY|DEGRADED)$/, (ceph, input) => findPlannedOsds(ceph, input).map(({ thing }) => thing.id)],
   [
     /^(PG_DAMAGED|OSD_SCRUB_ERRORS)$/,
     ({ pools = [] }) => pools.filter((pool) => pool.inconsistentPgs).map(({ name }) => thingId('cephpool', name)),

@@ -11,7 +11,6 @@ const healthCheckActive = held('rackwatch_ceph_health_check_active');
 
 const cephHealthError = defineFault({
   name: 'CephHealthError',
-  supersededBy: 'CephWritesRefused',
   check: {
     part: 'storage',
     needs: { source: cephFacts, collectors: ['health'], subject: 'the health of Ceph' },
@@ -172,6 +171,8 @@ const writesRefused = recorded(
 
 const cephWritesRefused = defineFault({
   name: 'CephWritesRefused',
+  explains: 'CephHealthError',
+  mutes: [{ faults: ['CephHealthError'] }],
   check: {
     part: 'storage',
     find: ifFresh(findHealthFaults('CephWritesRefused')),

@@ -10,11 +10,12 @@ import { held, heldAs, recorded } from '../recordings.ts';
 import { cluster, delay, promql, template } from '../template.ts';
 import { listAffectedPools } from './affected-clients.ts';
 import { ifFresh } from './freshness.ts';
-import { identifyOsd } from './osds.ts';
+import { identifyOsd } from './osd-work.ts';
 import { namesOf } from './pools.ts';
 
 const cephSlowOps = defineFault({
   name: 'CephSlowOps',
+  mutes: [{ faults: ['CephHealthWarning'], labels: { check: 'SLOW_OPS' } }],
   check: {
     part: 'storage',
     find: ifFresh(findSlowOps),

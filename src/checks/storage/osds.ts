@@ -1,25 +1,19 @@
 import { isOsdUp } from '../../model/ceph-layout.ts';
-import { thingId, thingOf } from '../../model/things.ts';
+import { thingId } from '../../model/things.ts';
 import { type CephFacts, type CephOsdFacts, cephFacts } from '../../sources/ceph/facts.ts';
 import type { Find, TargetInput } from '../check.ts';
 import { defineFault, type FaultDefinition, findingsOfChecks, mutedWithMember } from '../definition.ts';
-import { type Fault, ofMember } from '../finding.ts';
+import type { Fault } from '../finding.ts';
 import { amountLimit, ratioLimit } from '../limit.ts';
 import { previousCauseOf } from '../members/earlier-faults.ts';
 import { serversInMaintenance } from '../members/worst-fault.ts';
 import { held, heldAs } from '../recordings.ts';
 import { cluster, delay, type Limits, promql, template } from '../template.ts';
 import { ifFresh } from './freshness.ts';
+import { findPlannedOsds, identifyOsd } from './osd-work.ts';
 
 /** `text` is the part of the message after the name of the OSD. */
 type OsdFault = Pick<Fault, 'state' | 'text' | 'plural' | 'isOutOfService' | 'dependsOn'>;
-
-export const identifyOsd = ({ id, member }: CephOsdFacts) => ({
-  thing: thingOf('osd', id),
-  labels: { osd: id },
-  name: member === '' ? `osd.${id}` : `osd.${id} of ${member}`,
-  ...ofMember(member),
-});
 
 const forEachOsd = (
   findFault: (osd: CephOsdFacts, ceph: Partial<CephFacts>, input: TargetInput) => OsdFault | undefined,
@@ -35,10 +29,15 @@ const forEachOsd = (
 
 const cephOsdDown = defineFault({
   name: 'CephOsdDown',
+  mutes: [{ faults: ['CephHealthWarning'], labels: { maintenance: 'expected' } }],
   check: {
     part: 'storage',
     needs: { source: cephFacts, collectors: ['osds'], subject: 'the state of the OSDs' },
-    find: forEachOsd(describeOsdState),
+    find: (context) => {
+      const planned = ifFresh(findPlannedOsds)(context);
+      const failed = forEachOsd(describeOsdState)(context);
+      return [...planned, ...failed.filter(({ thing }) => !planned.some((one) => one.thing.id === thing.id))];
+    },
   },
   alert: {
     file: 'ceph',
@@ -135,6 +134,8 @@ const osdUsedRatio = held('rackwatch_ceph_osd_used_ratio');
 
 const cephOsdFull = defineFault({
   name: 'CephOsdFull',
+  explains: 'CephOsdNearlyFull',
+  mutes: [{ faults: ['CephOsdNearlyFull'], equal: ['osd'] }],
   limit: osdFull,
   check: {
     part: 'storage',
@@ -175,7 +176,6 @@ function describeOsdUsage(osd: CephOsdFacts, limit: number, plural: string): Osd
 
 const cephOsdNearlyFull = defineFault({
   name: 'CephOsdNearlyFull',
-  supersededBy: 'CephOsdFull',
   limit: osdNearlyFull,
   check: {
     part: 'storage',

@@ -1,10 +1,12 @@
 import { onlineMembers } from '../../model/index-of-members.ts';
 import { thingId, thingOf } from '../../model/things.ts';
+import type { CephPoolFacts } from '../../sources/ceph/facts.ts';
 import { type CephFacts, cephFacts } from '../../sources/ceph/facts.ts';
 import type { TargetInput } from '../check.ts';
 import { defineFault, type FaultDefinition } from '../definition.ts';
 import { type Fault, plural } from '../finding.ts';
 import { held, heldAs, heldFindings, recorded } from '../recordings.ts';
+import { afterAChange, ifItIsStuck } from '../settling.ts';
 import { cluster, delay, promql, template } from '../template.ts';
 import { listAffectedClients, listAffectedPools } from './affected-clients.ts';
 import { monitorsReachable } from './daemons.ts';
@@ -13,6 +15,7 @@ import { forEachPool, namesOf } from './pools.ts';
 
 const cephObjectsUnfound = defineFault({
   name: 'CephObjectsUnfound',
+  mutes: [{ faults: ['CephHealthError'] }],
   check: {
     part: 'storage',
     find: ifFresh(({ health }, { target }) =>
@@ -65,8 +68,20 @@ const pgsInactiveBefore = recorded(
   `,
 );
 
+/** Ceph itself calls a placement group stuck after this time (`mon_pg_stuck_threshold`). */
+const PEERING_SECONDS = 60;
+
+/** States through which placement groups pass when OSDs come or go, a pool is created, or another manager takes over. */
+const passingStates = ['peering', 'activating', 'creating', 'unknown'];
+
+/** Whether some of the inactive placement groups lack OSDs, as far as their states are known. */
+const lacksOsds = ({ inactivePgs = 0, pgStates }: Partial<Pick<CephPoolFacts, 'inactivePgs' | 'pgStates'>>): boolean =>
+  passingStates.reduce((sum, state) => sum + (pgStates?.get(state) ?? 0), 0) < inactivePgs;
+
 const cephPgsInactive = defineFault({
   name: 'CephPgsInactive',
+  settles: [ifItIsStuck(PEERING_SECONDS), afterAChange],
+  mutes: [{ faults: ['CephHealthError'] }],
   check: {
     part: 'storage',
     needs: { source: cephFacts, collectors: ['pools'], subject: 'the state of the pools' },
@@ -127,7 +142,8 @@ function findInactivePgs(
   const faults = pools
     .filter(({ inactivePgs = 0 }) => inactivePgs > 0)
     .map(
-      ({ name }): Fault => ({
+      ({ name, ...pool }): Fault => ({
+        isCertain: lacksOsds(pool.pgStates || !health?.pgStates ? pool : health),
         state: 'broken',
         thing: thingOf('cephpool', name),
         labels: { pool: name },
@@ -150,6 +166,7 @@ function findInactivePgs(
       thing: thingOf('ceph', target, 'pgs'),
       name: 'Ceph',
       text,
+      isCertain: lacksOsds(health),
       affectsAll: true,
       ...listAffectedPools(facts, poolsWithoutCounts),
     },

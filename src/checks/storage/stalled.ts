@@ -2,11 +2,11 @@ import { isFresh } from '../../model/ceph-layout.ts';
 import { thingId, thingOf } from '../../model/things.ts';
 import type { CephFacts } from '../../sources/ceph/facts.ts';
 import type { TargetInput } from '../check.ts';
-import { ifItLasts } from '../confirmation.ts';
 import { defineFault, type FaultDefinition } from '../definition.ts';
 import { type Fault, plural } from '../finding.ts';
 import { amountLimit } from '../limit.ts';
 import { fromFindings } from '../recordings.ts';
+import { ifItLasts } from '../settling.ts';
 import { template } from '../template.ts';
 import { evenIfStale } from './freshness.ts';
 
@@ -15,6 +15,7 @@ const maxBlockedSeconds = amountLimit(120, 'Maximum time for which operations of
 
 const cephWritesStalled = defineFault({
   name: 'CephWritesStalled',
+  settles: [ifItLasts(maxBlockedSeconds)],
   limit: maxBlockedSeconds,
   check: { part: 'storage', find: evenIfStale(findStall) },
   alert: {
@@ -53,7 +54,7 @@ function findStall(ceph: Partial<CephFacts>, input: TargetInput): readonly Fault
         ),
         ...(ceph.pools ?? []).flatMap(({ inactivePgs, name }) => (inactivePgs ? thingId('cephpool', name) : [])),
       ],
-      ...(!evidence.hasLasted && ifItLasts(limitMs)),
+      isCertain: evidence.hasLasted === true,
     },
   ];
 }

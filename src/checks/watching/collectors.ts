@@ -1,11 +1,11 @@
 import { thingOf } from '../../model/things.ts';
 import { bmcFacts } from '../../sources/bmc/facts.ts';
 import type { WatchedTarget } from '../check.ts';
-import { ifItRepeats } from '../confirmation.ts';
 import { defineFault, type FaultDefinition, mutedInMaintenance } from '../definition.ts';
 import type { Fault } from '../finding.ts';
 import { ratioLimit } from '../limit.ts';
 import { held, heldAs } from '../recordings.ts';
+import { afterAChange, ifItIsStuck, ifItRepeats, onlyFor } from '../settling.ts';
 import { cluster, delay, promql, template } from '../template.ts';
 
 /** A check that needs a failed collector reports `unknown` itself. */
@@ -29,11 +29,17 @@ const describeFailedCollectors = ({
     name: `${source} ${target} ${collector}`,
     labels: { source, target, collector },
     text: `${profile.title} ${target}: the collector "${collector}" failed`,
-    ...(timedOut.includes(collector) && ifItRepeats(ageSeconds)),
+    ...(timedOut.includes(collector) && { timeout: { ageSeconds } }),
   }));
 
 const rackwatchCollectorFailing = defineFault({
   name: 'RackwatchCollectorFailing',
+  settles: [
+    onlyFor(([source]) => source === 'lxd' || source === 'incus', afterAChange),
+    ifItRepeats,
+    // A manager needs a moment to learn the host of a new OSD.
+    onlyFor(([source, , collector]) => source === 'ceph' && collector === 'osds', ifItIsStuck(60)),
+  ],
   check: {
     part: 'watching',
     find: ({ targets }) => targets.filter(({ up }) => up).flatMap(describeFailedCollectors),

@@ -10,12 +10,14 @@ import { cephFacts } from '../../sources/ceph/facts.ts';
 import { defineFault, type FaultDefinition, mutedWithMember } from '../definition.ts';
 import { type Fault, ofMember } from '../finding.ts';
 import { held } from '../recordings.ts';
+import { afterAChange, onlyFor } from '../settling.ts';
 import { delay, promql, template } from '../template.ts';
 import { partsOfSource } from './targets.ts';
 import type { Causes } from './unreachable.ts';
 
 const expectedMissing = defineFault({
   name: 'ExpectedMissing',
+  settles: [onlyFor(([, , kind = '']) => ['gateway', 'link', 'target'].includes(kind), afterAChange)],
   check: {
     part: 'watching',
     find: ({ facts, missing, targets }) =>
@@ -83,6 +85,7 @@ function findCausesOfMissing(thing: KnownThing, facts: FactsView): Partial<Cause
         thingId('filesystem', filesystem),
       ),
     };
+  if (kind === 'osd') return { possibleCauses: [thingId('osd', thing.name)] };
   // ovn-controller removes its chassis when it stops.
   if (kind === 'chassis') return { possibleCauses: [thingId('controller', member)] };
   // The target of a service disappears when its instance stops.

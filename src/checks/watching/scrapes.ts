@@ -25,6 +25,8 @@ const successRatio2m = recorded(
 
 const rackwatchDown = defineFault({
   name: 'RackwatchDown',
+  // No alerts about the cluster, or the end of a fault that was repaired before the outage would never be sent.
+  mutes: [{ faults: ['RackwatchReplicaDown', 'RackwatchScrapesFailing'] }],
   limit: minSuccess,
   alert: {
     file: 'rackwatch',

@@ -1,10 +1,12 @@
 import { defineFault, type FaultDefinition } from '../definition.ts';
 import { held } from '../recordings.ts';
+import { ifItRepeats } from '../settling.ts';
 import { delay, promql, template } from '../template.ts';
 import { findUnreachableTargets } from './unreachable.ts';
 
 const bmcSilent = defineFault({
   name: 'BmcSilent',
+  settles: [ifItRepeats],
   check: {
     part: 'hardware',
     find: findUnreachableTargets,
@@ -32,6 +34,7 @@ const bmcSilent = defineFault({
 
 const switchDown = defineFault({
   name: 'SwitchDown',
+  settles: [ifItRepeats],
   check: {
     part: 'network',
     find: findUnreachableTargets,

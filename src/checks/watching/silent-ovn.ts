@@ -1,10 +1,12 @@
 import { defineFault, type FaultDefinition, mutedWithMember } from '../definition.ts';
 import { held } from '../recordings.ts';
+import { ifItRepeats } from '../settling.ts';
 import { delay, promql, template } from '../template.ts';
 import { findUnreachableTargets } from './unreachable.ts';
 
 const ovnSilent = defineFault({
   name: 'OvnSilent',
+  settles: [ifItRepeats],
   check: {
     part: 'network',
     find: findUnreachableTargets,
@@ -29,6 +31,7 @@ const ovnSilent = defineFault({
 
 const ovnVswitchSilent = defineFault({
   name: 'OvnVswitchSilent',
+  settles: [ifItRepeats],
   check: {
     part: 'network',
     find: (context) =>

@@ -11,6 +11,7 @@ import {
 import { releasedConstant } from '../limit.ts';
 import { findMemberFaults } from '../members/worst-fault.ts';
 import { held, heldAs } from '../recordings.ts';
+import { ifItRepeats } from '../settling.ts';
 import { cluster, delay, promql, template } from '../template.ts';
 import { silentOvnFaults } from './silent-ovn.ts';
 import { findUnreachableTargets } from './unreachable.ts';
@@ -21,6 +22,21 @@ const targetUp = held('rackwatch_target_up');
 
 const allSourcesSilent = defineFault({
   name: 'AllSourcesSilent',
+  // If the whole cluster or the connection to it is down, the pager is notified only once.
+  mutes: [
+    {
+      faults: [
+        'ClusterSilent',
+        'MemberSilent',
+        'CephSilent',
+        'OvnSilent',
+        'OvnVswitchSilent',
+        'FrrAllRoutersSilent',
+        'FrrRouterSilent',
+        'TargetSilent',
+      ],
+    },
+  ],
   limit: oneSource,
   alert: {
     file: 'rackwatch',
@@ -51,6 +67,7 @@ const allSourcesSilent = defineFault({
 
 const targetSilent = defineFault({
   name: 'TargetSilent',
+  settles: [ifItRepeats],
   check: {
     part: 'watching',
     find: findUnreachableTargets,
@@ -78,6 +95,8 @@ const targetSilent = defineFault({
 
 const clusterSilent = defineFault({
   name: 'ClusterSilent',
+  settles: [ifItRepeats],
+  mutes: [{ faults: ['TargetSilent'], equal: ['source'] }],
   check: {
     part: 'members',
     find: findUnreachableTargets,
@@ -108,6 +127,7 @@ const silentMembers: SelectFindings = (findings) =>
 
 const memberSilent = defineFault({
   name: 'MemberSilent',
+  settles: [ifItRepeats],
   check: {
     part: 'members',
     find: allOf(findUnreachableTargets, findMemberFaults),
@@ -135,6 +155,7 @@ const reachableMonitors = heldAs('monitors_reachable', 'rackwatch_ceph_mons_reac
 
 const cephSilent = defineFault({
   name: 'CephSilent',
+  settles: [ifItRepeats],
   check: {
     part: 'storage',
     find: findUnreachableTargets,
@@ -164,6 +185,7 @@ const cephSilent = defineFault({
 
 const frrAllRoutersSilent = defineFault({
   name: 'FrrAllRoutersSilent',
+  mutes: [{ faults: ['FrrRouterSilent'] }],
   alert: {
     file: 'rackwatch',
     component: 'frr',
@@ -190,6 +212,7 @@ const absentRouter = heldAs(
 
 const frrRouterSilent = defineFault({
   name: 'FrrRouterSilent',
+  settles: [ifItRepeats],
   check: {
     part: 'routing',
     find: findUnreachableTargets,

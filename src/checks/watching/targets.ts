@@ -13,7 +13,8 @@ const unknownSource: SourceProfile = {
 /** @param profiles the profiles of all sources, by source name */
 export const toWatchedTarget =
   (profiles: ReadonlyMap<string, SourceProfile>) =>
-  ({ ageSeconds = 0, isOutdated, lastCycle, snapshot, source, target, up }: TargetView): WatchedTarget => {
+  (view: TargetView): WatchedTarget => {
+    const { ageSeconds = 0, failureAgeSeconds, isOutdated, lastCycle, snapshot, source, target, up } = view;
     const failures = lastCycle?.outcomes.filter(({ failure }) => failure) ?? [];
     const failedCollectors = (isPartial: boolean) =>
       failures.filter(({ partial = false }) => partial === isPartial).map(({ collector }) => collector);
@@ -36,6 +37,7 @@ export const toWatchedTarget =
       refused: withCode('forbidden', 'unsupported'),
       denied: withCode('forbidden'),
       ageSeconds,
+      ...(!up && snapshot && withCode('timeout').length > 0 && { timeout: { ageSeconds: failureAgeSeconds } }),
     };
   };
 

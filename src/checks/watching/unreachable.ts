@@ -44,12 +44,20 @@ function describeProblem(watched: WatchedTarget, name: string): string {
 }
 
 function describeUnreachable(watched: WatchedTarget, { dependsOn, possibleCauses }: Causes): readonly NamedFault[] {
-  const { isOutdated, isPending, profile, source, target, tlsError } = watched;
+  const { isOutdated, isPending, profile, source, target, timeout, tlsError } = watched;
   const name = target === 'cluster' || target === source ? profile.title : `${profile.title} ${target}`;
   const text = describeProblem(watched, name);
   // A member, a BMC and a switch have the name of their target.
   const labels = { source, target, member: target, switch: target };
-  const common = { name, text, isPending, possibleCauses, labels, ...(tlsError && { details: [tlsError.message] }) };
+  const common = {
+    name,
+    text,
+    isPending,
+    possibleCauses,
+    labels,
+    ...(timeout && { timeout }),
+    ...(tlsError && { details: [tlsError.message] }),
+  };
   const thing = thingOf('target', source, target);
   // If the LXD target `cluster` is unreachable, it counts as the cause for the other unreachable LXD targets.
   const clusterTargetId = thingId('target', source, 'cluster');

@@ -7,6 +7,7 @@ import { servesDns } from '../dns.ts';
 import { instanceName, knownInstances } from '../index-of-instances.ts';
 import { seemsToRun } from '../index-of-members.ts';
 import { isStoppedOnPurpose } from '../instances.ts';
+import { memberThatMoves } from '../maintenance.ts';
 import { oncePerView } from '../once-per-view.ts';
 import { routesOfInstances } from '../routes/plan.ts';
 import { parsePrefix } from '../routes/prefix.ts';
@@ -41,7 +42,10 @@ export const listAnycastAddresses = ({ facts, nowMs }: Survey): readonly Service
             servesDns(facts, instance, nowMs) !== false &&
             !isWithdrawn(facts, instance, route),
           isUnproven: !isRunning(instance),
-          needs: ['authoritative', 'resolver'].map((role) => thingOf('dns', role, instance.project, instance.name)),
+          needs: [
+            ...['authoritative', 'resolver'].map((role) => thingOf('dns', role, instance.project, instance.name)),
+            ...[memberThatMoves(facts, instance) ?? []].flat().map((member) => thingOf('server', member)),
+          ],
         })),
         expected,
         isUncounted: expected < 2,

@@ -1,8 +1,9 @@
 import { merge } from '../../engine/merge.ts';
 import { type ChassisFacts, ovnFacts } from '../../sources/ovn/facts.ts';
-import { isMemberDown } from '../index-of-members.ts';
+import { isMemberDown, membersByName } from '../index-of-members.ts';
 import { networkTitle } from '../index-of-networks.ts';
 import { currentList, knownList } from '../known-list.ts';
+import { hostOfMember } from '../survival/hosts.ts';
 import { thingOf } from '../things.ts';
 import { uplinkOf } from '../uplinks.ts';
 import type { Service, ServiceKind, Survey, Unit } from './service.ts';
@@ -31,7 +32,7 @@ export function listGateways({ facts, locate, nowMs }: Survey): readonly Service
   const toUnit = (member: string, works: boolean | undefined): Unit => {
     const chassis = chassisOf.get(member) ?? {
       name: `the chassis and uplink of ${member}`,
-      host: { ...locate({ name: member }), isMachine: true },
+      host: membersByName(facts).size === 0 ? hostOfMember(member) : { ...locate({ name: member }), isMachine: true },
       thing: thingOf('chassis', member),
       needs: [thingOf('controller', member), thingOf('link', member)],
     };

@@ -89,22 +89,21 @@ export function listClusterDatabase({ facts }: Survey): readonly Service[] {
     host: hostOfMember(name),
     works: answers === (status === 'offline') ? undefined : answers,
   });
-  const successors = eligible.filter((one) => one.status === 'online' && one.answers && !isVoter(one));
-  return [
-    {
-      of: clusterDatabase,
-      subject: { title: 'the cluster database', thing: thingOf('database', 'cluster') },
-      units: voters.map(toVoter),
-      expected: Math.max(voters.length, eligible.length < DEFAULT_VOTER_COUNT ? 0 : DEFAULT_VOTER_COUNT),
-      minimum,
-      isServing,
-      isUncounted: !isServing,
-      needs: voters.length < DEFAULT_VOTER_COUNT ? [thingOf('server')] : [],
-      // Before LXD stops, it hands its role over to an online member that is not a voter yet.
-      handOver: (member) =>
-        voters.map((one) =>
-          toVoter(one.name === member && one.answers && one.status !== 'offline' ? (successors[0] ?? one) : one),
-        ),
-    },
-  ];
+  const successor = eligible.find((one) => one.status === 'online' && one.answers && !isVoter(one));
+  const service: Service = {
+    of: clusterDatabase,
+    subject: { title: 'the cluster database', thing: thingOf('database', 'cluster') },
+    units: voters.map(toVoter),
+    expected: Math.max(voters.length, eligible.length < DEFAULT_VOTER_COUNT ? 0 : DEFAULT_VOTER_COUNT),
+    minimum,
+    isServing,
+    isUncounted: !isServing,
+    needs: voters.length < DEFAULT_VOTER_COUNT ? [thingOf('server')] : [],
+  };
+  // Before LXD stops, it hands its role over to an online member that is not a voter yet.
+  const beforeReboot = (member: string) => ({
+    ...service,
+    units: service.units.map((unit) => (successor && unit.name === member && unit.works ? toVoter(successor) : unit)),
+  });
+  return [{ ...service, beforeReboot }];
 }

@@ -15,7 +15,7 @@ import { thingOf } from '../things.ts';
 import type { OsdUnit } from './ceph.ts';
 import type { Service, ServiceKind, Shortfall, Survey } from './service.ts';
 export interface PoolService extends Service<OsdUnit> {
-  /** Without assumed values. */
+  /** Its layout as a reboot finds it. */
   readonly pool: CephPoolFacts;
   /**
    * Whether copies are missing on OSDs that are up. Ceph only reports the number of such placement groups, so any of
@@ -43,12 +43,26 @@ export const withData = (osds: readonly OsdUnit[]): readonly OsdUnit[] => osds.f
 export const listPools = ({ facts }: Survey, osds: readonly OsdUnit[]): readonly PoolService[] =>
   facts
     .of(cephFacts)
-    .flatMap(({ facts: ceph }) => (isFresh(ceph) ? (ceph.pools ?? []) : []).map((pool) => toService(pool, osds)));
+    .flatMap(({ facts: ceph }) => (isFresh(ceph) ? (ceph.pools ?? []) : []).map((pool) => withKnownLayout(pool, osds)));
 
-function toService(reported: CephPoolFacts, siblings: readonly OsdUnit[]): PoolService {
-  const pool = { ...reported, ...reported.knownLayout };
+/** The configuration can override what Ceph reports, but that is no proof for a reboot. */
+function withKnownLayout(configured: CephPoolFacts, osds: readonly OsdUnit[]): PoolService {
+  const assumed = rawCopiesOf(configured);
+  const known = toService({ ...configured, ...configured.knownLayout }, osds, assumed);
+  return {
+    ...toService(configured, osds, assumed),
+    pool: known.pool,
+    isRecovering: known.isRecovering,
+    beforeReboot: () => known,
+  };
+}
+
+function toService(
+  pool: CephPoolFacts,
+  siblings: readonly OsdUnit[],
+  assumed: ReturnType<typeof rawCopiesOf>,
+): PoolService {
   const { failureDomain, inactivePgs, name, rule, undersizedPgs } = pool;
-  const assumed = rawCopiesOf(reported);
   const size = pool.size ?? assumed?.size ?? 0;
   const units = siblings.filter(({ osd }) => mayHoldData(pool, osd));
   const groups = groupOsds(units, failureDomain);
@@ -62,7 +76,7 @@ function toService(reported: CephPoolFacts, siblings: readonly OsdUnit[]): PoolS
     name,
     pool,
     units,
-    minimum: Math.max(pool.minSize ?? 1, assumed?.minSize ?? 1),
+    minimum: pool.minSize ?? assumed?.minSize ?? 1,
     isServing: inactivePgs === undefined && !undersizedPgs ? undefined : !inactivePgs,
     isUncounted: !(assumed && isPlaced && isKnown),
     needs: inactivePgs ? [thingOf('cephpool', name)] : units.flatMap(({ osd, thing }) => (takesData(osd) ? [] : thing)),

@@ -33,7 +33,7 @@ export const countLeft = <U extends Unit>({ copies, units }: Service<U>, shortfa
 /** What remains of a service without a member. Only visits the units on that member, and those in doubt. */
 export function remainsWithout<U extends Unit>(listed: Service<U>, departure: Departure): Remainder<U> {
   const { how, member } = departure;
-  const service = how === 'reboots' && listed.handOver ? { ...listed, units: listed.handOver(member) } : listed;
+  const service = (how === 'reboots' && listed.beforeReboot?.(member)) || listed;
   const { byServer, down, ownHosts, unlocated, unread } = censusOf(service, departure);
   const own = byServer.get(member) ?? [];
   const stopping = how === 'fails' ? own : own.filter(({ host }) => !departure.moves(host));

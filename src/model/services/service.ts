@@ -94,8 +94,8 @@ export interface Service<U extends Unit = Unit> {
   readonly remedy?: string;
   /** Set if `minimum` counts copies of data, and not units. */
   readonly copies?: Copies<U>;
-  /** The units after a member has handed its role over, before a reboot. */
-  handOver?(member: string): readonly U[];
+  /** The service as the reboot of a member finds it, if that differs. */
+  beforeReboot?(member: string): Service<U>;
 }
 
 export interface Copies<U extends Unit> {

@@ -31,6 +31,8 @@ export interface CephFacts {
     readonly unfoundObjects?: number | undefined;
     /** Number of inactive placement groups of all pools according to the monitors. */
     readonly inactivePgs?: number | undefined;
+    /** Number of placement groups in each state according to the monitors. */
+    readonly pgStates?: ReadonlyMap<string, number>;
     /** Number of placement groups that block operations because their OSDs do not answer each other. */
     readonly laggyPgs?: number | undefined;
   };
@@ -43,6 +45,8 @@ export interface CephFacts {
   /** Write operations that clients have completed in all pools. */
   readonly completedWrites: number | undefined;
   readonly osds: readonly CephOsdFacts[];
+  /** Numbers of the OSDs that were destroyed or have not started yet. Only the monitors list them. */
+  readonly reservedOsds?: readonly string[];
   /** Fill levels at which Ceph warns about an OSD, and at which it refuses writes. */
   readonly fullRatios: { readonly nearfull?: number | undefined; readonly full?: number | undefined };
   readonly pools: readonly CephPoolFacts[];

@@ -8,6 +8,7 @@ import { expectations, type PartStates } from '../../support/scenarios/expectati
 import { passTimeTo } from '../../support/scenarios/simulated-time.ts';
 import { type WatchedDemo, watchDemo } from '../../support/scenarios/watched-demo.ts';
 import { pictureOf } from '../../ui/render.ts';
+import { countCompared, expectOneRedundancy, expectOneState } from './one-model.ts';
 
 /** Minutes before each attempt. Some values are read every five minutes, and some checks wait or remember for longer. */
 const pausesForFault = [2, 6, 6];
@@ -65,11 +66,16 @@ export function testDemoScenarios(select: Selection): void {
     firstStep?.act(demo.state);
     if (!expected) return expect(await readUntil(demo, {}, pausesForRepair)).toEqual({});
     expect(await readUntil(demo, expected, pausesForFault)).toMatchObject(expected);
+    expectOneState(demo.app);
+    expectOneRedundancy(demo.app);
     if (Object.values(expected).includes('broken')) expect(countMarks(demo)).toBeGreaterThan(0);
   });
 
   test('the cluster is healthy after the last repair', async () => {
     demo.state.resetAll();
     expect(await readUntil(demo, {}, pausesForRepair)).toEqual({});
+    expectOneState(demo.app);
+    for (const section of ['servers', 'instances', 'storage', 'network'])
+      expect(countCompared(demo.app, section), section).toBeGreaterThan(2);
   });
 }

@@ -61,6 +61,7 @@ const binaries = {
   'frr exporter': exporter('frr'),
   'key tools': 'openssl ssh-keygen',
   promtool: 'promtool',
+  crushtool: 'crushtool',
   prometheus: 'prometheus promtool',
   'victoria metrics': 'victoria-metrics vmalert',
   alertmanager: 'prometheus promtool prometheus-alertmanager amtool',
@@ -82,6 +83,7 @@ export type LabName = keyof typeof binaries;
 const withoutRoot: readonly LabName[] = [
   'key tools',
   'promtool',
+  'crushtool',
   'prometheus',
   'alertmanager',
   'newest alertmanager',

@@ -17,6 +17,9 @@ export function decodeOsdMap(answer: unknown) {
       // `weight` is the value of `ceph osd reweight` (0 to 1), not the CRUSH weight.
       return [{ id, up: osd['up'] === 1, in: osd['in'] === 1, weight: numberAt(osd, 'weight') }];
     }),
+    reservedIds: itemsAt(map, 'osds')
+      .filter(isPlaceholder)
+      .flatMap((osd) => numberAt(osd, 'osd') ?? []),
     pools: itemsAt(map, 'pools').flatMap((pool) => {
       const [id, name] = [numberAt(pool, 'pool'), textAt(pool, 'pool_name')];
       if (id === undefined || name === undefined) return [];

@@ -43,7 +43,7 @@ export const health: CephCollector = {
     const reading = await client.read(signal);
     const { cluster } = requireMetrics(reading);
     const { degradedObjects, misplacedObjects, unfoundObjects } = cluster.health;
-    const { health: monitorHealth, osdMap } = reading.monitorData?.answers ?? {};
+    const { health: monitorHealth, osdMap, status } = reading.monitorData?.answers ?? {};
     const hasHealth = isHealthKnown(reading);
     // Only monitors report the messages of a check and whether it is muted.
     const checks: readonly CephCheckFacts[] = hasHealth ? (monitorHealth?.checks ?? cluster.health.checks) : [];
@@ -69,9 +69,9 @@ export const health: CephCollector = {
         ...(hasHealth ? { slowOps: cluster.health.slowOps } : {}),
         unfoundObjects,
         inactivePgs: inactivePgsOf(reading.monitorData)?.total,
-        laggyPgs: reading.monitorData?.answers.status
-          ? reading.monitorData.answers.status.byState.get('laggy')
-          : countLaggyPgs(cluster),
+        ...(status
+          ? { pgStates: status.byState, laggyPgs: status.byState.get('laggy') }
+          : { laggyPgs: countLaggyPgs(cluster) }),
       },
     };
   },

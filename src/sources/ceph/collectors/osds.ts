@@ -46,7 +46,9 @@ export const osds: CephCollector = {
     const reading = await client.read(signal);
     const { cluster } = requireMetrics(reading);
     const devices = reading.monitorData?.answers.crushMap?.devices;
+    const reservedOsds = reading.monitorData?.answers.osdMap?.reservedIds.map(String);
     return {
+      ...(reservedOsds && { reservedOsds }),
       osds: cluster.osds.map((osd) => {
         const { id, host, deviceClass = '', sizeBytes, usedBytes, pgs } = osd;
         if (osd.up && host === undefined)

@@ -1,6 +1,6 @@
-import { type Finding, rankOf } from '../checks/finding.ts';
 import { groupBy } from '../engine/list-at.ts';
 import type { ThingKind } from '../model/things.ts';
+import { type Finding, rankOf } from './finding.ts';
 
 interface CauseOptions<F> {
   /** An accepted finding is only chosen as the cause if no other finding explains the fault. */
@@ -10,11 +10,11 @@ interface CauseOptions<F> {
 }
 
 /**
- * Finds the root cause of each finding that another one explains. A finding is explained if a thing in `dependsOn` is
+ * Finds the cause of each finding that another one explains. A finding is explained if a thing in `dependsOn` is
  * out of service, or if a thing in `possibleCauses` has a fault, or if it is superseded. The explaining finding can
  * have a cause itself.
  */
-export function findCauses<F extends Finding>(
+export function findDirectCauses<F extends Finding>(
   findings: readonly F[],
   { isAccepted = () => false, predatesMaintenance = () => false }: CauseOptions<F> = {},
 ): ReadonlyMap<F, F> {
@@ -30,9 +30,15 @@ export function findCauses<F extends Finding>(
       .toSorted((a, b) => Number(isAccepted(a)) - Number(isAccepted(b)) || rankOf(a.state) - rankOf(b.state));
     if (cause) directCauses.set(finding, cause);
   }
+  return directCauses;
+}
+
+/** The root cause of each finding that another one explains. */
+export function findCauses<F extends Finding>(findings: readonly F[], options?: CauseOptions<F>): ReadonlyMap<F, F> {
+  const directCauses = findDirectCauses(findings, options);
   return new Map(
     [...directCauses.keys()].flatMap((finding) => {
-      const root = findRoot(finding, directCauses);
+      const root = chainOfCauses(finding, directCauses).at(-1) as F;
       return root === finding ? [] : [[finding, root] as const];
     }),
   );
@@ -57,14 +63,12 @@ const canExplain = (cause: Finding, finding: Finding): boolean =>
   (cause.planned !== 'running' || !thingsOfHost.includes(finding.subject.kind)) &&
   (cause.state !== 'unknown' || finding.state === 'unknown' || finding.part === 'watching');
 
-/** Follows the chain of causes to its end. Returns the finding itself if the chain leads back to it. */
-function findRoot<F>(finding: F, directCauses: ReadonlyMap<F, F>): F {
-  const visited = new Set<F>();
-  let root = finding;
-  for (let cause = directCauses.get(root); cause && !visited.has(cause); cause = directCauses.get(root)) {
-    if (cause === finding) return finding;
-    visited.add(root);
-    root = cause;
+/** The finding, its cause, and so on. Only the finding itself if the chain leads back to it. */
+export function chainOfCauses<F>(finding: F, directCauses: ReadonlyMap<F, F>): readonly F[] {
+  const chain = [finding];
+  for (let cause = directCauses.get(finding); cause; cause = directCauses.get(cause)) {
+    if (chain.includes(cause)) return cause === finding ? [finding] : chain;
+    chain.push(cause);
   }
-  return root;
+  return chain;
 }

@@ -1,0 +1,63 @@
+import { currentList } from '../model/known-list.ts';
+import { oncePerView } from '../model/once-per-view.ts';
+import type { Thing } from '../model/things.ts';
+import { changesInstance, lxdFacts } from '../sources/lxd/facts.ts';
+import { ovnFacts } from '../sources/ovn/facts.ts';
+import type { CheckInput } from './check.ts';
+import type { Finding, Wait } from './finding.ts';
+import type { Limit } from './template.ts';
+
+interface Circumstances extends CheckInput {
+  /** The wait of the finding in the last verdict. */
+  readonly previous: Wait | undefined;
+  /** False for the first verdict of a complete read, whose faults may be old. */
+  readonly hasPast: boolean;
+}
+
+/** A reason for which a fault may pass by itself. Returns undefined if it does not apply to the finding. */
+export type Settling = (finding: Finding, circumstances: Circumstances) => Wait | undefined;
+
+/** For a condition that is normal for a while. @param seconds or the limit that has them */
+export const ifItLasts =
+  (seconds: number | Limit, state: Wait['state'] = 'info'): Settling =>
+  (_, { limits }) => ({ afterMs: 1000 * (typeof seconds === 'number' ? seconds : limits.of(seconds)), state });
+
+/** For a step of ordinary work, which also follows each failure. */
+export const ifItIsStuck =
+  (seconds: number): Settling =>
+  (_, { hasPast }) =>
+    hasPast ? { afterMs: 1000 * seconds, state: 'info', includesEffects: true } : undefined;
+
+/** Distinguishes another read from the same one, whose time is only known within some milliseconds. */
+const NEXT_READ_MS = 200;
+
+/** A finding that rests on a `timeout` is `unknown` until a later read finds it again. */
+export const ifItRepeats: Settling = ({ timeout }) =>
+  timeout && { afterMs: (timeout.cachedMs ?? 0) + NEXT_READ_MS, ageSeconds: timeout.ageSeconds ?? 0, state: 'unknown' };
+
+/** Time in which a change reaches all layers: LXD or Incus, OVN with its tunnels, the routers, and Ceph. */
+const SETTLE_MS = 30_000;
+
+/** OVN shows the deletion of a network or a forward before LXD reports it. */
+const observeWork = oncePerView((facts) => {
+  const targets = [...facts.of(lxdFacts), ...facts.of(ovnFacts)].filter(({ up }) => up);
+  return {
+    ageSeconds: targets.length === 0 ? 0 : Math.min(...targets.map(({ ageSeconds = 0 }) => ageSeconds)),
+    lastChangeAtMs: Math.max(...targets.map((target) => target.facts.lastChangeAtMs ?? 0)),
+    isRunning: currentList(facts, lxdFacts, 'operations').some(changesInstance),
+  };
+});
+
+/** For a check that compares layers, or sees intermediate states while something is created, stopped, moved or deleted. */
+export const afterAChange: Settling = (_, { facts, hasPast, nowMs, previous }) => {
+  const { ageSeconds, isRunning, lastChangeAtMs } = observeWork(facts);
+  const isWorking = isRunning || nowMs - 1000 * ageSeconds - lastChangeAtMs < SETTLE_MS;
+  if (!hasPast || !(isWorking || previous?.isForChange)) return undefined;
+  return { afterMs: SETTLE_MS, ageSeconds, state: 'info', isForChange: true, includesEffects: true };
+};
+
+/** Limits a reason to some of the things of a check. */
+export const onlyFor =
+  (applies: (keys: Thing['keys']) => boolean, settling: Settling): Settling =>
+  (finding, circumstances) =>
+    applies(finding.subject.keys) ? settling(finding, circumstances) : undefined;

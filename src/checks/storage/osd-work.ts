@@ -1,0 +1,81 @@
+import { isOsdUp, takesData } from '../../model/ceph-layout.ts';
+import { countPgs } from '../../model/services/pools.ts';
+import { thingOf } from '../../model/things.ts';
+import type { CephFacts, CephOsdFacts } from '../../sources/ceph/facts.ts';
+import type { CheckInput } from '../check.ts';
+import type { Fault } from '../finding.ts';
+import { ofMember } from '../finding.ts';
+export const identifyOsd = ({ id, member }: Pick<CephOsdFacts, 'id' | 'member'>) => ({
+  thing: thingOf('osd', id),
+  labels: { osd: id },
+  name: member === '' ? `osd.${id}` : `osd.${id} of ${member}`,
+  ...ofMember(member),
+});
+
+/** Time for a new OSD to start, after it was marked in. */
+const START_MS = 120_000;
+
+/**
+ * Reports the OSDs that are being added, or replaced by Ceph's procedure: out, emptied, stopped, destroyed, created, filled.
+ * Ceph also marks a failed OSD out, but only an operator does that to a running one, or destroys one.
+ */
+export function findPlannedOsds(
+  ceph: Partial<CephFacts>,
+  { missing, nowMs, previousFindings = [] }: CheckInput,
+): readonly Fault[] {
+  const { health, osds = [], pools = [], reservedOsds = [] } = ceph;
+  const begun = new Map(
+    previousFindings.flatMap(({ plannedUntilMs, subject }) =>
+      subject.kind === 'osd' && plannedUntilMs ? [[subject.keys.join(), plannedUntilMs]] : [],
+    ),
+  );
+  const isCopying =
+    pools.some((pool) => countPgs(pool, 'degraded', 'remapped') > 0) ||
+    health?.checks.some(({ name }) => name === 'PG_DEGRADED');
+  const gone = missing.filter(({ kind, name }) => kind === 'osd' && (begun.has(name) || reservedOsds.includes(name)));
+  const added = reservedOsds
+    .filter((id) => !gone.some(({ name }) => name === id))
+    .map((id): Fault => {
+      const [osd, untilMs] = [{ id, member: '' }, begun.get(id) ?? nowMs + START_MS];
+      // The map of the OSDs can be older than the states of the placement groups.
+      return isCopying && nowMs < untilMs
+        ? step(osd, 'is being filled', untilMs)
+        : { ...step(osd, 'is reserved for a new disk', untilMs), state: 'info' };
+    });
+  return [
+    ...added,
+    ...osds.flatMap((osd) => findStep(osd, begun.get(osd.id), { isCopying, nowMs }) ?? []),
+    ...gone.map(({ member = '', name }) =>
+      step({ id: name, member }, 'was removed, and is not replaced yet', nowMs + START_MS),
+    ),
+  ];
+}
+
+function step(osd: Pick<CephOsdFacts, 'id' | 'member'>, text: string, plannedUntilMs: number): Fault {
+  const identity = identifyOsd(osd);
+  return {
+    ...identity,
+    state: 'degraded',
+    text: `${identity.name} ${text}`,
+    isOutOfService: true,
+    planned: 'absent',
+    plannedUntilMs,
+  };
+}
+
+/** @param untilMs from the last step, if the work has begun */
+function findStep(
+  osd: CephOsdFacts,
+  untilMs: number | undefined,
+  { isCopying, nowMs }: { readonly isCopying: boolean | undefined; readonly nowMs: number },
+): Fault | undefined {
+  const whileOut = (text: string) => step(osd, text, nowMs + START_MS);
+  if (isOsdUp(osd) && !takesData(osd))
+    return isCopying ? whileOut('is out, and is being emptied') : { ...whileOut('is out'), state: 'info' };
+  if (untilMs === undefined) return undefined;
+  if (!takesData(osd)) return whileOut('was taken out and stopped');
+  if (isOsdUp(osd) && isCopying) return step(osd, 'is being filled', untilMs);
+  if (nowMs >= untilMs) return undefined;
+  // Ceph reports the copying some seconds after the start.
+  return isOsdUp(osd) ? { ...step(osd, 'has started', untilMs), state: 'info' } : step(osd, 'is starting', untilMs);
+}

@@ -1,0 +1,53 @@
+import type { DatedFinding, Finding } from '../checks/finding.ts';
+import { findingKey, isWorse, lacksCollector } from '../checks/finding.ts';
+import { merge } from '../engine/merge.ts';
+
+/** What the start times need of the last verdict. */
+interface Past {
+  readonly atMs?: number;
+  readonly isStored?: true;
+  readonly parts: readonly { readonly findings: readonly DatedFinding[] }[];
+}
+
+/** Keeps only the worst finding per check and thing. A fault that gets worse keeps its start time, but a note does not. */
+export function addStartTimes(
+  faults: readonly Finding[],
+  past: Past | undefined,
+  nowMs: number,
+): readonly DatedFinding[] {
+  const previous = past?.parts.flatMap(({ findings }) => findings) ?? [];
+  const startTimes = new Map(previous.map(({ key, sinceMs }) => [key, sinceMs]));
+  const formerStart = ({ formerId }: Finding) =>
+    past?.isStored && formerId ? startTimes.get(findingKey(formerId)) : undefined;
+  const notes = new Set(
+    previous.flatMap(({ isUnconfirmed, key, state }) => (state === 'info' && !isUnconfirmed ? key : [])),
+  );
+  const doubts = previous.filter(
+    ({ isOutOfService, isPending, state }) => isPending || isOutOfService || state === 'unknown',
+  );
+  const worstByKey = new Map<string, DatedFinding>();
+  for (const fault of faults) {
+    const key = findingKey(fault);
+    const existing = worstByKey.get(key);
+    if (existing && !isWorse(fault.state, existing.state)) continue;
+    const known = fault.state !== 'info' && notes.has(key) ? undefined : (startTimes.get(key) ?? formerStart(fault));
+    // Systems report starts that are too early: Incus reuses the warning of an earlier outage, for example.
+    const reported = fault.sinceMs && Math.max(fault.sinceMs, known ?? lastGoodReadMs(fault, doubts, past?.atMs));
+    worstByKey.set(key, merge(fault, { key, sinceMs: reported ?? known ?? nowMs }));
+  }
+  return [...worstByKey.values()];
+}
+
+/** The last verdict, unless the thing was already absent then, or rackwatch could not see it. 0 without any good read. */
+function lastGoodReadMs(
+  { check, dependsOn = [], part, thing }: Finding,
+  doubts: readonly DatedFinding[],
+  atMs = 0,
+): number {
+  if (doubts.some((doubt) => doubt.isPending && doubt.part === part)) return 0;
+  const relevant = doubts.filter(
+    (doubt) =>
+      doubt.thing === thing || dependsOn.includes(doubt.thing) || (doubt.check === check && lacksCollector(doubt)),
+  );
+  return Math.min(atMs, ...relevant.map(({ sinceMs }) => sinceMs));
+}

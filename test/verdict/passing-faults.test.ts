@@ -1,0 +1,193 @@
+import { describe, expect, test } from 'vitest';
+import type { TargetView } from '../../src/engine/target.ts';
+import { stateWord } from '../../src/verdict/describe.ts';
+import type { Verdict } from '../../src/verdict/verdict.ts';
+import { findingsOf } from '../../src/verdict/verdict.ts';
+import { inputOf } from '../checks/judging.ts';
+import type { ObservedCluster } from '../insights/targets.ts';
+import { start, viewsOf, watch } from './assessing.ts';
+import { ask, ceph, health, host, instance, lxd, member, names, osd, pinned, pool } from './preflight/asking.ts';
+
+/** Reads every 15 s, beginning with a good read. */
+function watchFrom(healthy: ObservedCluster) {
+  const assessment = start(undefined, undefined, Object.keys(healthy));
+  const read = watch(assessment, 15_000);
+  read(healthy, 2);
+  return { assessment, read, lines: () => assessment.records.history.entries.map(stateWord) };
+}
+
+const osds = [...'aabbcc'].map((on, id) => osd(id, on));
+const storage = (more: object = {}) => ({ ceph: ceph({ osds, ...more }) });
+const warning = (name: string, more: object = {}) => health({ checks: [{ name, level: 'warn' }], ...more });
+
+describe('inactive placement groups', () => {
+  const peering = { pools: [pool({ inactivePgs: 4 }, { peering: 2, activating: 2 })], ...warning('PG_AVAILABILITY') };
+  const ofMonitors = warning('PG_AVAILABILITY', { inactivePgs: 3, pgStates: new Map([['peering', 3]]) });
+
+  test.each([
+    ['a manager', peering],
+    ['the monitors', ofMonitors],
+  ])('that peer according to %s are only an outage if that lasts', (_, facts) => {
+    const { lines, read } = watchFrom(storage());
+    expect(read(storage(facts), 3).state).toBe('ok');
+    read(storage());
+    expect(lines()).toEqual([]);
+    expect(read(storage(facts), 5).state).toBe('broken');
+    expect(lines()).toEqual(['Broken']);
+  });
+
+  test('are confirmed although they block the managers', () => {
+    const { read } = watchFrom(storage());
+    read(storage(peering));
+    expect(read(storage({ ...peering, staleReasons: ['frozen'] }), 4).headline).toBe(
+      'the pool vms does not serve all data.',
+    );
+  });
+
+  test('that lack OSDs are an outage at once', () => {
+    const pools = [pool({ inactivePgs: 4 }, { peering: 1, peered: 3 })];
+    expect(watchFrom(storage()).read(storage({ pools })).state).toBe('broken');
+  });
+});
+
+describe('osd.1', () => {
+  const withOsd = (state: object, more: object = {}) => storage({ osds: osds.with(1, osd(1, 'a', state)), ...more });
+  const copying = { pools: [pool({}, { degraded: 3, recovery_wait: 3 })], ...warning('PG_DEGRADED') };
+  const [drained, stopped, starting] = [
+    withOsd({ in: false }),
+    withOsd({ in: false, up: false }),
+    withOsd({ up: false }, warning('OSD_DOWN')),
+  ];
+  const removed = (more: object = {}) => storage({ osds: osds.toSpliced(1, 1), ...more });
+
+  test("is in maintenance during Ceph's procedure for a new disk", () => {
+    const { lines, read } = watchFrom(storage());
+    const steps = [
+      withOsd({ in: false }, copying),
+      drained,
+      stopped,
+      removed(),
+      starting,
+      storage(),
+      storage(copying),
+      storage(),
+    ];
+    expect(steps.map((step) => read(step, 2).sentence)).toEqual([
+      'Maintenance: osd.1 of a is out, and is being emptied.',
+      'All is well.',
+      'Maintenance: osd.1 of a was taken out and stopped.',
+      'Maintenance: osd.1 of a was removed, and is not replaced yet.',
+      'Maintenance: osd.1 of a is starting.',
+      'All is well.',
+      'Maintenance: osd.1 of a is being filled.',
+      'All is well.',
+    ]);
+    expect(new Set(lines())).toEqual(new Set(['Maintenance']));
+  });
+
+  test.each([
+    ['has failed if Ceph has marked it out', [starting, stopped], 'Degraded'],
+    ['has failed if the new one does not start', [drained, stopped, starting], 'Degraded'],
+    ['is missing if it vanishes', [removed()], 'Degraded'],
+    ['is in maintenance once it is destroyed', [starting, stopped, removed({ reservedOsds: ['1'] })], 'Maintenance'],
+  ])('%s', (_, steps, word) => {
+    const { read } = watchFrom(storage());
+    expect(steps.map((step) => stateWord(read(step, 10))).at(-1)).toBe(word);
+  });
+});
+
+test('a new OSD is in maintenance while it is filled, and a later recovery is not', () => {
+  const { read } = watchFrom(storage({ reservedOsds: ['6'] }));
+  const larger = (more: object) => storage({ osds: [...osds, osd(6, 'c')], ...more });
+  const copying = larger(warning('PG_DEGRADED'));
+  expect([read(copying, 20), read(larger({})), read(copying)].map(stateWord)).toEqual([
+    'Maintenance',
+    'OK',
+    'Degraded',
+  ]);
+});
+
+describe('a single timeout', () => {
+  test.each([
+    ['a collector', true],
+    ['a whole member', false],
+  ])('of %s leaves no line in the history, but a second one does', (_, up) => {
+    const healthy = { lxd: lxd() };
+    const { assessment, lines } = watchFrom(healthy);
+    const lastCycle = { outcomes: [{ collector: 'warnings', failure: { code: 'timeout' } }] };
+    const slow = () =>
+      viewsOf(healthy).map((view) =>
+        view.target === 'b' ? ({ ...view, up, lastCycle } as unknown as TargetView) : view,
+      );
+    const counts = [slow(), viewsOf(healthy), slow(), slow()].map((views, step) => {
+      assessment.update(views, (step + 3) * 15_000);
+      return lines().length;
+    });
+    expect(counts).toEqual([0, 0, 0, 1]);
+  });
+
+  test('of the other load balancer during a reboot is no outage', () => {
+    const balancer = (name: string, on: string, more: object) => ({
+      target: name,
+      facts: { service: { project: 'p', name, member: on }, ...more },
+    });
+    const cluster = (other: object) => ({
+      lxd: lxd({
+        members: [member('a', { status: 'evacuated' }), member('b'), member('c')],
+        instances: [pinned('lb1', 'a', { state: 'stopped' }), pinned('lb2', 'b')],
+      }),
+      haproxy: [balancer('lb1', 'a', { answers: false }), balancer('lb2', 'b', other)],
+    });
+    const { read } = watchFrom(cluster({ answers: true }));
+    const slow = cluster({ answers: false, hasTimedOut: true });
+    expect([read(slow), read(slow, 2)].map(stateWord)).toEqual(['Maintenance', 'Broken']);
+  });
+});
+
+describe('members that are listed as offline', () => {
+  const nics = [{ device: 'eth0', addresses: [], externalRoutes: ['192.0.2.53/32'] }];
+  const candidates = names.map((name) => ({ chassis: name, member: name }));
+  const unreported = { state: 'error', configUnknown: true, lastKnownState: 'running' };
+  const cluster = (offline: string, more: object = {}) => ({
+    lxd: lxd({
+      members: names.map((name) => member(name, offline.includes(name) ? { status: 'offline' } : {})),
+      instances: ['a', 'b'].map((on) => instance(`ns-${on}`, on, { nics, ...(offline.includes(on) && unreported) })),
+      ...more,
+    }),
+    ovn: [{ facts: { gateways: [{ network: 'n', active: candidates[0], candidates }] } }],
+    ...storage(),
+  });
+  const countsOf = (observed: ObservedCluster) =>
+    Object.fromEntries(inputOf(observed).services.rows.map(({ component, current }) => [component, current]));
+  const allUnits = { lxd_voter: 2, ceph_mon: 3, ceph_osd_host: 3, ovn_gateway: 3, anycast_origin: 2 };
+
+  test('keep their units and the quorum while they answer', () => {
+    expect(countsOf(cluster('abc'))).toEqual(allUnits);
+    expect(watchFrom(cluster('')).read(cluster('abc')).sentence).toMatch(
+      /^Degraded: 3 servers are listed as offline, but answer/,
+    );
+  });
+
+  test('keep their units if only LXD has crashed', () => {
+    expect(countsOf(cluster('b', { hosts: [host('a'), { ...host('b'), up: false }, host('c')] }))).toEqual(allUnits);
+  });
+
+  test('are broken if that lasts, or if they do not answer', () => {
+    const { read } = watchFrom(cluster(''));
+    const dead = cluster('b', { hosts: [{ ...host('b'), up: false }] });
+    const verdicts = [read(cluster('b'), 5), read(cluster('b'), 2), read(cluster('')), read(dead)];
+    expect(verdicts.map(({ state }) => state)).toEqual(['degraded', 'broken', 'ok', 'broken']);
+  });
+
+  test('count as down for preflight', () => {
+    const things = ask(cluster('b')).reasons.map(({ thing }) => thing);
+    expect(things).toEqual(expect.arrayContaining(['database.cluster', 'ceph.quorum', 'cephpool.vms']));
+  });
+
+  test('are so since the last good read at most, whatever an old warning says', () => {
+    const outage = cluster('b', { currentOutages: [{ member: 'b', since: 1 }] });
+    const startOf = (verdict: Verdict) => findingsOf(verdict).find(({ check }) => check === 'MemberOffline')?.sinceMs;
+    expect(startOf(watchFrom(cluster('')).read(outage, 3))).toBe(30_000);
+    expect(startOf(watch()(outage, 3))).toBe(1000);
+  });
+});
