@@ -51,14 +51,14 @@ tests:
     interval: 1m
     input_series:
       - series: 'lxd_cluster_member_status{member="abydos",status="offline"}'
-        values: '1x9 0x2 1x6 0x20'
+        values: '0x1 1x7 0x2 1x6 0x20'
     promql_expr_test:
       - expr: *MemberInMaintenance
         eval_time: 9m # a dead member is not in maintenance
         exp_samples: []
       - expr: count_over_time(ALERTS{alertname="MemberOffline", alertstate="firing"}[1h])
-        eval_time: 40m # without a gap from 1m to 24m
-        exp_samples: [{ value: 24, labels: '{absent="abydos", alertname="MemberOffline", alertstate="firing", component="lxd", member="abydos", severity="critical"}' }]
+        eval_time: 40m # without a gap from 3m to 24m
+        exp_samples: [{ value: 22, labels: '{absent="abydos", alertname="MemberOffline", alertstate="firing", component="lxd", member="abydos", severity="critical"}' }]
       - expr: *MemberInMaintenance
         eval_time: 32m # its effects are still muted
         exp_samples: [{ value: 1, labels: '{absent="abydos", component="lxd", member="abydos", severity="none"}' }]

@@ -1,7 +1,7 @@
 import { isOsdUp, takesData } from '../../model/ceph-layout.ts';
 import { countPgs } from '../../model/services/pools.ts';
 import { thingOf } from '../../model/things.ts';
-import type { CephFacts, CephOsdFacts } from '../../sources/ceph/facts.ts';
+import type { CephFacts, CephOsdFacts, CephPoolFacts } from '../../sources/ceph/facts.ts';
 import type { CheckInput } from '../check.ts';
 import type { Fault } from '../finding.ts';
 import { ofMember } from '../finding.ts';
@@ -29,8 +29,10 @@ export function findPlannedOsds(
       subject.kind === 'osd' && plannedUntilMs ? [[subject.keys.join(), plannedUntilMs]] : [],
     ),
   );
+  // The monitors know it earlier than the managers.
+  const counted: readonly Pick<CephPoolFacts, 'pgStates'>[] = health?.pgStates ? [health] : pools;
   const isCopying =
-    pools.some((pool) => countPgs(pool, 'degraded', 'remapped') > 0) ||
+    counted.some((pool) => countPgs(pool, 'degraded', 'remapped') > 0) ||
     health?.checks.some(({ name }) => name === 'PG_DEGRADED');
   const gone = missing.filter(({ kind, name }) => kind === 'osd' && (begun.has(name) || reservedOsds.includes(name)));
   const added = reservedOsds

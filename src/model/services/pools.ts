@@ -27,7 +27,7 @@ export interface PoolService extends Service<OsdUnit> {
 const pools: ServiceKind = { component: 'ceph_osd_host', resource: 'storage_availability', hasOnePerHost: true };
 
 /** Number of placement groups in the most frequent of these states. */
-export const countPgs = ({ pgStates }: CephPoolFacts, ...states: readonly string[]): number =>
+export const countPgs = ({ pgStates }: Pick<CephPoolFacts, 'pgStates'>, ...states: readonly string[]): number =>
   Math.max(0, ...states.map((state) => pgStates?.get(state) ?? 0));
 
 const recoveryStates = [
