@@ -151,7 +151,10 @@ function continueEntry(open: OpenEntry, incidents: readonly Incident[]): true {
   const now = summarize(incidents);
   const { entry } = open;
   // Effects that outlast their cause are fewer than before, and do not replace its text.
-  const isPeak = isWorse(now.state, entry.state) || (now.state === entry.state && now.size >= entry.size);
+  const isLarger = now.state === entry.state && now.size >= entry.size;
+  // The repair of a failed OSD is planned work, but its line stays that of a failure.
+  const isRepair = now.isMaintenance && !entry.isMaintenance && now.check === entry.check;
+  const isPeak = isWorse(now.state, entry.state) || (isLarger && !isRepair);
   const isPlanned = now.isMaintenance && entry.state === 'unknown';
   const causeKeys = incidents.slice(0, MAX_CAUSE_KEYS).map(({ key }) => key);
   open.entry = { ...(isPeak || isPlanned ? now : entry), fromMs: entry.fromMs, causeKeys };

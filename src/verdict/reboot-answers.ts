@@ -13,8 +13,6 @@ const MAX_AGE_MS = 60_000;
 interface Run {
   readonly answers: Promise<AnswersByMember>;
   readonly atMs: number;
-  /** Number of targets that had not been read yet. */
-  readonly unread: number;
   readonly situation: string;
 }
 
@@ -34,12 +32,12 @@ export class RebootAnswers {
     this.#clock = clock;
   }
 
-  /** Answers that are at most a minute old. */
+  /** Answers for the same findings that are at most a minute old. */
   recent(evaluation: Evaluation): Promise<AnswersByMember> {
     const nowMs = this.#clock.monotonic();
-    const unread = evaluation.input.targets.filter(({ isPending }) => isPending).length;
-    if (this.#run && unread >= this.#run.unread && nowMs - this.#run.atMs < MAX_AGE_MS) return this.#run.answers;
-    const run = { answers: this.#askAll(evaluation), atMs: nowMs, unread, situation: situationOf(evaluation) };
+    const situation = situationOf(evaluation);
+    if (this.#run?.situation === situation && nowMs - this.#run.atMs < MAX_AGE_MS) return this.#run.answers;
+    const run = { answers: this.#askAll(evaluation), atMs: nowMs, situation };
     this.#run = run;
     // The callers handle a failure.
     run.answers
@@ -50,10 +48,9 @@ export class RebootAnswers {
     return run.answers;
   }
 
-  /** Answers for the same findings. While they are renewed, those from the minute before are returned. */
+  /** Like `recent`, but while they are renewed, those from the minute before are returned. */
   matching(evaluation: Evaluation): Promise<AnswersByMember> {
     const situation = situationOf(evaluation);
-    if (this.#run?.situation !== situation) this.#run = undefined;
     const answers = this.recent(evaluation);
     const earlier = this.#finished;
     const isUsable = earlier?.situation === situation && this.#clock.monotonic() - earlier.atMs < 2 * MAX_AGE_MS;

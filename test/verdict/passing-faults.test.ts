@@ -44,6 +44,17 @@ describe('inactive placement groups', () => {
     );
   });
 
+  test.each([
+    ['a', 'degraded'],
+    ['ab', 'broken'],
+  ])('that are stale without the OSDs of %s are %s at first', (hosts, state) => {
+    const stale = {
+      osds: osds.map((one) => ({ ...one, up: !hosts.includes(one.member) })),
+      pools: [pool({ inactivePgs: 4 }, { stale: 4 })],
+    };
+    expect(watchFrom(storage()).read(storage(stale)).state).toBe(state);
+  });
+
   test('that lack OSDs are an outage at once', () => {
     const pools = [pool({ inactivePgs: 4 }, { peering: 1, peered: 3 })];
     expect(watchFrom(storage()).read(storage({ pools })).state).toBe('broken');
@@ -88,6 +99,12 @@ describe('osd.1', () => {
   test.each([
     ['has failed if Ceph has marked it out', [starting, stopped], 'Degraded'],
     ['has failed if the new one does not start', [drained, stopped, starting], 'Degraded'],
+    [
+      'has failed if it stops before it is empty',
+      [drained, withOsd({ in: false, up: false }, { pools: [pool({}, { undersized: 3 })] })],
+      'Degraded',
+    ],
+    ['is not being filled if nothing is copied', [drained, storage(warning('PG_DEGRADED'))], 'Degraded'],
     ['is missing if it vanishes', [removed()], 'Degraded'],
     ['is in maintenance once it is destroyed', [starting, stopped, removed({ reservedOsds: ['1'] })], 'Maintenance'],
   ])('%s', (_, steps, word) => {
@@ -99,7 +116,7 @@ describe('osd.1', () => {
 test('a new OSD is in maintenance while it is filled, and a later recovery is not', () => {
   const { read } = watchFrom(storage({ reservedOsds: ['6'] }));
   const larger = (more: object) => storage({ osds: [...osds, osd(6, 'c')], ...more });
-  const copying = larger(warning('PG_DEGRADED'));
+  const copying = larger({ pools: [pool({}, { degraded: 3, recovering: 3 })], ...warning('PG_DEGRADED') });
   expect([read(copying, 20), read(larger({})), read(copying)].map(stateWord)).toEqual([
     'Maintenance',
     'OK',
@@ -124,6 +141,14 @@ describe('a single timeout', () => {
       return lines().length;
     });
     expect(counts).toEqual([0, 0, 0, 1]);
+  });
+
+  test('of the Ceph manager leaves no line in the history, but a second one does', () => {
+    const { lines, read } = watchFrom(storage());
+    read(storage({ staleReasons: ['no_manager'] }));
+    expect(lines()).toEqual([]);
+    read(storage({ staleReasons: ['no_manager'] }));
+    expect(lines()).toEqual(['Unknown']);
   });
 
   test('of the other load balancer during a reboot is no outage', () => {
@@ -177,6 +202,14 @@ describe('members that are listed as offline', () => {
     const dead = cluster('b', { hosts: [{ ...host('b'), up: false }] });
     const verdicts = [read(cluster('b'), 5), read(cluster('b'), 2), read(cluster('')), read(dead)];
     expect(verdicts.map(({ state }) => state)).toEqual(['degraded', 'broken', 'ok', 'broken']);
+  });
+
+  test('may not be rebooted while a pool needs their OSDs', () => {
+    const observed = { ...cluster('b'), ...storage({ osds: osds.with(0, osd(0, 'a', { up: false })) }) };
+    expect(ask(cluster('b'), 'b').reasons.map(({ thing }) => thing)).not.toContain('cephpool.vms');
+    expect(ask(observed, 'b').reasons).toContainEqual(
+      expect.objectContaining({ thing: 'cephpool.vms', isUnknown: false }),
+    );
   });
 
   test('count as down for preflight', () => {

@@ -19,3 +19,9 @@ test('the answers of an incomplete read end with it', async () => {
   await answers.recent(evaluate(0, true));
   expect((await answers.recent(evaluate(0))).size).toBeGreaterThan(0);
 });
+
+test('a new fault ends the answers', () => {
+  const answers = new RebootAnswers({ monotonic: () => 0 });
+  const first = answers.recent(evaluate(0));
+  expect(answers.recent(start().update(viewsOf(lxd({}, { b: 'offline' })), 0))).not.toBe(first);
+});

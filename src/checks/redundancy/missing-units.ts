@@ -60,11 +60,7 @@ const profiles: Readonly<Record<Component, ComponentProfile>> = {
   },
   ovn_northd: { part: 'network', unit: 'ovn-northd', unitPlural: 'ovn-northd' },
   ovn_gateway: { part: 'network', unit: 'gateway chassis', unitPlural: 'gateway chassis' },
-  lxd_voter: {
-    part: 'members',
-    unit: 'database voter',
-    outage: noQuorum('the cluster database'),
-  },
+  lxd_voter: { part: 'members', unit: 'database voter' },
   vrrp_backup: { part: 'routing', unit: 'VRRP router' },
   bgp_transit: {
     part: 'routing',

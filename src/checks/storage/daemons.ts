@@ -7,6 +7,7 @@ import type { TargetInput } from '../check.ts';
 import { defineFault, type FaultDefinition, mutedWithMember } from '../definition.ts';
 import { dependingOn, enumerate, type Fault, ofMember } from '../finding.ts';
 import { fromFindings, held, heldAs, readTwice, recorded } from '../recordings.ts';
+import { ifItRepeats } from '../settling.ts';
 import { cluster, delay, promql, template } from '../template.ts';
 import { evenIfStale, ifFresh } from './freshness.ts';
 
@@ -76,6 +77,7 @@ function findLostQuorum(ceph: Partial<CephFacts>, { facts, target }: TargetInput
 
 const cephDataStale = defineFault({
   name: 'CephDataStale',
+  settles: [ifItRepeats],
   check: {
     part: 'storage',
     needs: { source: cephFacts, collectors: ['freshness'], subject: 'the freshness of the Ceph data' },
@@ -105,12 +107,26 @@ const staleTexts: Readonly<Record<string, string>> = {
   frozen: 'the manager serves stale metrics',
 };
 
-function findStaleData({ staleReasons = [] }: Partial<CephFacts>, { target }: TargetInput): readonly Fault[] {
+function findStaleData(
+  { staleReasons = [] }: Partial<CephFacts>,
+  { ageSeconds, previousFindings, target }: TargetInput,
+): readonly Fault[] {
   if (staleReasons.length === 0) return [];
   const thing = thingOf('target', 'ceph', target);
   const reasons = enumerate(staleReasons.map((reason) => staleTexts[reason] ?? reason));
   const text = `the state of Ceph is out of date: ${reasons}`;
-  return [{ state: 'unknown', thing, name: 'Ceph', text, dependsOn: [thingId('ceph', target)] }];
+  // No manager answers either while another one takes over.
+  const hasTimedOut = previousFindings !== undefined && staleReasons.join() === 'no_manager';
+  return [
+    {
+      state: 'unknown',
+      thing,
+      name: 'Ceph',
+      text,
+      dependsOn: [thingId('ceph', target)],
+      ...(hasTimedOut && { timeout: { ageSeconds } }),
+    },
+  ];
 }
 
 const cephMonitorDown = defineFault({

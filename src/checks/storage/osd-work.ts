@@ -1,6 +1,6 @@
 import { isOsdUp, takesData } from '../../model/ceph-layout.ts';
 import { countPgs } from '../../model/services/pools.ts';
-import { thingOf } from '../../model/things.ts';
+import { thingId, thingOf } from '../../model/things.ts';
 import type { CephFacts, CephOsdFacts, CephPoolFacts } from '../../sources/ceph/facts.ts';
 import type { CheckInput } from '../check.ts';
 import type { Fault } from '../finding.ts';
@@ -31,9 +31,12 @@ export function findPlannedOsds(
   );
   // The monitors know it earlier than the managers.
   const counted: readonly Pick<CephPoolFacts, 'pgStates'>[] = health?.pgStates ? [health] : pools;
-  const isCopying =
-    counted.some((pool) => countPgs(pool, 'degraded', 'remapped') > 0) ||
-    health?.checks.some(({ name }) => name === 'PG_DEGRADED');
+  const hasPgs = (...states: readonly string[]) => counted.some((pool) => countPgs(pool, ...states) > 0);
+  const isCopying = hasPgs('peering', 'activating', 'recovering', 'recovery_wait', 'backfilling', 'backfill_wait');
+  const work = { isCopying, lacksCopies: hasPgs('undersized'), nowMs };
+  const failed = new Set(
+    previousFindings.flatMap(({ isOutOfService, planned, thing }) => (isOutOfService && !planned ? thing : [])),
+  );
   const gone = missing.filter(({ kind, name }) => kind === 'osd' && (begun.has(name) || reservedOsds.includes(name)));
   const added = reservedOsds
     .filter((id) => !gone.some(({ name }) => name === id))
@@ -46,7 +49,9 @@ export function findPlannedOsds(
     });
   return [
     ...added,
-    ...osds.flatMap((osd) => findStep(osd, begun.get(osd.id), { isCopying, nowMs }) ?? []),
+    ...osds
+      .filter(({ id }) => !failed.has(thingId('osd', id)))
+      .flatMap((osd) => findStep(osd, begun.get(osd.id), work) ?? []),
     ...gone.map(({ member = '', name }) =>
       step({ id: name, member }, 'was removed, and is not replaced yet', nowMs + START_MS),
     ),
@@ -65,17 +70,24 @@ function step(osd: Pick<CephOsdFacts, 'id' | 'member'>, text: string, plannedUnt
   };
 }
 
+interface Work {
+  readonly isCopying: boolean;
+  readonly lacksCopies: boolean;
+  readonly nowMs: number;
+}
+
 /** @param untilMs from the last step, if the work has begun */
 function findStep(
   osd: CephOsdFacts,
   untilMs: number | undefined,
-  { isCopying, nowMs }: { readonly isCopying: boolean | undefined; readonly nowMs: number },
+  { isCopying, lacksCopies, nowMs }: Work,
 ): Fault | undefined {
   const whileOut = (text: string) => step(osd, text, nowMs + START_MS);
   if (isOsdUp(osd) && !takesData(osd))
     return isCopying ? whileOut('is out, and is being emptied') : { ...whileOut('is out'), state: 'info' };
   if (untilMs === undefined) return undefined;
-  if (!takesData(osd)) return whileOut('was taken out and stopped');
+  // If copies are missing, it has stopped before it was empty.
+  if (!takesData(osd)) return lacksCopies ? undefined : whileOut('was taken out and stopped');
   if (isOsdUp(osd) && isCopying) return step(osd, 'is being filled', untilMs);
   if (nowMs >= untilMs) return undefined;
   // Ceph reports the copying some seconds after the start.

@@ -1,4 +1,6 @@
 import { onlineMembers } from '../../model/index-of-members.ts';
+import type { PoolService } from '../../model/services/pools.ts';
+import { hasEnoughLeft } from '../../model/services/remainder.ts';
 import { thingId, thingOf } from '../../model/things.ts';
 import type { CephPoolFacts } from '../../sources/ceph/facts.ts';
 import { type CephFacts, cephFacts } from '../../sources/ceph/facts.ts';
@@ -74,9 +76,15 @@ const PEERING_SECONDS = 60;
 /** States through which placement groups pass when OSDs come or go, a pool is created, or another manager takes over. */
 const passingStates = ['peering', 'activating', 'creating', 'unknown'];
 
-/** Whether some of the inactive placement groups lack OSDs, as far as their states are known. */
-const lacksOsds = ({ inactivePgs = 0, pgStates }: Partial<Pick<CephPoolFacts, 'inactivePgs' | 'pgStates'>>): boolean =>
-  passingStates.reduce((sum, state) => sum + (pgStates?.get(state) ?? 0), 0) < inactivePgs;
+/** Whether some of the inactive placement groups of these pools lack OSDs, as far as their states are known. */
+function lacksOsds(
+  { inactivePgs = 0, pgStates }: Partial<Pick<CephPoolFacts, 'inactivePgs' | 'pgStates'>>,
+  pools: readonly PoolService[],
+): boolean {
+  // A group is also stale between the stop of its primary and the first report of the next one.
+  const states = pools.length > 0 && pools.every(hasEnoughLeft) ? [...passingStates, 'stale'] : passingStates;
+  return states.reduce((sum, state) => sum + (pgStates?.get(state) ?? 0), 0) < inactivePgs;
+}
 
 const cephPgsInactive = defineFault({
   name: 'CephPgsInactive',
@@ -128,7 +136,7 @@ const cephPgsInactive = defineFault({
  */
 function findInactivePgs(
   { health, osds = [], pools = [] }: Partial<CephFacts>,
-  { facts, target }: TargetInput,
+  { facts, services, target }: TargetInput,
 ): readonly Fault[] {
   const downOsdHosts = [...new Set(osds.flatMap(({ member, up }) => (up === false && member !== '' ? member : [])))];
   const onlineHosts = new Set(onlineMembers(facts).map(({ name }) => name));
@@ -143,7 +151,10 @@ function findInactivePgs(
     .filter(({ inactivePgs = 0 }) => inactivePgs > 0)
     .map(
       ({ name, ...pool }): Fault => ({
-        isCertain: lacksOsds(pool.pgStates || !health?.pgStates ? pool : health),
+        isCertain: lacksOsds(
+          pool.pgStates || !health?.pgStates ? pool : health,
+          services.pools.filter((one) => one.name === name),
+        ),
         state: 'broken',
         thing: thingOf('cephpool', name),
         labels: { pool: name },
@@ -166,7 +177,7 @@ function findInactivePgs(
       thing: thingOf('ceph', target, 'pgs'),
       name: 'Ceph',
       text,
-      isCertain: lacksOsds(health),
+      isCertain: lacksOsds(health, services.pools),
       affectsAll: true,
       ...listAffectedPools(facts, poolsWithoutCounts),
     },

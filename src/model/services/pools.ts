@@ -80,7 +80,7 @@ function toService(
     isServing: inactivePgs === undefined && !undersizedPgs ? undefined : !inactivePgs,
     isUncounted: !(assumed && isPlaced && isKnown),
     needs: inactivePgs ? [thingOf('cephpool', name)] : units.flatMap(({ osd, thing }) => (takesData(osd) ? [] : thing)),
-    copies: { ...counters, groups, siblings },
+    copies: { ...counters, groups, countedGroups: groupsOfWeakestClass(pool, size, units) ?? groups, siblings },
     isRecovering,
   };
 }
@@ -94,6 +94,20 @@ function groupOsds(units: readonly OsdUnit[], domain = 'host'): readonly (readon
     keyOf,
   );
   return [...groups.values()].map((group) => group.filter(({ osd }) => isOsdServing(osd)));
+}
+
+/** For a pool of an unknown class: of the classes with enough hosts for all copies, that with the fewest working ones. */
+function groupsOfWeakestClass(
+  { deviceClass, failureDomain, rule }: CephPoolFacts,
+  size: number,
+  units: readonly OsdUnit[],
+) {
+  if (deviceClass !== undefined || rule !== undefined) return undefined;
+  const countWorking = (groups: readonly (readonly OsdUnit[])[]) => groups.filter(({ length }) => length > 0).length;
+  return [...groupBy(units, ({ osd }) => osd.deviceClass).values()]
+    .map((osds) => groupOsds(osds, failureDomain))
+    .filter(({ length }) => length >= size)
+    .sort((a, b) => countWorking(a) - countWorking(b))[0];
 }
 
 /** An unknown failure domain is `host` at best, and `osd` at worst. A server takes no more copies along in a larger one. */

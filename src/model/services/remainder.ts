@@ -8,7 +8,12 @@ import type { Service, Shortfall, Unit } from './service.ts';
  */
 export type Departure =
   | { readonly how: 'fails'; readonly member: string }
-  | { readonly how: 'reboots'; readonly member: string; moves(host: Host): boolean; mayBeDown(host: Host): boolean };
+  | {
+      readonly how: 'reboots';
+      readonly member: string;
+      moves(host: Host): boolean;
+      readonly mayBeDown: (unit: Unit) => boolean;
+    };
 
 /** What is left of a service, in units or copies. */
 export interface Remainder<U extends Unit = Unit> {
@@ -29,6 +34,12 @@ export interface Remainder<U extends Unit = Unit> {
 
 export const countLeft = <U extends Unit>({ copies, units }: Service<U>, shortfall: Shortfall<U>): number =>
   copies ? copies.remaining(shortfall) : units.length - shortfall.down.length - shortfall.lost.length;
+
+/** Whether the units that work are enough, whatever the service itself shows. */
+export function hasEnoughLeft<U extends Unit>(service: Service<U>): boolean {
+  const { atBest, minimum } = remainsWithout(service, { how: 'fails', member: '' });
+  return atBest >= minimum;
+}
 
 /** What remains of a service without a member. Only visits the units on that member, and those in doubt. */
 export function remainsWithout<U extends Unit>(listed: Service<U>, departure: Departure): Remainder<U> {
@@ -52,7 +63,7 @@ export function remainsWithout<U extends Unit>(listed: Service<U>, departure: De
   return { service, minimum, atBest: count(false, []), atWorst, whileMoving, down, stopping, moving, uncertain };
 }
 
-/** What is the same for the departure of any member. */
+/** What is the same for the departure of any member, as long as `mayBeDown` is the same function. */
 interface Census<U extends Unit> {
   readonly down: readonly U[];
   /** The units that are not down. */
@@ -65,17 +76,18 @@ interface Census<U extends Unit> {
   readonly unread: readonly U[];
 }
 
-const censuses = { fails: new WeakMap<object, unknown>(), reboots: new WeakMap<object, unknown>() };
+const censuses = new WeakMap<object, Map<unknown, unknown>>();
 
 function censusOf<U extends Unit>(service: Service<U>, departure: Departure): Census<U> {
-  const known = censuses[departure.how];
-  if (!known.has(service)) known.set(service, takeCensus(service, departure));
-  return known.get(service) as Census<U>;
+  const key = departure.how === 'reboots' && departure.mayBeDown;
+  const known = censuses.get(service) ?? new Map();
+  if (!known.has(key)) censuses.set(service, known.set(key, takeCensus(service, departure)));
+  return known.get(key) as Census<U>;
 }
 
 function takeCensus<U extends Unit>({ copies, of, units }: Service<U>, departure: Departure): Census<U> {
   const isPlanned = departure.how === 'reboots';
-  const isDown = ({ host, works }: U) => (isPlanned ? works === false || departure.mayBeDown(host) : !works);
+  const isDown = (unit: U) => (isPlanned ? unit.works === false || departure.mayBeDown(unit) : !unit.works);
   const isUnread = ({ isUnproven = false, works }: U) => isPlanned && (works === undefined || isUnproven);
   const alive = units.filter((unit) => !isDown(unit));
   const unlocated =

@@ -34,7 +34,7 @@ export function rowOf(service: Service): ServiceRow | undefined {
     of: { component },
   } = service;
   if (!component || isUncounted) return undefined;
-  const counts = copies ? countGroups(service, copies.groups) : countUnits(service);
+  const counts = copies ? countGroups(service, copies) : countUnits(service);
   return counts && { component, member, name, title, service, ...counts };
 }
 
@@ -47,13 +47,14 @@ function countUnits({ isServing, minimum = 1, units, expected = units.length }: 
 }
 
 /** Undefined if the result depends on something that is unknown. */
-function countGroups(service: Service, groups: Copies<Unit>['groups']): Counts | undefined {
+function countGroups(service: Service, { countedGroups, groups }: Copies<Unit>): Counts | undefined {
   const working = groups.filter(({ length }) => length > 0);
   const spare = countSpareGroups(service, working, true);
   if (spare !== countSpareGroups(service, working, false)) return undefined;
+  const expected = countedGroups.length;
   // During an outage, at least one group counts as failed, even if all units work.
-  const current = Math.min(working.length, groups.length - (spare < 0 ? 1 : 0));
-  return { current, expected: groups.length, minimum: current - spare };
+  const current = Math.min(countedGroups.filter(({ length }) => length > 0).length, expected - (spare < 0 ? 1 : 0));
+  return { current, expected, minimum: current - spare };
 }
 
 /** Lets the groups fail one after the other, the most valuable first. */

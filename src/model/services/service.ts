@@ -103,8 +103,10 @@ export interface Copies<U extends Unit> {
   remaining(shortfall: Shortfall<U>): number;
   /** The same if everything worked but these units. */
   remainingByDesign(lost: readonly U[]): number;
-  /** For each server or rack, its units that take data and work. Rows count these groups. */
+  /** For each server or rack, its units that take data and work. */
   readonly groups: readonly (readonly U[])[];
+  /** The groups that its row counts: those that it has at least. */
+  readonly countedGroups: readonly (readonly U[])[];
   /** All units of the system, which show the members that it knows under their own names. */
   readonly siblings: readonly U[];
 }

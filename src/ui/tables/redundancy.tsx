@@ -6,6 +6,7 @@ import {
 } from '../../model/next-failure/next-failure.ts';
 import { describeMemberLoss, describeOsdLoss } from '../../model/next-failure/next-failure-text.ts';
 import type { Component } from '../../model/services/service.ts';
+import type { States } from '../../verdict/states/states.ts';
 import { Card, Mark, State } from '../components/basics.tsx';
 import { countColumn } from '../components/columns.tsx';
 import { type Column, Table } from '../components/table.tsx';
@@ -34,7 +35,7 @@ const titles: Readonly<Record<Component, string>> = {
 
 const titleOf = ({ component }: Redundancy): string => titles[component as Component];
 
-const columns: readonly Column<Redundancy>[] = [
+const columns = (states: States): readonly Column<Redundancy>[] => [
   {
     title: 'Component',
     kind: 'prose',
@@ -47,14 +48,10 @@ const columns: readonly Column<Redundancy>[] = [
   {
     title: 'May fail',
     value: (row) => row.faults_tolerated,
-    cell: ({ current, expected, faults_tolerated: spare }) =>
-      spare > 0 ? (
-        <State look="ok">{spare}</State>
-      ) : spare < 0 ? (
-        <State look="broken">outage</State>
-      ) : (
-        <State look={current < expected ? 'degraded' : 'info'}>none</State>
-      ),
+    cell(row) {
+      const look = states.ofSpare(row);
+      return <State look={look}>{look === 'ok' ? row.faults_tolerated : look === 'broken' ? 'outage' : 'none'}</State>;
+    },
   },
   countColumn('Working', ({ current, expected }) => [current, Math.max(current, expected)], {}),
   { title: 'Needed', kind: 'number', isExtra: true, value: ({ minimum }) => minimum },
@@ -65,7 +62,7 @@ const MAX_LOSSES = 40;
 
 /** How many failures each component tolerates, and what the loss of a server or an OSD would break. */
 export function RedundancyTables() {
-  const { app, result } = usePage();
+  const { app, result, states } = usePage();
   const impact = impacts.get(result) ?? app.assessment.failureImpact(result.input);
   impacts.set(result, impact);
   const rows = listRedundancy(impact.rows);
@@ -97,7 +94,7 @@ export function RedundancyTables() {
           )}
         </ul>
       </Card>
-      <Table id="redundancy" title="Redundancy" aside={summary} rows={rows} columns={columns} />
+      <Table id="redundancy" title="Redundancy" aside={summary} rows={rows} columns={columns(states)} />
     </>
   );
 }

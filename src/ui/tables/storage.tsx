@@ -52,17 +52,17 @@ export const describePool = ({ ids, pool: { driver, shared } }: PoolRow): string
   shared || ids.length < 2 ? driver : `${driver}, fullest of ${ids.length} servers`;
 
 /** How many more hosts a Ceph pool can lose without interrupting IO. */
-const spareColumn = <Row,>({ result }: Page, nameOf: (row: Row) => string | undefined): Column<Row> => {
+const spareColumn = <Row,>({ result, states }: Page, nameOf: (row: Row) => string | undefined): Column<Row> => {
+  const countsOf = (row: Row) =>
+    result.input.services.rows.find(({ component, name }) => component === 'ceph_osd_host' && name === nameOf(row));
   const value = (row: Row) => {
-    const counts = result.input.services.rows.find(
-      ({ component, name }) => component === 'ceph_osd_host' && name === nameOf(row),
-    );
+    const counts = countsOf(row);
     return counts && toleratedFailures(counts);
   };
   const cell = (row: Row) => {
-    const spare = value(row);
-    if (spare === undefined || spare > 0) return spare;
-    return <State look={spare < 0 ? 'broken' : 'degraded'}>none</State>;
+    const counts = countsOf(row);
+    const look = counts ? states.ofSpare(counts) : 'ok';
+    return look === 'ok' ? value(row) : <State look={look}>none</State>;
   };
   return {
     title: 'Spare servers',

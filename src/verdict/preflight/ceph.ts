@@ -41,8 +41,7 @@ export function judgeCephState(reboot: Reboot): readonly Outcome[] {
   }
   const { osds } = reboot.services;
   const isAffected =
-    reboot.moving.size > 0 ||
-    osds.some(({ host, works }) => works && fateOf(reboot, host) !== 'stays' && !isHostDown(reboot.facts, host));
+    reboot.moving.size > 0 || osds.some(({ host, works }) => works && fateOf(reboot, host) !== 'stays');
   return isAffected ? [...judgeFlags(ceph), ...judgeHealth(reboot, ceph, osds)] : [];
 }
 

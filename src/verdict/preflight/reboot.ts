@@ -6,6 +6,7 @@ import { instanceName } from '../../model/index-of-instances.ts';
 import { membersByName } from '../../model/index-of-members.ts';
 import { oncePerView } from '../../model/once-per-view.ts';
 import type { Departure } from '../../model/services/remainder.ts';
+import type { Unit } from '../../model/services/service.ts';
 import { type Destination, findDestinations } from '../../model/survival/destinations.ts';
 import type { Host } from '../../model/survival/hosts.ts';
 import { lxdFacts } from '../../sources/lxd/facts.ts';
@@ -40,9 +41,21 @@ export function planReboot(cluster: Cluster, member: string): Reboot {
     how: 'reboots',
     member,
     moves: (host) => fateOf({ member, moving }, host) === 'moves',
-    mayBeDown: (host) => isHostDown(cluster.facts, host),
+    mayBeDown: distrustFor(cluster.facts, member),
   };
   return { ...cluster, member, destinations, moving, departure };
+}
+
+const isOnDownHost = oncePerView(
+  (facts) =>
+    ({ host }: Unit) =>
+      isHostDown(facts, host),
+);
+
+/** What still works on a member that is listed as offline is lost with its reboot. */
+function distrustFor(facts: FactsView, member: string): (unit: Unit) => boolean {
+  const isDown = isOnDownHost(facts);
+  return isOff(facts, member) ? (unit) => isDown(unit) && !(unit.works && unit.host.member === member) : isDown;
 }
 
 /**

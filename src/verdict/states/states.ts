@@ -5,8 +5,10 @@ import { hasKnownState, isRunning, viewCluster } from '../../model/cluster-view.
 import { instancesByName } from '../../model/index-of-instances.ts';
 import type { Path, PathFaults, Step } from '../../model/paths/path.ts';
 import { cutOf } from '../../model/paths/path.ts';
+import type { RedundancyRow } from '../../model/services/rows.ts';
+import { toleratedFailures } from '../../model/services/rows.ts';
 import type { Thing, ThingKind } from '../../model/things.ts';
-import { idsOfWholes } from '../../model/things.ts';
+import { idsOfWholes, thingOf } from '../../model/things.ts';
 import type { Look } from './looks.ts';
 import { lookOf, worstLook } from './looks.ts';
 import type { KindWithPaths } from './parts.ts';
@@ -47,6 +49,18 @@ export class States {
     const look = this.#looks.get(thing.id) ?? this.#judge(thing);
     this.#looks.set(thing.id, look);
     return look;
+  }
+
+  /** The look of the spare units of a component. To have none by design is no fault, except for data. */
+  ofSpare(row: Pick<RedundancyRow, 'current' | 'expected' | 'minimum'> & { readonly component: string }): Look {
+    const { component, current, expected } = row;
+    const spare = toleratedFailures(row);
+    if (spare > 0) return 'ok';
+    if (spare === 0) return current < expected || component === 'ceph_osd_host' ? 'degraded' : 'info';
+    const outages = this.#about(thingOf('redundancy', component)).filter(
+      ({ check }) => check === 'RedundancyBelowMinimum',
+    );
+    return outages.length > 0 && outages.every(({ state }) => state !== 'broken') ? 'unknown' : 'broken';
   }
 
   /** The findings about a thing and its parts. */
@@ -105,14 +119,12 @@ export class States {
     return instance.lastKnownState === 'stopped' ? 'off' : 'unknown';
   }
 
-  /** Its absence, or else the faults that begin on it. Its instances have states of their own. */
+  /** Its own faults, and those that begin on it. Its instances have states of their own. */
   #ofServer(server: Thing): readonly DatedFinding[] {
-    const own = this.#about(server);
-    if (own.some(({ isOutOfService, state }) => isOutOfService && state !== 'unknown')) return own;
     const others = this.#findings.filter(
       ({ cause, member, part, thing }) =>
         member === server.keys[0] && !cause && part !== 'instances' && thing !== server.id,
     );
-    return [...own, ...others];
+    return [...this.#about(server), ...others];
   }
 }

@@ -221,10 +221,10 @@ test.each([
   ],
   ['the class of the pool', [...hosts('abc'), ...hosts('ab', 'ssd')], pool({ deviceClass: 'hdd' }), [3, 3, 2, 1]],
   [
-    'a dead OSD of any class if that of the pool is unknown',
+    'the weakest class if that of the pool is unknown',
     [...hosts('abc'), osd('a', 'ssd'), osd('b', 'ssd', false)],
     pool({ redundancy: { kind: 'replicated', size: 2 } }),
-    [3, 3, 3, 0],
+    [1, 2, 1, 0],
   ],
   ['not a class with fewer hosts than copies', [...hosts('abc'), ...hosts('a', 'ssd')], pool({}), [3, 3, 2, 1]],
   ['the same while one is down', [...hosts('ab'), osd('c', 'hdd', false), osd('a', '')], pool({}), [2, 3, 2, 0]],

@@ -160,8 +160,8 @@ describeLab(['lxd', 'ceph', 'ovn', 'frr', 'frr103', 'bmc'], () => {
     const pageWithoutMember = await rackwatch.scrapeUntil('m3 is unreachable', (page) => reachable(page) === 0);
     expect(maintenance(pageWithoutMember)).toBe(1);
     await waitForRedundancy('lxd_voter', {}, 2, 3, 2, 0);
-    // OVN does not detect it, because the hypervisor of that member still runs.
-    await waitForRedundancy('ovn_gateway', { name: 'lxd-net2' }, 2, 3, 1, 1);
+    // Only LXD has stopped: the hypervisor of that member still runs.
+    await waitForRedundancy('ovn_gateway', { name: 'lxd-net2' }, 3, 3, 1, 2);
     await startCluster();
     await rackwatch.scrapeUntil('m3 is back', (page) => reachable(page) === 1);
     await restoreMember('m3');
