@@ -45,7 +45,7 @@ test.each([
   expect(statesIn(storage, 'Ceph pools')).toEqual(['broken', 'active']);
   expect(statesIn(storage, 'Storage pools')[0]).toBe('broken');
   expect(statesIn(renderAt('/instances', observed), 'Instances')).toEqual(['cut off', 'running', 'stopped']);
-  for (const url of ['/pools/hdd', '/ceph-pools/hdd', '/instances/p/hdd'])
+  for (const url of ['/pools/hdd', '/ceph-pools/hdd', '/instances', '/instances/p/hdd'])
     expect(textOf(renderAt(url, observed))).toMatch(/Faults.*Ceph refuses writes/);
 });
 

@@ -1,4 +1,5 @@
 import type { DatedFinding } from '../../checks/finding.ts';
+import { findingKey } from '../../checks/finding.ts';
 import { groupBy } from '../../engine/list-at.ts';
 import { formatDay } from '../../verdict/acceptances/acceptance.ts';
 import { acceptCommand, suggestedDay } from '../../verdict/acceptances/command.ts';
@@ -95,11 +96,12 @@ function FindingRow({ finding }: OfFinding) {
   );
 }
 
-/** One line for a fault that several checks report in the same words, such as a disk that is nearly full and full. */
-const withoutRepetitions = (findings: readonly DatedFinding[]): readonly DatedFinding[] =>
-  [...groupBy(findings, ({ text, thing }) => `${thing} ${text}`).values()]
-    .flatMap((same) => same.slice(0, 1))
-    .filter(({ cause, supersededBy, thing }) => !(cause?.thing === thing && cause.check === supersededBy));
+/** One line for a fault that several checks report, such as a disk that is nearly full and full. */
+function withoutRepetitions(findings: readonly DatedFinding[]): readonly DatedFinding[] {
+  const shown = new Set(findings.flatMap(({ cause, key }) => (cause ? [key, findingKey(cause)] : key)));
+  const worst = findings.filter(({ supersededBy: check, thing }) => !check || !shown.has(findingKey({ check, thing })));
+  return [...groupBy(worst, ({ text, thing }) => `${thing} ${text}`).values()].flatMap((same) => same.slice(0, 1));
+}
 
 const MAX_ROWS = 8;
 const MAX_COLLAPSED_ROWS = 60;

@@ -53,7 +53,11 @@ export const instances: View = (page) => {
       >
         <Filter hint="Name or address" selections={selections.filter(({ values }) => values.length > 1)} />
       </Heading>
-      <Faults of={({ part, subject }) => part === 'instances' && subject.kind !== 'instance'} />
+      <Faults
+        of={({ affectsAll = false, part, subject }) =>
+          affectsAll || (part === 'instances' && subject.kind !== 'instance')
+        }
+      />
       {rows.length === 0 && (
         <Empty>{all.length === 0 ? 'No source reports an instance.' : 'Nothing matches the filter.'}</Empty>
       )}

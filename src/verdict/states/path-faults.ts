@@ -51,6 +51,8 @@ export function faultsForPaths(
   const broken = findings.filter(({ state, subject }) => state === 'broken' && subject.kind !== 'instance');
   const unsettled = new Set(findings.flatMap(({ isUnconfirmed, subject }) => (isUnconfirmed ? subject.kind : [])));
   for (const { subject } of broken) unsettled.delete(subject.kind);
+  // Only checks decide what is a fault, so no path is cut while all is well.
+  const isWell = findings.every(({ state }) => state === 'info');
   return {
     about(kind, ...keys) {
       const thing = thingOf(kind, ...keys);
@@ -59,6 +61,6 @@ export function faultsForPaths(
       return own.find(({ state }) => state === 'broken') ?? own.find(({ state }) => state === 'degraded');
     },
     outage: (of, cephPool) => broken.find((finding) => outages[of](finding, cephPool)),
-    isSettling: (step) => thingsOfSteps[step]?.some((kind) => unsettled.has(kind)) ?? false,
+    isSettling: (step) => isWell || (thingsOfSteps[step] ?? []).some((kind) => unsettled.has(kind)),
   };
 }

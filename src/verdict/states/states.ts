@@ -84,7 +84,7 @@ export class States {
   }
 
   cutsOf(thing: Thing): readonly Step[] {
-    return this.pathsOf(thing).flatMap((path) => cutOf(path) ?? []);
+    return this.hasFaults ? this.pathsOf(thing).flatMap((path) => cutOf(path) ?? []) : [];
   }
 
   /** Whether any thing of the kind is broken by a cut path. */
