@@ -48,7 +48,9 @@ const observeWork = oncePerView((facts) => {
   };
 });
 
-/** For a check that compares layers, or sees intermediate states while something is created, stopped, moved or deleted. */
+/**
+ * For a check that compares layers, or sees intermediate states while something is created, stopped, moved or deleted.
+ */
 export const afterAChange: Settling = (_, { facts, hasPast, nowMs, previous }) => {
   const { ageSeconds, isRunning, lastChangeAtMs } = observeWork(facts);
   const isWorking = isRunning || nowMs - 1000 * ageSeconds - lastChangeAtMs < SETTLE_MS;

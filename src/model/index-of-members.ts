@@ -64,7 +64,9 @@ const membersWithLife = oncePerView(
     ]),
 );
 
-/** Whether the whole server of a known member seems to be down, and not only its LXD. False while no LXD target answers. */
+/**
+ * Whether the whole server of a known member seems to be down, and not only its LXD. False while no LXD target answers.
+ */
 export const isMemberDown = (facts: FactsView, member: string): boolean =>
   membersByName(facts).get(member)?.answers === false &&
   facts.of(lxdFacts).some(({ up }) => up) &&

@@ -9,7 +9,9 @@ interface Past {
   readonly parts: readonly { readonly findings: readonly DatedFinding[] }[];
 }
 
-/** Keeps only the worst finding per check and thing. A fault that gets worse keeps its start time, but a note does not. */
+/**
+ * Keeps only the worst finding per check and thing. A fault that gets worse keeps its start time, but a note does not.
+ */
 export function addStartTimes(
   faults: readonly Finding[],
   past: Past | undefined,
@@ -38,7 +40,9 @@ export function addStartTimes(
   return [...worstByKey.values()];
 }
 
-/** The last verdict, unless the thing was already absent then, or rackwatch could not see it. 0 without any good read. */
+/**
+ * The last verdict, unless the thing was already absent then, or rackwatch could not see it. 0 without any good read.
+ */
 function lastGoodReadMs(
   { check, dependsOn = [], part, thing }: Finding,
   doubts: readonly DatedFinding[],

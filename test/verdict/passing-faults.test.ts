@@ -3,10 +3,11 @@ import type { TargetView } from '../../src/engine/target.ts';
 import { stateWord } from '../../src/verdict/describe.ts';
 import type { Verdict } from '../../src/verdict/verdict.ts';
 import { findingsOf } from '../../src/verdict/verdict.ts';
-import { inputOf } from '../checks/judging.ts';
+import { inputOf, verdictOf } from '../checks/judging.ts';
 import type { ObservedCluster } from '../insights/targets.ts';
 import { start, viewsOf, watch } from './assessing.ts';
 import { ask, ceph, health, host, instance, lxd, member, names, osd, pinned, pool } from './preflight/asking.ts';
+import { router } from './small-cluster.ts';
 
 /** Reads every 15 s, beginning with a good read. */
 function watchFrom(healthy: ObservedCluster) {
@@ -151,6 +152,11 @@ describe('a single timeout', () => {
     expect(lines()).toEqual(['Unknown']);
   });
 
+  test('of the only router with a provider is no loss of the internet', () => {
+    const observed = { frr: [{ ...router('r1'), up: false }, router('r2', { role: 'host' })] };
+    expect(verdictOf(observed, { rows: inputOf(observed).services.rows }).state).toBe('unknown');
+  });
+
   test('of the other load balancer during a reboot is no outage', () => {
     const balancer = (name: string, on: string, more: object) => ({
       target: name,
@@ -215,6 +221,7 @@ describe('members that are listed as offline', () => {
   test('count as down for preflight', () => {
     const things = ask(cluster('b')).reasons.map(({ thing }) => thing);
     expect(things).toEqual(expect.arrayContaining(['database.cluster', 'ceph.quorum', 'cephpool.vms']));
+    expect(ask(cluster('bc'), 'b').reasons.map(({ thing }) => thing)).toContain('database.cluster');
   });
 
   test('are so since the last good read at most, whatever an old warning says', () => {

@@ -16,8 +16,8 @@ export const identifyOsd = ({ id, member }: Pick<CephOsdFacts, 'id' | 'member'>)
 const START_MS = 120_000;
 
 /**
- * Reports the OSDs that are being added, or replaced by Ceph's procedure: out, emptied, stopped, destroyed, created, filled.
- * Ceph also marks a failed OSD out, but only an operator does that to a running one, or destroys one.
+ * Reports the OSDs that are being added, or replaced by Ceph's procedure: out, emptied, stopped, destroyed, created,
+ * filled. Ceph also marks a failed OSD out, but only an operator does that to a running one, or destroys one.
  */
 export function findPlannedOsds(
   ceph: Partial<CephFacts>,

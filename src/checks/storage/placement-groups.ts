@@ -73,7 +73,9 @@ const pgsInactiveBefore = recorded(
 /** Ceph itself calls a placement group stuck after this time (`mon_pg_stuck_threshold`). */
 const PEERING_SECONDS = 60;
 
-/** States through which placement groups pass when OSDs come or go, a pool is created, or another manager takes over. */
+/**
+ * States through which placement groups pass when OSDs come or go, a pool is created, or another manager takes over.
+ */
 const passingStates = ['peering', 'activating', 'creating', 'unknown'];
 
 /** Whether some of the inactive placement groups of these pools lack OSDs, as far as their states are known. */

@@ -20,8 +20,8 @@ const MAX_CONFIRMATION_DELAY_SECONDS = 15;
 
 /**
  * Lists the chassis that OVN allows to host the gateway of each network. One is sufficient. A chassis counts as working
- * if it is registered, confirms new configurations and ports in time, and its server runs and has a working uplink. A failed
- * chassis stays registered but stops confirming.
+ * if it is registered, confirms new configurations and ports in time, and its server runs and has a working uplink. A
+ * failed chassis stays registered but stops confirming.
  */
 export function listGateways({ facts, locate, nowMs }: Survey): readonly Service[] {
   const lagging = new Set(facts.of(ovnFacts).flatMap((target) => chassisBehind(target.facts.chassis ?? [], nowMs)));

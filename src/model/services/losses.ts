@@ -5,7 +5,9 @@ import { serverOf } from '../survival/hosts.ts';
 import type { Loss, Resource } from '../survival/loss.ts';
 import { remainsWithout } from './remainder.ts';
 import type { Service } from './service.ts';
-/** Whether the services survive the failure of each server. There is no result where that depends on something unknown. */
+/**
+ * Whether the services survive the failure of each server. There is no result where that depends on something unknown.
+ */
 export function serviceLosses(facts: FactsView, services: readonly Service[]): readonly Loss[] {
   // The gateways of all networks are one resource.
   const nameOf = ({ name, of }: Service) => (of.resource === 'gateways' ? undefined : name);

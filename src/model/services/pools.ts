@@ -96,7 +96,9 @@ function groupOsds(units: readonly OsdUnit[], domain = 'host'): readonly (readon
   return [...groups.values()].map((group) => group.filter(({ osd }) => isOsdServing(osd)));
 }
 
-/** For a pool of an unknown class: of the classes with enough hosts for all copies, that with the fewest working ones. */
+/**
+ * For a pool of an unknown class: of the classes with enough hosts for all copies, that with the fewest working ones.
+ */
 function groupsOfWeakestClass(
   { deviceClass, failureDomain, rule }: CephPoolFacts,
   size: number,
@@ -110,7 +112,9 @@ function groupsOfWeakestClass(
     .sort((a, b) => countWorking(a) - countWorking(b))[0];
 }
 
-/** An unknown failure domain is `host` at best, and `osd` at worst. A server takes no more copies along in a larger one. */
+/**
+ * An unknown failure domain is `host` at best, and `osd` at worst. A server takes no more copies along in a larger one.
+ */
 function countCopies(pool: CephPoolFacts, size: number, units: readonly OsdUnit[]) {
   const { copiesPerDomain = 1, failureDomain } = pool;
   const placeIn = (domain: string) => {

@@ -5,6 +5,7 @@ import { type FrrPeer, frrFacts } from '../../sources/frr/facts.ts';
 import { createPeerMemberLookup } from '../survival/absences.ts';
 import { thingsOfHost } from '../survival/hosts.ts';
 import { createMemberLookup } from '../survival/server-members.ts';
+import type { Thing } from '../things.ts';
 import { thingOf } from '../things.ts';
 import { sessionThing } from '../things-of-facts.ts';
 import { isLinkLocal, virtualAddresses } from '../vrrp.ts';
@@ -46,12 +47,14 @@ export function listRoutingServices(survey: Survey, routers: readonly RouterUnit
   ];
 }
 
+const targetOf = (router: string): Thing => thingOf('target', frrFacts.source, router);
+
 /** A router as the unit of one of its functions. Routers that do not answer have their last known state. */
 const unitFor = ({ host, name, works }: Unit, hasFunction: boolean): Unit => ({
   name,
   host,
   works: hasFunction && works,
-  needs: [thingOf('target', frrFacts.source, name), thingOf('daemon', name)],
+  needs: [targetOf(name), thingOf('daemon', name)],
 });
 
 /** Each address family of a VRF needs a transit peer, and a router that has one. */
@@ -94,7 +97,9 @@ interface Session {
   readonly works: boolean;
 }
 
-/** Sessions from two routers to one address count once, unless it is link-local. Peers that are shut down do not count. */
+/**
+ * Sessions from two routers to one address count once, unless it is link-local. Peers that are shut down do not count.
+ */
 function listPeers(sessions: readonly Session[]): readonly Unit[] {
   const enabled = sessions.filter(({ peer }) => !peer.adminDown);
   return [...groupBy(enabled, ({ peer, router }) => uniquePeerName(router.name, peer.name))].map(([name, own]) => ({
@@ -103,7 +108,7 @@ function listPeers(sessions: readonly Session[]): readonly Unit[] {
     works: own.some(({ router, works }) => works && router.works !== undefined),
     needs: own.flatMap(({ peer, router }) => [
       sessionThing(router.name, peer),
-      ...(router.works === undefined ? thingsOfHost(router.host) : []),
+      ...(router.works === undefined ? [targetOf(router.name), ...thingsOfHost(router.host)] : []),
     ]),
   }));
 }
@@ -156,7 +161,10 @@ const listVirtualAddresses = ({ facts }: Survey, routers: readonly RouterUnit[])
         subject: { title: `the virtual address ${address}`, thing },
         units: routers.flatMap((router) => {
           const holder = holders.findLast((one) => one.router === router.name);
-          return holder ? unitFor(router, holder.master || holder.state === 'Backup') : [];
+          if (!holder) return [];
+          const works = (holder.master || holder.state === 'Backup') && (holder.up || undefined);
+          // VRRP runs without BGP, but a reboot must not leave the address on a router that forwards nothing.
+          return { ...unitFor(router, true), works, isUnproven: !router.works };
         }),
         isUncounted: !facts.of(frrFacts).some((target) => target.up && target.facts.vrrp),
         needs: [thing],

@@ -1,4 +1,5 @@
 import { groupBy } from '../../engine/list-at.ts';
+import { isOsdUp } from '../../model/ceph-layout.ts';
 import { knownList } from '../../model/known-list.ts';
 import { toleratedFailures } from '../../model/services/rows.ts';
 import { thingOf } from '../../model/things.ts';
@@ -139,9 +140,9 @@ export const osdRows = ({ facts, states }: Page): readonly OsdRow[] =>
   facts.of(cephFacts).flatMap(({ facts: ceph }) =>
     (ceph.osds ?? []).map((osd) => {
       const look = states.of(thingOf('osd', osd.id));
-      const word = osd.up && !isFine(look) && look !== 'maintenance' ? 'has a fault' : osdStatus(osd);
+      const word = isOsdUp(osd) && !isFine(look) && look !== 'maintenance' ? 'has a fault' : osdStatus(osd);
       const status = { look, word: look === 'unknown' ? 'unknown' : word };
-      return { id: osd.id, facts: osd, status, reason: osd.up ? undefined : word };
+      return { id: osd.id, facts: osd, status, reason: isOsdUp(osd) ? undefined : word };
     }),
   );
 

@@ -1,5 +1,6 @@
 import { enumerate } from '../../checks/finding.ts';
 import { groupBy } from '../../engine/list-at.ts';
+import { membersByName } from '../../model/index-of-members.ts';
 import type { Remainder } from '../../model/services/remainder.ts';
 import { remainsWithout } from '../../model/services/remainder.ts';
 import type { RebootCondition, Service, Unit } from '../../model/services/service.ts';
@@ -16,7 +17,7 @@ export function prepareServices({ facts }: Cluster, services: readonly Service[]
 
 /** Services of one kind share a condition, which names the weakest. */
 function judgeKind(reboot: Reboot, kind: RebootCondition, services: readonly Service[]): readonly Outcome[] {
-  const isNeeded = kind.isNeededToStart && !isOff(reboot.facts, reboot.member);
+  const isNeeded = kind.isNeededToStart && !isGone(reboot);
   const outcomes: Outcome[] = [];
   let [weakest, relevant]: [Remainder | undefined, number] = [undefined, 0];
   for (const service of services) {
@@ -33,6 +34,9 @@ function judgeKind(reboot: Reboot, kind: RebootCondition, services: readonly Ser
   const scope = relevant === 1 ? '' : ` (the weakest of ${relevant} ${kind.services})`;
   return [holds(kind.kind, text + scope), ...outcomes];
 }
+
+const isGone = ({ facts, member }: Reboot): boolean =>
+  isOff(facts, member) && !membersByName(facts).get(member)?.answers;
 
 const spareOf = ({ atWorst, minimum }: Remainder): number => atWorst - minimum;
 

@@ -1,6 +1,6 @@
 import type { FactsOf, FactsView } from '../../engine/insight.ts';
 import { backendsOf } from '../../model/backends.ts';
-import { isFresh } from '../../model/ceph-layout.ts';
+import { isFresh, isOsdUp } from '../../model/ceph-layout.ts';
 import { hostsByMember, membersByName, powerByMember } from '../../model/index-of-members.ts';
 import { currentList, knownList } from '../../model/known-list.ts';
 import { linksAndBonds } from '../../model/links.ts';
@@ -69,7 +69,7 @@ export const listIdle = (facts: FactsView): readonly Thing[] => [
   ...backendsOf(facts).flatMap(({ name, servers }) =>
     servers.some(({ isUp }) => isUp) ? [] : thingOf('backend', name),
   ),
-  ...currentList(facts, cephFacts, 'osds').flatMap(({ id, up }) => (up ? [] : thingOf('osd', id))),
+  ...currentList(facts, cephFacts, 'osds').flatMap((osd) => (isOsdUp(osd) ? [] : thingOf('osd', osd.id))),
 ];
 
 /** What the cluster and its BMC say about a server. */
