@@ -157,6 +157,23 @@ describe('a single timeout', () => {
     expect(verdictOf(observed, { rows: inputOf(observed).services.rows }).state).toBe('unknown');
   });
 
+  test('of two monitors is no loss of the quorum, but a second one is', () => {
+    const { lines, read } = watchFrom(storage());
+    const silent = { reachable: false, isDown: true, hasTimedOut: true };
+    const mons = names.map((name) => ({ name, member: name, reachable: true, ...(name !== 'a' && silent) }));
+    const slow = storage({ quorum: 'no', staleReasons: ['no_quorum'], mons: { majority: 2, mons } });
+    expect([read(slow), read(storage())].map(({ state }) => state)).toEqual(['unknown', 'ok']);
+    expect(lines()).toEqual([]);
+    const back = storage({ quorum: 'unknown', staleReasons: ['no_quorum'] });
+    expect([slow, back, slow, slow, back].map((step) => read(step).state)).toEqual([
+      'unknown',
+      'unknown',
+      'unknown',
+      'broken',
+      'broken',
+    ]);
+  });
+
   test('of the other load balancer during a reboot is no outage', () => {
     const balancer = (name: string, on: string, more: object) => ({
       target: name,

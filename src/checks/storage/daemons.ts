@@ -32,6 +32,7 @@ const quorumLost = recorded(
 
 const cephQuorumLost = defineFault({
   name: 'CephQuorumLost',
+  settles: [ifItRepeats],
   check: {
     part: 'storage',
     find: evenIfStale(findLostQuorum),
@@ -54,9 +55,16 @@ const cephQuorumLost = defineFault({
 });
 
 /** Offline members explain the lost quorum only if the remaining monitors are too few for a majority. */
-function findLostQuorum(ceph: Partial<CephFacts>, { facts, target }: TargetInput): readonly Fault[] {
+function findLostQuorum(
+  ceph: Partial<CephFacts>,
+  { ageSeconds, check, facts, previousFindings, target }: TargetInput,
+): readonly Fault[] {
   if (!ceph.staleReasons?.includes('no_quorum')) return [];
+  // The reason remains after the return of the monitors, until a manager collects again. That confirms nothing.
+  const isBack = ceph.quorum === 'yes' || ceph.quorum === 'unknown';
+  if (isBack && previousFindings?.every((finding) => finding.check !== check || finding.isUnconfirmed)) return [];
   const monitors = monitorsOf(ceph);
+  const restsOnTimeout = previousFindings && monitors.some(({ hasTimedOut }) => hasTimedOut);
   const offline = monitors.filter(({ member }) => isMemberDown(facts, member));
   const isExplained = monitors.length - offline.length < (ceph.mons?.majority ?? majorityOf(monitors.length));
   const dependsOn = isExplained ? offline.map(({ member }) => thingId('server', member)) : [];
@@ -71,6 +79,7 @@ function findLostQuorum(ceph: Partial<CephFacts>, { facts, target }: TargetInput
       affectsAll: true,
       isOutOfService: true,
       dependsOn,
+      ...(restsOnTimeout && { timeout: { ageSeconds } }),
     },
   ];
 }
@@ -115,8 +124,8 @@ function findStaleData(
   const thing = thingOf('target', 'ceph', target);
   const reasons = enumerate(staleReasons.map((reason) => staleTexts[reason] ?? reason));
   const text = `the state of Ceph is out of date: ${reasons}`;
-  // No manager answers either while another one takes over.
-  const hasTimedOut = previousFindings !== undefined && staleReasons.join() === 'no_manager';
+  // Only `frozen` has lasted already. The other reasons can follow from one slow answer.
+  const hasTimedOut = previousFindings !== undefined && !staleReasons.includes('frozen');
   return [
     {
       state: 'unknown',
@@ -131,6 +140,7 @@ function findStaleData(
 
 const cephMonitorDown = defineFault({
   name: 'CephMonitorDown',
+  settles: [ifItRepeats],
   mutes: [{ faults: ['CephHealthWarning'], labels: { maintenance: 'expected' } }],
   check: {
     // Monitors answer rackwatch directly, even while the data from the managers is stale.
@@ -162,10 +172,12 @@ const cephMonitorDown = defineFault({
   },
 });
 
-function findDownMonitors(ceph: Partial<CephFacts>, { target }: TargetInput): readonly Fault[] {
+function findDownMonitors(ceph: Partial<CephFacts>, { ageSeconds, target }: TargetInput): readonly Fault[] {
   return monitorsOf(ceph)
-    .filter(({ inQuorum, reachable }) => inQuorum === false || (inQuorum === undefined && reachable === false))
-    .map(({ inQuorum, member, name }) => ({
+    .filter(
+      ({ hasTimedOut, inQuorum, isDown, reachable }) => (inQuorum ?? reachable) === false || (isDown && hasTimedOut),
+    )
+    .map(({ hasTimedOut, inQuorum, member, name }) => ({
       // If the quorum is lost, that finding explains the faults of the monitors.
       ...dependingOn(ofMember(member), [thingId('ceph', target)]),
       state: 'degraded',
@@ -175,6 +187,7 @@ function findDownMonitors(ceph: Partial<CephFacts>, { target }: TargetInput): re
       isOutOfService: true,
       plural: 'monitors are down',
       text: `the monitor ${name} ${inQuorum === false ? 'is out of the quorum' : 'does not answer'}`,
+      ...(hasTimedOut && inQuorum !== false && { timeout: { ageSeconds } }),
     }));
 }
 

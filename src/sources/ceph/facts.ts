@@ -121,6 +121,7 @@ export interface CephMonitorFacts {
   readonly address?: string | undefined;
   /** Whether the monitor answered rackwatch; undefined if it is not configured. */
   readonly reachable: boolean | undefined;
+  readonly hasTimedOut?: boolean;
   /** Whether it is in the quorum; undefined without current data. */
   readonly inQuorum: boolean | undefined;
   /** Whether it does not answer, and no manager reports it as part of the quorum. */

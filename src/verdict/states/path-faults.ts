@@ -37,6 +37,7 @@ const thingsOfSteps: Partial<Record<StepKind, readonly ThingKind[]>> = {
   gateway: ['gateway'],
   uplink: ['gateway', 'link'],
   route: ['prefix'],
+  monitors: ['ceph'],
   cephPool: ['cephpool'],
 };
 

@@ -14,6 +14,8 @@ export interface ProbedMonitor {
   readonly monitor: Monitor;
   /** One entry for each of `monitor.addresses`, in the same order. */
   readonly reachable: readonly boolean[];
+  /** Whether the probe of any address has ended without an answer or a refusal. */
+  readonly hasTimedOut?: boolean;
   /** All IP addresses at which the monitor has answered, for comparison with the addresses that the cluster reports. */
   readonly resolvedAddresses: readonly string[];
 }
@@ -53,9 +55,11 @@ export class MonitorProbe {
   /** Returns the latest result of each address. Never rejects. */
   async run(signal: AbortSignal): Promise<readonly ProbedMonitor[]> {
     const deadline = withTimeout(signal, TIMEOUT_MS);
+    const timedOut = new Set<MonitorAddress>();
     const probe = async (address: MonitorAddress) => {
       const isReachable = await probeBanner(address, deadline, (ip) => this.#resolvedAddresses.set(address, ip));
       this.#reachable.set(address, isReachable);
+      if (!isReachable && deadline.aborted) timedOut.add(address);
       return isReachable;
     };
     const [next, ...others] = this.#queue;
@@ -71,6 +75,7 @@ export class MonitorProbe {
     return this.#monitors.map((monitor) => ({
       monitor,
       reachable: monitor.addresses.map(this.#isReachable),
+      hasTimedOut: monitor.addresses.some((address) => timedOut.has(address)),
       resolvedAddresses: monitor.addresses.flatMap((address) => this.#resolvedAddresses.get(address) ?? []),
     }));
   }

@@ -46,6 +46,7 @@ export const monitors: CephCollector = {
         ...(host === undefined ? {} : { host }),
         address: daemon?.address,
         reachable: isReachable,
+        ...(probed?.hasTimedOut && !isReachable && { hasTimedOut: true }),
         inQuorum: isInQuorum,
         isDown: probed !== undefined && freshness.downMonitors.includes(probed.monitor.label),
       };

@@ -67,6 +67,15 @@ test('a probe ends with its signal', async () => {
   await expect.poll(() => monitors.at(-1)?.accepted).toBe(1);
 });
 
+test.each([
+  ['silence', true],
+  ['hang up', false],
+] as const)('a monitor that answers with %s has timed out: %s', async (answer, hasTimedOut) => {
+  const addresses = [{ host: '127.0.0.1', port: await startMonitor(answer), messenger: 'v2' }] as const;
+  const signal = hasTimedOut ? AbortSignal.timeout(20) : generousTimeout();
+  expect(await new MonitorProbe([{ label: 'a', addresses }]).run(signal)).toMatchObject([{ hasTimedOut }]);
+});
+
 test('every address of every monitor has its own result', async () => {
   const addresses = [
     { host: '127.0.0.1', port: await startMonitor({ bytes: bannerV2 }), messenger: 'v2' },
