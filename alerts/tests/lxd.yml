@@ -46,26 +46,6 @@ tests:
         eval_time: 32m # in maintenance
         exp_samples: [{ value: 1, labels: '{absent="abydos", component="lxd", member="abydos", severity="critical"}' }]
 
-  # A member fails, is back for three minutes, fails again, and returns at 20m.
-  - name: MemberInMaintenance
-    interval: 1m
-    input_series:
-      - series: 'lxd_cluster_member_status{member="abydos",status="offline"}'
-        values: '0x1 1x7 0x2 1x6 0x20'
-    promql_expr_test:
-      - expr: *MemberInMaintenance
-        eval_time: 9m # a dead member is not in maintenance
-        exp_samples: []
-      - expr: count_over_time(ALERTS{alertname="MemberOffline", alertstate="firing"}[1h])
-        eval_time: 40m # without a gap from 3m to 24m
-        exp_samples: [{ value: 22, labels: '{absent="abydos", alertname="MemberOffline", alertstate="firing", component="lxd", member="abydos", severity="critical"}' }]
-      - expr: *MemberInMaintenance
-        eval_time: 32m # its effects are still muted
-        exp_samples: [{ value: 1, labels: '{absent="abydos", component="lxd", member="abydos", severity="none"}' }]
-      - expr: *MemberInMaintenance
-        eval_time: 34m
-        exp_samples: []
-
   # The mail begins with the cause and the faults that it explains, whose alerts are muted.
   - name: MemberOffline
     interval: 1m

@@ -54,6 +54,16 @@ describeLab('promtool', () => {
       ],
     ));
 
+  test('a failure with a pause is one alert, whose effects stay muted after its end', () =>
+    expectFiring('lxd', 'absent', { 'lxd_cluster_member_status{member="a",status="offline"}': '1x9 0x2 1x6 0x20' }, [
+      ...Array.from({ length: 24 }, (_, minute): Expectation => [minute + 1, 'MemberOffline', ['absent="a"']]),
+      [25, 'MemberOffline', []],
+      [9, 'MemberInMaintenance', []],
+      [24, 'MemberInMaintenance', ['absent="a"']],
+      [32, 'MemberInMaintenance', ['absent="a"']],
+      [34, 'MemberInMaintenance', []],
+    ]));
+
   test('a removed power supply fires again after a long acceptance', () =>
     expectFiring(
       'bmc',
