@@ -28,6 +28,10 @@ describeLab(['frr', 'frr103'], () => {
     await rackwatch.scrapeUntil(`${name} exchanges routes`, (page) =>
       ['received', 'advertised'].every((direction) => countSessions(page, direction) === 2),
     );
+    // Only routes that rackwatch has seen in the kernel can be lost, and it reads them once a minute.
+    const hasInstalled = (page: Page) =>
+      page.find('frr_route_fib_count', { afi: 'ipv4', route_type: 'ebgp' }).some(({ value }) => value > 0);
+    await rackwatch.scrapeUntil(`${name} has installed routes`, hasInstalled, 120_000);
     return rackwatch;
   }
 
@@ -67,7 +71,7 @@ describeLab(['frr', 'frr103'], () => {
     ['r3', ['no ip prefix-list OWN seq 5'], 'BgpTransitWithoutRoutes', `prefix.${OWN}.advertised`],
   ] as const;
 
-  test.concurrent.each(cases)('%s after %j', { timeout: TEST_MS }, async (router, lines, check, thing) => {
+  test.concurrent.each(cases)('%s after %j', { timeout: TEST_MS + 120_000 }, async (router, lines, check, thing) => {
     const rackwatch = await watch(router);
     await configure(router, ...lines);
     const { incidents } = await rackwatch.verdictUntil('broken', check, TEST_MS - 60_000);
