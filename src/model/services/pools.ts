@@ -40,6 +40,11 @@ export const countDegraded = (pool: CephPoolFacts): number =>
 
 export const withData = (osds: readonly OsdUnit[]): readonly OsdUnit[] => osds.filter(({ osd }) => takesData(osd));
 
+const isClassUnknown = ({ deviceClass, rule }: CephPoolFacts): boolean =>
+  deviceClass === undefined && rule === undefined;
+
+const byClass = (units: readonly OsdUnit[]) => [...groupBy(units, ({ osd }) => osd.deviceClass).values()];
+
 export const listPools = ({ facts }: Survey, osds: readonly OsdUnit[]): readonly PoolService[] =>
   facts
     .of(cephFacts)
@@ -99,15 +104,11 @@ function groupOsds(units: readonly OsdUnit[], domain = 'host'): readonly (readon
 /**
  * For a pool of an unknown class: of the classes with enough hosts for all copies, that with the fewest working ones.
  */
-function groupsOfWeakestClass(
-  { deviceClass, failureDomain, rule }: CephPoolFacts,
-  size: number,
-  units: readonly OsdUnit[],
-) {
-  if (deviceClass !== undefined || rule !== undefined) return undefined;
+function groupsOfWeakestClass(pool: CephPoolFacts, size: number, units: readonly OsdUnit[]) {
+  if (!isClassUnknown(pool)) return undefined;
   const countWorking = (groups: readonly (readonly OsdUnit[])[]) => groups.filter(({ length }) => length > 0).length;
-  return [...groupBy(units, ({ osd }) => osd.deviceClass).values()]
-    .map((osds) => groupOsds(osds, failureDomain))
+  return byClass(units)
+    .map((osds) => groupOsds(osds, pool.failureDomain))
     .filter(({ length }) => length >= size)
     .sort((a, b) => countWorking(a) - countWorking(b))[0];
 }
@@ -134,7 +135,12 @@ function countCopies(pool: CephPoolFacts, size: number, units: readonly OsdUnit[
     const { copiesOn, placed } = isWorst ? worst : best;
     const stopped = withData(down);
     const complete = placed - (isRecovering(down) ? 1 : 0);
-    if (how === 'fails') return Math.max(0, complete - copiesOn([...stopped, ...withData(lost)]));
+    if (how === 'fails') {
+      const gone = [...stopped, ...withData(lost)];
+      // A rule that ignores both hosts and classes is too unusual to withhold the metrics for.
+      const sets = failureDomain === undefined && isClassUnknown(pool) ? byClass(gone) : [gone];
+      return Math.max(0, complete - Math.max(best.copiesOn(gone), ...sets.map(copiesOn)));
+    }
     // An OSD that moves is only away for a moment. That is acceptable while no other copy is missing.
     const away = isDegraded || stopped.length > 0 ? [...new Set([...lost, ...moving])] : lost;
     // A remapped placement group need not follow its rule, and can have a copy on each OSD of a host.
@@ -147,6 +153,5 @@ function countCopies(pool: CephPoolFacts, size: number, units: readonly OsdUnit[
 
 /** If the rule of a degraded pool is unknown, it may be limited to any device class. */
 function possibleOsds(pool: CephPoolFacts, units: readonly OsdUnit[]): readonly (readonly OsdUnit[])[] {
-  const isClassUnknown = pool.deviceClass === undefined && pool.rule === undefined && countDegraded(pool) > 0;
-  return isClassUnknown ? [...groupBy(units, ({ osd }) => osd.deviceClass).values()] : [units];
+  return isClassUnknown(pool) && countDegraded(pool) > 0 ? byClass(units) : [units];
 }

@@ -228,6 +228,12 @@ test.each([
   ],
   ['not a class with fewer hosts than copies', [...hosts('abc'), ...hosts('a', 'ssd')], pool({}), [3, 3, 2, 1]],
   ['the same while one is down', [...hosts('ab'), osd('c', 'hdd', false), osd('a', '')], pool({}), [2, 3, 2, 0]],
+  [
+    'one OSD per class and host, in an unknown domain',
+    [...hosts('abc'), ...hosts('abc', 'ssd')],
+    pool({ failureDomain: undefined }),
+    [3, 3, 2, 1],
+  ],
   ['copies on two classes', [...hosts('ab'), ...hosts('c', 'ssd')], pool({}), [3, 3, 2, 1]],
   [
     'a rule for all classes',
