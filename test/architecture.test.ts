@@ -81,7 +81,8 @@ const layers: Readonly<Record<string, readonly string[] | 'all earlier'>> = {
   checks: ['engine', 'config', FACTS, 'model'],
   rules: ['checks'],
   usage: ['engine', FACTS, 'model'],
-  verdict: ['engine', 'config', FACTS, 'model', 'insights', 'checks', 'usage'],
+  archive: [],
+  verdict: ['engine', 'config', FACTS, 'model', 'insights', 'checks', 'usage', 'archive'],
   telemetry: ['version.ts', 'engine', 'insights', 'checks', 'verdict'],
   'app.ts': ['engine', 'config', 'model', 'insights', 'checks', 'verdict', 'telemetry'],
   ui: [
