@@ -115,7 +115,9 @@ async function measureCommands(keyring) {
  */
 function measureCeph(folder) {
   const commands = join(folder, 'commands');
-  const lines = Object.values(readCommands).map(({ detail = '', prefix }) => `${prefix} ${detail} --format json`);
+  const lines = Object.values(readCommands).map(
+    ({ args = {}, prefix }) => `${prefix} ${Object.values(args).join(' ')} --format json`,
+  );
   writeFileSync(commands, `${lines.join('\n')}\n`);
   const script = 'ceph -c "$0" <"$1" >/dev/null 2>&1; times';
   const costs = Array.from({ length: PEER_ROUNDS }, () => {
@@ -134,7 +136,7 @@ async function measureHeap(count) {
     Object.entries(answers).map(([command, answer]) => [command, JSON.stringify(grow(answer, count))]),
   );
   const run = async (name) => {
-    const { detail, prefix } = readCommands[name];
+    const { args: { detail } = {}, prefix } = readCommands[name];
     return JSON.parse(texts.get(detail ? `${prefix} ${detail}` : prefix) ?? '{}');
   };
   const client = { run, switchMonitor: () => undefined };

@@ -1,4 +1,5 @@
 import type { FactsView } from '../../engine/insight.ts';
+import { cephFacts } from '../../sources/ceph/facts.ts';
 import { frrFacts } from '../../sources/frr/facts.ts';
 import { lxdFacts } from '../../sources/lxd/facts.ts';
 import { isRunning } from '../cluster-view.ts';
@@ -48,3 +49,6 @@ export function routingNotVerified(facts: FactsView): readonly NotVerified[] {
     },
   ];
 }
+
+export const cephNotVerified = (facts: FactsView): readonly NotVerified[] =>
+  currentList(facts, cephFacts, 'refusedCommands').map((refusal) => ({ source: 'ceph', ...refusal }));

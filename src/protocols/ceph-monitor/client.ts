@@ -3,6 +3,7 @@ import { SourceError } from '../../engine/errors.ts';
 import { parseJson } from '../json.ts';
 import { withTimeout } from '../with-timeout.ts';
 import type { Identity } from './cephx.ts';
+import type { CommandArguments } from './commands.ts';
 import { encodeCommand, type ReadCommandName, readCommands } from './commands.ts';
 import { FrameStream } from './frame-stream.ts';
 import type { Mode } from './handshake.ts';
@@ -65,10 +66,10 @@ export class MonitorClient {
    * @throws SourceError `forbidden` if the key does not allow the command, `timeout`, `unavailable`, `protocol`, or the
    * error of `connect`
    */
-  async run(name: ReadCommandName, signal: AbortSignal): Promise<unknown> {
+  async run(name: ReadCommandName, signal: AbortSignal, args?: CommandArguments): Promise<unknown> {
     const { prefix } = readCommands[name];
     const { session } = await this.connect(signal);
-    const command = encodeCommand(readCommands[name]);
+    const command = encodeCommand(readCommands[name], args);
     if (session.isStuck(command)) throw new SourceError('timeout', 'no manager has answered the previous request yet');
     const { code, status, output } = await session.run(command, signal);
     if (code === EACCES) throw new SourceError('forbidden', `the key does not allow "${prefix}"`);

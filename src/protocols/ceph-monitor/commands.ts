@@ -5,6 +5,8 @@ import { decodeOsdMap } from './answers/osd-map.ts';
 import { decodeClocks, decodeQuorum } from './answers/quorum.ts';
 import * as usage from './answers/usage.ts';
 
+export type CommandArguments = Readonly<Record<string, string | number>>;
+
 /**
  * A read-only command. The list of commands is fixed, so neither the configuration nor HTTP requests can send
  * other commands to a monitor.
@@ -13,7 +15,9 @@ import * as usage from './answers/usage.ts';
 export interface ReadCommand {
   /** Name of the command, as in the capability `mon 'allow command "…"'`. */
   readonly prefix: string;
-  readonly detail?: 'detail';
+  readonly args?: CommandArguments;
+  /** Keys of earlier releases do not allow the command. This data is then not verified, which is no failure. */
+  readonly optional?: { readonly subject: string; readonly alerts: readonly string[] };
   /** The monitor forwards the command to the active manager, and does not answer while no manager is active. */
   readonly manager?: true;
   /** The answer is large and rarely changes, so it is cached. */
@@ -23,10 +27,10 @@ export interface ReadCommand {
 
 export const readCommands = {
   status: { prefix: 'status', decode: usage.decodePgStates },
-  health: { prefix: 'health', detail: 'detail', decode: decodeHealth },
+  health: { prefix: 'health', args: { detail: 'detail' }, decode: decodeHealth },
   quorum: { prefix: 'quorum_status', decode: decodeQuorum },
   clocks: { prefix: 'time-sync-status', decode: decodeClocks },
-  capacity: { prefix: 'df', detail: 'detail', decode: usage.decodeCapacity },
+  capacity: { prefix: 'df', args: { detail: 'detail' }, decode: usage.decodeCapacity },
   osdMap: { prefix: 'osd dump', decode: decodeOsdMap },
   crushMap: { prefix: 'osd crush dump', decode: decodeCrushMap },
   managers: { prefix: 'mgr stat', decode: decodeManagers },
@@ -45,8 +49,8 @@ export const readCommands = {
 
 export type ReadCommandName = keyof typeof readCommands;
 
-export const encodeCommand = ({ prefix, detail }: ReadCommand): string =>
-  JSON.stringify({ prefix, ...(detail ? { detail } : {}), format: 'json' });
+export const encodeCommand = ({ prefix, args }: ReadCommand, more?: CommandArguments): string =>
+  JSON.stringify({ prefix, ...args, ...more, format: 'json' });
 
 /** Minimum `mon` capabilities for these commands, in the format of `ceph auth`. */
 export const requiredCapabilities: string = Object.values(readCommands)

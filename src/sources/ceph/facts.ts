@@ -75,6 +75,13 @@ export interface CephFacts {
   readonly images: readonly (RbdImage & { readonly volume: LxdVolume | undefined })[];
   /** Data that the cluster does not report because of its settings. */
   readonly unreported: readonly UnreportedValue[];
+  /** Optional commands that the key does not allow. */
+  readonly refusedCommands: readonly {
+    readonly subject: string;
+    readonly reason: string;
+    readonly remedy: string;
+    readonly alerts: readonly string[];
+  }[];
 }
 
 /** An active health check. `summary` and `details` are only known if `monitor_keyring` is set. */

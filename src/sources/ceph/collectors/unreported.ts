@@ -1,5 +1,6 @@
 import type { Cluster } from '../../../protocols/ceph/manager/cluster.ts';
-import { requiredCapabilities } from '../../../protocols/ceph-monitor/commands.ts';
+import type { ReadCommand } from '../../../protocols/ceph-monitor/commands.ts';
+import { readCommands, requiredCapabilities } from '../../../protocols/ceph-monitor/commands.ts';
 import type { Reading } from '../client.ts';
 import type { CephSettings } from '../config.ts';
 import type { UnreportedValue } from '../facts.ts';
@@ -74,6 +75,12 @@ const optionalData: readonly OptionalData[] = [
   },
 ];
 
+/** A session keeps the capabilities of its login, hence the restart. */
+function describeRefusal({ optional, prefix }: ReadCommand, { monitor_user: user }: CephSettings) {
+  const remedy = `run this, and restart rackwatch: ceph auth caps ${user} mon '${requiredCapabilities}'`;
+  return optional ? [{ ...optional, reason: `the key does not allow "${prefix}"`, remedy }] : [];
+}
+
 export const unreported: CephCollector = {
   name: 'gaps',
   provesReachable: false,
@@ -86,6 +93,8 @@ export const unreported: CephCollector = {
     if (!clusterMetrics) return { unreported: [] };
     const missing = optionalData.filter(({ isUnreported }) => isUnreported(clusterMetrics.cluster, reading));
     return {
+      refusedCommands:
+        reading.receivedMonitorData?.refused.flatMap((name) => describeRefusal(readCommands[name], config)) ?? [],
       unreported: missing.map(({ metrics, remedy, subject, what }) => ({
         subject,
         what,

@@ -1,5 +1,5 @@
 import type { Clock } from '../../../engine/clock.ts';
-import { SourceError } from '../../../engine/errors.ts';
+import { codeOf, SourceError } from '../../../engine/errors.ts';
 import { formatAddress, v2AddressesOf } from '../../../protocols/ceph/monitor/address.ts';
 import type { Monitor } from '../../../protocols/ceph/monitor/probe.ts';
 import { MonitorClient } from '../../../protocols/ceph-monitor/client.ts';
@@ -16,6 +16,8 @@ export interface MonitorData {
   readonly answers: Answers;
   /** Errors of the commands that failed. */
   readonly failures: ReadonlyMap<ReadCommandName, unknown>;
+  /** Optional commands that the key does not allow. */
+  readonly refused: readonly ReadCommandName[];
 }
 
 const MAX_ANSWER_BYTES = 64 * 1024 * 1024;
@@ -26,6 +28,8 @@ const IDLE_TIMEOUT_MS = 30_000;
 const HEDGE_MS = 500;
 /** Cache time for the responses of commands that are marked `stable`. */
 const STABLE_CACHE_MS = 60_000;
+/** The monitors write each refusal to their audit log. */
+const REFUSAL_CACHE_MS = 600_000;
 /** Command timeouts as fractions of the cycle's timeout, so that a hanging manager does not delay the cycle. */
 const MONITOR_TIMEOUT_SHARE = 0.6;
 const MANAGER_TIMEOUT_SHARE = 0.4;
@@ -66,6 +70,7 @@ export class MonitorReader {
   readonly #timeoutMs: number;
   readonly #now: () => number;
   readonly #stableAnswers = new Map<ReadCommandName, { readonly atMs: number; readonly answer: unknown }>();
+  readonly #refusedAtMs = new Map<ReadCommandName, number>();
 
   /** @param timeoutMs timeout of a cycle */
   constructor(client: MonitorClient, timeoutMs: number, now: () => number) {
@@ -82,17 +87,21 @@ export class MonitorReader {
     const failures = new Map<ReadCommandName, unknown>();
     await Promise.all(
       (Object.keys(readCommands) as ReadCommandName[]).map(async (name) => {
+        if (this.#now() - (this.#refusedAtMs.get(name) ?? Number.NEGATIVE_INFINITY) < REFUSAL_CACHE_MS) return;
         try {
           answers[name] = await this.#run(name, 'manager' in readCommands[name] ? managerSignal : monitorSignal);
+          this.#refusedAtMs.delete(name);
         } catch (error) {
-          failures.set(name, error);
+          if ('optional' in readCommands[name] && codeOf(error) === 'forbidden')
+            this.#refusedAtMs.set(name, this.#now());
+          else failures.set(name, error);
         }
       }),
     );
     const { quorum } = answers as Answers;
     // The connected monitor sees no majority, but the others may have a quorum without it.
     if (quorum && quorum.members.length <= quorum.mons.length / 2) this.#client.switchMonitor('not in a quorum');
-    return { answers, failures };
+    return { answers, failures, refused: [...this.#refusedAtMs.keys()] };
   }
 
   close(): Promise<void> {
