@@ -335,8 +335,8 @@ groups:
         annotations:
           summary: There are no more {{ $labels.name }}
           description: >-
-            The session with the provider is up, but no longer carries routes in this direction. vtysh -c 'show bgp summary'
-            shows the numbers of prefixes. Check the route-maps and prefix lists of the session.
+            The session with the provider is up, but has lost some or all routes in this direction. vtysh -c 'show bgp
+            summary' shows the numbers of prefixes. Check the route-maps and prefix lists of the session.
           runbook_url: /runbooks/BgpRoutesGone.md
           dashboard_url: /d/rackwatch-routing
           dashboard_panel: "59633" # Faults
@@ -354,6 +354,22 @@ groups:
             The router receives routes by BGP, but its kernel has none of them. It still attracts traffic, and drops it.
             Compare vtysh -c 'show bgp summary' with vtysh -c 'show ip route summary', and read the log of zebra.
           runbook_url: /runbooks/BgpRoutesNotInstalled.md
+          dashboard_url: /d/rackwatch-routing
+          dashboard_panel: "59633" # Faults
+          verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+
+      - alert: RouterNotForwarding
+        expr: rackwatch_scrapes:frr_finding{check="RouterNotForwarding"} == 1
+        for: 2m # a router that starts may enable forwarding after its sessions
+        keep_firing_for: 5m
+        labels: { severity: critical, component: frr }
+        annotations:
+          summary: Forwarding is off for {{ $labels.name }}
+          description: >-
+            The router attracts traffic with its routes or its virtual address, and its kernel drops it. Run vtysh -c 'show ip
+            forwarding' -c 'show ipv6 forwarding' there, then check frr.conf and the settings of sysctl.
+          runbook_url: /runbooks/RouterNotForwarding.md
           dashboard_url: /d/rackwatch-routing
           dashboard_panel: "59633" # Faults
           verdict: *verdict

@@ -888,3 +888,19 @@ groups:
           dashboard_panel: "12045" # Busiest links
           verdict: *verdict
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+
+      - alert: ForwardTargetMissing
+        expr: rackwatch_scrapes:lxd_finding{check="ForwardTargetMissing"} == 1
+        for: 7m # the addresses of an instance are read every five minutes
+        keep_firing_for: 5m
+        labels: { severity: warning, component: network }
+        annotations:
+          summary: The {{ $labels.name }} has a target that no instance has
+          description: >-
+            Connections to this target fail. Its instance has got another address, or was deleted. Compare lxc (or incus) list
+            with the forward or load balancer, correct the target, and give the instance a fixed address.
+          runbook_url: /runbooks/ForwardTargetMissing.md
+          dashboard_url: /d/rackwatch-instances
+          dashboard_panel: "59633" # Faults
+          verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'

@@ -86,3 +86,24 @@ tests:
       - expr: *BgpRoutesNotInstalled
         eval_time: 35m # in maintenance
         exp_samples: [{ value: 1, labels: '{check="BgpRoutesNotInstalled", member="abydos", thing="t.1", name="THING", severity="critical", component="frr"}' }]
+
+  - name: RouterNotForwarding
+    interval: 1m
+    input_series:
+      - series: 'rackwatch_finding{check="RouterNotForwarding",part="routing",member="abydos",thing="t.1",name="THING",state="degraded"}'
+        values: '_x10 1x3 _x15 1x7'
+      - series: 'rackwatch_member_maintenance{member="abydos"}'
+        values: '0x28 1x7'
+    promql_expr_test:
+      - expr: &RouterNotForwarding sum without (alertname, alertstate) (ALERTS{alertname="RouterNotForwarding", alertstate="firing"})
+        eval_time: 9m # silent
+        exp_samples: []
+      - expr: *RouterNotForwarding
+        eval_time: 13m # fires
+        exp_samples: [{ value: 1, labels: '{check="RouterNotForwarding", member="abydos", thing="t.1", name="THING", severity="critical", component="frr"}' }]
+      - expr: *RouterNotForwarding
+        eval_time: 26m # recovers
+        exp_samples: []
+      - expr: *RouterNotForwarding
+        eval_time: 33m # in maintenance
+        exp_samples: [{ value: 1, labels: '{check="RouterNotForwarding", member="abydos", thing="t.1", name="THING", severity="critical", component="frr"}' }]

@@ -65,3 +65,24 @@ tests:
       - expr: *InstanceMemoryExhausted
         eval_time: 39m # in maintenance
         exp_samples: [{ value: 1, labels: '{check="InstanceMemoryExhausted", member="abydos", thing="t.1", name="THING", severity="warning", component="instances"}' }]
+
+  - name: ForwardTargetMissing
+    interval: 1m
+    input_series:
+      - series: 'rackwatch_finding{check="ForwardTargetMissing",part="services",member="abydos",thing="t.1",name="THING",state="degraded"}'
+        values: '_x10 1x8 _x15 1x12'
+      - series: 'rackwatch_member_maintenance{member="abydos"}'
+        values: '0x33 1x12'
+    promql_expr_test:
+      - expr: &ForwardTargetMissing sum without (alertname, alertstate) (ALERTS{alertname="ForwardTargetMissing", alertstate="firing"})
+        eval_time: 9m # silent
+        exp_samples: []
+      - expr: *ForwardTargetMissing
+        eval_time: 18m # fires
+        exp_samples: [{ value: 1, labels: '{check="ForwardTargetMissing", member="abydos", thing="t.1", name="THING", severity="warning", component="network"}' }]
+      - expr: *ForwardTargetMissing
+        eval_time: 31m # recovers
+        exp_samples: []
+      - expr: *ForwardTargetMissing
+        eval_time: 43m # in maintenance
+        exp_samples: [{ value: 1, labels: '{check="ForwardTargetMissing", member="abydos", thing="t.1", name="THING", severity="warning", component="network"}' }]

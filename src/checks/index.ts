@@ -47,6 +47,7 @@ import { vrrpFaults } from './routing/vrrp.ts';
 import { dnsServerFaults } from './services/dns-servers.ts';
 import { dnsZoneFaults } from './services/dns-zones.ts';
 import { dnssecFaults } from './services/dnssec.ts';
+import { forwardFaults } from './services/forwards.ts';
 import { haproxyFaults } from './services/haproxy.ts';
 import { haproxyBackendFaults } from './services/haproxy-backends.ts';
 import { nsdFaults } from './services/nsd.ts';
@@ -126,6 +127,7 @@ export const faults: readonly FaultDefinition[] = [
   ...haproxyFaults,
   ...haproxyBackendFaults,
   ...ovnBalancerFaults,
+  ...forwardFaults,
   ...expectationFaults,
   ...scrapeFaults,
   ...processFaults,

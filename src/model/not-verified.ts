@@ -1,15 +1,24 @@
-import type { FactsView } from '../engine/insight.ts';
+import type { FactsView, HasSeen } from '../engine/insight.ts';
 import { hostsNotVerified } from './not-verified/hosts.ts';
 import type { NotVerified } from './not-verified/item.ts';
 import { ovnNotVerified } from './not-verified/ovn.ts';
-import { cephNotVerified, instancesNotVerified, routingNotVerified } from './not-verified/sources.ts';
+import {
+  cephNotVerified,
+  instancesNotVerified,
+  routersNotVerified,
+  routingNotVerified,
+  targetsNotVerified,
+} from './not-verified/sources.ts';
 
-const listers: readonly ((facts: FactsView) => readonly NotVerified[])[] = [
+const listers: readonly ((facts: FactsView, hasSeen: HasSeen) => readonly NotVerified[])[] = [
   hostsNotVerified,
   instancesNotVerified,
   cephNotVerified,
   ovnNotVerified,
   routingNotVerified,
+  routersNotVerified,
+  targetsNotVerified,
 ];
 
-export const listNotVerified = (facts: FactsView): readonly NotVerified[] => listers.flatMap((list) => list(facts));
+export const listNotVerified = (facts: FactsView, hasSeen: HasSeen = () => false): readonly NotVerified[] =>
+  listers.flatMap((list) => list(facts, hasSeen));

@@ -79,6 +79,8 @@ export type ThingKind =
   | 'tunnel'
   /** A virtual address of a load balancer. */
   | 'balanced'
+  /** A forward or load balancer of a network. */
+  | 'listener'
   | 'router'
   | 'daemon'
   | 'session'

@@ -8,10 +8,10 @@ import { listUnreported } from '../model/unreported.ts';
 export type NotVerifiedItem = Omit<NotVerified, 'alerts'>;
 
 /** What cannot be checked on this release, with these rights, or with these settings of the monitored system. */
-export function listAllNotVerified({ facts, targets }: CheckInput): readonly NotVerifiedItem[] {
+export function listAllNotVerified({ facts, hasSeen, targets }: CheckInput): readonly NotVerifiedItem[] {
   const refusing = targets.filter(({ refused, up }) => up && refused.length > 0);
   return [
-    ...listNotVerified(facts),
+    ...listNotVerified(facts, hasSeen),
     ...[...groupBy(refusing, ({ source }) => source)].map(([source, group]) => {
       const collectors = [...new Set(group.flatMap(({ refused }) => refused))];
       return {

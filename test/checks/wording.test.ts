@@ -51,6 +51,7 @@ test('the daemons of OVN without a control socket are listed as not verified', (
     databases: ['northbound', 'southbound'].map((db) => ({ db, servers: [] })),
   });
   expect(verdictOf(observed).notVerified.map(({ subject }) => subject)).toEqual([
+    'the tunnels between a, b',
     'whether an ovn-northd runs while no network changes',
     'whether ovn-controller hangs on a, b',
   ]);

@@ -112,6 +112,7 @@ const metricsByAlert = {
   OvnChassisStale: 'ovn_chassis_stale',
   OvnNextHopDown: 'ovn_bfd_state',
   OvnGatewayUnbound: 'ovn_gateway_active rackwatch_network_egress',
+  RouterNotForwarding: 'frr_forwarding_enabled',
   FrrRouterSilent: 'frr_status_up',
   BgpSessionDown: 'frr_bgp_peer_negotiated frr_bgp_peer_session_state',
   BgpPolicyMissing: 'frr_bgp_peer_policy_missing',

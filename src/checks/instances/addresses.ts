@@ -12,7 +12,7 @@ import { template } from '../template.ts';
 import { familyTitle } from '../units.ts';
 
 /** A state that was read before DHCP had answered is cached for five minutes. */
-const ADDRESS_DELAY_SECONDS = 360;
+export const ADDRESS_DELAY_SECONDS = 360;
 
 const instanceAddressLost = defineFault({
   name: 'InstanceAddressLost',

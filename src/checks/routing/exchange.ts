@@ -1,8 +1,6 @@
 import { groupBy } from '../../engine/list-at.ts';
 import {
-  ADVERTISED_PREFIX,
   DEFAULT_ROUTE,
-  familyOf,
   hasDefaultRoute,
   INSTALLED_ROUTES,
   needsInstalledRoutes,
@@ -11,25 +9,35 @@ import {
   sessionRoutesName,
 } from '../../model/inventories/connectivity-things.ts';
 import { families } from '../../model/routes/announcements.ts';
-import type { Thing } from '../../model/things.ts';
+import { droppedFamilies } from '../../model/routes/forwarding.ts';
+import { familyOf } from '../../model/routes/prefix.ts';
 import { partOf, thingId, thingOf } from '../../model/things.ts';
 import { sessionThing } from '../../model/things-of-facts.ts';
-import { type Direction, defaultRoutes, directions, frrFacts } from '../../sources/frr/facts.ts';
+import { defaultRoutes, directions, frrFacts } from '../../sources/frr/facts.ts';
 import { allOf, type CheckInput, forEachTarget } from '../check.ts';
 import { defineFault, type FaultDefinition } from '../definition.ts';
-import { enumerate, type Fault } from '../finding.ts';
+import type { Fault } from '../finding.ts';
 import { fromFindings } from '../recordings.ts';
 import { ifItLasts } from '../settling.ts';
 import { template } from '../template.ts';
 import { familyTitle } from '../units.ts';
 import { titleOf } from './sessions.ts';
+import { findPartlyWithdrawn, findWithdrawnPrefixes, listWithdrawals, outageThing } from './withdrawn-prefixes.ts';
 
 /** A new session gets its routes within seconds, and the kernel's table is read once a minute. */
 const whenConverged = ifItLasts(120);
 
 /** Each working session with a provider, once per address family and direction. */
-function listExchanges({ facts, missing }: CheckInput) {
-  const lost = new Set(missing.map(({ kind, name, target }) => `${target} ${kind} ${name}`));
+function listExchanges(input: CheckInput) {
+  const { facts, missing } = input;
+  const withdrawn = new Set(
+    listWithdrawals(input).flatMap(({ formerReceivers, prefix, router }) =>
+      formerReceivers.map((peer) => `${router} ${sessionRoutesName(peer, familyOf(prefix))}`),
+    ),
+  );
+  // A session that has carried prefixes of LXD may be empty if none of its prefixes is needed.
+  const unintended = missing.filter(({ name, of, target }) => of?.name !== 'lxd' || withdrawn.has(`${target} ${name}`));
+  const lost = new Set(unintended.map(({ kind, name, target }) => `${target} ${kind} ${name}`));
   const sessions = facts
     .of(frrFacts)
     .flatMap(({ facts: { peers = [] }, target: router, up }) =>
@@ -52,29 +60,28 @@ function listExchanges({ facts, missing }: CheckInput) {
   );
 }
 
-const outageThing = (vrf: string, direction: Direction, family: string): Thing =>
-  thingOf('route', 'providers', vrf, direction, family);
+const findEmptySessions = (input: CheckInput): readonly Fault[] =>
+  listExchanges(input)
+    .filter(({ isLost }) => isLost)
+    .map(({ direction, family, peer, router, thing }) => {
+      const routes = `${familyTitle(family)} routes`;
+      const change = direction === 'received' ? `receives ${routes} from` : `advertises ${routes} to`;
+      return {
+        state: 'degraded',
+        thing,
+        name: `${routes} ${direction} by ${router} with ${titleOf(peer)}`,
+        text: `${router} no longer ${change} ${titleOf(peer)}`,
+        plural: `sessions with providers have no ${direction} routes`,
+        possibleCauses: [sessionThing(router, peer).id, outageThing(peer.vrf, direction, family).id],
+      };
+    });
 
 const bgpRoutesGone = defineFault({
   name: 'BgpRoutesGone',
   settles: [whenConverged],
   check: {
     part: 'routing',
-    find: (input) =>
-      listExchanges(input)
-        .filter(({ isLost }) => isLost)
-        .map(({ direction, family, peer, router, thing }) => {
-          const routes = `${familyTitle(family)} routes`;
-          const change = direction === 'received' ? `receives ${routes} from` : `advertises ${routes} to`;
-          return {
-            state: 'degraded',
-            thing,
-            name: `${routes} ${direction} by ${router} with ${titleOf(peer)}`,
-            text: `${router} no longer ${change} ${titleOf(peer)}`,
-            plural: `sessions with providers have no ${direction} routes`,
-            possibleCauses: [sessionThing(router, peer).id, outageThing(peer.vrf, direction, family).id],
-          };
-        }),
+    find: allOf(findEmptySessions, findPartlyWithdrawn),
   },
   alert: {
     file: 'frr',
@@ -84,8 +91,8 @@ const bgpRoutesGone = defineFault({
     for: ['10m', 'an operator may be draining the router'],
     summary: 'There are no more {{ $labels.name }}',
     description: template`
-      The session with the provider is up, but no longer carries routes in this direction. vtysh -c 'show bgp summary'
-      shows the numbers of prefixes. Check the route-maps and prefix lists of the session.
+      The session with the provider is up, but has lost some or all routes in this direction. vtysh -c 'show bgp
+      summary' shows the numbers of prefixes. Check the route-maps and prefix lists of the session.
     `,
     dashboard: ['rackwatch-routing', 'Faults'],
   },
@@ -114,29 +121,6 @@ function findEmptyDirections(input: CheckInput): readonly Fault[] {
       },
     ];
   });
-}
-
-/** Reports a prefix of the key `prefixes` that a router has advertised to a provider, and none advertises now. */
-function findWithdrawnPrefixes({ facts, missing }: CheckInput): readonly Fault[] {
-  const routers = facts.of(frrFacts).filter(({ up }) => up);
-  const isAdvertised = (prefix: string) =>
-    routers.some(({ facts: { advertisedTo, peers = [] } }) =>
-      peers.some(({ name, role }) => role === 'transit' && advertisedTo?.get(prefix)?.includes(name)),
-    );
-  const lost = missing.filter(
-    ({ kind, target }) => kind === ADVERTISED_PREFIX && routers.some((router) => router.target === target),
-  );
-  return [...groupBy(lost, ({ name }) => name)]
-    .filter(([prefix]) => !isAdvertised(prefix))
-    .map(([prefix, things]) => ({
-      state: 'broken',
-      thing: thingOf('prefix', prefix, 'advertised'),
-      name: `routes to ${prefix} are advertised`,
-      text: `${prefix} is no longer advertised to any provider`,
-      plural: 'prefixes are no longer advertised to any provider',
-      details: [`${enumerate(things.map(({ target }) => target))} advertised it before.`],
-      possibleCauses: [outageThing('default', 'advertised', familyOf(prefix)).id],
-    }));
 }
 
 /** Reports a default route that a provider has sent, and none sends now, although other routes still arrive. */
@@ -219,8 +203,38 @@ const bgpRoutesNotInstalled = defineFault({
   },
 });
 
+const routerNotForwarding = defineFault({
+  name: 'RouterNotForwarding',
+  check: {
+    part: 'routing',
+    find: forEachTarget(frrFacts, (facts, { hasSeen, target: router }) =>
+      droppedFamilies(facts, router, hasSeen).map(({ afi, text }) => ({
+        state: 'broken',
+        thing: thingOf('router', router, 'forwarding', afi),
+        name: `${familyTitle(afi)} on ${router}`,
+        text: `${router} routes ${familyTitle(afi)}, but does not forward it`,
+        details: [text],
+      })),
+    ),
+  },
+  alert: {
+    file: 'frr',
+    component: 'frr',
+    severity: 'critical',
+    expr: fromFindings,
+    for: ['2m', 'a router that starts may enable forwarding after its sessions'],
+    summary: 'Forwarding is off for {{ $labels.name }}',
+    description: template`
+      The router attracts traffic with its routes or its virtual address, and its kernel drops it. Run vtysh -c 'show ip
+      forwarding' -c 'show ipv6 forwarding' there, then check frr.conf and the settings of sysctl.
+    `,
+    dashboard: ['rackwatch-routing', 'Faults'],
+  },
+});
+
 export const exchangeFaults: readonly FaultDefinition[] = [
   bgpTransitWithoutRoutes,
   bgpRoutesGone,
   bgpRoutesNotInstalled,
+  routerNotForwarding,
 ];

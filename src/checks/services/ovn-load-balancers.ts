@@ -2,6 +2,7 @@ import type { FactsView } from '../../engine/insight.ts';
 import { isRunning } from '../../model/cluster-view.ts';
 import { instancesByUuid } from '../../model/index-of-instances.ts';
 import { networkTitle } from '../../model/index-of-networks.ts';
+import { listListeners } from '../../model/listeners.ts';
 import type { Thing } from '../../model/things.ts';
 import { thingOf } from '../../model/things.ts';
 import type { InstanceFacts } from '../../sources/lxd/facts.ts';
@@ -17,6 +18,26 @@ const hasNoOnlineBackend = ({ online }: VirtualServiceFacts): boolean => online 
 
 const virtualServiceThing = ({ protocol, vip }: VirtualServiceFacts): Thing =>
   thingOf('balanced', `${vip}/${protocol}`);
+
+/** The load balancers of the network for which no instance has the address of any of these backends. */
+const listenersWithStaleTarget = (
+  facts: FactsView,
+  ovnNetwork: string,
+  backends: readonly string[],
+): readonly string[] =>
+  listListeners(facts)
+    .filter(
+      ({ kind, network }) =>
+        kind === 'load balancer' && `${network.project}/${network.name}` === networkTitle(facts, ovnNetwork),
+    )
+    .filter(({ targets }) =>
+      backends.every((backend) =>
+        targets.some(
+          ({ address, instances }) => instances.length === 0 && address === backend.replace(/^\[|\]?:\d+$/g, ''),
+        ),
+      ),
+    )
+    .map(({ thing }) => thing.id);
 
 const ovnLoadBalancerDown = defineFault({
   name: 'OvnLoadBalancerDown',
@@ -37,6 +58,7 @@ const ovnLoadBalancerDown = defineFault({
           text: `no backend of ${vip}/${protocol} answers its health check`,
           // Stopped instances explain the outage only if the instances of all backends are stopped.
           dependsOn: stopped.length < backends.length ? [] : stopped.flatMap(dependenciesOf),
+          possibleCauses: listenersWithStaleTarget(facts, network, backends),
         };
       }),
     ),
@@ -100,7 +122,8 @@ const ovnBackendDown = defineFault({
           possibleCauses: (ovn.virtualServices ?? [])
             .filter(hasNoOnlineBackend)
             .filter(usesBackend)
-            .map((service) => virtualServiceThing(service).id),
+            .map((service) => virtualServiceThing(service).id)
+            .concat(listenersWithStaleTarget(facts, network, [backend])),
         };
       }),
     ),

@@ -1,4 +1,4 @@
-import { describeNeighbor, describePrefix, describeTable, summarizeBgp } from './bgp-answers.ts';
+import { describeAdvertised, describeNeighbor, describePrefix, describeTable, summarizeBgp } from './bgp-answers.ts';
 import type { DemoRouter, Family, RoutingModel } from './model.ts';
 
 const VERSION_TEXT = 'FRRouting 8.4.4 (demo) on Linux(6.1.0).\nCopyright 1996-2005 Kunihiro Ishiguro, et al.\n';
@@ -26,6 +26,8 @@ export function answer(model: RoutingModel, router: DemoRouter, command: string)
   if (command === 'show version') return [VERSION_TEXT, 0];
   if (command === 'show watchfrr') return [describeDaemons(model, router), 0];
   if (command === 'show vrf') return ['', 0];
+  if (command === 'show ip forwarding') return ['IP forwarding is on\n', 0];
+  if (command === 'show ipv6 forwarding') return ['ipv6 forwarding is on\n', 0];
   const json = answerJson(model, router, command);
   return json === undefined ? [`% Unknown command: ${command}\n`, 2] : [`${JSON.stringify(json, undefined, 2)}\n`, 0];
 }
@@ -37,6 +39,7 @@ function answerJson(model: RoutingModel, router: DemoRouter, command: string): o
     return { vrfs: { default: { type: 'DFLT', numConfiguredPeers: model.peersOf(router).length } }, totalVrfs: 1 };
   if (/^show bgp vrf all ipv[46] unicast summary json$/.test(command)) return summarizeBgp(model, router, family);
   if (/^show bgp ipv[46] unicast json$/.test(command)) return describeTable(model, router, family);
+  if (command.endsWith(' advertised-routes json')) return describeAdvertised(model, router, family);
   const neighbor = extractArgument(/^show bgp vrf default neighbors (\S+) json$/);
   if (neighbor !== undefined) return describeNeighbor(model, router, neighbor);
   const prefix = extractArgument(/^show bgp ipv[46] unicast (\S+) json$/);

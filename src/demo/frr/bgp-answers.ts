@@ -137,6 +137,14 @@ export function describeTable(model: RoutingModel, router: DemoRouter, family: F
   return { vrfId: 0, vrfName: 'default', localAS: LOCAL_AS, routes };
 }
 
+/** `show bgp … neighbors PEER advertised-routes json`. The routers have no outbound filter. */
+export function describeAdvertised(model: RoutingModel, router: DemoRouter, family: Family): object {
+  const numbers = new Map(model.peersOf(router).map(({ address, remoteAs }) => [address, remoteAs]));
+  const paths = model.pathsOf(router).filter((path) => path.family === family);
+  const routes = paths.map(({ peer, prefix }) => [prefix, { network: prefix, path: String(numbers.get(peer)) }]);
+  return { localAS: LOCAL_AS, advertisedRoutes: Object.fromEntries(routes) };
+}
+
 /** `show bgp … PREFIX json` */
 export function describePrefix(model: RoutingModel, router: DemoRouter, prefix: string): object {
   const paths = model.pathsOf(router).filter((path) => path.prefix === prefix);

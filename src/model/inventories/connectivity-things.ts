@@ -6,12 +6,13 @@ import { isRunning, viewCluster } from '../cluster-view.ts';
 import { instanceName, instancesByUuid } from '../index-of-instances.ts';
 import { networkProjectLookup, networksByName } from '../index-of-networks.ts';
 import { families } from '../routes/announcements.ts';
+import { familyOf } from '../routes/prefix.ts';
+import { ADVERTISED_PREFIX, listAdvertised, splitPrefixName } from './advertised-things.ts';
 import type { Inventory, KnownThing } from './things.ts';
 
 type Family = (typeof families)[number];
 
 export const ADDRESS = 'instance_address';
-export const ADVERTISED_PREFIX = 'advertised_prefix';
 export const DEFAULT_ROUTE = 'default_route';
 export const INSTALLED_ROUTES = 'installed_routes';
 export const sessionRoutes = { received: 'received_routes', advertised: 'advertised_routes' } as const;
@@ -66,21 +67,34 @@ export function isAddressRemoved({ name, of: owner }: KnownThing, facts: FactsVi
   );
 }
 
-export const familyOf = (prefix: string): Family => (prefix.includes(':') ? 'ipv6' : 'ipv4');
-
-export const sessionRoutesName = ({ name, vrf }: FrrPeer, family: string): string => `${vrf} ${name} ${family}`;
+export const sessionRoutesName = ({ name, vrf }: Pick<FrrPeer, 'name' | 'vrf'>, family: string): string =>
+  `${vrf} ${name} ${family}`;
 
 /** The routes that a router exchanges with its providers, and installs in its kernel. */
-export function listRoutes(router: Partial<FrrFacts>): readonly Inventory[] {
+export function listRoutes(router: Partial<FrrFacts>, view: FactsView): readonly Inventory[] {
   const { peers } = router;
   if (!peers || !router.peersComplete) return [];
+  const prefixes = listAdvertised(router, view);
   return [
     listSessionRoutes(peers, 'received'),
-    listSessionRoutes(peers, 'advertised'),
+    withOwner(listSessionRoutes(peers, 'advertised'), prefixes),
     listInstalled(router),
-    listAdvertised(router),
+    prefixes,
     listDefaultRoutes(router),
   ];
+}
+
+/** Marks the sessions that carry prefixes of LXD. They become empty when a user deletes the last one. */
+function withOwner(sessions: Inventory, { things: prefixes }: Inventory): Inventory {
+  const ofLxd = new Set(prefixes.flatMap(({ name, of }) => (of?.name === 'lxd' ? name : [])));
+  const carrying = new Set(
+    prefixes
+      .filter(({ of }) => of && ofLxd.has(of.name))
+      .map(({ name }) => splitPrefixName(name))
+      .map(({ peer = '', prefix, vrf }) => sessionRoutesName({ name: peer, vrf }, familyOf(prefix))),
+  );
+  const of = { kind: 'owner', name: 'lxd' };
+  return { ...sessions, things: sessions.things.map(({ name }) => (carrying.has(name) ? { name, of } : { name })) };
 }
 
 /** Only a working session with a provider can lack routes. Other checks report the rest. */
@@ -118,17 +132,6 @@ function listInstalled(router: Partial<FrrFacts>): Inventory {
     INSTALLED_ROUTES,
     expected.map(({ afi, count, vrf }) => ({ name: `${vrf} ${afi}`, hasRoutes: count > 0 })),
   );
-}
-
-/** A prefix of the key `prefixes` can only be advertised while the router has it, and a session with a provider. */
-function listAdvertised({ advertisedTo = new Map(), peers = [] }: Partial<FrrFacts>): Inventory {
-  const prefixes = [...advertisedTo].flatMap(([prefix, receivers]) => {
-    const providers = peers.filter((peer) => isProvider(peer) && peer.families[familyOf(prefix)]);
-    return providers.length > 0
-      ? [{ name: prefix, hasRoutes: providers.some(({ name }) => receivers.includes(name)) }]
-      : [];
-  });
-  return toInventory(ADVERTISED_PREFIX, prefixes);
 }
 
 /** A router with this many routes has a full table of the internet, which replaces a default route. */

@@ -7,6 +7,8 @@ import { networkNames, networksByName, unnamedNetworks } from '../index-of-netwo
 import { isStoppedOnPurpose } from '../instances.ts';
 import { knownList } from '../known-list.ts';
 import { oncePerView } from '../once-per-view.ts';
+import { isPrefixDeleted } from '../routes/owners.ts';
+import { ADVERTISED_PREFIX, splitPrefixName } from './advertised-things.ts';
 import { ADDRESS, isAddressRemoved } from './connectivity-things.ts';
 import type { KnownThing } from './things.ts';
 
@@ -16,6 +18,7 @@ export function isDeleted(thing: KnownThing, facts: FactsView): boolean {
   // The server lists pools from its database, also those that do not work.
   if (kind === 'storage_pool') return true;
   if (kind === ADDRESS) return isAddressRemoved(thing, facts);
+  if (kind === ADVERTISED_PREFIX) return owner?.name === 'lxd' && isPrefixDeleted(facts, splitPrefixName(name).prefix);
   if (kind === 'link')
     return owner !== undefined && hasAllNetworks(facts) && !networksByName(facts).has(`default/${owner.name}`);
   if (kind === 'gateway') return networkOfExternalPort(name) !== undefined && isNetworkDeleted(owner?.name, facts);

@@ -1,4 +1,5 @@
 import { type FrrBfdSession, type FrrFacts, frrFacts } from '../../sources/frr/facts.ts';
+import { listForwarded } from '../routes/forwarding.ts';
 import { isLinkLocal } from '../vrrp.ts';
 import { listRoutes } from './connectivity-things.ts';
 import { createLister, type Inventory, type ListedName, type ListedThing } from './things.ts';
@@ -7,10 +8,11 @@ const daemonId = (name: string): ListedName => ({ kind: 'daemon', name });
 const instanceId = (vrf: string): ListedName => ({ kind: 'bgp_instance', name: vrf });
 
 /** A router's daemons, BGP instances, address families, peers, routes, virtual addresses, BFD sessions and OSPF neighbours. */
-export const frrThings = createLister(frrFacts, (facts) => [
+export const frrThings = createLister(frrFacts, (facts, view) => [
   facts.daemons && { kind: 'daemon', things: facts.daemons.map(({ name }) => ({ name })) },
   ...bgpThings(facts),
-  ...listRoutes(facts),
+  ...listRoutes(facts, view),
+  facts.forwarding && listForwarded(facts),
   facts.vrrp && facts.vrrpComplete && { kind: 'vrrp_address', things: vrrpThings(facts.vrrp) },
   facts.ospfAdjacentInterfaces && {
     kind: 'ospf_adjacency',

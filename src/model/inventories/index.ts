@@ -3,6 +3,7 @@ import { type LinkFacts, lxdFacts } from '../../sources/lxd/facts.ts';
 import { nsdFacts } from '../../sources/nsd/facts.ts';
 import { type GatewayFacts, ovnFacts } from '../../sources/ovn/facts.ts';
 import { networkNames, networksByName, networkTitle } from '../index-of-networks.ts';
+import { listHeldTargets } from '../listeners.ts';
 import { bmcThings } from './bmc-things.ts';
 import { cephThings } from './ceph-things.ts';
 import { listAddresses } from './connectivity-things.ts';
@@ -13,6 +14,7 @@ import { createLister, type ListedThing, type Lister } from './things.ts';
 /** Members, storage pools, configured network links, and addresses of instances. */
 export const lxdThings = createLister(lxdFacts, ({ links, linksComplete, members, pools, ...others }, view) => [
   listAddresses(others),
+  others.networks && listHeldTargets(view),
   members && { kind: 'member', things: members.map(({ name }) => ({ name })) },
   pools && { kind: 'storage_pool', things: pools.map(({ name }) => ({ name })) },
   links && linksComplete && { kind: 'link', things: links.map((link) => toLinkThing(link, view)) },

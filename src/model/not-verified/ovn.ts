@@ -10,6 +10,7 @@ export function ovnNotVerified(facts: FactsView): readonly NotVerified[] {
   return targets
     .flatMap((ovn) => [
       ...listUnknownMembers(ovn),
+      ...listUnreadTunnels(ovn, targets),
       ...(isUsedByIncus(ovn) ? listIdleDaemons(ovn, watchedControllers) : []),
     ])
     .map((item) => ({ source: 'ovn', ...item }));
@@ -25,6 +26,23 @@ const listUnknownMembers = (ovn: Partial<OvnFacts>) =>
       remedy: `set unixctl.${db} on a host with a server of this database`,
       alerts: ['OvnDatabaseMemberDead'],
     }));
+
+/** BFD shows the state of a tunnel at both ends, so a tunnel is only unread between two members that are not read. */
+function listUnreadTunnels({ chassis = [] }: Partial<OvnFacts>, targets: readonly Partial<OvnFacts>[]) {
+  const read = new Set(targets.flatMap(({ tunnels = [] }) => tunnels.map(({ member }) => member)));
+  const unread = new Set(
+    chassis.flatMap(({ chassis: name, member, stale }) => (stale || read.has(member) ? [] : member || name)),
+  );
+  if (unread.size < 2) return [];
+  return [
+    {
+      subject: `the tunnels between ${[...unread].sort().join(', ')}`,
+      reason: 'only Open vSwitch on these members reports their state',
+      remedy: 'add these members to `vswitches`',
+      alerts: ['OvnTunnelDown', 'OvnTunnelFlapping'],
+    },
+  ];
+}
 
 const isUsedByIncus = ({ gateways = [], networks = [], ports = [] }: Partial<OvnFacts>): boolean =>
   [networks, gateways, ports].some((list) => list.some(({ network }) => network.startsWith('incus-')));

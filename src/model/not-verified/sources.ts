@@ -1,9 +1,13 @@
-import type { FactsView } from '../../engine/insight.ts';
+import type { FactsView, HasSeen } from '../../engine/insight.ts';
+import { groupBy } from '../../engine/list-at.ts';
 import { cephFacts } from '../../sources/ceph/facts.ts';
 import { frrFacts } from '../../sources/frr/facts.ts';
 import { lxdFacts } from '../../sources/lxd/facts.ts';
 import { isRunning } from '../cluster-view.ts';
 import { currentList } from '../known-list.ts';
+import type { Doubt } from '../listeners.ts';
+import { doubtAbout, listListeners } from '../listeners.ts';
+import { routedFamilies } from '../routes/forwarding.ts';
 import type { NotVerified } from './item.ts';
 
 export function instancesNotVerified(facts: FactsView): readonly NotVerified[] {
@@ -52,3 +56,71 @@ export function routingNotVerified(facts: FactsView): readonly NotVerified[] {
 
 export const cephNotVerified = (facts: FactsView): readonly NotVerified[] =>
   currentList(facts, cephFacts, 'refusedCommands').map((refusal) => ({ source: 'ceph', ...refusal }));
+
+/** Each reason with the first names that have it. */
+const groupByReason = <Reason>(gaps: readonly (readonly [name: string, reason: Reason | undefined])[]) =>
+  [...groupBy(gaps, ([, reason]) => reason)].flatMap(([reason, group]) => {
+    const names = [...new Set(group.map(([name]) => name))];
+    const rest = names.length > 5 ? ` and ${names.length - 5} more` : '';
+    return reason === undefined ? [] : { reason, names: names.slice(0, 5).join(', ') + rest };
+  });
+
+export function routersNotVerified(facts: FactsView, hasSeen: HasSeen): readonly NotVerified[] {
+  const routers = facts.of(frrFacts).filter(({ up }) => up);
+  const forwarding = groupByReason(
+    routers.map(({ facts: router, target }) => {
+      const readings = routedFamilies(router, target, hasSeen).map((family) =>
+        router.forwarding?.find(({ afi }) => afi === family),
+      );
+      return [target, readings.flatMap((one) => (one?.isOn === undefined ? one?.text || 'zebra was not read' : []))[0]];
+    }),
+  );
+  const prefixes = groupByReason(
+    routers.map(({ facts: { advertisements }, target }) => [target, advertisements?.find(({ error }) => error)?.error]),
+  );
+  return [
+    ...forwarding.map(({ names, reason }) => ({
+      source: 'frr',
+      subject: `IP forwarding on ${names}`,
+      reason,
+      remedy: 'let the collector `forwarding` send `show ip forwarding` and `show ipv6 forwarding` to zebra',
+      alerts: ['RouterNotForwarding'],
+    })),
+    ...prefixes.map(({ names, reason }) => ({
+      source: 'frr',
+      subject: `the prefixes advertised by ${names}, except those of the key \`prefixes\``,
+      reason,
+      remedy: 'list the important ones in `prefixes`',
+      alerts: ['BgpTransitWithoutRoutes', 'BgpRoutesGone'],
+    })),
+  ];
+}
+
+const doubts: Readonly<Record<Doubt, readonly [reason: string, remedy: string]>> = {
+  hidden: ['not all instances of the network can be read', 'allow the identity to view all projects'],
+  outside: ['a device that is no instance may have the address', 'test the service with a client'],
+  silent: [
+    'a running instance of the network does not report its addresses',
+    'start its agent, or set the address in its device',
+  ],
+  stopped: ['a stopped instance may get the address when it starts', 'set the address in the device of the instance'],
+};
+
+export function targetsNotVerified(facts: FactsView, hasSeen: HasSeen): readonly NotVerified[] {
+  const gaps = listListeners(facts).flatMap((listener) =>
+    listener.targets
+      .filter(({ instances }) => instances.length === 0)
+      .map(({ address }) => [listener.address, doubtAbout(facts, listener, address, hasSeen)] as const),
+  );
+  return groupByReason(gaps).map(({ names, reason: doubt }) => {
+    const [reason, remedy] = doubts[doubt];
+    const source = facts.of(lxdFacts)[0]?.source ?? lxdFacts.source;
+    return {
+      source,
+      subject: `the targets of the forwards and load balancers at ${names}`,
+      reason,
+      remedy,
+      alerts: ['ForwardTargetMissing'],
+    };
+  });
+}

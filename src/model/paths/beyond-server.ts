@@ -87,11 +87,16 @@ export function routingSteps(facts: FactsView, network: NetworkFacts, faults: Pa
     state: lost ? 'down' : complete < routerCount ? 'degraded' : 'up',
     status: lost ? 'on no router' : `on ${complete} of ${routerCount} routers`,
   };
+  const sources = [network.ipv4, network.ipv6].map(({ address, nat, natAddress, nexthop }) =>
+    nat ? (natAddress ?? nexthop) : address,
+  );
   const outage = faults.outage('routers');
   return [
     ...(outage ? [withFaults({ kind: 'routers', name: 'FRR', state: 'up', status: '' }, outage)] : []),
     ...(prefixes.length > 0 ? [route] : []),
-    ...providerSteps(facts).map((step) => withFaults(step, faults.outage('providers'))),
+    ...providerSteps(facts).map((step) =>
+      withFaults(step, ...sources.map((source) => faults.outage('providers', source))),
+    ),
   ];
 }
 

@@ -50,8 +50,8 @@ export interface PathFault {
 /** The findings, which the model does not know itself. Each function returns the worst one. */
 export interface PathFaults {
   about(kind: 'nic' | 'network' | 'gateway' | 'pool' | 'cephpool', ...keys: readonly string[]): PathFault | undefined;
-  /** An outage of something that many paths share. @param cephPool for `writes`, which may only fail in some pools */
-  outage(of: 'quorum' | 'writes' | 'filesystem' | 'routers' | 'providers', cephPool?: string): PathFault | undefined;
+  /** An outage of something that many paths share. @param scope the Ceph pool for `writes`, a source address for `providers` */
+  outage(of: 'quorum' | 'writes' | 'filesystem' | 'routers' | 'providers', scope?: string): PathFault | undefined;
   /** Whether the faults of such steps still wait for their confirmation. */
   isSettling(step: StepKind): boolean;
 }

@@ -62,6 +62,15 @@ export function coveredBy(prefixes: readonly Prefix[]): (prefix: Prefix) => bool
     });
 }
 
+export const familyOf = (prefix: string): Prefix['family'] => (prefix.includes(':') ? 'ipv6' : 'ipv4');
+
+/** Whether `inner` is within or equal to `outer`. */
+export const contains = (outer: Prefix | undefined, inner: Prefix | undefined): boolean =>
+  outer !== undefined &&
+  outer.family === inner?.family &&
+  outer.length <= inner.length &&
+  (outer.network ^ inner.network) >> BigInt(addressBits[outer.family] - outer.length) === 0n;
+
 function parseAddress(address: string): bigint | undefined {
   const family = address.includes('%') ? 0 : isIP(address);
   if (family === 4) return fromGroups(address.split('.').map(Number), 8n);

@@ -2,6 +2,7 @@ import { isIP } from 'node:net';
 import type { FaultName } from '../../engine/fault-names.ts';
 import { groupBy } from '../../engine/list-at.ts';
 import { type FrrPeer, frrFacts } from '../../sources/frr/facts.ts';
+import { droppedFamilies } from '../routes/forwarding.ts';
 import { createPeerMemberLookup } from '../survival/absences.ts';
 import { thingsOfHost } from '../survival/hosts.ts';
 import { createMemberLookup } from '../survival/server-members.ts';
@@ -27,11 +28,14 @@ export interface RouterUnit extends Unit {
   readonly peers: readonly FrrPeer[];
 }
 
-export function listRouters({ facts, locate }: Survey): readonly RouterUnit[] {
+export function listRouters({ facts, hasSeen, locate }: Survey): readonly RouterUnit[] {
   const routers = new Map(facts.of(frrFacts).map((router) => [router.target, router.facts]));
   return facts.reachability(frrFacts).map(({ target: name, up }) => {
-    const { daemons = [], instance, peers = [] } = routers.get(name) ?? {};
-    const forwards = daemons.every((daemon) => daemon.up || !['zebra', 'bgpd'].includes(daemon.name));
+    const router = routers.get(name) ?? {};
+    const { daemons = [], instance, peers = [] } = router;
+    const forwards =
+      daemons.every((daemon) => daemon.up || !['zebra', 'bgpd'].includes(daemon.name)) &&
+      droppedFamilies(router, name, hasSeen).length === 0;
     const host = locate(instance ?? { name });
     return { name, thing: thingOf('router', name), host, peers, works: up ? forwards : undefined };
   });

@@ -43,11 +43,23 @@ export interface NetworkListener {
   readonly listen_address: string;
   /** Member on which it is defined; `none` on standalone servers, empty if it is not tied to one member. */
   readonly location?: string;
+  /** `target_address` of a forward gets the traffic of all other ports. */
+  readonly config?: Readonly<Record<string, string>> | null;
+  readonly ports?: readonly ListenerPort[] | null;
+  /** Only in load balancers. */
+  readonly backends?: readonly (ListenerTarget & { readonly name: string })[] | null;
 }
 
-export interface LoadBalancer extends NetworkListener {
-  readonly ports?: readonly unknown[] | null;
-  readonly config?: Readonly<Record<string, string>> | null;
+interface ListenerTarget {
+  readonly target_address?: string;
+  readonly target_port?: string;
+}
+
+/** That of a forward has its own target, and that of a load balancer names backends. Ports are lists: `80,8000-8010`. */
+interface ListenerPort extends ListenerTarget {
+  readonly protocol: string;
+  readonly listen_port: string;
+  readonly target_backend?: readonly string[] | null;
 }
 
 /** `GET /1.0/networks/NAME/load-balancers/ADDRESS/state` of Incus, extension network_load_balancer_state. */

@@ -3,7 +3,6 @@ import { maxAge } from './ages.ts';
 import type { LxdCluster } from './cluster.ts';
 import { parseBoolean } from './limits.ts';
 import type {
-  LoadBalancer,
   LoadBalancerPool,
   LoadBalancerPoolState,
   LoadBalancerState,
@@ -71,7 +70,7 @@ async function readNetwork(cluster: LxdCluster, project: string, network: Networ
       : undefined;
   const [forwards, loadBalancers, peers, pools = []] = await Promise.all([
     list<NetworkListener>('forwards', 'network_forward', ['bridge', 'ovn']),
-    list<LoadBalancer>('load-balancers', 'network_load_balancer'),
+    list<NetworkListener>('load-balancers', 'network_load_balancer'),
     list<NetworkPeer>('peers', 'network_peer'),
     list<LoadBalancerPool>('load-balancer-pools', 'network_load_balancer_pool_health_checks'),
   ]);
@@ -85,7 +84,7 @@ type ReadResource = <T>(resource: string) => Promise<T | undefined>;
 
 /** Incus reports backend health per load balancer, and LXD per backend pool. */
 async function readBackends(
-  balancers: readonly LoadBalancer[],
+  balancers: readonly NetworkListener[],
   pools: readonly LoadBalancerPool[],
   read: ReadResource,
 ): Promise<readonly BackendHealth[]> {
@@ -97,7 +96,10 @@ async function readBackends(
   return backends.flat();
 }
 
-async function readBalancer({ listen_address: address }: LoadBalancer, read: ReadResource): Promise<BackendHealth[]> {
+async function readBalancer(
+  { listen_address: address }: NetworkListener,
+  read: ReadResource,
+): Promise<BackendHealth[]> {
   const state = await read<LoadBalancerState>(`load-balancers/${encodeURIComponent(address)}/state`);
   return Object.values(state?.backend_health ?? {}).flatMap((backend) =>
     (backend.ports ?? []).map(({ port, protocol, status }) => ({

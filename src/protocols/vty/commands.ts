@@ -22,11 +22,16 @@ export interface Command {
   readonly maxBytes: number;
   /** First version that has the command. */
   readonly since?: Version;
+  /** rackwatch works without it. A wrapper of vtysh that was written for an earlier release may refuse it. */
+  readonly isOptional?: true;
   readonly [brand]: true;
 }
 
-const command = (daemon: Daemon, text: string, options: { maxBytes?: number; since?: Version } = {}): Command =>
-  ({ daemon, text, maxBytes: SAFE_REPLY_BYTES, ...options }) as Command;
+const command = (
+  daemon: Daemon,
+  text: string,
+  options: Partial<Pick<Command, 'maxBytes' | 'since' | 'isOptional'>> = {},
+): Command => ({ daemon, text, maxBytes: SAFE_REPLY_BYTES, ...options }) as Command;
 
 /** Reply size: 1 KiB. */
 export const showVersion = (daemon: Daemon): Command => command(daemon, 'show version');
@@ -68,6 +73,20 @@ export const TABLE_BYTES_PER_PATH = 640;
 /** The complete table of the default instance. Only for small tables. */
 export const showBgpTable = (afi: Afi): Command =>
   command('bgpd', `show bgp ${afi} unicast json`, { maxBytes: 4 * 2 ** 20 });
+
+/** Estimated size of an advertised route. FRR 8.4 needs 0.3 KiB, and 10.7 needs 0.2 KiB. */
+export const ADVERTISED_BYTES_PER_ROUTE = 400;
+
+/** Only for peers that get few routes. bgpd walks its whole table for this command. */
+export const showAdvertisedRoutes = (vrf: string, afi: Afi, peer: string): Command =>
+  command('bgpd', `show bgp vrf ${checkVrf(vrf)} ${afi} unicast neighbors ${checkPeer(peer)} advertised-routes json`, {
+    maxBytes: 2 ** 20,
+    isOptional: true,
+  });
+
+/** The reply is one line of text. zebra asks the kernel each time. */
+export const showForwarding = (afi: Afi): Command =>
+  command('zebra', `show ${ipKeyword(afi)} forwarding`, { isOptional: true });
 
 /** Reply size: 0.5 KiB. zebra walks its whole table for this command, which takes about 0.4 ms per thousand routes. */
 export const showRouteSummary = (afi: Afi, vrf = 'default'): Command =>

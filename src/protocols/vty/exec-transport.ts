@@ -89,7 +89,8 @@ export class ExecTransport implements Transport {
 
   async #runQueue(cycle: Cycle): Promise<void> {
     if (this.#running?.cycle === cycle) await this.#running.completion;
-    const commands = cycle.queue;
+    // Optional commands come last, so that their failures do not use up the runs of the others.
+    const commands = partition(cycle.queue, ({ command }) => !command.isOptional).flat();
     cycle.queue = [];
     if (this.#running) {
       const error = new SourceError('timeout', 'the vtysh of an earlier cycle is still running');
@@ -112,7 +113,11 @@ export class ExecTransport implements Transport {
       }
       if (remaining.length > 0) throw new SourceError('unavailable', 'too many vtysh commands failed');
     } catch (error) {
-      for (const { reject } of remaining) reject(error);
+      const [optional, required] = partition(remaining, ({ command }) => command.isOptional === true);
+      for (const { reject } of optional) reject(error);
+      // A wrapper of vtysh refuses the whole run because of one command.
+      if (optional.length > 0 && codeOf(error) === 'unavailable') await this.#runAll(required);
+      else for (const { reject } of required) reject(error);
     }
   }
 

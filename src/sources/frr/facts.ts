@@ -28,10 +28,32 @@ export interface FrrFacts {
   /** VRF and name of each interface with a full OSPF adjacency: `default eth1`. */
   readonly ospfAdjacentInterfaces: readonly string[];
   readonly routes: FrrRoutes;
-  /** The peers to which each prefix of the key `prefixes` is advertised. Omits prefixes that the router lacks. */
+  /** The peers to which each prefix of the key `prefixes` is advertised. */
   readonly advertisedTo: ReadonlyMap<string, readonly string[]>;
+  /** One for each address family of each established session with a provider. */
+  readonly advertisements: readonly FrrAdvertisement[];
+  readonly forwarding: readonly FrrForwarding[];
   /** Number of routes from BGP in each table of the kernel that was read. */
   readonly installedRoutes: readonly { readonly vrf: string; readonly afi: Afi; readonly count: number }[];
+}
+
+export interface FrrForwarding {
+  readonly afi: Afi;
+  readonly isOn: boolean | undefined;
+  /** The reply of zebra, or the error. */
+  readonly text: string;
+}
+
+/** Where a route starts: in the AS of the router, on a server of the cluster, or elsewhere. */
+export type RouteOrigin = 'local' | 'host' | 'foreign';
+
+export interface FrrAdvertisement {
+  readonly vrf: string;
+  readonly peer: string;
+  readonly afi: Afi;
+  readonly prefixes?: ReadonlyMap<string, RouteOrigin>;
+  /** Why `prefixes` is absent. */
+  readonly error?: string;
 }
 
 export type PeerRole = 'transit' | 'host' | 'internal' | 'other';

@@ -2,6 +2,7 @@ import { defineSource } from '../../engine/source.ts';
 import { bfd } from './collectors/bfd.ts';
 import { bgp } from './collectors/bgp.ts';
 import { daemons } from './collectors/daemons.ts';
+import { forwarding } from './collectors/forwarding.ts';
 import { neighbors } from './collectors/neighbors.ts';
 import { ospf } from './collectors/ospf.ts';
 import { pim } from './collectors/pim.ts';
@@ -41,5 +42,5 @@ export const frr = defineSource<typeof frrConfig, RouterClient, FrrFacts>({
   describe: async ({ client: { router }, signal }) => ({
     version: (await router.readBuild(router.mainDaemon, signal)).name,
   }),
-  collectors: [daemons, bgp, neighbors, prefixes, routes, vrrp, bfd, ospf, pim, rpki],
+  collectors: [daemons, bgp, neighbors, prefixes, routes, forwarding, vrrp, bfd, ospf, pim, rpki],
 });

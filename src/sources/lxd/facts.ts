@@ -3,6 +3,7 @@ import type { MemberJournal, RecentEvent } from '../../protocols/lxd/events/jour
 import type { Maintenance } from '../../protocols/lxd/maintenance.ts';
 import type { LimitFacts } from './limit-facts.ts';
 import type { HostNetworkFacts } from './link-facts.ts';
+import type { NetworkFacts, NetworkPeerFacts } from './network-facts.ts';
 
 export { changesInstance } from '../../protocols/lxd/events/event.ts';
 export { type DiskFacts, IGNORED_FILESYSTEM_TYPES } from './limit-facts.ts';
@@ -14,6 +15,13 @@ export {
   type LinkFacts,
   type UplinkLinkFacts,
 } from './link-facts.ts';
+export type {
+  ListenerFacts,
+  ListenerTargetFacts,
+  NetworkFacts,
+  NetworkFamilyFacts,
+  PortRange,
+} from './network-facts.ts';
 
 /** Facts of LXD or Incus; "LXD" stands for both. Sizes are in bytes, and times in seconds since the epoch. */
 export interface LxdFacts extends LimitFacts, HostNetworkFacts {
@@ -154,57 +162,6 @@ export interface FailedPoolFacts {
   readonly timeoutCachedMs?: number;
 }
 
-/** A managed network. Subnets include the host part, as in the configuration of LXD: 10.100.0.1/24. */
-export interface NetworkFacts {
-  readonly project: string;
-  readonly name: string;
-  /** Type in LXD: bridge, ovn, physical, … */
-  readonly kind: string;
-  /** Uplink network of an OVN network, in the project `default`. */
-  readonly uplink?: string;
-  readonly ipv4: NetworkFamilyFacts;
-  readonly ipv6: NetworkFamilyFacts;
-  /** Whether it configures peers for LXD's BGP server (`bgp.peers.*`). */
-  readonly hasBgpPeers: boolean;
-  /** First and last address of each DHCP range; empty for the whole subnet. Absent without DHCP for IPv4. */
-  readonly dhcpRanges?: readonly (readonly [first: string, last: string])[];
-  /** Whether the status of the network is `Created`; absent if the server does not report it. */
-  readonly up?: boolean;
-  /** Set while it is being created (status `Pending` or `Errored`), and after its creation has failed. */
-  readonly isIncomplete?: true;
-  readonly forwards: readonly ListenerFacts[];
-  readonly loadBalancers: readonly ListenerFacts[];
-}
-
-export interface NetworkPeerFacts {
-  readonly project: string;
-  readonly network: string;
-  readonly name: string;
-  readonly state: string;
-}
-
-export interface NetworkFamilyFacts {
-  /** Address of the network's router with prefix length: 10.100.0.1/24. */
-  readonly address?: string;
-  readonly nat: boolean;
-  readonly natAddress?: string;
-  /** `bgp.ipvX.nexthop`, or the address of an OVN network's router on the uplink. */
-  readonly nexthop?: string;
-  /** `bgp.ipvX.instances` of Incus 7.2: the server announces the address of each running instance. */
-  readonly announcesInstances?: true;
-  /** `ipvX.routes`: additional prefixes for networks on this uplink or instances on this bridge. */
-  readonly routes: readonly string[];
-}
-
-/** A forward or a load balancer. */
-export interface ListenerFacts {
-  readonly address: string;
-  /** Set if the listener exists only on this member. */
-  readonly member?: string;
-  /** Set for a load balancer without ports. Not all servers announce its address by BGP. */
-  readonly hasNoPorts?: true;
-}
-
 export interface HostFacts {
   readonly member: string;
   readonly cpus: number;
@@ -266,6 +223,8 @@ export interface InstanceFacts {
   /** Set if the addresses in `nics` come from the instance itself: a container, or a virtual machine with an agent. */
   readonly reportsAddresses?: true;
   readonly nics: readonly NicFacts[];
+  /** Global addresses of its other interfaces, such as a bridge or the virtual address of keepalived. */
+  readonly innerAddresses?: readonly string[];
   /** Pools of its disks, starting with that of the root disk. */
   readonly pools: readonly string[];
 }
@@ -289,6 +248,10 @@ export interface NicFacts {
   readonly addresses: readonly string[];
   /** `ipv4.routes.external` and `ipv6.routes.external`. */
   readonly externalRoutes: readonly string[];
+  /** `ipv4.routes` and `ipv6.routes`. */
+  readonly routes?: readonly string[];
+  /** The addresses that it gets at a start: `ipv4.address` and `ipv6.address`, or its last ones on an OVN network. */
+  readonly assignedAddresses?: readonly string[];
 }
 
 export const lxdFacts = defineFacts<LxdFacts>('lxd', 'incus');

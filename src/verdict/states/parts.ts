@@ -35,7 +35,8 @@ export function partsOfThing(facts: FactsView, thing: Thing): readonly Thing[] {
       return ofDevice(switchFacts.source, kindsOfSwitch);
     case 'network': {
       const { network } = gatewaysByNetwork(facts).get(name) ?? {};
-      return network === undefined ? [thing] : [thing, thingOf('gateway', network), thingOf('network', network)];
+      const own = [thing, thingOf('listener', ...keys)];
+      return network === undefined ? own : [...own, thingOf('gateway', network), thingOf('network', network)];
     }
     case 'pool': {
       const { cephPool = name, driver } = poolNamed(facts, name) ?? {};

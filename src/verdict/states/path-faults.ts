@@ -1,5 +1,6 @@
 import type { Finding } from '../../checks/finding.ts';
 import type { PathFaults, StepKind } from '../../model/paths/path.ts';
+import { contains, parsePrefix } from '../../model/routes/prefix.ts';
 import type { Thing, ThingKind } from '../../model/things.ts';
 import { thingId, thingOf } from '../../model/things.ts';
 
@@ -17,7 +18,7 @@ function stopsPool(finding: Finding, cephPool: string | undefined): boolean {
 }
 
 /** Which findings of the state `broken` report each outage. */
-const outages: Readonly<Record<Outage, (finding: Finding, cephPool: string | undefined) => boolean>> = {
+const outages: Readonly<Record<Outage, (finding: Finding, scope: string | undefined) => boolean>> = {
   quorum: ({ check }) => check === 'CephQuorumLost',
   writes: (finding, cephPool) =>
     finding.subject.kind === 'ceph' &&
@@ -25,8 +26,11 @@ const outages: Readonly<Record<Outage, (finding: Finding, cephPool: string | und
     finding.check !== 'CephQuorumLost' &&
     stopsPool(finding, cephPool),
   filesystem: (finding) => finding.subject.kind === 'filesystem' || isCephCheck(finding, 'MDS_READ_ONLY'),
-  routers: ({ check }) => check === 'VrrpMasterCount' || check === 'BgpRoutesNotInstalled',
-  providers: ({ check }) => check === 'BgpTransitLost' || check === 'BgpTransitWithoutRoutes',
+  routers: ({ check }) => ['VrrpMasterCount', 'BgpRoutesNotInstalled', 'RouterNotForwarding'].includes(check),
+  providers: ({ affectsAll, check, subject }, address = '') =>
+    check === 'BgpTransitLost' ||
+    (check === 'BgpTransitWithoutRoutes' &&
+      (affectsAll ?? contains(parsePrefix(subject.keys[0] ?? ''), parsePrefix(address)))),
 };
 
 /** The kinds of things whose findings report that a step is down. */
@@ -61,7 +65,7 @@ export function faultsForPaths(
       const own = findingsAbout(thing).filter((finding) => kind === 'nic' || finding.thing === thing.id);
       return own.find(({ state }) => state === 'broken') ?? own.find(({ state }) => state === 'degraded');
     },
-    outage: (of, cephPool) => broken.find((finding) => outages[of](finding, cephPool)),
+    outage: (of, scope) => broken.find((finding) => outages[of](finding, scope)),
     isSettling: (step) => isWell || (thingsOfSteps[step] ?? []).some((kind) => unsettled.has(kind)),
   };
 }

@@ -135,3 +135,24 @@ test.each([
   const result = { code: 1, stdout: separator + stdout, stderr: configurationWarning + stderr };
   expect(splitOutput(result, separator, 1)?.failure).toMatchObject({ code, message });
 });
+
+test.each(['stdout', 'stderr'])(
+  'a wrapper that refuses an optional command on %s costs no other reply',
+  async (stream) => {
+    const exec = new FakeExec();
+    const refusal = { code: 1, stdout: '', stderr: '', [stream]: 'not allowed' };
+    const transport = new ExecTransport({
+      run: async (argv) => (argv.includes('show ip forwarding') ? refusal : exec.run(argv)),
+    });
+    for (const signal of [cycle(), cycle()]) {
+      const replies = [commands.showForwarding('ipv4'), ...bothCommands].map((command) =>
+        transport.run(command, signal),
+      );
+      expect((await Promise.allSettled(replies)).map(({ status }) => status)).toEqual([
+        'rejected',
+        'fulfilled',
+        'fulfilled',
+      ]);
+    }
+  },
+);

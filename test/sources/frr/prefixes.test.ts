@@ -25,3 +25,39 @@ test.each([
   const counts = prefixes.map((prefix) => samples.get(`frr_bgp_prefix_paths{router="r1",prefix="${prefix}"}`));
   expect(counts).toEqual([1, 1, 1, 0]);
 });
+
+/** Reads a router without zebra, whose provider gets `pfxSnt` routes. */
+async function readAdvertised(pfxSnt: number, reply: object) {
+  const peers = { '192.0.2.1': { state: 'Established', remoteAs: 64500, pfxSnt } };
+  const replies: Readonly<Record<string, object>> = {
+    'show bgp vrf all ipv4 unicast summary json': { default: { as: 64512, peers } },
+    'show bgp vrf default ipv4 unicast neighbors 192.0.2.1 advertised-routes json': reply,
+  };
+  const bgpd = await startFakeVty('bgpd', (command) => [JSON.stringify(replies[command] ?? {}), 0]);
+  onTestFinished(() => bgpd.close());
+  const frr = openFrr({
+    routers: [{ name: 'r1', sockets: bgpd.folder }],
+    roles: { transit: [64500], host: [65546] },
+    collectors: { daemons: false, routes: false, vrrp: false, bfd: false, ospf: false, pim: false },
+  });
+  onTestFinished(() => frr.close());
+  const { facts, failures } = await frr.scrape();
+  expect(failures).toEqual({});
+  return facts[0]?.advertisements?.[0];
+}
+
+test('the AS path shows where an advertised prefix starts', async () => {
+  const routes = ['', '64512 64512', '1.10', '64512 64500', '65546 64999'].map((path, index) => [
+    `10.${index}.0.0/16`,
+    { path },
+  ]);
+  const advertisement = await readAdvertised(5, { advertisedRoutes: Object.fromEntries(routes) });
+  expect([...(advertisement?.prefixes?.values() ?? [])]).toEqual(['local', 'local', 'host', 'foreign', 'foreign']);
+});
+
+test.each([
+  [501, { advertisedRoutes: {} }, 'more than 500'],
+  [1, { warning: 'No such neighbor or address family' }, 'No such neighbor'],
+])('%i advertised prefixes with the reply %j are unknown', async (count, reply, error) => {
+  expect((await readAdvertised(count, reply))?.error).toContain(error);
+});

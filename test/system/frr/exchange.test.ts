@@ -15,10 +15,10 @@ describeLab(['frr', 'frr103'], () => {
   const inBgp = ['router bgp 64512', 'address-family ipv4 unicast'];
   const running: Rackwatch[] = [];
 
-  async function watch(name: string): Promise<Rackwatch> {
+  async function watch(name: string, prefixes = [OWN]): Promise<Rackwatch> {
     const routers = [{ name, sockets: socketsOf(version, name) }];
     const rackwatch = await startRackwatch({
-      sources: { frr: { routers, roles: { transit: [64500] }, prefixes: [OWN] } },
+      sources: { frr: { routers, roles: { transit: [64500] }, prefixes } },
     });
     running.push(rackwatch);
     const countSessions = (page: Page, direction: string) =>
@@ -72,7 +72,7 @@ describeLab(['frr', 'frr103'], () => {
   ] as const;
 
   test.concurrent.each(cases)('%s after %j', { timeout: TEST_MS + 120_000 }, async (router, lines, check, thing) => {
-    const rackwatch = await watch(router);
+    const rackwatch = await watch(router, router === 'r3' ? [] : [OWN]);
     await configure(router, ...lines);
     const { incidents } = await rackwatch.verdictUntil('broken', check, TEST_MS - 60_000);
     expect(incidents[0]?.cause).toMatchObject({ check, thing });

@@ -81,6 +81,8 @@ function parsePeer(name: string, peer: JsonObject) {
     /** Address of the peer, or the interface of an unnumbered session. */
     name,
     remoteAs,
+    /** Differs from the AS of the instance with `neighbor … local-as`. */
+    localAs: asnIn(peer, 'localAs'),
     /** One of `sessionStates`. */
     state,
     adminDown: reason === '(Admin)' || peerState === 'Admin',

@@ -2,6 +2,7 @@ import type { Collector } from '../../../engine/source.ts';
 import type { Transport } from '../../../protocols/vty/transport.ts';
 import type { FrrConfig } from '../config.ts';
 import type { FrrFacts } from '../facts.ts';
+import { AdvertisedReader } from './advertised-reader.ts';
 import { BgpReader } from './bgp-reader.ts';
 import { RouteReader } from './route-reader.ts';
 import { Router } from './router.ts';
@@ -20,6 +21,7 @@ export function createRouterClient(
     router,
     bgp: new BgpReader(router, { neighborsPerCycle, now }),
     routes: new RouteReader(router, prefixes, now),
+    advertised: new AdvertisedReader(router, now),
     /** Address families that were ever negotiated, as `VRF PEER ipv4/unicast`. Includes those in the state file. */
     exchangedFamilies: new Set<string>(),
     /** All dynamic peers (`bgp listen range`) seen so far, except upstream providers (role `transit`). */

@@ -49,6 +49,15 @@ export class Router {
     return isUp ? this.readBuild(daemon, signal) : (await this.#run(showVersion(daemon), signal)).build;
   }
 
+  /** Whether any daemon answers. */
+  isReachable(signal: AbortSignal): Promise<boolean> {
+    const configured = daemons.filter((daemon) => this.#transport.isConfigured(daemon));
+    return Promise.any(configured.map((daemon) => this.checkDaemon(daemon, signal))).then(
+      () => true,
+      () => false,
+    );
+  }
+
   /** Reads slowly changing data once a minute. Data of stopped and restarted daemons are not reused. */
   async readCached<T>(daemon: Daemon, key: string, signal: AbortSignal, read: () => Promise<T>): Promise<T> {
     const { defaultMs } = this.maxAges;

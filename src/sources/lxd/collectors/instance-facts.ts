@@ -1,3 +1,4 @@
+import { isIP } from 'node:net';
 import type { Instance, ServerName } from '../../../protocols/lxd/api.ts';
 import { parseBoolean, parseBytes, parseCpus, parseTimestamp } from '../../../protocols/lxd/limits.ts';
 import { type InstanceFacts, knownFacts, type NicFacts } from '../facts.ts';
@@ -24,6 +25,7 @@ export function readInstanceFacts(
   const devices = Object.values(instance.expanded_devices ?? {});
   const parentBridges = devices.filter(isOnParentBridge).flatMap((device) => device['parent'] ?? []);
   const member = instance.location === 'none' || instance.location === '' ? standaloneName : instance.location;
+  const nics = readNics(instance);
   return {
     project: instance.project,
     name: instance.name,
@@ -31,12 +33,13 @@ export function readInstanceFacts(
     member,
     state: instance.status.toLowerCase(),
     lastPowerRunning: config['volatile.last_state.power'] === 'RUNNING',
-    nics: readNics(instance),
+    nics,
     pools: readPools(instance),
     ...knownFacts({
       configUnknown: instance.expanded_config ? undefined : true,
       lastUsedAt: parseTimestamp(instance.last_used_at),
       reportsAddresses: reportsAddresses(instance),
+      innerAddresses: readInnerAddresses(instance, nics),
       neverStarted: isNeverStarted(instance) || undefined,
       startProtected: isEnabled('security.protection.start'),
       architecture: instance.architecture || undefined,
@@ -46,7 +49,7 @@ export function readInstanceFacts(
       evacuateOrigin: config['volatile.evacuate.origin'],
       evacuate: readText('cluster.evacuate'),
       hasLocalDevice: devices.some((device) => preventsMigration(device, server)) || undefined,
-      parentBridges: parentBridges.length > 0 ? parentBridges : undefined,
+      parentBridges: unlessEmpty(parentBridges),
       memoryLimitBytes: parseBytes(config['limits.memory'] || defaultMemory, memoryOf(member)),
       cpuLimit: parseCpus(config['limits.cpu'] || defaultCpus),
       autorestart: isEnabled('boot.autorestart'),
@@ -73,12 +76,33 @@ function readNics({ expanded_config: config, expanded_devices: devices, state }:
     const hwaddr = settings['hwaddr'] ?? config?.[`volatile.${device}.hwaddr`];
     const nic = Object.values(state?.network ?? {}).find((link) => hwaddr !== undefined && link.hwaddr === hwaddr);
     const addresses = (nic?.addresses ?? []).filter(({ scope }) => scope === 'global').map(({ address }) => address);
-    const routeLists = [settings['ipv4.routes.external'], settings['ipv6.routes.external']];
-    const externalRoutes = routeLists.flatMap((list) => list?.split(',') ?? []).map((route) => route.trim());
+    const readLists = (key: string) => splitLists(settings[`ipv4.${key}`], settings[`ipv6.${key}`]);
     const network = settings['network'] ?? settings['parent'];
-    return [{ device, addresses, externalRoutes, ...knownFacts({ network, hwaddr }) }];
+    const fixed = readLists('address').filter((address) => isIP(address));
+    const last = splitLists(config?.[`volatile.${device}.last_state.ip_addresses`]);
+    const assigned = [...fixed, ...last.filter((address) => !fixed.some((other) => isIP(other) === isIP(address)))];
+    const optional = {
+      network,
+      hwaddr,
+      routes: unlessEmpty(readLists('routes')),
+      assignedAddresses: unlessEmpty(assigned),
+    };
+    return [{ device, addresses, externalRoutes: readLists('routes.external'), ...knownFacts(optional) }];
   });
 }
+
+const splitLists = (...lists: readonly (string | undefined)[]): string[] =>
+  lists.flatMap((list) => list?.split(',') ?? []).map((item) => item.trim());
+
+const unlessEmpty = (list: readonly string[]) => (list.length > 0 ? list : undefined);
+
+const readInnerAddresses = ({ state }: Instance, nics: readonly NicFacts[]) =>
+  unlessEmpty(
+    Object.values(state?.network ?? {})
+      .flatMap(({ addresses }) => addresses ?? [])
+      .filter(({ address, scope }) => scope === 'global' && !nics.some(({ addresses }) => addresses.includes(address)))
+      .map(({ address }) => address),
+  );
 
 function readPools({ expanded_devices: devices }: Instance): string[] {
   const disks = Object.values(devices ?? {}).filter((device) => device['type'] === 'disk' && device['pool']);

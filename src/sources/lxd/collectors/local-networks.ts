@@ -9,6 +9,7 @@ import { withTimeout } from '../../../protocols/with-timeout.ts';
 import type { UplinkLinkFacts } from '../facts.ts';
 import { itemTimeoutMs, type MemberCollector } from './collector.ts';
 import { describeLink } from './describe-link.ts';
+import { isExtended } from './network-facts.ts';
 
 const up = gauge('lxd_network_member_up', {
   help: '1 if the member has started the network, 0 if it has failed to.',
@@ -60,7 +61,8 @@ export const localNetworks: MemberCollector = {
         readUplink(client, network, { cycle: signal, signal: deadline, onResourcesError: () => undefined }),
     });
     const failedNetworks = failed.map(({ network, project }) => ({ member, project, name: network.name }));
-    return { uplinks: uplinks.flat(), failedNetworks };
+    const extendedNetworks = local.filter(({ network }) => isExtended(network)).map(keyOf);
+    return { uplinks: uplinks.flat(), failedNetworks, extendedNetworks };
   },
 };
 

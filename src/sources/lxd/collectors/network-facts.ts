@@ -3,9 +3,10 @@ import { parseBoolean } from '../../../protocols/lxd/limits.ts';
 import { hasBgpPeers, type Network, type NetworkListener } from '../../../protocols/lxd/network-api.ts';
 import { isIncomplete, type ListedNetwork } from '../../../protocols/lxd/network-list.ts';
 import { knownFacts, type ListenerFacts, type NetworkFacts, type NetworkFamilyFacts } from '../facts.ts';
+import type { ListenerTargetFacts, PortRange } from '../network-facts.ts';
 
 /** https://documentation.ubuntu.com/lxd/latest/reference/networks/ lists the keys of each network type. */
-export function readNetworkFacts({ forwards, loadBalancers, network, project }: ListedNetwork): NetworkFacts {
+export function readNetworkFacts({ failure, forwards, loadBalancers, network, project }: ListedNetwork): NetworkFacts {
   const config = network.config ?? {};
   return {
     project,
@@ -15,6 +16,8 @@ export function readNetworkFacts({ forwards, loadBalancers, network, project }: 
       uplink: network.type === 'ovn' ? readSetting(config['network']) : undefined,
       dhcpRanges: hasDhcp(network) ? readRanges(config['ipv4.dhcp.ranges']) : undefined,
       up: network.status && network.status !== 'Unknown' ? network.status === 'Created' : undefined,
+      isPartlyRead: failure ? true : undefined,
+      isExtended: isExtended(network) || undefined,
       isIncomplete: isIncomplete(network) || undefined,
     }),
     ipv4: readFamily(config, 'ipv4'),
@@ -60,7 +63,30 @@ function readSetting(text = ''): string | undefined {
   return ['', 'none', 'auto'].includes(value) ? undefined : value;
 }
 
-const readListener = ({ listen_address: address, location = '' }: NetworkListener): ListenerFacts => ({
-  address,
-  ...(['', 'none'].includes(location) ? {} : { member: location }),
-});
+export const isExtended = ({ config }: Network): boolean =>
+  Object.entries(config ?? {}).some(([key, value]) => value && /^(bridge\.external_interfaces$|tunnel\.)/.test(key));
+
+function readListener(listener: NetworkListener): ListenerFacts {
+  const { listen_address: address, location = '' } = listener;
+  const targets = readTargets(listener);
+  return {
+    address,
+    ...(['', 'none'].includes(location) ? {} : { member: location }),
+    ...(targets.length > 0 && { targets }),
+  };
+}
+
+function readTargets({ backends, config, ports }: NetworkListener): readonly ListenerTargetFacts[] {
+  const ofPorts = (ports ?? []).flatMap((port) => {
+    const { listen_port: listen, protocol, target_backend: names } = port;
+    const targets = [port, ...(backends ?? []).filter(({ name }) => names?.includes(name))];
+    return targets.flatMap(({ target_address: address, target_port: target }) =>
+      address ? { address, ports: { protocol, listen: readPorts(listen), target: readPorts(target || listen) } } : [],
+    );
+  });
+  const address = config?.['target_address'];
+  return address ? [...ofPorts, { address }] : ofPorts;
+}
+
+const readPorts = (list = ''): readonly PortRange[] =>
+  Array.from(list.matchAll(/(\d+)(?:-(\d+))?/g), ([, first, last = first]) => [Number(first), Number(last)]);

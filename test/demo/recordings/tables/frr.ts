@@ -17,5 +17,6 @@ export const frrFaults: FaultTable = {
   unrecorded: {
     BgpTransitWithoutRoutes: 'the demo does not play it; test/system/frr/exchange.test.ts causes it in real routers',
     BgpRoutesNotInstalled: 'the same',
+    RouterNotForwarding: 'the same',
   },
 };

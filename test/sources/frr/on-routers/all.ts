@@ -8,6 +8,7 @@ import { testEvents } from './events.ts';
 import { testMissing } from './missing.ts';
 import { openRouters } from './open-routers.ts';
 import { testSessions } from './sessions.ts';
+import { testSilentLosses } from './silent-losses.ts';
 import { testSsh } from './ssh.ts';
 
 /** Starts the routers of the lab with this release, and tests rackwatch with them. */
@@ -36,6 +37,7 @@ export function testRouters(version: FrrVersion): void {
     testComparison(version, () => frr);
     if (version === '10') testSsh(() => frr);
   });
+  describe('losses with all sessions up', () => testSilentLosses(version));
   describe('events', () => testEvents(version, () => frr));
   describe('missing things', () => testMissing(version));
 }

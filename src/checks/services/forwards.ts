@@ -1,0 +1,71 @@
+import { groupBy } from '../../engine/list-at.ts';
+import { instanceName } from '../../model/index-of-instances.ts';
+import type { Listener } from '../../model/listeners.ts';
+import { doubtAbout, formerHolders, listListeners } from '../../model/listeners.ts';
+import type { CheckContext } from '../check.ts';
+import type { FaultDefinition } from '../definition.ts';
+import { defineFault } from '../definition.ts';
+import type { Fault } from '../finding.ts';
+import { enumerate, memberSuffix } from '../finding.ts';
+import { ADDRESS_DELAY_SECONDS } from '../instances/addresses.ts';
+import { fromFindings } from '../recordings.ts';
+import { ifItLasts } from '../settling.ts';
+import { template } from '../template.ts';
+
+const forwardTargetMissing = defineFault({
+  name: 'ForwardTargetMissing',
+  settles: [ifItLasts(ADDRESS_DELAY_SECONDS)],
+  check: {
+    part: 'services',
+    find: (context) => listListeners(context.facts).flatMap((listener) => checkTargets(listener, context)),
+  },
+  alert: {
+    file: 'lxd',
+    component: 'network',
+    severity: 'warning',
+    expr: fromFindings,
+    for: ['7m', 'the addresses of an instance are read every five minutes'],
+    summary: 'The {{ $labels.name }} has a target that no instance has',
+    description: template`
+      Connections to this target fail. Its instance has got another address, or was deleted. Compare lxc (or incus) list
+      with the forward or load balancer, correct the target, and give the instance a fixed address.
+    `,
+    dashboard: ['rackwatch-instances', 'Faults'],
+  },
+});
+
+function checkTargets(listener: Listener, { facts, hasSeen, previousFindings = [] }: CheckContext): readonly Fault[] {
+  const { kind, member, network, targets, thing } = listener;
+  const holdersOf = (address: string) => formerHolders(facts, listener, address, hasSeen) ?? [];
+  const unheld = new Set(targets.flatMap(({ address, instances }) => (instances.length === 0 ? address : [])));
+  const items = [...unheld].filter((address) => {
+    const doubt = doubtAbout(facts, listener, address, hasSeen);
+    // The stop of an instance does not repair a target.
+    const isConfirmed = previousFindings.some(
+      (one) => one.thing === thing.id && !one.isUnconfirmed && one.items?.includes(address),
+    );
+    return !doubt || (doubt === 'stopped' && isConfirmed);
+  });
+  if (items.length === 0) return [];
+  const byPort = groupBy(targets, ({ ports }) => `${ports?.protocol} ${ports?.listen}`);
+  const hasDeadPort = [...byPort.values()].some((ofPort) => ofPort.every(({ address }) => items.includes(address)));
+  const name = `${kind} ${listener.address} of ${network.project}/${network.name}${memberSuffix(member)}`;
+  return [
+    {
+      state: hasDeadPort ? 'broken' : 'degraded',
+      thing,
+      name,
+      items,
+      text: `the ${name} leads to ${enumerate(items)}, which no instance has`,
+      plural: 'forwards and load balancers have a target that no instance has',
+      details: items.flatMap((address) =>
+        holdersOf(address).map(
+          ({ instance, nic }) =>
+            `${instanceName(instance)} had ${address}, and now has ${enumerate(nic.addresses) || 'no address'}.`,
+        ),
+      ),
+    },
+  ];
+}
+
+export const forwardFaults: readonly FaultDefinition[] = [forwardTargetMissing];
