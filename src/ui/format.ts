@@ -50,7 +50,9 @@ export function formatValue(unit: Unit, value: number): string {
 /** A round upper end of an axis, whose half is round as well. */
 export function roundUp(unit: Unit, value: number): number {
   const [, size] = chooseSymbol(unit, value);
-  const scaled = value / size || 1;
+  // Below this, the half would be printed as 0.
+  const least = unit === 'cores' ? 0.02 : 0.2;
+  const scaled = Math.max(least, value / size || 1);
   const magnitude = 10 ** Math.floor(Math.log10(scaled));
   const top = magnitude * ([1, 2, 3, 4, 6, 8].find((step) => step * magnitude >= scaled) ?? 10);
   return (top === 1000 && unit === 'bytes' ? 1024 : top) * size;

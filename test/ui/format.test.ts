@@ -44,3 +44,11 @@ test('a line ends at each gap, and a single value is a short line', () => {
   const values = Float32Array.of(1, 1, Number.NaN, 0, Number.NaN, 1, 1, 1, 1);
   expect(shapesOf({ values, breaks: [7] }, 1).line).toBe('M0 0 1 0M2.4 99 3 99M5 0 6 0M7 0 8 0');
 });
+
+test.each([
+  ['cores', '0.01'],
+  ['ratio', '0.1 %'],
+  ['perSecond', '0.1/s'],
+] as const)('the axis of an idle graph in %s has the middle %s', (unit, middle) => {
+  expect(formatValue(unit, roundUp(unit, 0.00001) / 2)).toBe(middle);
+});

@@ -20,7 +20,9 @@ const clusterOf = (instances: readonly object[], member = 'a', more: object = {}
   ],
 });
 
-const nics = [{ device: 'eth0', hwaddr: '00:16:3E:AA:BB:CC', addresses: ['10.0.0.7'], externalRoutes: [] }];
+const nics = [
+  { device: 'eth0', hwaddr: '00:16:3E:AA:BB:CC', addresses: ['10.0.0.7'], externalRoutes: ['203.0.113.80/30'] },
+];
 const many = clusterOf([
   ...Array.from({ length: 120 }, (_, i) => instance(`web${i + 1}`)),
   instance('db', { project: 'q', nics }),
@@ -41,12 +43,18 @@ test.each([
   expect(names(query).slice(0, first.length)).toEqual(first);
 });
 
-test.each(['q=DB', 'q=q/d', 'q=10.0.0.7', 'q=3e:aa', 'project=q', 'q=b+q&server=a'])(
-  '%s finds one instance',
-  (query) => {
-    expect(names(query)).toEqual(['db q']);
-  },
-);
+test.each([
+  'q=DB',
+  'q=q/d',
+  'q=10.0.0.7',
+  'q=3e:aa',
+  'q=203.0.113.80/30',
+  'q=203.0.113.81',
+  'project=q',
+  'q=b+q&server=a',
+])('%s finds one instance', (query) => {
+  expect(names(query)).toEqual(['db q']);
+});
 
 test('the links of a table keep its filter', () => {
   const links = linksOf(renderAt('/instances?q=web&sort=name&page=2', many));

@@ -129,9 +129,12 @@ export interface AlertsThatCannotFire {
   readonly intended: boolean;
 }
 
+/** Images without an instance are informational: the managers of Ceph list a deleted image for five more minutes. */
+export const isMismatch = ({ join, missed }: JoinReport): boolean => missed > 0 && join !== 'image_instance';
+
 export const isOk = ({ idle_alerts, joins, missing, targets, unmatched }: Omit<Report, 'ok'>): boolean =>
   targets.every(({ reached, unreached_addresses }) => reached && unreached_addresses.length === 0) &&
   missing.length === 0 &&
   unmatched.length === 0 &&
   idle_alerts.every(({ intended }) => intended) &&
-  joins.every(({ missed }) => missed === 0);
+  !joins.some(isMismatch);

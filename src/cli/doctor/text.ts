@@ -13,6 +13,7 @@ import type {
   TargetReport,
   UnreportedValues,
 } from './report.ts';
+import { isMismatch } from './report.ts';
 import { describeSeries } from './series.ts';
 import { describeUnmatched, type UnmatchedLine } from './unmatched/line.ts';
 import type { WithoutInput } from './without-input.ts';
@@ -98,7 +99,7 @@ function summarize(report: Report): Line {
     return { colour: 'green', text: `${text}.${suffix}` };
   }
   const addresses = targets.flatMap(({ unreached_addresses }) => unreached_addresses);
-  const unmatchedNameCount = joins.reduce((sum, { missed }) => sum + missed, 0);
+  const unmatchedNameCount = joins.filter(isMismatch).reduce((sum, { missed }) => sum + missed, 0);
   const problems = [
     ...countPhrase(targets.filter(({ reached }) => !reached).length, `of ${targets.length} targets not reached`),
     ...countPhrase(addresses.length, 'address not reached', 'addresses not reached'),
@@ -259,10 +260,11 @@ function describeHealthCheck({ check: name, muted, summary, ...check }: HealthCh
   return [muted ? `  ${headline}` : red(`  ${headline}`), ...details.map((line) => `    ${line}`)];
 }
 
-/** Hints for mismatches that the configuration can correct. */
+/** Hints for mismatches. */
 const remedies: Readonly<Partial<Record<JoinName, string>>> = {
   chassis_member: 'set members: { <member>: { chassis: … } } if OVN has another name for the host',
   osd_member: 'set members: { <member>: { ceph_host: … } } if Ceph has another name for the host',
+  image_instance: 'Ceph lists a deleted image for some minutes; rbd ls POOL shows whether it still exists',
   bmc_member: 'set sources.bmc.targets[].member to the name of an LXD member',
 };
 
@@ -270,12 +272,13 @@ function describeJoins(joins: readonly JoinReport[]): Line[] {
   const rows = alignColumns(
     joins.map(({ join, missed, total }) => [join, `${total - missed} of ${total}`, joinDescriptions[join]]),
   );
-  return joins.flatMap(({ join, missed, names }, index): Line[] => {
+  return joins.flatMap((report, index): Line[] => {
+    const { join, missed, names } = report;
     if (missed === 0) return [`  ${rows[index]}`];
     const overflowLine = missed > names.length ? [`and ${missed - names.length} more`] : [];
     const remedy = remedies[join];
     return [
-      red(`  ${rows[index]}`),
+      isMismatch(report) ? red(`  ${rows[index]}`) : `  ${rows[index]}`,
       ...[...names, ...overflowLine].map((name) => `    no match: ${name}`),
       ...(remedy === undefined ? [] : [`    ${remedy}`]),
     ];

@@ -3,12 +3,13 @@ import { hostsByMember } from '../../model/index-of-members.ts';
 import { type Measure, units, WHOLE } from '../../usage/measures.ts';
 import { type Page, usePage } from '../context.ts';
 import { formatCount, formatValue, splitValue } from '../format.ts';
+import { cpuTitle } from '../tables/servers.tsx';
 import { Link, Unknown } from './basics.tsx';
 import { readLine } from './chart.tsx';
 import { sparkline } from './sparkline.tsx';
 
 interface Tile {
-  readonly title: string;
+  readonly title: string | ((page: Page) => string);
   readonly measure: Measure;
   readonly url: string;
   /** Follows the unit. */
@@ -36,7 +37,7 @@ const memoryOf = (page: Page): number => sumOf(hostsWith(page, 'serverMemory').m
 
 const tiles: readonly Tile[] = [
   {
-    title: 'CPU',
+    title: cpuTitle,
     measure: 'totalCpu',
     summand: 'serverCpu',
     limit: () => 1,
@@ -106,7 +107,7 @@ export function Tiles() {
     const [number, symbol] = current === undefined ? [] : splitValue(units[tile.measure], current);
     return (
       <Link to={tile.url} class="card tile">
-        <span class="soft">{tile.title}</span>
+        <span class="soft">{typeof tile.title === 'string' ? tile.title : tile.title(page)}</span>
         <strong>
           {number ?? <Unknown reason="not known at present" />}{' '}
           <small>{symbol && `${symbol} ${tile.suffix ?? ''}`}</small>

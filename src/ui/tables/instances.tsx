@@ -1,6 +1,7 @@
 import { groupBy } from '../../engine/list-at.ts';
 import { hasKnownState, isRunning, viewCluster } from '../../model/cluster-view.ts';
 import { instanceName } from '../../model/index-of-instances.ts';
+import { contains, parsePrefix } from '../../model/routes/prefix.ts';
 import { instanceThing } from '../../model/things-of-facts.ts';
 import type { InstanceFacts } from '../../sources/lxd/facts.ts';
 import { isFine } from '../../verdict/states/looks.ts';
@@ -54,15 +55,18 @@ export function instanceStatus({ facts, states }: Pick<Page, 'facts' | 'states'>
 export const addressesOfInstance = ({ nics }: InstanceFacts): readonly string[] =>
   nics.flatMap(({ addresses }) => addresses);
 
-/** Whether each word is part of the name or of an address. It joins no text, because there can be thousands. */
+/** Whether each word is part of the name, an address or an external route. It joins no text, because there can be thousands. */
 export function hasWords(instance: InstanceFacts, words: readonly string[]): boolean {
   const { name, nics, project } = instance;
   const has = (word: string) =>
     (word.includes('/') ? instanceName(instance) : name).toLowerCase().includes(word) ||
     project.toLowerCase().includes(word) ||
-    (/^[\da-f.:]+$/.test(word) &&
+    (/^[\da-f.:/]+$/.test(word) &&
       nics.some(
-        ({ addresses, hwaddr }) => hwaddr?.toLowerCase().includes(word) || addresses.some((one) => one.includes(word)),
+        ({ addresses, externalRoutes, hwaddr }) =>
+          hwaddr?.toLowerCase().includes(word) ||
+          addresses.some((one) => one.includes(word)) ||
+          externalRoutes.some((route) => route.includes(word) || contains(parsePrefix(route), parsePrefix(word))),
       ));
   return words.every(has);
 }

@@ -11,6 +11,7 @@ import { thingOf } from '../../model/things.ts';
 import { bmcFacts } from '../../sources/bmc/facts.ts';
 import { cephFacts } from '../../sources/ceph/facts.ts';
 import type { HostFacts } from '../../sources/lxd/facts.ts';
+import { lxdFacts } from '../../sources/lxd/facts.ts';
 import type { Preflight } from '../../verdict/preflight/preflight.ts';
 import type { Look } from '../../verdict/states/looks.ts';
 import { readServer } from '../../verdict/states/readings.ts';
@@ -101,7 +102,13 @@ const rebootColumn = ({ reboots }: Page): Column<ServerRow> => ({
   },
 });
 
-export const cpuHelp = 'The CPU time of the instances, or of the whole server if it relays node_exporter';
+/** Only a server that relays node_exporter reports the CPU time of the whole host. */
+export function cpuTitle({ facts }: Page, members: readonly string[] = [...hostsByMember(facts).keys()]): string {
+  const relaying = facts.of(lxdFacts).map((target) => target.facts.hostStorage?.member);
+  return members.every((member) => relaying.includes(member)) ? 'CPU' : 'CPU of instances';
+}
+
+const cpuHelp = 'The CPU time of the instances, or of the whole server if it relays node_exporter';
 
 export function serverColumns(page: Page): readonly Column<ServerRow>[] {
   const { facts, usage } = page;
@@ -110,7 +117,7 @@ export function serverColumns(page: Page): readonly Column<ServerRow>[] {
   return [
     nameColumn(({ id }) => ({ name: id, url: urlOf('servers', id) })),
     stateColumn(({ status }) => status),
-    graphColumn(page, 'CPU', 'serverCpu', { help: cpuHelp }),
+    graphColumn(page, cpuTitle(page), 'serverCpu', { help: cpuHelp }),
     shareColumn('Memory', ({ host, id }) => ({ used: usage.now('serverMemory', id), size: host?.memoryTotalBytes })),
     usageColumn(page, 'Load', ['serverLoad'], extra),
     countColumn(

@@ -274,3 +274,10 @@ test('lists what is not verified, and stays OK', () => {
     'Not verified\n  incus: the carrier\n    reason:    frozen\n    to verify: upgrade\n    affects:   LinkDown\n',
   );
 });
+
+test.each([
+  ['image_instance', true],
+  ['osd_member', false],
+] as const)('with a name of %s without a match, ok is %s', (join, ok) => {
+  expect(isOk({ ...healthy, joins: [{ join, total: 2, missed: 1, names: ['x'] }] })).toBe(ok);
+});
