@@ -1,3 +1,4 @@
+import type { FactsView } from '../engine/insight.ts';
 import { groupBy, listAt } from '../engine/list-at.ts';
 import { type InstanceFacts, lxdFacts } from '../sources/lxd/facts.ts';
 import { knownList } from './known-list.ts';
@@ -5,6 +6,10 @@ import { oncePerView } from './once-per-view.ts';
 
 /** Latest list of all instances; undefined if LXD has never returned one. */
 export const knownInstances = oncePerView((facts) => knownList(facts, lxdFacts, 'instances'));
+
+/** Whether `knownInstances` is from the last cycle. */
+export const readsInstances = (facts: FactsView): boolean =>
+  facts.of(lxdFacts).some((target) => target.up && target.facts.instances);
 
 /** False while instances are unlisted, or on a member that has not answered since rackwatch started. */
 export const knowsAllDevices = oncePerView(

@@ -97,8 +97,12 @@ describe.each([
       nics: [{ device: 'eth0', network: 'n', addresses: [], externalRoutes: [PUBLIC] }],
       ...more,
     });
-  const cluster = (instances: readonly object[], statuses = {}) =>
-    lxd({ networks, networksComplete: true, instances }, statuses);
+  const cluster = (instances: readonly object[], statuses = {}) => ({
+    lxd: [
+      ...(lxd({ networks, networksComplete: true, instances: undefined }, statuses)['lxd'] ?? []),
+      { target: 'instances', facts: { instances } },
+    ],
+  });
 
   test.each([
     ['runs', cluster([web()]), 'broken'],

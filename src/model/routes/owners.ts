@@ -2,7 +2,7 @@ import type { FactsView } from '../../engine/insight.ts';
 import type { FrrFacts, RouteOrigin } from '../../sources/frr/facts.ts';
 import { lxdFacts } from '../../sources/lxd/facts.ts';
 import { isRunning, viewCluster } from '../cluster-view.ts';
-import { knownInstances, lacksDevices } from '../index-of-instances.ts';
+import { knownInstances, lacksDevices, readsInstances } from '../index-of-instances.ts';
 import { networksByName } from '../index-of-networks.ts';
 import { memberThatMoves, reportedPhase } from '../maintenance.ts';
 import { oncePerView } from '../once-per-view.ts';
@@ -25,8 +25,8 @@ const knowsNetworks = oncePerView((facts): boolean =>
   facts
     .of(lxdFacts)
     .some(
-      ({ facts: { instances, networks, networksComplete }, up }) =>
-        up && instances && networksComplete && !networks?.some(({ isPartlyRead }) => isPartlyRead),
+      ({ facts: { networks, networksComplete }, up }) =>
+        up && readsInstances(facts) && networksComplete && !networks?.some(({ isPartlyRead }) => isPartlyRead),
     ),
 );
 
