@@ -26,11 +26,15 @@ jobs:
       - uses: actions/checkout@v4
       - uses: actions/setup-node@v4
         with:
-          node-version: 24
+          node-version: lts/*
+          check-latest: true
       - run: test "v$(node -p 'require("./package.json").version')" = "$GITHUB_REF_NAME"
       - run: sudo apt-get update && sudo apt-get install -y --no-install-recommends debhelper
       - run: npm ci
-      - run: npm run package:deb -- out
+      # The packages include this release of Node, which can be newer than those of the job `test`.
+      - run: npm run test:unit
+      - run: packaging/download-node.sh "https://nodejs.org/dist/$(node --version)" "$RUNNER_TEMP/node"
+      - run: npm run package -- out "$RUNNER_TEMP"/node/*
         env:
           DEBFULLNAME: ${{ github.repository_owner }}
           DEBEMAIL: ${{ github.repository_owner }}@users.noreply.github.com

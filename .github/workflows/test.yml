@@ -31,6 +31,8 @@ jobs:
         tier: ${{ fromJSON(inputs.tiers || (github.event_name == 'schedule' || github.event_name == 'workflow_dispatch') && '["full", "full guest", "explore"]' || '[""]') }}
     steps:
       - uses: actions/checkout@v4
+        with:
+          fetch-depth: 0 # a test builds the package of an earlier release
       # The checkout belongs to the user of the runner.
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - run: .ci/run ${{ matrix.tier }}

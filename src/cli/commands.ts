@@ -30,7 +30,7 @@ const definitions = {
   init: {
     help: 'read an LXD or Incus server and write a configuration for it and for Ceph, OVN, FRR and BMCs',
     extraHelp:
-      'With a trust token, it creates its own key. It asks who gets notifications, and then runs configure. If the file exists, it uses the access in it and adds what is new.',
+      'With a trust token, it creates its own key. It asks who gets notifications, and then runs configure. If the file exists, it uses the access in it and adds what is new. With the Debian package or the service of the tarball, root writes to /etc/rackwatch, unless the working directory has a rackwatch.yaml.',
     failureCondition: 'the server cannot be read or the file cannot be written',
     optionNames: ['config', 'token', 'endpoint', 'certificate', 'key', 'bmc', 'yes'],
   },

@@ -1,4 +1,5 @@
 import { existsSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
 
 export const DEFAULT_CONFIG = 'rackwatch.yaml';
 
@@ -10,3 +11,10 @@ export function findConfig(): string | undefined {
   if (existsSync(DEFAULT_CONFIG)) return DEFAULT_CONFIG;
   return existsSync(SERVICE_FOLDER) ? `${SERVICE_FOLDER}/${DEFAULT_CONFIG}` : undefined;
 }
+
+/** Only the tarball and the Debian package have this script, which starts their own Node. */
+export const LAUNCHER = fileURLToPath(new URL('../../bin/rackwatch', import.meta.url));
+
+/** The file that `init` writes without --config. With the tarball and the Debian package, root sets up the service. */
+export const configOfInit = (isRoot = process.getuid?.() === 0): string =>
+  (isRoot && existsSync(LAUNCHER) ? findConfig() : undefined) ?? DEFAULT_CONFIG;

@@ -10,7 +10,7 @@ import { describeWaysToStart } from './configure/instructions.ts';
 import { describeReceivers, listReceivers } from './configure/receivers.ts';
 import { describeSite } from './configure/site.ts';
 import { describeOutcomes } from './configure/written-files.ts';
-import { DEFAULT_CONFIG, SERVICE_FOLDER } from './default-config.ts';
+import { configOfInit, SERVICE_FOLDER } from './default-config.ts';
 import { chooseAccess } from './init/access.ts';
 import { offerAdditions } from './init/additions.ts';
 import { askForReceivers } from './init/ask-notify.ts';
@@ -31,6 +31,7 @@ import { setPendingKey } from './init/pending-key.ts';
 import { type Probes, systemProbes } from './init/probes.ts';
 import { acceptDefaults, askUser, type Prompt } from './init/prompt.ts';
 import { type Discovery, renderConfig, type Settings } from './init/render.ts';
+import { describeStart, mentionService } from './init/service.ts';
 import { describeDiscovery } from './init/summary.ts';
 import type { CliOptions } from './options.ts';
 import { suggestCommand } from './suggest-command.ts';
@@ -48,9 +49,12 @@ export async function init(options: CliOptions): Promise<number> {
 
 /** @returns the lines of the summary */
 export async function setUp(options: CliOptions, prompt: Prompt, probes: Probes): Promise<readonly string[]> {
-  const file = options.config ?? DEFAULT_CONFIG;
+  const file = options.config ?? configOfInit();
   const folder = dirname(resolve(file));
+  if (options.config === undefined) mentionService();
   checkWritable(file);
+  // The service has its own user, which a strict umask of root would lock out. Secrets have their own mode.
+  if (folder === SERVICE_FOLDER) process.umask(0o022);
   const old = existsSync(file) ? loadConfig(file, sources, insights) : undefined;
   const bmcAddresses = options.bmc === undefined ? [] : expandAddressRange(options.bmc);
   const access = await chooseAccess(options, prompt, folder, old);
@@ -73,7 +77,11 @@ export async function setUp(options: CliOptions, prompt: Prompt, probes: Probes)
     ...(old && settings.listen
       ? [`! After a restart, rackwatch no longer answers at ${old.listen}. Update the Prometheus that scrapes it.`]
       : []),
-    ...finishFolder(file, config, describeLogin(config, settings.listen !== undefined)),
+    ...finishFolder(file, config, [
+      ...describeStart(file, access.endpoint),
+      `Then open ${describeSite(config).url}/`,
+      ...describeLogin(config, settings.listen !== undefined),
+    ]),
   ];
 }
 
@@ -106,10 +114,8 @@ async function writeConfig(file: string, discovery: Discovery, settings: Setting
 }
 
 /** Writes the files of the other programs, unless the folder has some from elsewhere. @returns the next steps */
-function finishFolder(file: string, config: Config, login: readonly string[]): readonly string[] {
+function finishFolder(file: string, config: Config, next: readonly string[]): readonly string[] {
   const folder = dirname(resolve(file));
-  const start = folder === SERVICE_FOLDER ? 'sudo systemctl restart rackwatch' : suggestCommand('serve', file);
-  const next = [`Next: ${start}`, `Then open ${describeSite(config).url}/`, ...login];
   if (hasForeignAlerts(folder))
     return [`alerts/ is kept. ${suggestCommand('configure', file)} writes its files from notify:.`, '', ...next];
   return [

@@ -3,14 +3,13 @@ import { expect, test } from 'vitest';
 import { sources } from '../../src/sources/index.ts';
 import { root } from '../../tools/docs/generated-files.ts';
 import { readMenu } from '../../tools/docs/menu.ts';
-import { block } from './recipes.ts';
+import { block, firstCommands } from './recipes.ts';
 
 const read = (file: string): string => readFileSync(root + file, 'utf8');
 
 test('the README has the commands that the lab of the first steps runs', () => {
   const [, commands = ''] = /^## Watch your cluster$.*?^```sh\n(.*?)^```$/ms.exec(read('README.md')) ?? [];
-  const ofLab = [/^sudo npm install --global/m, /^mkdir .* rackwatch init$/m, /^rackwatch serve$/m];
-  expect(commands.replaceAll(/ +#.*/g, '')).toBe(ofLab.map((pattern) => block('sh', pattern)).join(''));
+  expect(commands.replaceAll(/ +#.*/g, '')).toBe(firstCommands);
   for (const pattern of [/^lxc config trust add --name rackwatch$/m, /^incus config trust add rackwatch$/m])
     expect(read('README.md')).toContain(`\`${block('sh', pattern).trim()}\``);
 });

@@ -36,9 +36,10 @@ export function adapt(recipe: string, replacements: Readonly<Record<string, stri
   }, recipe);
 }
 
-/** The systemd unit in docs/deployment.md. */
-export const unit = block('ini', /^ExecStart=.* serve /m);
+export const installPackage = block('sh', /^sudo apt install --yes \.\/rackwatch_/m);
 
-/** The configuration beside that unit, and the command that creates its key. */
-export const exampleConfig = block('yaml', /^listen:[\s\S]*cluster\.crt/);
-export const createKey = block('sh', /^openssl req/);
+/** From the Debian package to the running service. */
+export const firstCommands =
+  installPackage + block('sh', /^sudo rackwatch init$/m) + block('sh', /^sudo systemctl restart rackwatch$/m);
+
+export const installTarball = block('sh', /^systemd-sysusers /m);

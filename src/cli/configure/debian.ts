@@ -2,6 +2,7 @@ import { createHash } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Config } from '../../config/schema.ts';
+import { sudo } from '../suggest-command.ts';
 import { renderAlertmanager } from './alertmanager.ts';
 import { readChecksums } from './checksums.ts';
 import { shippedService } from './compose.ts';
@@ -12,8 +13,8 @@ import { generatedNotice } from './shipped.ts';
 import { describeSite } from './site.ts';
 import { type Destination, type GeneratedFile, writeFiles } from './written-files.ts';
 
-export const installCommand = 'sudo apt install --yes prometheus prometheus-alertmanager';
-export const restartCommand = 'sudo systemctl restart prometheus prometheus-alertmanager';
+export const installCommand = `${sudo}apt install --yes prometheus prometheus-alertmanager`;
+export const restartCommand = `${sudo}systemctl restart prometheus prometheus-alertmanager`;
 
 const OLDEST_MINOR_VERSION = 25;
 

@@ -1,7 +1,8 @@
 import { dirname, join, resolve } from 'node:path';
 import type { Config } from '../../config/schema.ts';
 import { shellWord } from '../../verdict/acceptances/command.ts';
-import { suggestCommand } from '../suggest-command.ts';
+import { SERVICE_FOLDER } from '../default-config.ts';
+import { sudo, suggestCommand } from '../suggest-command.ts';
 import { ADDITIONS_FILE, ADDITIONS_FOLDER } from './additions.ts';
 import { runsRackwatch } from './compose.ts';
 import { installCommand, restartCommand } from './debian.ts';
@@ -21,7 +22,7 @@ export function describeWaysToStart(file: string): readonly string[] {
   const composeFile = folder === resolve() ? '' : ` --file ${shellWord(join(folder, 'compose.yaml'))}`;
   return [
     `With Docker, start or update ${runsRackwatch(resolve(file)) ? 'rackwatch (instead of serve), ' : ''}Prometheus, Alertmanager and Grafana:`,
-    `  docker compose${composeFile} up --detach --force-recreate`,
+    `  ${folder === SERVICE_FOLDER ? sudo : ''}docker compose${composeFile} up --detach --force-recreate`,
     '  Rootless Docker and the Docker snap cannot read these files. With them, use one of the next two ways.',
     ...(runsRackwatch(resolve(file)) ? listMounts(resolve(file)).problems.map((problem) => `  ! ${problem}`) : []),
     'Or use the packages of Debian or Ubuntu:',
@@ -42,28 +43,31 @@ export function describeAdditions(file: string, config: Config, outcomes: Outcom
   const hasAnonymousMail = config.notify.some(({ mail }) => mail && !mail.user);
   const password = [...outcomes].find(([path, outcome]) => path.includes(PASSWORD_COPY) && outcome !== 'removed')?.[0];
   const inFolder = (path: string) => shellWord(join(dirname(file), path));
+  const install = (options: string, folder: string, pattern = '*') => {
+    const command = `install -D ${options} ${inFolder(folder)}/${pattern}`;
+    // The shell of the user cannot list the folder of the service.
+    return sudo && !runsRackwatch(resolve(file)) ? `  sudo sh -c ${shellWord(command)}` : `  ${sudo}${command}`;
+  };
   return [
     'Prometheus: copy the rules, add these lines to prometheus.yml, and reload it.',
     'hosts.yml applies to every node_exporter. Its alerts take your own routes, unless the target has the label cluster below.',
-    `  sudo cp -rT ${inFolder('alerts/rules')} ${RULES_FOLDER}`,
-    ...(password ? [`  sudo install -m 640 -g prometheus ${inFolder(password)} ${PASSWORD_FILE}`] : []),
+    `  ${sudo}cp -rT ${inFolder('alerts/rules')} ${RULES_FOLDER}`,
+    ...(password ? [`  ${sudo}install -m 640 -g prometheus ${inFolder(password)} ${PASSWORD_FILE}`] : []),
     '',
     ...yamlBlock(prometheusAdditions(RULES_FOLDER, site, password && PASSWORD_FILE)),
     '',
     `Alertmanager: copy templates and secrets, add the entries of ${inFolder(`alerts/${ADDITIONS_FILE}`)}, and reload it.`,
     'It needs version 0.28 for ntfy and Discord, and 0.26 for Telegram, Pushover, webhooks and heartbeats.',
     'To notice a failing receiver, Prometheus must scrape Alertmanager, which from 0.27 should run with --enable-feature=receiver-name-in-metrics.',
-    `  sudo install -D -m 644 -t ${ADDITIONS_FOLDER}/templates ${inFolder('alerts/templates')}/*`,
-    ...(hasSecrets
-      ? [`  sudo install -D -m 640 -g prometheus -t ${ADDITIONS_FOLDER}/secrets ${inFolder('alerts/secrets')}/*`]
-      : []),
+    install(`-m 644 -t ${ADDITIONS_FOLDER}/templates`, 'alerts/templates'),
+    ...(hasSecrets ? [install(`-m 640 -g prometheus -t ${ADDITIONS_FOLDER}/secrets`, 'alerts/secrets')] : []),
     ...(hasAnonymousMail
       ? ['! mail without a user inherits the smtp_auth_ keys of your global section: move them to your own receivers.']
       : []),
     '',
     'Grafana: copy the dashboards, save these lines as /etc/grafana/provisioning/dashboards/rackwatch.yml, and restart it.',
     'The dashboards use your default data source, and have a menu for the others.',
-    `  sudo install -D -m 644 -t ${DASHBOARDS_FOLDER} ${inFolder('dashboards')}/*.json`,
+    install(`-m 644 -t ${DASHBOARDS_FOLDER}`, 'dashboards', '*.json'),
     '',
     ...yamlBlock(grafanaAdditions(DASHBOARDS_FOLDER)),
   ];

@@ -2,6 +2,7 @@ import { join } from 'node:path';
 import { shellWord } from '../../verdict/acceptances/command.ts';
 import { SERVICE_FOLDER } from '../default-config.ts';
 import { bracketIPv6 } from '../listen-address.ts';
+import { sudo } from '../suggest-command.ts';
 import { MANAGER_PORT } from './discover-ceph.ts';
 import type { FoundLxd } from './discover-lxd.ts';
 import { defaultOvnKeys, microovnKeys, ovnKeyNames, ovnKeyParts } from './ovn-keys.ts';
@@ -39,7 +40,7 @@ export function copyOvnKeys({ members, ovnKeys, platform, server }: FoundLxd, fo
       ? `${server === 'incus' ? 'incus' : 'lxc'} config get network.ovn.${serverKeys[part]}`
       : `${login}sudo cat ${files[part]}`;
     const destination = shellWord(join(folder, ovnKeyNames[part]));
-    return `  ${read} | ${folder === SERVICE_FOLDER ? 'sudo ' : ''}install -m 640 /dev/stdin ${destination}`;
+    return `  ${read} | ${folder === SERVICE_FOLDER ? sudo : ''}install -m 640 /dev/stdin ${destination}`;
   });
   return ['Copy the keys of a member. They also allow changes of OVN:', ...commands];
 }

@@ -78,6 +78,9 @@ function renderLxd({ access, links, lxd }: Discovery): string[] {
   return [
     `# ${serverTitles[lxd.server]} ${printable(`${lxd.version}: ${lxd.members.map(({ name }) => name).join(', ')}`)}.`,
     ...yamlLines({ [lxd.server]: { endpoints, ...accessKeys(access), ...(links.length > 0 && { links }) } }),
+    ...(lxd.rights?.scope === 'projects'
+      ? ['  collectors: { warnings: false } # a restricted certificate cannot read them']
+      : []),
     ...(links.length > 0 ? ['  # Check the roles: they are derived from addresses and VLANs.'] : []),
     '  # Add other links, such as { device: bond0.50, role: wan }, to monitor their traffic and bonds.',
   ];

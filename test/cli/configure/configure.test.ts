@@ -267,6 +267,6 @@ describe('the packages of Debian', () => {
 
   test('must be installed, and new enough', () => {
     expect(() => configureDebian(config(), createDebianRoot('0.23.0-4'))).toThrow('0.23 is older than 0.25');
-    expect(() => configureDebian(config(), '/nowhere')).toThrow('not installed: sudo apt install');
+    expect(() => configureDebian(config(), '/nowhere')).toThrow(/not installed: (sudo )?apt install/);
   });
 });

@@ -14,7 +14,7 @@ packages=(
   frr frr-pythontools gobgpd iproute2 ethtool openssh-client prometheus-frr-exporter
   openipmi socat ipmitool freeipmi-tools
   prometheus prometheus-node-exporter prometheus-alertmanager
-  git procps systemd
+  git procps systemd binutils
 )
 system_packages=(
   mmdebstrap gpg gpgv debian-archive-keyring
@@ -36,7 +36,7 @@ newer_releases_of() {
     incus | reboot) echo incus6 incus7 ovn25 ;;
     lxd) echo incus6 ;;
     ovn) echo ovn25 trixie incus6 incus7 ;;
-    packaging) echo systemd13 monitor13 incus6 trixie ;;
+    packaging) echo minimal12 minimal13 systemd13 monitor13 incus6 trixie ;;
     services) echo services13 ;;
     # Only these parts of `.ci/run explore` use sid and experimental.
     bench) echo frr103 services13 sid ;;

@@ -1,6 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { labRoot, run, script, until } from './lab.ts';
+import { treeOf } from './needs.ts';
 import { stopPid } from './process.ts';
 
 export type Server = 's1' | 'm1' | 'm2' | 'm3';
@@ -57,7 +58,8 @@ export const startCluster = (env: { readonly MEMBER_NAMES?: string } = {}): Prom
  * Creates a bridge `br-mgmt` on each member, in the network of their API, and an image `systemd`. Requires a running
  * cluster.
  */
-export const startManagement = (): Promise<string> => script('lxd', 'cluster-management.sh');
+export const startManagement = (): Promise<string> =>
+  script('lxd', 'cluster-management.sh', { args: [treeOf('minimal12')] });
 
 /** Makes the members announce routes to r1, r2 and r3 of the FRR lab, version 8. Both must be running. */
 export const startUplink = (): Promise<string> => script('lxd', 'cluster-uplink.sh');

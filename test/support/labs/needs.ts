@@ -69,11 +69,11 @@ const binaries = {
   'newest ntfy': ntfyPrograms.join(' '),
   'newest compose': newest('docker-compose'),
   'newest ovn': `${newestSchemas}/ovn-nb.ovsschema ${newestSchemas}/ovn-sb.ovsschema`,
-  'debian package': `${tree('systemd13', 'usr/lib/systemd/systemd')} dh dpkg-buildpackage lintian`,
+  'debian package': `${['minimal12', 'minimal13', 'systemd13'].map((name) => tree(name, 'usr/lib/systemd/systemd')).join(' ')} dh dpkg-buildpackage lintian`,
   'monitoring host': `${tree('monitor13', 'usr/bin/ntfy')} npm pgrep`,
   priorities: 'chrt pgrep',
   chromium: '/usr/bin/chromium',
-  systemd: '/lib/systemd/systemd /lib/systemd/systemd-journald systemctl journalctl systemd-analyze',
+  tarball: 'readelf systemctl systemd-analyze systemd-sysusers systemd-tmpfiles',
   bundle: 'curl ip nsenter unshare chroot setpriv',
 } as const;
 

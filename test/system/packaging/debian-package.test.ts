@@ -1,55 +1,37 @@
-import { copyFileSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { oneSource } from '../../cli/program.ts';
 import { block } from '../../docs/recipes.ts';
-import { copyWithSecrets, secretPaths } from '../../packaging/checkout.ts';
+import { secretPaths } from '../../packaging/checkout.ts';
 import { FakeCluster } from '../../reboot/fake-cluster.ts';
 import { installPrograms } from '../../reboot/fake-programs.ts';
-import { describeLab, run, script, until } from '../../support/labs/lab.ts';
-import { newerFolder } from '../../support/labs/needs.ts';
+import { describeLab, run, until } from '../../support/labs/lab.ts';
 import { expectPagesWithFiles } from '../../support/page-files.ts';
-
-const cleanEnvironment = ['env', '-i', 'PATH=/usr/sbin:/usr/bin', 'DEBIAN_FRONTEND=noninteractive'];
-/** By default the mail domain is the host name, which lintian may reject. */
-const maintainer = { DEBFULLNAME: 'rackwatch', DEBEMAIL: 'rackwatch@example.org' };
-const modules = fileURLToPath(new URL('../../../node_modules', import.meta.url));
+import { type BootedDebian, bootDebian } from './booted-debian.ts';
+import { buildPackages } from './packages.ts';
 
 describeLab('debian package', () => {
-  let folder: string;
   let file: string;
-  let init: string;
-
-  /** Runs a command in the booted Debian. */
-  const inside = (command: string) =>
-    run('nsenter', ['--target', init, '--all', '--root', '--wd', ...cleanEnvironment, 'sh', '-c', command]);
-  /** Path of a file in this Debian on the host. */
-  const hostPath = (path: string) => `/proc/${init}/root${path}`;
-  const install = (): Promise<string> => {
-    copyFileSync(file, hostPath('/tmp/rackwatch.deb'));
-    return inside('dpkg --install /tmp/rackwatch.deb');
-  };
+  let debian: BootedDebian;
+  const inside = (commands: string) => debian.inside(commands);
+  const hostPath = (path: string) => debian.hostPath(path);
+  const install = () => inside('dpkg --install rackwatch_*.deb');
 
   beforeAll(async () => {
-    folder = mkdtempSync(join(tmpdir(), 'rackwatch-deb-'));
-    const checkout = join(folder, 'checkout');
-    copyWithSecrets(checkout);
-    // Copied, because npm does not resolve a link. Other tests write to the cache of vitest meanwhile.
-    const entries = readdirSync(modules).filter((name) => !name.includes('vitest-cache'));
-    mkdirSync(join(checkout, 'node_modules'));
-    await run('cp', ['--archive', ...entries.map((name) => join(modules, name)), join(checkout, 'node_modules')]);
-    const build = join(checkout, 'packaging', 'deb.sh');
-    file = (await run(build, [folder], { env: maintainer, timeoutMs: 300_000 })).trim().split('\n').at(-1) ?? '';
-    rmSync(checkout, { recursive: true });
-    const tree = process.env['TREE_SYSTEMD13'] ?? join(newerFolder, 'trees', 'systemd13');
-    init = (await script('debian', 'boot.sh', { args: [tree, folder] })).trim();
-  }, 400_000);
+    file = (await buildPackages()).deb;
+    debian = await bootDebian('systemd13', file);
+  });
+  afterAll(() => debian?.stop());
+
+  test('the checksums cover the package and the tarball', async () => {
+    const output = await run('env', ['-C', (await buildPackages()).folder, 'sha256sum', '--check', 'SHA256SUMS']);
+    expect(output).toMatch(/\.tar\.gz: OK\n.*\.deb: OK\n$/);
+  });
 
   test('the package contains the rules, and no secrets of the checkout', async () => {
     const files = (await run('dpkg-deb', ['--contents', file])).split('\n').map((line) => line.split(' ./').at(-1));
     expect(files).toContain('usr/share/rackwatch/alerts/rules/lxd.yml');
+    expect(files).toContain('usr/lib/rackwatch/LICENSE');
     expect(secretPaths().filter((path) => files.includes(`usr/share/rackwatch/${path}`))).toEqual([]);
   });
 
@@ -134,7 +116,7 @@ describeLab('debian package', () => {
     expect(errors).toMatch(/^error: .*SIGTERM\n$/);
 
     await expect(inside('systemctl start rackwatch-reboot.service')).rejects.toThrow();
-    await inside('PATH=/usr/local/bin:$PATH rackwatch-reboot --resume && systemctl start rackwatch-reboot.service');
+    await inside('rackwatch-reboot --resume && systemctl start rackwatch-reboot.service');
     expect(cluster).toMatchObject({
       changes: ['set noout', 'evacuate b', 'reboot b', 'unset noout', 'restore b'],
       left: [],
@@ -148,18 +130,12 @@ describeLab('debian package', () => {
     );
     await inside('dpkg --purge rackwatch');
     const findRemains =
-      "find / -xdev -name '*rackwatch*' -not -path '/proc/*' -not -path '/tmp/*' -not -path '/var/log/*'";
+      "find / -xdev -name '*rackwatch*' -not -path '/proc/*' -not -path '/root/*' -not -path '/var/log/*'";
     expect(await inside(findRemains)).toBe('');
   });
 
   test('lintian finds no error', { timeout: 400_000 }, async () => {
     const output = await run('lintian', ['--allow-root', '--fail-on', 'none', file], { timeoutMs: 380_000 });
     expect(output.split('\n').filter((line) => line.startsWith('E: '))).toEqual([]);
-  });
-
-  afterAll(() => {
-    // The namespaces and all mounts end with their first process.
-    process.kill(Number(readFileSync(join(folder, 'pid'), 'utf8')), 'SIGKILL');
-    rmSync(folder, { recursive: true, force: true });
   });
 });

@@ -1,17 +1,14 @@
-import { copyFileSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { Report } from '../../../src/cli/doctor/report.ts';
-import { adapt, block, createKey, exampleConfig, fromDocs, unit } from '../../docs/recipes.ts';
-import { packInto } from '../../packaging/checkout.ts';
-import { describeLab, until } from '../../support/labs/lab.ts';
+import { adapt, block } from '../../docs/recipes.ts';
+import { describeLab, run, until } from '../../support/labs/lab.ts';
 import {
   askFrom,
   clusterMembers,
-  endpoint,
   lxc,
-  serverCertificate,
   shell,
   startCluster,
   startManagement,
@@ -19,14 +16,12 @@ import {
 } from '../../support/labs/lxd.ts';
 import { Page } from '../../support/labs/page.ts';
 import { expectPagesWithFiles } from '../../support/page-files.ts';
+import { buildPackages } from './packages.ts';
 
 /** The address that the image of the lab has on the network of the members' API. */
 const ADDRESS = '10.199.0.30';
 
-// Only the addresses of the members and the name of the image differ from the manual.
-const configuration = adapt(exampleConfig, {
-  'https://10.0.0.11:8443, https://10.0.0.12:8443': `${endpoint('m1')}, ${endpoint('m2')}`,
-});
+const CONFIG = '/etc/rackwatch/rackwatch.yaml';
 const recipe = adapt(block('sh', /lxc launch/), { 'ubuntu:24.04': 'systemd' });
 
 const runInside = (...command: string[]) => lxc('m1', 'exec', 'rackwatch', '--project', 'monitoring', '--', ...command);
@@ -51,7 +46,7 @@ const waitForPage = () =>
     throw new Error(`${error.message}\n${await runInside('journalctl', '--no-pager', '-n', '30')}`, { cause: error });
   });
 
-describeLab(['lxd', 'systemd'], () => {
+describeLab(['lxd', 'debian package'], () => {
   let folder: string;
 
   beforeAll(async () => {
@@ -59,19 +54,15 @@ describeLab(['lxd', 'systemd'], () => {
     await startCluster();
     await startManagement();
     await lxc('m1', 'project', 'create', 'mail');
-    packInto(folder);
-    await shell('m1', createKey, folder);
-    copyFileSync(serverCertificate('m1'), join(folder, 'cluster.crt'));
-    writeFileSync(join(folder, 'rackwatch.yaml'), configuration);
-    writeFileSync(join(folder, 'rackwatch.service'), unit);
+    await run('cp', [(await buildPackages()).deb, folder]);
     // Rejects if any command fails, including `doctor`.
     await shell('m1', recipe, folder);
+    await runInside(
+      'sh',
+      '-ec',
+      `sed -i -e '/^listen:/d' -e '1i listen: 0.0.0.0:9947' ${CONFIG}; systemctl restart rackwatch`,
+    );
   });
-
-  const push = async (path: string, text: string) => {
-    writeFileSync(join(folder, 'file'), text);
-    await lxc('m1', 'file', 'push', '-p', '--project', 'monitoring', join(folder, 'file'), `rackwatch${path}`);
-  };
 
   test('the service serves its pages, the stylesheet and a runbook to other hosts', async () => {
     await waitForPage();
@@ -93,22 +84,16 @@ describeLab(['lxd', 'systemd'], () => {
   test('the service has its own user, and only root and this user can read the key', async () => {
     const show = async (key: string) =>
       (await runInside('systemctl', 'show', 'rackwatch', '--value', '-p', key)).trim();
-    const uid = Number(await runInside('stat', '-c', '%u', `/proc/${await show('MainPID')}`));
-    // systemd takes the user IDs of DynamicUser from this range.
-    expect(uid).toBeGreaterThanOrEqual(61184);
-    expect(uid).toBeLessThanOrEqual(65519);
-    const ownerAndMode = (path: string) => runInside('stat', '-c', '%u %a', path);
-    expect(await ownerAndMode('/etc/rackwatch/lxd.key')).toBe('0 600\n');
-    expect(await ownerAndMode('/run/credentials/rackwatch.service/lxd.key')).toBe(`${uid} 400\n`);
+    expect(await runInside('stat', '-c', '%U', `/proc/${await show('MainPID')}`)).toBe('rackwatch\n');
+    expect(await runInside('stat', '-c', '%U %G %a', '/etc/rackwatch/lxd.key')).toBe('root rackwatch 640\n');
   });
 
   test('`systemctl reload` applies a configuration with links and warnings, which the certificate cannot read', async () => {
-    const text = adapt(configuration, { 'collectors: { warnings: false }': 'links: [{ device: eth0, role: wan }]' });
-    await push('/etc/rackwatch/rackwatch.yaml', text);
+    await runInside('sed', '-i', 's/collectors: { warnings: false }/links: [{ device: eth0, role: wan }]/', CONFIG);
     await runInside('systemctl', 'reload', 'rackwatch');
     await until(async () => failedCollectors(await scrape()).join() === 'links,warnings', { what: 'both are denied' });
     const report: Report = JSON.parse(
-      await runInside('sh', '-c', 'node /opt/rackwatch/dist/main.js doctor --json 2>/dev/null; test $? -eq 1'),
+      await runInside('sh', '-c', 'rackwatch doctor --json 2>/dev/null; test $? -eq 1'),
     );
     expect(new Set(report.missing.map(({ code, collector }) => `${collector} ${code}`))).toEqual(
       new Set(['links forbidden', 'warnings forbidden']),
@@ -118,20 +103,6 @@ describeLab(['lxd', 'systemd'], () => {
   test('the service runs again after a restart of its instance', async () => {
     await lxc('m1', 'restart', '--force', 'rackwatch', '--project', 'monitoring');
     expect((await waitForPage()).labelValues('lxd_procs_total', 'name')).toContain('rackwatch');
-  });
-
-  test('if the image resets LoadCredential, the file restores it', async () => {
-    await push('/run/systemd/system/service.d/zzz-lxc-service.conf', '[Service]\nLoadCredential=\n');
-    await runInside('systemctl', 'daemon-reload');
-    await runInside('systemctl', 'restart', 'rackwatch');
-    const journal = () => runInside('journalctl', '--no-pager', '--unit', 'rackwatch');
-    const unreadableKey = /\/lxd\.key\b/;
-    await until(async () => unreadableKey.test(await journal()), { what: 'the service has no key', timeoutMs: 20_000 });
-    const text = block('ini', /zzzz-key/);
-    await push(fromDocs(/^# (\/etc\/systemd\/system\/rackwatch\.service\.d\/\S+)$/m), text);
-    await runInside('systemctl', 'daemon-reload');
-    await runInside('systemctl', 'restart', 'rackwatch');
-    await waitForPage();
   });
 
   afterAll(async () => {

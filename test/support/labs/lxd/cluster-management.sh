@@ -1,6 +1,6 @@
 #!/bin/bash
 # Run once after cluster.sh. Creates a bridge `br-mgmt` on each member in the network of the API, for instances that
-# need access to it, and an image `systemd`.
+# need access to it, and an image `systemd` of the Debian tree in the argument.
 . "$(dirname "$0")/common.sh"
 for member in m1 m2 m3; do
   ns=$(netns $member)
@@ -10,5 +10,5 @@ for member in m1 m2 m3; do
   ip -n "$ns" link set mgmt master br-mgmt up
   ip -n "$ns" link set br-mgmt up
 done
-"$here/systemd-image.sh" "$LAB/bb.tar.gz" "$LAB/systemd.tar"
+"$here/systemd-image.sh" "$LAB/bb.tar.gz" "$1" "$LAB/systemd.tar"
 on m1 lxc -q image import "$LAB/systemd.tar" --alias systemd

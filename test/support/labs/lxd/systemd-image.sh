@@ -1,27 +1,20 @@
 #!/bin/bash
-# systemd-image.sh PLAIN.tar.gz OUT.tar: adds systemd of this machine and the libraries of Node to the image of
-# image.sh. Its address is fixed, because the lab has no DHCP.
+# systemd-image.sh PLAIN.tar.gz TREE OUT.tar: an image of a Debian tree, with the metadata of the image of image.sh.
+# Its address is fixed, because the lab has no DHCP. It has no sources for apt.
 set -eu
-. "$(dirname "$0")/unpacked.sh"
-unpack "$1"
-programs=(/lib/systemd/{systemd,systemd-journald} /bin/{systemctl,journalctl})
-put "${programs[@]}"
-put_libraries "${programs[@]}" "$(command -v node)"
-units=/lib/systemd/system
-put $units/{basic,sysinit,multi-user,sockets,timers,paths,slices,local-fs,shutdown,umount,network,network-online}.target
-put $units/systemd-journald{.service,.socket,-dev-log.socket}
-mkdir -p "$root$units"/{sockets,sysinit,network-online}.target.wants "$root"/{etc/systemd/system,usr/bin,var/lib}
-ln -s ../systemd-journald{,-dev-log}.socket "$root$units/sockets.target.wants/"
-ln -s ../systemd-journald.service "$root$units/sysinit.target.wants/"
-ln -s multi-user.target "$root$units/default.target"
-ln -s ../address.service "$root$units/network-online.target.wants/"
-cat >"$root$units/address.service" <<'UNIT'
+work=$(mktemp -d)
+trap 'rm -rf "$work"' EXIT
+tar -C "$work" -xzf "$1" metadata.yaml
+units=$work/rootfs/etc/systemd/system
+mkdir -p "$units/network-online.target.wants"
+ln -s ../address.service "$units/network-online.target.wants/"
+cat >"$units/address.service" <<'UNIT'
 [Unit]
 Before=network-online.target
 [Service]
 Type=oneshot
 ExecStart=/bin/sh -c 'ip link set eth0 up && ip addr replace 10.199.0.30/24 dev eth0'
 UNIT
-ln -sf ../lib/systemd/systemd "$root/sbin/init"
-: >"$root/etc/machine-id"
-pack >"$2"
+tar --numeric-owner -cf "$3" --transform='s|^\.|rootfs|S' \
+  --exclude=./{'dev/*',etc/apt/sources.list,etc/resolv.conf,usr/sbin/policy-rc.d,usr/share/{doc,locale},'var/lib/apt/lists/*'} \
+  -C "$work" metadata.yaml rootfs -C "$2" .

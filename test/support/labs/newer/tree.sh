@@ -3,7 +3,8 @@
 #   tree.sh NAME...   builds them under $RACKWATCH_NEWER/trees, once. Several calls can run at the same time
 #   incus6 ceph18 ovn25 frr103   Debian 13 (Incus 6.0.4 and the last LXD, Ceph 18.2.7, OVN 25.03, FRR 10.3 with sshd and frr_exporter 1.4)
 #   services13                   Debian 13 (unbound 1.22, NSD 4.12, HAProxy 3.0)
-#   systemd13                    Debian 13 (systemd 257, Node 20), for the Debian package
+#   minimal12 minimal13          Debian 12 and 13 with systemd and without Node, for the Debian package
+#   systemd13                    Debian 13 (systemd 257) with Node 20.19, which the package of 0.4.0 needs
 #   monitor13                    the same with Prometheus, Alertmanager and ntfy, for the first steps of the manual
 #   incus7                       Debian 13 with backports (Incus 7.0.2)
 #   incus75                      the same with Incus of experimental (last tested: 7.5.1)
@@ -93,7 +94,9 @@ create() {
     frr103) copy_tree base-trixie; install_packages frr frr-pythontools openssh-server prometheus-frr-exporter ;;
     frr107) copy_tree base-sid; install_packages frr frr-pythontools ;;
     services13) copy_tree base-trixie; install_packages unbound nsd haproxy ;;
-    systemd13) copy_tree base-trixie; install_packages systemd systemd-sysv nodejs man-db bash-completion ;;
+    minimal12) copy_tree base-bookworm; install_packages systemd systemd-sysv ;;
+    minimal13) copy_tree base-trixie; install_packages systemd systemd-sysv ;;
+    systemd13) copy_tree minimal13; install_packages nodejs man-db bash-completion ;;
     monitor13) copy_tree systemd13; install_packages prometheus prometheus-alertmanager ntfy sudo ;;
     *) echo "unknown tree $name" >&2; exit 2 ;;
   esac

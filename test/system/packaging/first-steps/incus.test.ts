@@ -1,9 +1,9 @@
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, test } from 'vitest';
-import { block } from '../../../docs/recipes.ts';
+import { block, firstCommands } from '../../../docs/recipes.ts';
 import { incusLab } from '../../../support/labs/incus.ts';
 import { describeLab, run } from '../../../support/labs/lab.ts';
-import { temporaryFolder } from '../../../support/temporary.ts';
+import { buildPackages } from '../packages.ts';
 import { walkThrough } from './walk-through.ts';
 
 const fileOf = (path: string): string => fileURLToPath(new URL(`../../../../${path}`, import.meta.url));
@@ -25,11 +25,9 @@ describeLab(['incus6', 'monitoring host', 'debian package'], () => {
       tokenCommand: block('sh', /^incus config trust add rackwatch$/m),
       stopCommands: block('sh', /^lxc stop --force canary$/m).replaceAll('lxc', 'incus'),
       async start(host, dialogue) {
-        const folder = temporaryFolder();
-        await run(fileOf('packaging/deb.sh'), [folder], { timeoutMs: 400_000 });
-        await run('cp', ['-rT', '--no-preserve=mode', folder, host.home]);
+        await run('cp', [(await buildPackages()).deb, host.home]);
         return {
-          screen: await host.type(`set -e\n${block('sh', /^sudo apt install --yes \.\/rackwatch_/m)}`, dialogue),
+          screen: await host.type(`set -e\n${firstCommands}`, dialogue),
           cwd: '~',
         };
       },

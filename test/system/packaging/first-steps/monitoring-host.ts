@@ -1,9 +1,8 @@
 import { execFileSync, spawn } from 'node:child_process';
-import { mkdtempSync, readFileSync, realpathSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { dirname, join } from 'node:path';
-import { run, script, until } from '../../../support/labs/lab.ts';
-import { treeOf } from '../../../support/labs/needs.ts';
+import { realpathSync } from 'node:fs';
+import { dirname } from 'node:path';
+import { run, until } from '../../../support/labs/lab.ts';
+import { bootDebian } from '../booted-debian.ts';
 
 /** Where the host is plugged in. */
 export interface Network {
@@ -20,10 +19,8 @@ const HOME = '/home/ops';
 
 /** Boots Debian 13 with its own systemd and network namespace, and with a user who may use sudo. */
 export async function bootMonitoringHost({ address, bridge, namespace }: Network) {
-  const folder = mkdtempSync(join(tmpdir(), 'rackwatch-host-'));
-  const pid = (await script('debian', 'boot.sh', { args: [treeOf('monitor13'), folder] })).trim();
+  const { hostPath, inside: asRoot, pid, stop } = await bootDebian('monitor13');
   const enter = ['--target', pid, '--all', '--root', '--wd', 'env', '-i', 'PATH=/usr/sbin:/usr/bin', 'TERM=xterm'];
-  const asRoot = (commands: string) => run('nsenter', [...enter, 'bash', '-ec', commands]);
   const asUser = (commands: string, cwd: string) => [
     ...enter,
     'runuser',
@@ -33,7 +30,6 @@ export async function bootMonitoringHost({ address, bridge, namespace }: Network
     `set -e; cd ${cwd}\n${commands}`,
   ];
   const ip = (...args: readonly string[]) => run('ip', [...(namespace ? ['-n', namespace] : []), ...args]);
-  const hostPath = (path: string) => `/proc/${pid}/root${path}`;
   await ip('link', 'add', `rwmon${pid}`, 'type', 'veth', 'peer', 'name', 'eth0', 'netns', pid);
   await ip('link', 'set', `rwmon${pid}`, 'master', bridge, 'up');
   // The npm of Debian would add 300 packages to the tree.
@@ -53,11 +49,7 @@ export async function bootMonitoringHost({ address, bridge, namespace }: Network
     /** Runs commands in a terminal, and returns all that it has shown. */
     type: (commands: string, dialogue: Dialogue) =>
       converse(asUser(`script --quiet --return --command '${commands}' /dev/null`, HOME), dialogue),
-    stop() {
-      // The namespaces, the veth pair and all mounts end with their first process.
-      process.kill(Number(readFileSync(join(folder, 'pid'), 'utf8')), 'SIGKILL');
-      rmSync(folder, { recursive: true, force: true });
-    },
+    stop,
   };
 }
 

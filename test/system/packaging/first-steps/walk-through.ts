@@ -55,8 +55,7 @@ export async function walkThrough({ network, onCluster, ownAddress, start, stopC
   for (const command of startMonitoring.trim().split('\n')) expect(screen).toContain(command);
   await host.run(startMonitoring, cwd);
   await onCluster(stopCommands);
-  const sudo = cwd === '~' ? 'sudo ' : '';
-  const status = () => host.run(`${sudo}${block('sh', /^rackwatch status$/m).trim()} || echo "exit $?"`, cwd);
+  const status = () => host.run(`${block('sh', /^sudo rackwatch status$/m).trim()} || echo "exit $?"`, cwd);
   await until(async () => /InstanceDown instance\.default\.canary\n.*exit 1\n$/s.test(await status()), {
     what: 'status',
     everyMs: 3000,
