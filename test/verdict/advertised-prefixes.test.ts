@@ -121,3 +121,11 @@ describe.each([
     expect(worst(findings.filter(({ check }) => check.startsWith('Bgp')).map((finding) => finding.state))).toBe(state);
   });
 });
+
+test('the headline names several prefixes once', () => {
+  const pass = watch();
+  pass({ frr: [sending('r1', { ...both, [PUBLIC]: 'host' })] });
+  expect(pass({ frr: [sending('r1', rest)] }, 4).sentence).toBe(
+    `Broken: ${OWN} and ${PUBLIC} are no longer advertised to any provider.`,
+  );
+});

@@ -87,12 +87,14 @@ export function findWithdrawnPrefixes(input: CheckInput): readonly Fault[] {
   const outages = listWithdrawals(input).filter(
     ({ isOutage, prefix }) => isOutage && !unreachablePrefixes.includes(prefix),
   );
-  return [...groupBy(outages, ({ name }) => name)].map(([name, withdrawals]) => ({
+  const byName = groupBy(outages, ({ name }) => name);
+  return [...byName].map(([name, withdrawals]) => ({
     state: 'broken',
     thing: thingOf('prefix', name, 'advertised'),
     name: `routes to ${name} are advertised`,
     text: `${name} is no longer advertised to any provider`,
     plural: 'prefixes are no longer advertised to any provider',
+    ...(byName.size > 1 && { brief: `${enumerate([...byName.keys()])} are no longer advertised to any provider` }),
     details: withdrawals.map(describeReason),
     possibleCauses: withdrawals.flatMap(({ formerReceivers, prefix, router, vrf }) => [
       outageThing(vrf, 'advertised', familyOf(prefix)).id,
@@ -122,7 +124,6 @@ export function findPartlyWithdrawn(input: CheckInput): readonly Fault[] {
       thing: partOf(sessionThing(router, peer), 'advertised', 'prefixes'),
       name: `routes to some prefixes advertised by ${router} with ${titleOf(peer)}`,
       text: `${router} no longer advertises ${enumerate(items)} to ${titleOf(peer)}`,
-      plural: 'sessions with providers have lost prefixes',
       items,
       details: own.slice(0, 10).map(describeReason),
     };
