@@ -900,7 +900,7 @@ groups:
             Connections to this target fail. Its instance has got another address, or was deleted. Compare lxc (or incus) list
             with the forward or load balancer, correct the target, and give the instance a fixed address.
           runbook_url: /runbooks/ForwardTargetMissing.md
-          dashboard_url: /d/rackwatch-instances
+          dashboard_url: /d/rackwatch-network
           dashboard_panel: "59633" # Faults
           verdict: *verdict
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'

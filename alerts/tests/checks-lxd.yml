@@ -69,7 +69,7 @@ tests:
   - name: ForwardTargetMissing
     interval: 1m
     input_series:
-      - series: 'rackwatch_finding{check="ForwardTargetMissing",part="services",member="abydos",thing="t.1",name="THING",state="degraded"}'
+      - series: 'rackwatch_finding{check="ForwardTargetMissing",part="network",member="abydos",thing="t.1",name="THING",state="degraded"}'
         values: '_x10 1x8 _x15 1x12'
       - series: 'rackwatch_member_maintenance{member="abydos"}'
         values: '0x33 1x12'

@@ -16,7 +16,7 @@ const forwardTargetMissing = defineFault({
   name: 'ForwardTargetMissing',
   settles: [ifItLasts(ADDRESS_DELAY_SECONDS)],
   check: {
-    part: 'services',
+    part: 'network',
     find: (context) => listListeners(context.facts).flatMap((listener) => checkTargets(listener, context)),
   },
   alert: {
@@ -30,7 +30,7 @@ const forwardTargetMissing = defineFault({
       Connections to this target fail. Its instance has got another address, or was deleted. Compare lxc (or incus) list
       with the forward or load balancer, correct the target, and give the instance a fixed address.
     `,
-    dashboard: ['rackwatch-instances', 'Faults'],
+    dashboard: ['rackwatch-network', 'Faults'],
   },
 });
 
