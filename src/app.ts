@@ -21,6 +21,7 @@ import type { FailureImpact } from './model/next-failure/next-failure.ts';
 import { createProcessRegistry } from './telemetry/process-metrics.ts';
 import { emitTarget, type ProcessErrors, renderSelfMetrics } from './telemetry/self-metrics.ts';
 import { Assessment, type AssessmentSettings } from './verdict/assessment.ts';
+import { listDiagnoses } from './verdict/diagnoses.ts';
 import { neededSources } from './verdict/preflight/coverage.ts';
 import type { Preflight } from './verdict/preflight/preflight.ts';
 import { UpdateSchedule } from './verdict/update-schedule.ts';
@@ -287,6 +288,7 @@ export class App {
     const conclusions = evaluation && {
       verdict: evaluation.verdict,
       ownCertificates: evaluation.input.ownCertificates,
+      diagnoses: listDiagnoses(evaluation),
       acceptedAlerts: this.#assessment.acceptedAlerts.series,
       rebootReadiness: await this.#assessment.rebootAnswers.recent(evaluation),
       emitExpectations: (emit: Emit) => this.#assessment.emitExpectations(emit),

@@ -49,12 +49,14 @@ groups:
           * on (cluster, member) group_left (manufacturer, product) topk by (cluster, member) (1, rackwatch_scrapes:bmc_info{product!=""})
       - record: rackwatch_scrapes:bmc_sensor_state
         expr: max without (instance, replica, job) (bmc_sensor_state) or rackwatch_scrapes:bmc_sensor_state and on (cluster, member) bmc:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:bmc_sensor_state[5m]) and on (cluster) bmc:rackwatch_scrapes:down
+      - record: rackwatch_scrapes:bmc_log_recent_faults
+        expr: max without (instance, replica, job) (bmc_log_recent_faults) or rackwatch_scrapes:bmc_log_recent_faults and on (cluster, member) bmc:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:bmc_log_recent_faults[5m]) and on (cluster) bmc:rackwatch_scrapes:down
+      - record: rackwatch_scrapes:bmc_finding
+        expr: max without (instance, replica, job) (max without (part, state) (rackwatch_finding{state!~"unknown|accepted"})) or rackwatch_scrapes:bmc_finding and on (cluster, member) bmc:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:bmc_finding[5m]) and on (cluster) bmc:rackwatch_scrapes:down
       - record: rackwatch_scrapes:bmc_log_entries
         expr: max without (instance, replica, job) (bmc_log_entries) or rackwatch_scrapes:bmc_log_entries and on (cluster, member) bmc:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:bmc_log_entries[5m]) and on (cluster) bmc:rackwatch_scrapes:down
       - record: rackwatch_scrapes:bmc_sel_events
         expr: max without (instance, replica, job) (bmc_sel_events_total) or rackwatch_scrapes:bmc_sel_events and on (cluster, member) bmc:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:bmc_sel_events[5m]) and on (cluster) bmc:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:bmc_finding
-        expr: max without (instance, replica, job) (max without (part, state) (rackwatch_finding{state!~"unknown|accepted"})) or rackwatch_scrapes:bmc_finding and on (cluster, member) bmc:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:bmc_finding[5m]) and on (cluster) bmc:rackwatch_scrapes:down
       - record: rackwatch_scrapes:bmc_sel_free_bytes
         expr: max without (instance, replica, job) (bmc_sel_free_bytes) or rackwatch_scrapes:bmc_sel_free_bytes and on (cluster, member) bmc:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:bmc_sel_free_bytes[5m]) and on (cluster) bmc:rackwatch_scrapes:down
       - record: rackwatch_scrapes:bmc_sel_overwrites
@@ -70,6 +72,8 @@ groups:
         annotations:
           summary: "{{ $labels.member }} is switched off"
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='BmcPoweredOff', cluster=%q, member=%q})" $labels.cluster $labels.member | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             According to its BMC, {{ $labels.member }} has been switched off for five minutes, and it is not in maintenance. Read
             ipmitool sel elist before you switch it on with ipmitool chassis power on.
           runbook_url: /runbooks/BmcPoweredOff.md
@@ -95,6 +99,8 @@ groups:
         annotations:
           summary: Power supply {{ $labels.psu }} of {{ $labels.member }} has failed
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='BmcPsuFailed', cluster=%q, member=%q, psu=%q, id=%q})" $labels.cluster $labels.member $labels.psu $labels.id | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             {{ $labels.member }} only has its other power supply. ipmitool sdr type 'Power Supply' shows the states. Replace
             {{ $labels.psu }}; the server can keep running.
           runbook_url: /runbooks/BmcPsuFailed.md
@@ -113,6 +119,8 @@ groups:
         annotations:
           summary: Power supply {{ $labels.psu }} of {{ $labels.member }} has no input power
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='BmcPsuInputLost', cluster=%q, member=%q, psu=%q, id=%q})" $labels.cluster $labels.member $labels.psu $labels.id | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             The input voltage of {{ $labels.psu }} of {{ $labels.member }} is missing or out of range. If other servers report
             the same, the cause is a PDU, a fuse or the UPS. Check the PDU first, then the cable.
           runbook_url: /runbooks/BmcPsuInputLost.md
@@ -130,7 +138,10 @@ groups:
         labels: { severity: warning, component: hardware }
         annotations:
           summary: Power supply {{ $labels.psu }} of {{ $labels.member }} predicts its failure
-          description: "{{ $labels.psu }} of {{ $labels.member }} predicts its failure, or works with a warning. Order a spare one now."
+          description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='BmcPsuFailurePredicted', cluster=%q, member=%q, psu=%q, id=%q})" $labels.cluster $labels.member $labels.psu $labels.id | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
+            {{ $labels.psu }} of {{ $labels.member }} predicts its failure, or works with a warning. Order a spare one now.
           runbook_url: /runbooks/BmcPsuFailurePredicted.md
           dashboard_url: /d/rackwatch-hardware
           dashboard_panel: "82999" # Power supplies
@@ -151,6 +162,8 @@ groups:
         annotations:
           summary: Power supply {{ $labels.psu }} of {{ $labels.member }} is missing
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='BmcPsuRemoved', cluster=%q, member=%q, psu=%q, id=%q})" $labels.cluster $labels.member $labels.psu $labels.id | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             {{ $labels.psu }} of {{ $labels.member }} was there, and is now missing: it was removed, or is so defective that
             the BMC does not detect it. {{ $labels.member }} only has its other power supply. Insert one, or silence the alert
             if the bay is to stay empty.
@@ -172,6 +185,8 @@ groups:
         annotations:
           summary: Drive {{ $labels.drive }} of {{ $labels.member }} is not healthy
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='BmcDriveUnhealthy', cluster=%q, member=%q, id=%q})" $labels.cluster $labels.member $labels.id | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             The BMC of {{ $labels.member }} reports drive {{ $labels.drive }} as worn or failing. Find its OSD with ceph
             device ls-by-host {{ $labels.member }}, and remove it from the cluster before it fails.
           runbook_url: /runbooks/BmcDriveUnhealthy.md
@@ -191,6 +206,8 @@ groups:
         annotations:
           summary: "{{ or $labels.module $labels.processor $labels.controller $labels.volume $labels.battery $labels.manager $labels.device $labels.adapter $labels.nic $labels.redundancy }} of {{ $labels.member }} is not healthy"
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='BmcPartUnhealthy', cluster=%q, member=%q, id=%q, module=%q, processor=%q, controller=%q, volume=%q, battery=%q, manager=%q, device=%q, adapter=%q, nic=%q, redundancy=%q})" $labels.cluster $labels.member $labels.id $labels.module $labels.processor $labels.controller $labels.volume $labels.battery $labels.manager $labels.device $labels.adapter $labels.nic $labels.redundancy | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             The BMC of {{ $labels.member }} reports this part as worn or failed. If several parts have the same name, the
             label id identifies it. The BMC's web page and ipmitool sel elist show the reason and the time. Evacuate the
             member before you open it.
@@ -212,6 +229,8 @@ groups:
         annotations:
           summary: "{{ or $labels.system $labels.chassis }} of {{ $labels.member }} is not healthy"
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='BmcSystemUnhealthy', cluster=%q, member=%q})" $labels.cluster $labels.member | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             The BMC of {{ $labels.member }} reports that the server as a whole is not healthy. Another alert of this server
             names the part. If there is none, see the BMC's web page and its log.
           runbook_url: /runbooks/BmcSystemUnhealthy.md
@@ -233,6 +252,8 @@ groups:
         annotations:
           summary: "{{ $labels.member }} reports a fault of {{ $labels.fault }}"
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='BmcChassisFault', cluster=%q, member=%q, fault=%q})" $labels.cluster $labels.member $labels.fault | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             The chassis of {{ $labels.member }} reports a fault of {{ $labels.fault }}. ipmitool chassis status shows it, and
             ipmitool sel elist its time and details.
           runbook_url: /runbooks/BmcChassisFault.md
@@ -279,6 +300,8 @@ groups:
         annotations:
           summary: "{{ $labels.sensor }} of {{ $labels.member }} is critical"
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='BmcSensorCritical', cluster=%q, member=%q, sensor=%q, number=%q})" $labels.cluster $labels.member $labels.sensor $labels.number | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             The BMC of {{ $labels.member }} reports {{ $labels.sensor }} as critical. A server that overheats switches itself
             off. ipmitool sensor get '{{ $labels.sensor }}' shows the reading and its thresholds.
           runbook_url: /runbooks/BmcSensorCritical.md
@@ -299,6 +322,8 @@ groups:
         annotations:
           summary: "{{ $labels.sensor }} of {{ $labels.member }} is out of its range"
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='BmcSensorWarning', cluster=%q, member=%q, sensor=%q, number=%q})" $labels.cluster $labels.member $labels.sensor $labels.number | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             {{ $labels.sensor }} of {{ $labels.member }} has exceeded its first threshold for 15 minutes. ipmitool sensor get
             '{{ $labels.sensor }}' shows the reading and its thresholds. Compare it with the other servers.
           runbook_url: /runbooks/BmcSensorWarning.md
@@ -324,6 +349,8 @@ groups:
         annotations:
           summary: "{{ $labels.sensor }} of {{ $labels.member }} reports {{ $labels.state }}"
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='BmcSensorFault', cluster=%q, member=%q, sensor=%q, number=%q})" $labels.cluster $labels.member $labels.sensor $labels.number | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             {{ $labels.sensor }} of {{ $labels.member }} has been in the state {{ $labels.state }} for two minutes. ipmitool sel
             elist shows the time of the change, and other events at that time.
           runbook_url: /runbooks/BmcSensorFault.md
@@ -332,17 +359,18 @@ groups:
           verdict: *verdict
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
-      # Aggregated over the logs of one BMC, because many BMCs write the same event to two logs. Over IPMI, the
-      # alert only covers events that can end before their sensor is read again: machine checks and bus errors. The
-      # sensor alerts cover the other events. The rule avoids increase(), which in VictoriaMetrics counts the first
-      # sample of a series, and thus old events. After a reset of the counter, all its events are new.
-      # In a full Redfish log, a new entry may replace one of the same severity. Only the finding shows that.
+      # Around a maintenance, only the finding knows whether a loss of power was a part of it.
+      # The last term is for exporters before 0.5.0, which only count entries. It avoids increase(), which in
+      # VictoriaMetrics counts the first sample of a series, and thus old events. After a reset of the counter, all its
+      # events are new. Aggregated over the logs of one BMC, because many write the same event to two logs.
       - alert: BmcLogCritical
         expr: >-
-          (max by (cluster, member) (rackwatch_scrapes:bmc_log_entries{severity="critical"} - max without (instance, replica, job) (min_over_time(bmc_log_entries{severity="critical"}[1h]))
+          (sum by (cluster, member) (rackwatch_scrapes:bmc_log_recent_faults{kind!~"memory|power_loss"}
+          or rackwatch_scrapes:bmc_log_recent_faults{kind="power_loss"} unless on (cluster, member) max_over_time(rackwatch_member_maintenance[1h]) == 1) > 0
+          or max by (cluster, member) (rackwatch_scrapes:bmc_finding{check="BmcLogCritical"})
+          or max by (cluster, member) (rackwatch_scrapes:bmc_log_entries{severity="critical"} - max without (instance, replica, job) (min_over_time(bmc_log_entries{severity="critical"}[1h]))
           or last_over_time(bmc_sel_events_total{kind=~"processor|critical_interrupt"}[1h]) - min_over_time(bmc_sel_events_total{kind=~"processor|critical_interrupt"}[1h]) * (resets(bmc_sel_events_total{kind=~"processor|critical_interrupt"}[1h]) == bool 0)
-          and on (cluster, member) rackwatch_scrapes:bmc_sel_events) > 0
-          or max by (cluster, member) (rackwatch_scrapes:bmc_finding{check="BmcLogCritical"}))
+          and on (cluster, member) rackwatch_scrapes:bmc_sel_events) > 0 unless on (cluster, member) rackwatch_scrapes:bmc_log_recent_faults)
           unless on (cluster, member) rackwatch_scrapes:bmc_accepted{alert="BmcLogCritical"}
         for: 1m # the range of the query already delays the alert
         keep_firing_for: 5m
@@ -350,6 +378,8 @@ groups:
         annotations:
           summary: The BMC of {{ $labels.member }} logged a critical event
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='BmcLogCritical', cluster=%q, member=%q})" $labels.cluster $labels.member | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             An event log of {{ $labels.member }} has {{ $value | printf "%.0f" }} new critical entries within an hour. The
             BMC's web page, or ipmitool sel elist, shows their text.
           runbook_url: /runbooks/BmcLogCritical.md
@@ -358,15 +388,17 @@ groups:
           verdict: *verdict
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
+      # The second term is for exporters before 0.5.0.
       # Avoids increase(), like BmcLogCritical. All events of the counter are new if it was reset, or if it appeared
       # with the first error and therefore has fewer samples than the counters of other kinds. Aggregated over the
       # kinds, to compare with the oldest series.
       - alert: BmcMemoryErrors
         expr: >-
-          (max without (instance, replica, job, kind) (last_over_time(bmc_sel_events_total{kind="memory"}[1h])
+          (max without (kind) (rackwatch_scrapes:bmc_log_recent_faults{kind="memory"}) > 0
+          or max without (instance, replica, job, kind) (last_over_time(bmc_sel_events_total{kind="memory"}[1h])
           and ignoring (kind) (resets(bmc_sel_events_total{kind="memory"}[1h]) > 0 or count_over_time(bmc_sel_events_total{kind="memory"}[1h]) < ignoring (kind) max without (kind) (count_over_time(bmc_sel_events_total[1h])))
           or last_over_time(bmc_sel_events_total{kind="memory"}[1h]) - min_over_time(bmc_sel_events_total{kind="memory"}[1h])) > 0
-          and on (cluster, member) rackwatch_scrapes:bmc_sel_events)
+          and on (cluster, member) rackwatch_scrapes:bmc_sel_events unless on (cluster, member) rackwatch_scrapes:bmc_log_recent_faults)
           unless on (cluster, member) rackwatch_scrapes:bmc_accepted{alert="BmcMemoryErrors"}
         for: 2m # the range of the query already delays the alert
         keep_firing_for: 5m
@@ -374,6 +406,8 @@ groups:
         annotations:
           summary: "{{ $labels.member }} logged memory errors"
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='BmcMemoryErrors', cluster=%q, member=%q})" $labels.cluster $labels.member | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             The event log of {{ $labels.member }} has {{ $value | printf "%.0f" }} new memory events within an hour. Corrected
             errors are often followed by uncorrected ones. ipmitool sel elist names the module. Evacuate the member and
             replace the module.

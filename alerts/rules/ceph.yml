@@ -133,6 +133,8 @@ groups:
         annotations:
           summary: Ceph has no quorum
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='CephQuorumLost', cluster=%q})" $labels.cluster | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             No majority of the monitors responds, or they do not agree. Clients hang as soon as they need a monitor, and with
             them every instance on Ceph. Start the monitors that are down with systemctl start ceph-mon@HOST.
           runbook_url: /runbooks/CephQuorumLost.md
@@ -158,6 +160,8 @@ groups:
         annotations:
           summary: The managers of Ceph report no current state
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='CephDataStale', cluster=%q})" $labels.cluster | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             The data about Ceph has been out of date for five minutes, so other alerts about Ceph may be missing. Inactive
             placement groups can block a manager. Run ceph health detail first, and start OSDs that are down. Only restart a
             manager if the storage works.
@@ -180,6 +184,8 @@ groups:
         annotations:
           summary: Monitor {{ $labels.mon }} is down
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='CephMonitorDown', cluster=%q, mon=%q})" $labels.cluster $labels.mon | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             The monitor {{ $labels.mon }} has been out of the quorum or unreachable for five minutes. With three monitors, the
             next failure ends the quorum. Check systemctl status ceph-mon@{{ $labels.mon }} and df -h /var/lib/ceph/mon there.
           runbook_url: /runbooks/CephMonitorDown.md
@@ -198,6 +204,8 @@ groups:
         annotations:
           summary: No MDS serves the file system {{ $labels.filesystem }}
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='CephFilesystemDown', cluster=%q, filesystem=%q})" $labels.cluster $labels.filesystem | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             No MDS has a rank of {{ $labels.filesystem }}, and all its clients hang. ceph fs status shows the state of each
             MDS. Start one on a member with systemctl start ceph-mds@HOST.
           runbook_url: /runbooks/CephFilesystemDown.md
@@ -214,6 +222,8 @@ groups:
         annotations:
           summary: "{{ $labels.name }}: managers and monitors report different states"
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='CephManagersConflict', cluster=%q, thing=%q})" $labels.cluster $labels.thing | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             Several managers claim to be active, the monitors report another active manager than the one that responds, or
             rackwatch cannot reach the monitors. Compare ceph mgr stat with the status page.
           runbook_url: /runbooks/CephManagersConflict.md
@@ -236,6 +246,8 @@ groups:
         annotations:
           summary: Ceph reports the error {{ $labels.check }}
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='CephHealthError', cluster=%q, check=%q})" $labels.cluster $labels.check | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             Ceph has reported the error {{ $labels.check }} for five minutes. ceph health detail names the daemons, pools or
             placement groups.
           runbook_url: /runbooks/CephHealthError.md
@@ -318,6 +330,8 @@ groups:
             {{- else if eq $labels.check "HEALTH_WARN" }} the release does not report the name of the health check
             {{- else }} the check {{ $labels.check }} is raised{{ end }}
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='CephHealthWarning', cluster=%q, check=%q})" $labels.cluster $labels.check | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             Ceph has reported the health check {{ $labels.check }} for 15 minutes. ceph health detail names the daemons, pools
             or placement groups, and the runbook has the steps for each check.
           runbook_url: /runbooks/CephHealthWarning.md
@@ -342,6 +356,8 @@ groups:
             pool has reached its quota
             {{- else }}a pool is full{{ end }}
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='CephWritesRefused', cluster=%q, check=%q})" $labels.cluster $labels.check | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             {{ $labels.check }} has been reported for a minute. Clients that write there hang or get an error. ceph health
             detail names the pool, the OSD or the MDS, and ceph df detail shows quotas and free space.
           runbook_url: /runbooks/CephWritesRefused.md
@@ -369,6 +385,8 @@ groups:
         annotations:
           summary: Ceph is paused
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='CephPaused', cluster=%q})" $labels.cluster | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             Reads, writes or both have been paused for two minutes, so every instance on Ceph hangs. Unless the cluster is being
             shut down, run ceph osd unpause. ceph osd dump | grep flags shows the flags.
           runbook_url: /runbooks/CephPaused.md
@@ -389,6 +407,8 @@ groups:
         annotations:
           summary: The flag {{ $labels.flag }} is set in Ceph
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='CephFlagLeftSet', cluster=%q, flag=%q})" $labels.cluster $labels.flag | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             {{ $labels.flag }} has been set for an hour, and no member is in maintenance. Ceph does not recover after the
             next failure. If nobody is working on it, run ceph osd unset {{ $labels.flag }}.
           runbook_url: /runbooks/CephFlagLeftSet.md
@@ -424,6 +444,8 @@ groups:
         annotations:
           summary: OSD {{ $labels.osd }}{{ with $labels.device_class }} ({{ . }}){{ end }}{{ with $labels.member }} on {{ . }}{{ end }} is down
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='CephOsdDown', cluster=%q, osd=%q})" $labels.cluster $labels.osd | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             OSD {{ $labels.osd }}{{ with $labels.member }} on {{ . }}{{ end }} has been down for five minutes. After ten minutes,
             Ceph copies its data to other OSDs. journalctl -u ceph-osd@{{ $labels.osd }} and dmesg on
             {{ or $labels.member "its host" }} show whether the disk or only the process has failed.
@@ -445,6 +467,8 @@ groups:
         annotations:
           summary: OSD {{ $labels.osd }} on {{ $labels.member }} repeatedly goes down and returns
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='CephOsdFlapping', cluster=%q, osd=%q})" $labels.cluster $labels.osd | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             OSD {{ $labels.osd }} ({{ $labels.device_class }}) on {{ $labels.member }} has gone down or returned {{ $value }}
             times within half an hour. Possible causes are a hanging disk, a link with packet loss, or too little memory. See
             journalctl -u ceph-osd@{{ $labels.osd }} and dmesg there. ceph osd out {{ $labels.osd }} removes it from the
@@ -467,6 +491,8 @@ groups:
         annotations:
           summary: OSD {{ $labels.osd }} on {{ $labels.member }} is {{ $value | humanizePercentage }} full
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='CephOsdFull', cluster=%q, osd=%q})" $labels.cluster $labels.osd | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             OSD {{ $labels.osd }} ({{ $labels.device_class }}) on {{ $labels.member }} is {{ $value | humanizePercentage }}
             full. At 95 %, or a lower configured limit, all its pools stop accepting writes, and all instances on them hang.
             Delete or move data now.
@@ -490,6 +516,8 @@ groups:
         annotations:
           summary: OSD {{ $labels.osd }} on {{ $labels.member }} is {{ $value | humanizePercentage }} full
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='CephOsdNearlyFull', cluster=%q, osd=%q})" $labels.cluster $labels.osd | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             OSD {{ $labels.osd }} ({{ $labels.device_class }}) on {{ $labels.member }} is {{ $value | humanizePercentage }}
             full. By default, Ceph moves no data to it at 90 %, and its pools accept no writes at 95 %. ceph osd df tree shows
             whether only this one or all are full.
@@ -510,6 +538,8 @@ groups:
         annotations:
           summary: "{{ $labels.daemon }} on {{ $labels.member }} has {{ $value }} slow operations"
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='CephSlowOps', cluster=%q, daemon=%q})" $labels.cluster $labels.daemon | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             {{ $labels.daemon }} has reported slow operations for five minutes ({{ $value }} now), which take over 30 s. Disks of
             instances hang.
             ceph daemon {{ $labels.daemon }} dump_ops_in_flight on {{ $labels.member }} shows what they wait for.
@@ -553,10 +583,30 @@ groups:
         annotations:
           summary: Ceph does not complete writes
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='CephWritesStalled', cluster=%q, thing=%q})" $labels.cluster $labels.thing | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             OSDs are up, but their operations are blocked, so the disks of instances hang. ceph health detail names the OSDs.
             If they are on several servers, check the network between them first, also with large packets. If it is a single
             one, check its disk.
           runbook_url: /runbooks/CephWritesStalled.md
+          dashboard_url: /d/rackwatch-storage
+          dashboard_panel: "59633" # Faults
+          verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+
+      - alert: CephClientEvicted
+        expr: rackwatch_scrapes:ceph_finding{check="CephClientEvicted"} == 1
+        for: 2m # a server that has failed is reported first
+        keep_firing_for: 5m
+        labels: { severity: warning, component: ceph, absent: "{{ $labels.member }}", scope: member }
+        annotations:
+          summary: Ceph has evicted a CephFS client on {{ $labels.name }}
+          description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='CephClientEvicted', cluster=%q, thing=%q})" $labels.cluster $labels.thing | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
+            A mount of CephFS on {{ $labels.name }} fails until it is mounted again, although Ceph is healthy. Restart the
+            instances that use it there.
+          runbook_url: /runbooks/CephClientEvicted.md
           dashboard_url: /d/rackwatch-storage
           dashboard_panel: "59633" # Faults
           verdict: *verdict
@@ -572,6 +622,8 @@ groups:
         annotations:
           summary: Ceph cannot find {{ $value }} objects
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='CephObjectsUnfound', cluster=%q})" $labels.cluster | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             No running OSD has a valid copy of {{ $value }} objects, and clients that read them hang. An OSD that is down may
             have copies, so start all OSDs first. ceph health detail names the placement groups.
           runbook_url: /runbooks/CephObjectsUnfound.md
@@ -599,6 +651,8 @@ groups:
         annotations:
           summary: "{{ if $labels.pool }}Pool {{ $labels.pool }}{{ else }}Ceph{{ end }} has placement groups that serve no data"
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='CephPgsInactive', cluster=%q, pool=%q})" $labels.cluster $labels.pool | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             Placement groups{{ if $labels.pool }} of {{ $labels.pool }}{{ end }} have been inactive for five minutes. Clients that
             read or write there hang.
             ceph health detail names the placement groups, and ceph osd tree down the OSDs to start.
@@ -621,6 +675,8 @@ groups:
         annotations:
           summary: "Pool {{ $labels.pool }}: copies differ in {{ $value }} placement groups"
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='CephPgsInconsistent', cluster=%q, pool=%q})" $labels.cluster $labels.pool | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             A scrub found different copies in {{ $value }} placement groups of {{ $labels.pool }}. rados list-inconsistent-obj
             PG shows which disk is wrong, and ceph pg repair PG repairs the copies.
           runbook_url: /runbooks/CephPgsInconsistent.md
@@ -641,6 +697,8 @@ groups:
         annotations:
           summary: Pool {{ $labels.pool }} has used {{ $value | humanizePercentage }} of its quota
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='CephPoolNearQuota', cluster=%q, pool=%q})" $labels.cluster $labels.pool | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             Pool {{ $labels.pool }} has used {{ $value | humanizePercentage }} of its quota for bytes or objects. At 100 %,
             clients that write there hang. ceph osd pool get-quota {{ $labels.pool }} shows the limits. Increase them, or
             delete data.

@@ -46,6 +46,8 @@ groups:
         annotations:
           summary: No DNS server answers ({{ $labels.role }}{{ with $labels.name }} {{ . }}{{ end }})
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='DnsServiceDown', cluster=%q, role=%q, name=%q})" $labels.cluster $labels.role $labels.name | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             No server with the role {{ $labels.role }} responds to any query{{ with $labels.name }} at the address
             {{ . }}{{ end }}. Everything that needs names fails. Run dig @ADDRESS with the unicast address of each server,
             then check whether the anycast route is announced.
@@ -72,6 +74,8 @@ groups:
         annotations:
           summary: DNS server {{ $labels.name }} does not answer ({{ $labels.role }})
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='DnsOriginDown', cluster=%q, role=%q, project=%q, name=%q})" $labels.cluster $labels.role $labels.project $labels.name | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             {{ $labels.name }}{{ with $labels.member }} on {{ . }} runs, but{{ end }} does not respond at its own address.
             Clients whose anycast route leads to it have no DNS. Read the log of the server in the instance, and withdraw its
             route until it responds.
@@ -92,6 +96,8 @@ groups:
         annotations:
           summary: An unknown server answers at the anycast address {{ $labels.name }}
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='DnsOriginMismatch', cluster=%q, name=%q})" $labels.cluster $labels.name | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             The server that responds at {{ $labels.name }} is none of the known servers. A forgotten or foreign server
             announces the route. dig +nsid @{{ $labels.name }} shows its name, and the route tables show its location.
           runbook_url: /runbooks/DnsOriginMismatch.md
@@ -108,6 +114,8 @@ groups:
         annotations:
           summary: "{{ $labels.name }} does not answer DNS by TCP"
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='DnsTcpFailing', cluster=%q, thing=%q})" $labels.cluster $labels.thing | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             Small responses arrive by UDP, but large ones and zone transfers fail. A firewall blocks TCP port 53, or the
             server does not listen there.
           runbook_url: /runbooks/DnsTcpFailing.md
@@ -124,6 +132,8 @@ groups:
         annotations:
           summary: "{{ $labels.name }} resolves only names from its cache"
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='DnsRecursionFailing', cluster=%q, thing=%q})" $labels.cluster $labels.thing | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             The resolver only answers names from its cache, perhaps with expired data, because it cannot reach other servers.
             Check its external connection.
           runbook_url: /runbooks/DnsRecursionFailing.md
@@ -143,6 +153,8 @@ groups:
         annotations:
           summary: "{{ $labels.name }} answers {{ $labels.zone }}{{ $labels.domain }} incorrectly"
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='DnsAnswerWrong', cluster=%q, role=%q, project=%q, name=%q})" $labels.cluster $labels.role $labels.project $labels.name | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             {{ $labels.name }} responds, but the response for {{ $labels.zone }}{{ $labels.domain }} is wrong. rackwatch
             expects an authoritative SOA record for a zone, a record for a name, and SERVFAIL for a name with an invalid
             signature. An expired zone returns SERVFAIL. dig @ADDRESS {{ $labels.zone }}{{ $labels.domain }} shows the
@@ -166,6 +178,8 @@ groups:
         annotations:
           summary: "{{ $labels.name }} has an old version of {{ $labels.zone }}"
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='DnsSerialLag', cluster=%q, project=%q, name=%q, zone=%q})" $labels.cluster $labels.project $labels.name $labels.zone | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             {{ $labels.name }} has returned an old version of {{ $labels.zone }} for 15 minutes, so clients get different data
             depending on the server. Search for the transfer in the log of the server.
           runbook_url: /runbooks/DnsSerialLag.md
@@ -182,6 +196,8 @@ groups:
         annotations:
           summary: "A zone has a lower serial than before: {{ $labels.name }}"
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='DnsSerialWentBack', cluster=%q, thing=%q})" $labels.cluster $labels.thing | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             Other servers keep the version with the higher serial, and never fetch this one. Clients get old data from them.
             Set a serial that is higher than that of every server.
           runbook_url: /runbooks/DnsSerialWentBack.md
@@ -198,6 +214,8 @@ groups:
         annotations:
           summary: The DNSSEC signatures of {{ $labels.name }} expire soon, or have expired
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='DnsSignatureExpiring', cluster=%q, thing=%q})" $labels.cluster $labels.thing | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             After the expiry, validating resolvers answer all names of the zone with SERVFAIL. The signer has stopped, or a
             server does not fetch the new version. Sign the zone again.
           runbook_url: /runbooks/DnsSignatureExpiring.md
@@ -214,6 +232,8 @@ groups:
         annotations:
           summary: The DS records of {{ $labels.name }} match none of its keys
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='DnsDelegationBroken', cluster=%q, thing=%q})" $labels.cluster $labels.thing | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             Validating resolvers answer all names of the zone with SERVFAIL. The zone has new keys, and its parent still has
             the DS records of the old ones. Replace them at the registrar, or restore the old key.
           runbook_url: /runbooks/DnsDelegationBroken.md

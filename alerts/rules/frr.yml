@@ -79,6 +79,8 @@ groups:
         annotations:
           summary: "{{ $labels.daemon }} on {{ $labels.router }} {{ if $value }}crashes repeatedly{{ else }}is down{{ end }}"
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='FrrDaemonDown', cluster=%q, router=%q, daemon=%q})" $labels.cluster $labels.router $labels.daemon | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             watchfrr on {{ $labels.router }} has found {{ $labels.daemon }} down or hanging {{ if $value }}at least
             {{ $value }} times within half an hour{{ else }}for two minutes{{ end }}. Read journalctl -u frr there, then run
             systemctl restart frr, which ends all its sessions.
@@ -143,6 +145,8 @@ groups:
         annotations:
           summary: No session with any provider ({{ $labels.afi }})
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='BgpTransitLost', cluster=%q})" $labels.cluster | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             No router has an established session with any provider for {{ $labels.afi }}. The cluster has no internet access
             for this address family. Run vtysh -c 'show bgp summary' on each router, check the WAN links, then call the
             provider.
@@ -167,6 +171,8 @@ groups:
         annotations:
           summary: No router has a configured session with a provider any more ({{ $labels.afi }})
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='BgpTransitGone', cluster=%q})" $labels.cluster | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             There were sessions with providers for {{ $labels.afi }} within the last day, and now no router lists any, up or
             down. bgpd does not run, or has lost its configuration. Run vtysh -c 'show bgp summary' and systemctl status frr
             on each router, then check /etc/frr/daemons and frr.conf.
@@ -189,6 +195,8 @@ groups:
         annotations:
           summary: No router has a session with the provider's router {{ $labels.peer }} ({{ $labels.afi }})
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='BgpTransitPeerDown', cluster=%q, vrf=%q, peer=%q})" $labels.cluster $labels.vrf $labels.peer | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             None of our routers has a session with {{ $labels.peer }} (AS {{ $labels.peer_as }}) for {{ $labels.afi }}. The
             remaining provider is a single point of failure. vtysh -c 'show bgp neighbors {{ $labels.peer }}' shows why the
             last session ended. Call the provider.
@@ -208,6 +216,8 @@ groups:
         annotations:
           summary: "{{ $labels.router }} has no session with provider {{ $labels.peer }} ({{ $labels.afi }})"
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='BgpTransitSessionDown', cluster=%q, router=%q, vrf=%q, peer=%q})" $labels.cluster $labels.router $labels.vrf $labels.peer | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             {{ $labels.router }} has had no {{ $labels.afi }} session with {{ $labels.peer }} (AS {{ $labels.peer_as }}) for
             three minutes. Other routers still have a session with it. Run vtysh -c 'show bgp neighbors {{ $labels.peer }}' there,
             then ping the peer from there.
@@ -231,6 +241,8 @@ groups:
         annotations:
           summary: "{{ $labels.router }} has no session with {{ $labels.peer }} ({{ $labels.afi }})"
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='BgpSessionDown', cluster=%q, router=%q, vrf=%q, peer=%q})" $labels.cluster $labels.router $labels.vrf $labels.peer | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             {{ $labels.router }} has had no {{ $labels.afi }} session with {{ $labels.peer }} (AS {{ $labels.peer_as }}) for
             ten minutes. The routes of this peer are only reachable through others, or not at all. Run vtysh -c 'show bgp
             neighbors {{ $labels.peer }}' there.
@@ -251,6 +263,8 @@ groups:
         annotations:
           summary: The session of {{ $labels.router }} with {{ $labels.peer }} flaps
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='BgpSessionFlapping', cluster=%q, router=%q, vrf=%q, peer=%q})" $labels.cluster $labels.router $labels.vrf $labels.peer | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             {{ $labels.router }} has lost its session with {{ $labels.peer }} (AS {{ $labels.peer_as }})
             {{ $value | printf "%.0f" }} times within half an hour. Each time, its routes are withdrawn and announced again.
             vtysh -c 'show bgp neighbors {{ $labels.peer }}' shows the last notification.
@@ -268,6 +282,8 @@ groups:
         annotations:
           summary: "{{ $labels.name }}: the session has no routing policy, so it exchanges no routes"
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='BgpPolicyMissing', cluster=%q, thing=%q})" $labels.cluster $labels.thing | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             FRR exchanges no routes with an eBGP peer without a policy (RFC 8212), although the session is established. vtysh
             -c 'show bgp summary' marks it with (Policy). Add a route-map for both directions.
           runbook_url: /runbooks/BgpPolicyMissing.md
@@ -286,6 +302,8 @@ groups:
         annotations:
           summary: "{{ $labels.router }} closed the session with {{ $labels.peer }} because of too many prefixes"
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='BgpPrefixLimitHit', cluster=%q, router=%q, vrf=%q, peer=%q})" $labels.cluster $labels.router $labels.vrf $labels.peer | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             {{ $labels.router }} closed the session with {{ $labels.peer }} (AS {{ $labels.peer_as }}), which sent more
             prefixes than allowed. The peer leaks routes, or the limit is too low. Only run clear bgp {{ $labels.peer }} when
             you know the cause.
@@ -319,6 +337,8 @@ groups:
         annotations:
           summary: Sessions with providers are up, but no {{ $labels.name }}
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='BgpTransitWithoutRoutes', cluster=%q, thing=%q})" $labels.cluster $labels.thing | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             These routes were exchanged before. Without them, traffic between the cluster and the internet stops. vtysh -c
             'show bgp summary' shows the numbers of prefixes. Check the route-maps and prefix lists, then call the provider.
           runbook_url: /runbooks/BgpTransitWithoutRoutes.md
@@ -335,6 +355,8 @@ groups:
         annotations:
           summary: There are no more {{ $labels.name }}
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='BgpRoutesGone', cluster=%q, thing=%q})" $labels.cluster $labels.thing | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             The session with the provider is up, but has lost some or all routes in this direction. vtysh -c 'show bgp
             summary' shows the numbers of prefixes. Check the route-maps and prefix lists of the session.
           runbook_url: /runbooks/BgpRoutesGone.md
@@ -351,6 +373,8 @@ groups:
         annotations:
           summary: The {{ $labels.name }} are not installed
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='BgpRoutesNotInstalled', cluster=%q, thing=%q})" $labels.cluster $labels.thing | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             The router receives routes by BGP, but its kernel has none of them. It still attracts traffic, and drops it.
             Compare vtysh -c 'show bgp summary' with vtysh -c 'show ip route summary', and read the log of zebra.
           runbook_url: /runbooks/BgpRoutesNotInstalled.md
@@ -367,6 +391,8 @@ groups:
         annotations:
           summary: Forwarding is off for {{ $labels.name }}
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='RouterNotForwarding', cluster=%q, thing=%q})" $labels.cluster $labels.thing | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             The router attracts traffic with its routes or its virtual address, and its kernel drops it. Run vtysh -c 'show ip
             forwarding' -c 'show ipv6 forwarding' there, then check frr.conf and the settings of sysctl.
           runbook_url: /runbooks/RouterNotForwarding.md
@@ -386,6 +412,8 @@ groups:
         annotations:
           summary: BFD between {{ $labels.router }} and {{ $labels.peer }} is down
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='BfdSessionDown', cluster=%q, router=%q, vrf=%q, peer=%q, interface=%q})" $labels.cluster $labels.router $labels.vrf $labels.peer $labels.interface | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             The BFD session of {{ $labels.router }} with {{ $labels.peer }} has been down for five minutes, so a failed link is
             only detected after the hold time of BGP. Run vtysh -c 'show bfd peer {{ $labels.peer }}' there.
           runbook_url: /runbooks/BfdSessionDown.md
@@ -405,6 +433,8 @@ groups:
         annotations:
           summary: BFD between {{ $labels.router }} and {{ $labels.peer }} flaps
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='BfdSessionFlapping', cluster=%q, router=%q, vrf=%q, peer=%q, interface=%q})" $labels.cluster $labels.router $labels.vrf $labels.peer $labels.interface | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             The BFD session of {{ $labels.router }} with {{ $labels.peer }} has gone down at least three times within half an
             hour, and with it BGP. Packets are lost, or the timers are too short for the link. Run vtysh -c 'show bfd peer
             {{ $labels.peer }} counters' there.
@@ -424,6 +454,8 @@ groups:
         annotations:
           summary: Virtual router {{ $labels.vrid }} at {{ $labels.address }} has {{ $value }} masters
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='VrrpMasterCount', cluster=%q, vrid=%q, address=%q})" $labels.cluster $labels.vrid $labels.address | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             Virtual router {{ $labels.vrid }} with the address {{ $labels.address }} has {{ $value }} masters instead of one.
             Without a master, OVN networks have no external access; with two, half of the packets are lost. Run vtysh -c 'show
             vrrp' on each router, then check the uplink VLAN.

@@ -52,6 +52,8 @@ groups:
         annotations:
           summary: HAProxy in {{ $labels.name }} does not answer
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='HaproxyDown', cluster=%q, project=%q, name=%q})" $labels.cluster $labels.project $labels.name | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             {{ $labels.name }}{{ with $labels.member }} on {{ . }}{{ end }} runs, but HAProxy in it does not respond at its
             socket. Clients of this load balancer get no response. Run systemctl status haproxy in the instance, and withdraw
             its address until it works.
@@ -76,6 +78,8 @@ groups:
         annotations:
           summary: "A frontend is stopped: {{ $labels.name }}"
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='HaproxyFrontendStopped', cluster=%q, thing=%q})" $labels.cluster $labels.thing | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             HAProxy rejects all clients of this frontend, although its servers may work. It was disabled at the socket of
             HAProxy. If it is paused, the command enable frontend NAME enables it again. If it is stopped, reload HAProxy.
           runbook_url: /runbooks/HaproxyFrontendStopped.md
@@ -95,6 +99,8 @@ groups:
         annotations:
           summary: "{{ with $labels.proxy }}{{ . }}{{ else }}HAProxy{{ end }}{{ with $labels.name }} in {{ . }}{{ end }} uses {{ $value | humanizePercentage }} of its allowed sessions"
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='HaproxySessionsNearLimit', cluster=%q, project=%q, name=%q, proxy=%q})" $labels.cluster $labels.project $labels.name $labels.proxy | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             When {{ with $labels.proxy }}the frontend {{ . }}{{ else }}HAProxy{{ end }} reaches its limit, it accepts no more
             connections, and clients hang. Increase maxconn if there is enough memory, or find the clients with many sessions.
           runbook_url: /runbooks/HaproxySessionsNearLimit.md
@@ -113,6 +119,8 @@ groups:
         annotations:
           summary: HAProxy in {{ $labels.name }} rejects its new configuration
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='HaproxyReloadFailed', cluster=%q, project=%q, name=%q})" $labels.cluster $labels.project $labels.name | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             The last reload of HAProxy in {{ $labels.name }} has failed. It keeps its previous configuration, and would not
             start after a reboot. Run haproxy -c -f /etc/haproxy/haproxy.cfg in the instance to find the mistake.
           runbook_url: /runbooks/HaproxyReloadFailed.md
@@ -129,6 +137,8 @@ groups:
         annotations:
           summary: "HAProxy has many old workers: {{ $labels.name }}"
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='HaproxyOldWorkers', cluster=%q, thing=%q})" $labels.cluster $labels.thing | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             Each reload leaves a worker that serves its old connections with the old configuration, and keeps its memory. Set
             hard-stop-after in the section global, or reload less often.
           runbook_url: /runbooks/HaproxyOldWorkers.md
@@ -151,6 +161,8 @@ groups:
         annotations:
           summary: No server of {{ $labels.proxy }} is available{{ with $labels.project }} ({{ . }}){{ end }}
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='HaproxyNoServers', cluster=%q, project=%q, proxy=%q})" $labels.cluster $labels.project $labels.proxy | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             No load balancer reaches any server of the backend {{ $labels.proxy }}, so its users get errors. Check the servers
             first, then the network between them and the load balancer. show stat at the socket of HAProxy shows the result of
             each health check.
@@ -174,6 +186,8 @@ groups:
         annotations:
           summary: "{{ $value }} of the servers of {{ $labels.proxy }} down{{ with $labels.member }} on {{ . }}{{ end }}{{ with $labels.project }} ({{ . }}){{ end }}"
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='HaproxyServerDown', cluster=%q, project=%q, proxy=%q})" $labels.cluster $labels.project $labels.proxy | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             Load balancers do not reach {{ $value }} of the servers of the backend {{ $labels.proxy }}, and use the others. A
             load balancer that reaches none returns errors. The status page, and show stat at the socket of HAProxy, name the
             servers.
@@ -191,6 +205,8 @@ groups:
         annotations:
           summary: "HAProxy cannot reach agents of its servers: {{ $labels.name }}"
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='HaproxyAgentSilent', cluster=%q, thing=%q})" $labels.cluster $labels.thing | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             HAProxy keeps the last weight and state that the agent has returned. A drained server stays drained, and an
             overloaded one gets as many requests as before. Check the agent on the server.
           runbook_url: /runbooks/HaproxyAgentSilent.md
@@ -212,6 +228,8 @@ groups:
         annotations:
           summary: "{{ $value | humanizePercentage }} of the responses of {{ $labels.proxy }} are errors{{ with $labels.project }} ({{ . }}){{ end }}"
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='HaproxyErrors', cluster=%q, project=%q, proxy=%q})" $labels.cluster $labels.project $labels.proxy | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             More than 5 % of the responses of the frontend {{ $labels.proxy }} have a 5xx status. HAProxy itself returns 503
             if no server is available, and 504 after a timeout. Other errors come from the servers; see their logs.
           runbook_url: /runbooks/HaproxyErrors.md

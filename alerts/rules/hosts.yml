@@ -38,6 +38,8 @@ groups:
         annotations:
           summary: The ZFS pool {{ $labels.zpool }} of {{ or $labels.member $labels.instance }} is not online
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='HostZfsPoolUnhealthy', cluster=%q, member=%q, zpool=%q})" $labels.cluster $labels.member $labels.zpool | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             The pool has lost a disk, and may not survive the loss of another one, or it serves no data at all. zpool status
             {{ $labels.zpool }} shows the disks.
           runbook_url: /runbooks/HostZfsPoolUnhealthy.md
@@ -64,6 +66,8 @@ groups:
         annotations:
           summary: "{{ $labels.mountpoint }} of {{ or $labels.member $labels.instance }} is {{ $value | humanizePercentage }} full"
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='HostDiskNearlyFull', cluster=%q, member=%q, mountpoint=%q})" $labels.cluster $labels.member $labels.mountpoint | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             {{ $labels.mountpoint }} on {{ or $labels.member $labels.instance }} is {{ $value | humanizePercentage }} full.
             When it is full, the log, the database of LXD and upgrades stop. Ceph's monitor stops at 95 %. du -xh -d2
             {{ $labels.mountpoint }} shows the large directories.

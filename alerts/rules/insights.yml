@@ -69,6 +69,8 @@ groups:
         annotations:
           summary: The route to {{ $labels.prefix }} via {{ $labels.nexthop }} is missing
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='RouteMissing', cluster=%q, prefix=%q})" $labels.cluster $labels.prefix | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             {{ $labels.prefix }} via {{ $labels.nexthop }} should be announced, but a router lacks it. Other next hops may
             carry the traffic. rackwatch_route_missing names the router. Compare lxc (or incus) network get NETWORK
             bgp.ipv4.nexthop with vtysh -c 'show bgp {{ if match `:` $labels.prefix }}ipv6{{ else }}ipv4{{ end }} unicast
@@ -90,6 +92,8 @@ groups:
         annotations:
           summary: No router has a route to {{ $labels.prefix }}
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='PrefixUnreachable', cluster=%q, prefix=%q})" $labels.cluster $labels.prefix | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             {{ $labels.prefix }} should be announced, but no responding router has a route to it. Its service is not reachable
             from the internet. Run vtysh -c 'show bgp {{ if match `:` $labels.prefix }}ipv6{{ else }}ipv4{{ end }} unicast
             {{ $labels.prefix }}' on a router, then check the instance or network of this prefix.
@@ -110,6 +114,8 @@ groups:
         annotations:
           summary: "{{ $labels.prefix }} is unexpectedly announced via {{ $labels.nexthop }}"
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='RouteUnexpected', cluster=%q, prefix=%q, nexthop=%q})" $labels.cluster $labels.prefix $labels.nexthop | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             A router has a route to {{ $labels.prefix }} via {{ $labels.nexthop }} that is not in the configuration of the
             cluster. It may lead traffic to a wrong destination. vtysh -c 'show bgp
             {{ if match `:` $labels.prefix }}ipv6{{ else }}ipv4{{ end }} unicast {{ $labels.prefix }}' shows which peer
@@ -128,6 +134,8 @@ groups:
         annotations:
           summary: There are constant elections in {{ $labels.name }}
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='LeaderUnstable', cluster=%q, thing=%q})" $labels.cluster $labels.thing | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             Changes wait or fail during each election, and clients have to reconnect. The usual causes are a slow disk, a
             busy server, or packet loss between the servers. The log of the last leader shows why it was replaced.
           runbook_url: /runbooks/LeaderUnstable.md
@@ -189,6 +197,8 @@ groups:
         annotations:
           summary: There are fewer {{ $labels.part }}{{ with $labels.name }} {{ . }}{{ end }} than the cluster needs
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='RedundancyBelowMinimum', cluster=%q, part=%q, member=%q, name=%q})" $labels.cluster $labels.part $labels.member $labels.name | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             The component {{ $labels.part }}{{ with $labels.name }} {{ . }}{{ end }} has fewer working units than the cluster
             needs. Something does not work for users, or cannot be changed. The dashboard about redundancy shows the missing
             ones.
@@ -211,6 +221,8 @@ groups:
         annotations:
           summary: The next failure of {{ $labels.part }}{{ with $labels.name }} {{ range printf "topk(1, ovn_network_info{cluster=%q, network=%q, project!=''})" $labels.cluster . | query }}{{ .Labels.project }}/{{ .Labels.lxd_network }}{{ else }}{{ . }}{{ end }}{{ end }} is an outage
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='RedundancyExhausted', cluster=%q, part=%q, member=%q, name=%q})" $labels.cluster $labels.part $labels.member $labels.name | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             The component {{ $labels.part }}{{ with $labels.name }}
             {{ range printf "topk(1, ovn_network_info{cluster=%q, network=%q, project!=''})" $labels.cluster . | query }}{{ .Labels.project }}/{{ .Labels.lxd_network }}{{ else }}{{ . }}{{ end }}{{ end }}
             has only the minimum number of working units left. Users notice nothing yet. The dashboard about redundancy shows

@@ -135,9 +135,13 @@ groups:
         annotations:
           summary: Member {{ $labels.member }} is offline
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='MemberOffline', cluster=%q, member=%q})" $labels.cluster $labels.member | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             {{ $labels.member }} has not responded to the other members for over a minute, and was not evacuated. Its
-            instances are down or disconnected, and the cluster has less redundancy. Check ipmitool chassis status first, then
-            the console of the server.
+            instances are down or disconnected, and the cluster has less redundancy. {{ with printf
+            "rackwatch_finding{cluster=%q, check='BmcPoweredOff', member=%q}" $labels.cluster $labels.member | query -}}
+            Read its events before you switch it on{{ else }}Check ipmitool chassis status first, then the console of the
+            server{{ end }}.
           runbook_url: /runbooks/MemberOffline.md
           dashboard_url: /d/rackwatch-cluster
           dashboard_panel: "86611" # Members
@@ -161,6 +165,8 @@ groups:
         annotations:
           summary: "{{ $labels.member }} was replaced by healing, and is still powered on"
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='HealedMemberStillPowered', cluster=%q, member=%q})" $labels.cluster $labels.member | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             The cluster has started the instances of {{ $labels.member }} on other members, but according to its BMC the
             server has power. Both may write to the same volumes. Switch it off now with ipmitool chassis power off, then
             check the data.
@@ -181,6 +187,8 @@ groups:
         annotations:
           summary: "{{ $labels.member }} has failed, and its instances were started on other members"
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='MemberHealedAway', cluster=%q, member=%q})" $labels.cluster $labels.member | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             The cluster has started the instances of {{ $labels.member }} on other members. Until this member is repaired and
             restored, the cluster has less redundancy. Check through its BMC that it is off. After the repair, run lxc (or
             incus) cluster restore {{ $labels.member }}.
@@ -200,6 +208,8 @@ groups:
         annotations:
           summary: "{{ $labels.member }} is blocked"
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='MemberBlocked', cluster=%q, member=%q})" $labels.cluster $labels.member | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             {{ $labels.member }} has had a different version than other members for half an hour. Upgraded members wait for the
             older ones, and their API does not work until then. Incus and LXD 5.0 only mark the older members as blocked.
             Later LXD marks both sides, and lxc cluster list says which one is older. Upgrade the older members.
@@ -221,6 +231,8 @@ groups:
         annotations:
           summary: "{{ $labels.member }} has not returned from maintenance"
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='EvacuatedMemberUnreachable', cluster=%q, member=%q})" $labels.cluster $labels.member | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             {{ $labels.member }} was evacuated and has not responded for half an hour. The cluster still shows it as evacuated.
             Check its console through the BMC, and do not continue with the next member.
           runbook_url: /runbooks/EvacuatedMemberUnreachable.md
@@ -264,6 +276,8 @@ groups:
         annotations:
           summary: "{{ $labels.member }} has been in maintenance for over two hours"
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='MaintenanceOverrun', cluster=%q, member=%q})" $labels.cluster $labels.member | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             The evacuation of {{ $labels.member }} started more than two hours ago, and its restore has not ended. Until then,
             the next failure may cause an outage, and alerts are muted. If the work is finished, run lxc (or incus) cluster
             restore {{ $labels.member }}.
@@ -287,6 +301,8 @@ groups:
         annotations:
           summary: "{{ $value }} members are in maintenance at the same time, and redundancy is exhausted"
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='SeveralMembersInMaintenance', cluster=%q})" $labels.cluster | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             With {{ $value }} evacuated members, a quorum, a pool or a gateway is lost, or would be after the next failure.
             Stop, and restore one of the members before you reboot the next one. The dashboard about redundancy shows the
             affected components.
@@ -306,6 +322,8 @@ groups:
         annotations:
           summary: Storage pool {{ $labels.pool }}{{ with $labels.member }} on {{ . }}{{ end }} cannot be used
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='StoragePoolUnavailable', cluster=%q, member=%q, pool=%q})" $labels.cluster $labels.member $labels.pool | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             The server has not been able to read pool {{ $labels.pool }} ({{ $labels.driver }}) for five minutes. Instances on it
             hang at their next read, or do not start. lxc (or incus) storage info {{ $labels.pool }} shows the reason.
           runbook_url: /runbooks/StoragePoolUnavailable.md
@@ -326,6 +344,8 @@ groups:
         annotations:
           summary: Storage pool {{ $labels.pool }} on {{ $labels.member }} is {{ $value | humanizePercentage }} full
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='StoragePoolNearlyFull', cluster=%q, member=%q, pool=%q})" $labels.cluster $labels.member $labels.pool | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             Pool {{ $labels.pool }} ({{ $labels.driver }}) on {{ $labels.member }} uses {{ $value | humanizePercentage }} of
             its space or inodes. When it is full, its instances hang at their next write. Run lxc (or incus) storage info
             {{ $labels.pool }} --target {{ $labels.member }}.
@@ -346,6 +366,8 @@ groups:
         annotations:
           summary: Storage pool {{ $labels.pool }} on {{ $labels.member }} is full ({{ $value | humanizePercentage }})
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='StoragePoolFull', cluster=%q, member=%q, pool=%q})" $labels.cluster $labels.member $labels.pool | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             Pool {{ $labels.pool }} ({{ $labels.driver }}) on {{ $labels.member }} uses {{ $value | humanizePercentage }} of
             its space or inodes. Its instances hang, or will at their next write. Delete snapshots or move an instance now,
             and check lxc (or incus) storage info {{ $labels.pool }} --target {{ $labels.member }}.
@@ -365,6 +387,8 @@ groups:
         annotations:
           summary: "{{ $labels.name }} ({{ $labels.project }}) is down"
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='InstanceDown', cluster=%q, project=%q, name=%q})" $labels.cluster $labels.project $labels.name | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             {{ $labels.name }} of project {{ $labels.project }} on {{ $labels.member }} should run, but has been down for
             five minutes. Run lxc (or incus) info --show-log {{ $labels.name }} --project {{ $labels.project }}.
           runbook_url: /runbooks/InstanceDown.md
@@ -383,6 +407,8 @@ groups:
         annotations:
           summary: "{{ $labels.name }} ({{ $labels.project }}) has not returned to its member"
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='InstanceDisplaced', cluster=%q, project=%q, name=%q})" $labels.cluster $labels.project $labels.name | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             {{ $labels.name }} is still on {{ $labels.member }}, although {{ $labels.origin }}, from which it was evacuated,
             returned two hours ago. To move it back, run lxc (or incus) move {{ $labels.name }} --target {{ $labels.origin }}
             --project {{ $labels.project }}.
@@ -400,6 +426,8 @@ groups:
         annotations:
           summary: "{{ $labels.name }} can only run on {{ $labels.member }}"
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='InstanceWithoutDestination', cluster=%q, thing=%q})" $labels.cluster $labels.thing | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             If {{ $labels.member }} fails or is evacuated, {{ $labels.name }} stays down, even if other members have enough
             memory. Compare its architecture, cluster group and project with lxc (or incus) cluster list.
           runbook_url: /runbooks/InstanceWithoutDestination.md
@@ -419,6 +447,8 @@ groups:
         annotations:
           summary: "{{ $labels.name }} ({{ $labels.project }}) has stopped by itself"
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='InstanceEndedByItself', cluster=%q, project=%q, name=%q})" $labels.cluster $labels.project $labels.name | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             {{ $labels.name }} of project {{ $labels.project }} on {{ $labels.member }} has stopped without a request: it was
             shut down from inside, or its first process ended. The server does not start it again. Run lxc (or incus) start
             {{ $labels.name }} --project {{ $labels.project }}.
@@ -457,6 +487,8 @@ groups:
         annotations:
           summary: "A running instance has lost its address: {{ $labels.name }}"
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='InstanceAddressLost', cluster=%q, thing=%q})" $labels.cluster $labels.thing | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             The instance had such an address before, and is not reachable by it now. If other instances of the network are
             affected after their next start, its DHCP server does not run. Otherwise check the network service in the instance.
           runbook_url: /runbooks/InstanceAddressLost.md
@@ -473,6 +505,8 @@ groups:
         annotations:
           summary: "{{ $labels.name }} is at its memory limit"
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='InstanceMemoryExhausted', cluster=%q, thing=%q})" $labels.cluster $labels.thing | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             No memory is left for the page cache, so the kernel keeps dropping and rereading the programs of the instance.
             It can stall like this for hours without an OOM kill. Raise limits.memory, or restart the service that has grown.
           runbook_url: /runbooks/InstanceMemoryExhausted.md
@@ -492,6 +526,8 @@ groups:
         annotations:
           summary: "{{ $labels.member }} has {{ $value | humanizePercentage }} of its memory in use"
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='MemberMemoryFull', cluster=%q, member=%q})" $labels.cluster $labels.member | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             At {{ $value | humanizePercentage }}, the kernel of {{ $labels.member }} will soon kill processes, including OSDs.
             Move an instance to another member with lxc (or incus) move NAME --target MEMBER.
           runbook_url: /runbooks/MemberMemoryFull.md
@@ -513,6 +549,8 @@ groups:
         annotations:
           summary: The clock of {{ $labels.member }} is wrong by {{ $value | humanizeDuration }}
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='MemberClockOff', cluster=%q, member=%q})" $labels.cluster $labels.member | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             The clock of {{ $labels.member }} differs from the median of all members by {{ $value | humanizeDuration }}. At an
             offset of 5 s, the others treat it as offline, and its Ceph monitor leaves the quorum much earlier. chronyc
             tracking on the member shows whether it has a time server.
@@ -562,6 +600,8 @@ groups:
         annotations:
           summary: Certificate {{ $labels.kind }} {{ with $labels.name }}{{ . }} {{ end }}({{ $labels.fingerprint }}) expires in {{ $value | humanizeDuration }}
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='CertificateExpiring', cluster=%q, kind=%q, name=%q, fingerprint=%q})" $labels.cluster $labels.kind $labels.name $labels.fingerprint | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             When a certificate of the kind cluster expires, neither members nor clients can connect to any member. Other kinds
             affect only the user of the certificate. Renew it before it expires; the runbook has the commands.
           runbook_url: /runbooks/CertificateExpiring.md
@@ -580,6 +620,8 @@ groups:
         annotations:
           summary: Certificate {{ $labels.kind }} ({{ $labels.fingerprint }}) expires in {{ $value | humanizeDuration }}
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='CertificateExpiresSoon', cluster=%q, kind=%q, name=%q, fingerprint=%q})" $labels.cluster $labels.kind $labels.name $labels.fingerprint | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             The certificate expires within seven days, or has expired. When a certificate of the kind cluster or server expires,
             the cluster stops working at once. With the kind own, rackwatch loses its access. Renew it today; the runbook has
             the commands.
@@ -600,6 +642,8 @@ groups:
         annotations:
           summary: "An operation on {{ $labels.member }} has not ended: {{ $labels.description }}"
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='OperationHangs', cluster=%q, member=%q, description=%q})" $labels.cluster $labels.member $labels.description | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             The operation "{{ $labels.description }}" on {{ $labels.member }} has been running for
             {{ $value | humanizeDuration }}. It blocks other operations on the same instance or volume, such as a stop, a move
             or an evacuation. lxc (or incus) operation list shows it.
@@ -623,6 +667,8 @@ groups:
         annotations:
           summary: "The server warns on {{ $labels.member }}: {{ $labels.warning }}"
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='ServerWarningActive', cluster=%q, member=%q, warning=%q})" $labels.cluster $labels.member $labels.warning | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             The server has had the warning "{{ $labels.warning }}" about {{ $value }} entities for 15 minutes. lxc (or incus)
             warning list shows them. Acknowledge them there when you know the cause.
           runbook_url: /runbooks/ServerWarningActive.md
@@ -642,6 +688,8 @@ groups:
         annotations:
           summary: Images of project {{ $labels.project }} have not been updated for {{ $value | humanizeDuration }}
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='ImagesNotUpdated', cluster=%q, project=%q})" $labels.cluster $labels.project | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             The server searches for new images every few hours, but has stored none for {{ $value | humanizeDuration }}. New
             instances start with old packages and their vulnerabilities. Check in the log whether the server reaches the image
             server: journalctl -u snap.lxd.daemon (or incus).
@@ -662,6 +710,8 @@ groups:
         annotations:
           summary: Project {{ $labels.project }} uses {{ $value | humanizePercentage }} of its {{ $labels.resource }}
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='ProjectQuotaNear', cluster=%q, project=%q, resource=%q})" $labels.cluster $labels.project $labels.resource | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             Project {{ $labels.project }} uses {{ $value | humanizePercentage }} of its limit for {{ $labels.resource }}. The
             server rejects anything above the limit. lxc (or incus) project info {{ $labels.project }} shows all limits.
           runbook_url: /runbooks/ProjectQuotaNear.md
@@ -682,6 +732,8 @@ groups:
         annotations:
           summary: Snapshots of {{ $labels.name }}{{ $labels.volume }} ({{ $labels.project }}) are overdue
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='SnapshotOverdue', cluster=%q, project=%q, name=%q, pool=%q, volume=%q})" $labels.cluster $labels.project $labels.name $labels.pool $labels.volume | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             According to the schedule, {{ with $labels.name }}instance {{ . }}{{ end }}{{ with $labels.volume }}volume
             {{ . }}{{ end }} of project {{ $labels.project }} has missed two snapshots. Changes since the last snapshot are
             not protected. The log of the server shows the reason.
@@ -709,6 +761,8 @@ groups:
         annotations:
           summary: "{{ $labels.name }} ({{ $labels.project }}) uses {{ $value | humanizePercentage }} of a disk"
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='InstanceDiskNearlyFull', cluster=%q, project=%q, name=%q})" $labels.cluster $labels.project $labels.name | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             {{ with $labels.mountpoint }}{{ . }}{{ else }}Disk {{ $labels.device }}{{ end }} of {{ $labels.name }} in project
             {{ $labels.project }} is {{ $value | humanizePercentage }} full. When it is full, programs in the instance fail at
             their next write. Run df there, then lxc (or incus) config device show {{ $labels.name }} --project
@@ -746,6 +800,8 @@ groups:
         annotations:
           summary: Network {{ $labels.network }} ({{ $labels.project }}) is not started{{ with $labels.member }} on {{ . }}{{ end }}
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='NetworkUnavailable', cluster=%q, project=%q, network=%q, member=%q})" $labels.cluster $labels.project $labels.network $labels.member | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             The server has not been able to start network {{ $labels.network }} of project {{ $labels.project }} for ten minutes,
             or has not created it on every member. Its instances start without a network, or not at all. lxc (or incus)
             network show {{ $labels.network }} --project {{ $labels.project }}{{ with $labels.member }} --target
@@ -768,6 +824,8 @@ groups:
         annotations:
           summary: "{{ range printf \"topk(1, ovn_network_info{cluster=%q, network=%q, project!=''})\" $labels.cluster $labels.network | query }}{{ .Labels.project }}/{{ .Labels.lxd_network }}{{ else }}{{ $labels.network }}{{ end }}{{ with $labels.member }} on {{ . }}{{ end }} has {{ $value | humanizePercentage }} of its addresses left"
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='NetworkAddressesFew', cluster=%q, project=%q, network=%q, member=%q})" $labels.cluster $labels.project $labels.network $labels.member | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             {{ $value | humanizePercentage }} of the IPv4 addresses of network {{ range printf "topk(1, ovn_network_info{cluster=%q, network=%q, project!=''})" $labels.cluster $labels.network | query }}{{ .Labels.project }}/{{ .Labels.lxd_network }}{{ else }}{{ $labels.network }}{{ end }} are free. When none is left, new
             instances start without an address and without an error. Check for reserved ranges and for leases of deleted
             instances, then extend the range or the subnet.
@@ -787,6 +845,8 @@ groups:
         annotations:
           summary: Peer {{ $labels.peer }} of network {{ $labels.network }} ({{ $labels.project }}) is not connected
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='NetworkPeerDown', cluster=%q, project=%q, network=%q, peer=%q})" $labels.cluster $labels.project $labels.network $labels.peer | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             The peer {{ $labels.peer }} of network {{ $labels.network }} in project {{ $labels.project }} has been
             {{ $labels.state }} for an hour. The other network lacks the corresponding peer, so instances of the two networks
             cannot reach each other. Run lxc (or incus) network peer list {{ $labels.network }} --project
@@ -808,6 +868,8 @@ groups:
         annotations:
           summary: "{{ $labels.device }} ({{ $labels.role }}) on {{ $labels.member }} is down"
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='LinkDown', cluster=%q, member=%q, device=%q})" $labels.cluster $labels.member $labels.device | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             The {{ $labels.role }} link {{ $labels.device }} of {{ $labels.member }} has had no carrier for two minutes. Run ip
             -br link on the member, then check the port of the switch and the cable.
           runbook_url: /runbooks/LinkDown.md
@@ -827,6 +889,8 @@ groups:
         annotations:
           summary: Mesh link {{ $labels.device }} on {{ $labels.member }} is down
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='MeshLinkDown', cluster=%q, member=%q, device=%q})" $labels.cluster $labels.member $labels.device | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             The mesh bond {{ $labels.device }} of {{ $labels.member }} has had no carrier for two minutes. Traffic of Ceph and
             OVN uses a longer path, or is interrupted. Run ip -br link on both members, then check the cables.
           runbook_url: /runbooks/MeshLinkDown.md
@@ -845,6 +909,8 @@ groups:
         annotations:
           summary: "{{ $labels.device }} on {{ $labels.member }} has lost {{ $value }} of its legs"
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='BondLegLost', cluster=%q, member=%q, device=%q})" $labels.cluster $labels.member $labels.device | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             The bond {{ $labels.device }} ({{ $labels.role }}) of {{ $labels.member }} lacks {{ $value }} of its legs, and may
             have no redundancy left. cat /proc/net/bonding/{{ $labels.device }} shows the port. Then check its cable.
           runbook_url: /runbooks/BondLegLost.md
@@ -864,6 +930,8 @@ groups:
         annotations:
           summary: Mesh bond {{ $labels.device }} on {{ $labels.member }} has lost {{ $value }} of its legs
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='MeshBondLegLost', cluster=%q, member=%q, device=%q})" $labels.cluster $labels.member $labels.device | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             The mesh bond {{ $labels.device }} of {{ $labels.member }} lacks {{ $value }} of its legs, which reduces Ceph's
             bandwidth. cat /proc/net/bonding/{{ $labels.device }} shows the port. Then check its cable.
           runbook_url: /runbooks/MeshBondLegLost.md
@@ -897,6 +965,8 @@ groups:
         annotations:
           summary: The {{ $labels.name }} has a target that no instance has
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='ForwardTargetMissing', cluster=%q, thing=%q})" $labels.cluster $labels.thing | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             Connections to this target fail. Its instance has got another address, or was deleted. Compare lxc (or incus) list
             with the forward or load balancer, correct the target, and give the instance a fixed address.
           runbook_url: /runbooks/ForwardTargetMissing.md

@@ -31,6 +31,8 @@ groups:
         annotations:
           summary: NSD in {{ $labels.name }} does not answer its control channel
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='NsdDown', cluster=%q, project=%q, name=%q})" $labels.cluster $labels.project $labels.name | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             {{ $labels.name }}{{ with $labels.member }} on {{ . }}{{ end }} runs, but NSD in it has stopped, or its process
             for zone transfers hangs. In the latter case it still answers with its current zones, but gets no updates. Run
             nsd-control status in the instance to see which.
@@ -55,6 +57,8 @@ groups:
         annotations:
           summary: "NSD rejects a catalog zone: {{ $labels.name }}"
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='NsdCatalogInvalid', cluster=%q, thing=%q})" $labels.cluster $labels.thing | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             The server neither adds new zones nor removes old ones until the catalog is valid. It still answers the zones that
             it has. nsd-control zonestatus shows the reason.
           runbook_url: /runbooks/NsdCatalogInvalid.md
@@ -73,6 +77,8 @@ groups:
         annotations:
           summary: Zone {{ $labels.zone }} has expired in {{ $labels.name }}
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='NsdZoneExpired', cluster=%q, project=%q, name=%q, zone=%q})" $labels.cluster $labels.project $labels.name $labels.zone | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             NSD in {{ $labels.name }} answers {{ $labels.zone }} with SERVFAIL, because it has not reached the primary server
             before the zone expired. Resolvers use the other servers until the zone expires there as well. Check the
             connection to the primary server.
@@ -92,6 +98,8 @@ groups:
         annotations:
           summary: NSD in {{ $labels.name }} cannot refresh {{ $labels.zone }}
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='NsdZoneNotRefreshed', cluster=%q, project=%q, name=%q, zone=%q})" $labels.cluster $labels.project $labels.name $labels.zone | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             The primary server of {{ $labels.zone }} has not responded to NSD in {{ $labels.name }} for an hour. NSD still
             answers with its current data, but only until the zone expires. Run nsd-control zonestatus in the instance, then
             check the connection to the primary server, and the TSIG key of the transfer.

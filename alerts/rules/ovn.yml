@@ -111,6 +111,8 @@ groups:
         annotations:
           summary: Network {{ range printf "topk(1, ovn_network_info{cluster=%q, network=%q, project!=''})" $labels.cluster $labels.network | query }}{{ .Labels.project }}/{{ .Labels.lxd_network }}{{ else }}{{ $labels.network }}{{ end }} has no gateway
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='OvnGatewayUnbound', cluster=%q, network=%q})" $labels.cluster $labels.network | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             The gateway of {{ range printf "topk(1, ovn_network_info{cluster=%q, network=%q, project!=''})" $labels.cluster $labels.network | query }}{{ .Labels.project }}/{{ .Labels.lxd_network }}{{ else }}{{ $labels.network }}{{ end }} has had no chassis for two minutes. Its instances have no external connection in either
             direction. Run ovn-sbctl show, then systemctl status ovn-controller on the members that can have the gateway.
           runbook_url: /runbooks/OvnGatewayUnbound.md
@@ -169,6 +171,8 @@ groups:
         annotations:
           summary: "A logical router cannot reach its next hop: {{ $labels.name }}"
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='OvnNextHopDown', cluster=%q, thing=%q})" $labels.cluster $labels.thing | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             BFD between the router port and the next hop is down, and OVN does not use the routes over it. Without another
             next hop, the network has no external access. Check the next hop and its BFD session.
           runbook_url: /runbooks/OvnNextHopDown.md
@@ -185,6 +189,8 @@ groups:
         annotations:
           summary: "{{ $labels.name }} has no external access through {{ $labels.member }}"
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='OvnUplinkDown', cluster=%q, thing=%q})" $labels.cluster $labels.thing | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             Its gateway is on {{ $labels.member }}, and no port of the uplink bridge there has a link. OVN does not detect
             this, and does not move the gateway. Connect the cable, or evacuate {{ $labels.member }}.
           runbook_url: /runbooks/OvnUplinkDown.md
@@ -203,6 +209,8 @@ groups:
         annotations:
           summary: The port of {{ $labels.name }} ({{ $labels.project }}) is bound on the wrong member
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='OvnPortMisplaced', cluster=%q, project=%q, name=%q, device=%q})" $labels.cluster $labels.project $labels.name $labels.device | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             OVN has bound {{ $labels.device }} of {{ $labels.name }} on {{ $labels.member }}, but the instance runs on another
             member, so it gets no traffic. Search for a leftover interface on {{ $labels.member }} with ovs-vsctl find
             interface external_ids:iface-id!="".
@@ -222,6 +230,8 @@ groups:
         annotations:
           summary: "{{ $labels.name }} ({{ $labels.project }}) has no network on {{ $labels.device }}"
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='OvnPortDown', cluster=%q, project=%q, name=%q, device=%q})" $labels.cluster $labels.project $labels.name $labels.device | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             {{ $labels.name }} runs, but its port {{ $labels.device }} on network {{ $labels.network }} has been down for
             five minutes. Run systemctl status ovn-controller and ovs-vsctl show on {{ $labels.member }}.
           runbook_url: /runbooks/OvnPortDown.md
@@ -238,6 +248,8 @@ groups:
         annotations:
           summary: OVN has no port for {{ $labels.name }}
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='OvnPortMissing', cluster=%q, thing=%q})" $labels.cluster $labels.thing | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             The instance runs, but the southbound database has no port for this interface, so it gets no traffic. If ovn-nbctl
             show lists the port, check ovn-northd. Otherwise restart the instance, which creates the port again.
           runbook_url: /runbooks/OvnPortMissing.md
@@ -257,6 +269,8 @@ groups:
         annotations:
           summary: OVN's {{ $labels.db }} server {{ $labels.server }} does not answer
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='OvnDatabaseServerDown', cluster=%q, db=%q, server=%q})" $labels.cluster $labels.db $labels.server | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             The server {{ $labels.server }} of OVN's {{ $labels.db }} database has not responded for five minutes. The others
             continue, but with three servers the next failure stops the database. Run systemctl status ovn-central there.
           runbook_url: /runbooks/OvnDatabaseServerDown.md
@@ -276,6 +290,8 @@ groups:
         annotations:
           summary: OVN's {{ $labels.db }} server {{ $labels.server }} is disconnected from the others
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='OvnDatabaseServerCutOff', cluster=%q, db=%q, server=%q})" $labels.cluster $labels.db $labels.server | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             {{ $labels.server }} returns old data, because it has not been connected to a majority of OVN's {{ $labels.db }}
             servers for five minutes. ovs-appctl cluster/status there names the missing server.
           runbook_url: /runbooks/OvnDatabaseServerCutOff.md
@@ -292,6 +308,8 @@ groups:
         annotations:
           summary: "A dead server counts in the majority of an OVN database: {{ $labels.name }}"
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='OvnDatabaseMemberDead', cluster=%q, thing=%q})" $labels.cluster $labels.thing | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             The RAFT cluster lists this server, but has no contact with it. The database tolerates fewer failures than the
             number of its running servers suggests, so a reboot can end the quorum. Start the server, or remove it with
             ovs-appctl cluster/kick.
@@ -311,6 +329,8 @@ groups:
         annotations:
           summary: OVN's {{ $labels.db }} database has no quorum
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='OvnDatabaseNoQuorum', cluster=%q, db=%q})" $labels.cluster $labels.db | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             No server of OVN's {{ $labels.db }} database is connected to a majority. Existing traffic continues, but no change
             has an effect, including new instances and failovers. Run ovs-appctl cluster/status on each member.
           runbook_url: /runbooks/OvnDatabaseNoQuorum.md
@@ -329,6 +349,8 @@ groups:
         annotations:
           summary: OVN's {{ $labels.db }} database has no leader
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='OvnDatabaseNoLeader', cluster=%q, db=%q})" $labels.cluster $labels.db | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             OVN's {{ $labels.db }} database has had no leader for a minute, so nothing can be written. ovs-appctl
             cluster/status on each member shows which servers are missing.
           runbook_url: /runbooks/OvnDatabaseNoLeader.md
@@ -348,6 +370,8 @@ groups:
         annotations:
           summary: The servers of OVN's {{ $labels.db }} database belong to {{ $value }} clusters
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='OvnDatabaseSplit', cluster=%q, db=%q})" $labels.cluster $labels.db | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             The servers of the {{ $labels.db }} database have {{ $value }} different cluster ids, because one was created as a
             new cluster instead of joining. Chassis get different configurations. Compare ovs-appctl cluster/status on all
             members before you change anything.
@@ -370,6 +394,8 @@ groups:
         annotations:
           summary: ovn-northd does not process changes
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='OvnNorthdStuck', cluster=%q})" $labels.cluster | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             ovn-northd has been {{ $value }} changes behind the northbound database for five minutes. New instances have no
             network, and moved ones lose theirs. Run systemctl status ovn-northd on each member; one of them must be active.
           runbook_url: /runbooks/OvnNorthdStuck.md
@@ -386,6 +412,8 @@ groups:
         annotations:
           summary: ovn-northd on the host of rackwatch cannot process changes
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='OvnNorthdCutOff', cluster=%q, thing=%q})" $labels.cluster $labels.thing | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             It has no connection to at least one database, is paused, hangs, or is not running. It cannot take over if the
             active ovn-northd fails, and if it is the active one, no change of a network has an effect. ovn-appctl -t
             ovn-northd status shows whether it is paused.
@@ -424,6 +452,8 @@ groups:
         annotations:
           summary: The tunnel from {{ $labels.member }} to {{ $labels.peer }} is down
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='OvnTunnelDown', cluster=%q, member=%q, peer=%q})" $labels.cluster $labels.member $labels.peer | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             Open vSwitch on {{ $labels.member }} has not reached {{ $labels.peer }} through the tunnel for two minutes. Instances
             on these members cannot reach each other, and gateways may move. Test ping between the tunnel addresses, with
             small and with full-sized packets.
@@ -444,6 +474,8 @@ groups:
         annotations:
           summary: The tunnel from {{ $labels.member }} to {{ $labels.peer }} flaps
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='OvnTunnelFlapping', cluster=%q, member=%q, peer=%q})" $labels.cluster $labels.member $labels.peer | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             BFD on the tunnel from {{ $labels.member }} to {{ $labels.peer }} has changed its state more than six times within
             half an hour. Each time, gateways move and connections are interrupted. Check for packet loss between the two
             members.
@@ -471,6 +503,8 @@ groups:
         annotations:
           summary: ovn-controller on {{ $labels.member }} is {{ $value }} changes behind
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='OvnChassisBehind', cluster=%q, member=%q})" $labels.cluster $labels.member | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             The ovn-controller on {{ $labels.member }} has not confirmed the newest configuration for five minutes. Running
             instances there are not affected, but new or moved ones have no network. Run systemctl status ovn-controller on
             {{ $labels.member }}.
@@ -488,6 +522,8 @@ groups:
         annotations:
           summary: The chassis {{ $labels.name }} is a leftover
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='OvnChassisStale', cluster=%q, thing=%q})" $labels.cluster $labels.thing | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             Its host has registered another chassis. Other members keep a tunnel to the old one, and OVN may choose it for a
             gateway. ovn-sbctl chassis-del removes it.
           runbook_url: /runbooks/OvnChassisStale.md
@@ -504,6 +540,8 @@ groups:
         annotations:
           summary: "{{ $labels.name }} have the same system-id in Open vSwitch"
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='OvnSystemIdShared', cluster=%q, thing=%q})" $labels.cluster $labels.thing | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             They overwrite the same chassis in the southbound database many times a second. Instances and gateways on them
             lose their network, and ovn-controller uses a whole CPU. Give one of them a new system-id.
           runbook_url: /runbooks/OvnSystemIdShared.md
@@ -520,6 +558,8 @@ groups:
         annotations:
           summary: ovn-controller on {{ $labels.member }} does not receive changes
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='OvnControllerCutOff', cluster=%q, thing=%q})" $labels.cluster $labels.thing | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             It has no connection to the southbound database, hangs, is not running, or waits for the version of ovn-northd.
             Traffic on {{ $labels.member }} continues while its chassis exists. Instances that start or move there have no
             network, and gateways do not move to it. journalctl -u ovn-controller on {{ $labels.member }} has the reason.
@@ -556,6 +596,8 @@ groups:
         annotations:
           summary: Open vSwitch on {{ $labels.member }} does not work
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='OvnVswitchDown', cluster=%q, thing=%q})" $labels.cluster $labels.thing | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             ovs-vswitchd on {{ $labels.member }} has crashed, hangs or was stopped. Instances there cannot open connections
             on OVN networks, although OVN still lists their ports as up. Run systemctl status ovs-vswitchd there.
           runbook_url: /runbooks/OvnVswitchDown.md
@@ -572,6 +614,8 @@ groups:
         annotations:
           summary: Open vSwitch cannot open the port {{ $labels.name }}
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='OvnVswitchPortFailed', cluster=%q, thing=%q})" $labels.cluster $labels.thing | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             OVN does not detect this: a gateway on {{ $labels.member }} stays there, and its networks have no external access
             if this is the uplink. ovs-vsctl show on {{ $labels.member }} has the error.
           runbook_url: /runbooks/OvnVswitchPortFailed.md
@@ -592,6 +636,8 @@ groups:
         annotations:
           summary: "{{ or $labels.member $labels.instance }} uses {{ $value | humanizePercentage }} of its connection tracking table"
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='ConnectionsNearlyFull', cluster=%q, member=%q})" $labels.cluster $labels.member | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             The connection tracking table of {{ or $labels.member $labels.instance }} is {{ $value | humanizePercentage }}
             full. When it is full, new connections of all instances there are dropped, first those with NAT and access rules.
             conntrack -S on the member counts the drops. Search for an instance that opens connections and closes none.
@@ -653,6 +699,8 @@ groups:
         annotations:
           summary: No backend of {{ $labels.vip }} responds
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='OvnLoadBalancerDown', cluster=%q, vip=%q, protocol=%q})" $labels.cluster $labels.vip $labels.protocol | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             The health checks of all backends of the load balancer at {{ $labels.vip }}/{{ $labels.protocol }} on
             {{ range printf "topk(1, ovn_network_info{cluster=%q, network=%q, project!=''})" $labels.cluster $labels.network | query }}{{ .Labels.project }}/{{ .Labels.lxd_network }}{{ else }}{{ $labels.network }}{{ end }} have failed for three minutes, and clients cannot connect. Check the service in one of its instances,
             then the health check itself.
@@ -676,6 +724,8 @@ groups:
         annotations:
           summary: Backend {{ $labels.backend }} on {{ range printf "topk(1, ovn_network_info{cluster=%q, network=%q, project!=''})" $labels.cluster $labels.network | query }}{{ .Labels.project }}/{{ .Labels.lxd_network }}{{ else }}{{ $labels.network }}{{ end }} is {{ $labels.state }}
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='OvnBackendDown', cluster=%q, network=%q, backend=%q, protocol=%q})" $labels.cluster $labels.network $labels.backend $labels.protocol | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             The health check of the load balancer has reported {{ $labels.backend }}/{{ $labels.protocol }} on {{ range printf "topk(1, ovn_network_info{cluster=%q, network=%q, project!=''})" $labels.cluster $labels.network | query }}{{ .Labels.project }}/{{ .Labels.lxd_network }}{{ else }}{{ $labels.network }}{{ end }}
             as {{ $labels.state }} for five minutes. The other backends take over its requests. Check the service in this
             instance.

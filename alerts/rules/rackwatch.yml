@@ -99,6 +99,8 @@ groups:
         annotations:
           summary: Nothing in the cluster responds
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='AllSourcesSilent', cluster=%q})" $labels.cluster | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             No source has responded to rackwatch for two minutes. The cluster is down, or rackwatch has no connection to it. Try
             to reach a member from another host, then the switch, then the BMCs.
           runbook_url: /runbooks/AllSourcesSilent.md
@@ -126,6 +128,8 @@ groups:
         annotations:
           summary: "{{ $labels.target }} ({{ $labels.source }}) does not respond"
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='TargetSilent', cluster=%q, source=%q, target=%q})" $labels.cluster $labels.source $labels.target | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             {{ $labels.target }} of the source {{ $labels.source }} has not responded to rackwatch for five minutes. Its metrics
             are missing, and alerts that use them cannot fire. The status page of rackwatch shows the reason, and rackwatch
             doctor tries again.
@@ -145,6 +149,8 @@ groups:
         annotations:
           summary: The API of LXD or Incus responds on no member
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='ClusterSilent', cluster=%q})" $labels.cluster | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             No member has responded for three minutes. Instances may still run, but cannot be managed. It is unknown whether
             members are in maintenance, so no alert is muted. Run lxc (or incus) cluster list on each member.
           runbook_url: /runbooks/ClusterSilent.md
@@ -164,6 +170,8 @@ groups:
         annotations:
           summary: LXD or Incus on {{ $labels.member }} does not respond
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='MemberSilent', cluster=%q, member=%q})" $labels.cluster $labels.member | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             LXD or Incus on {{ $labels.member }} has not responded to rackwatch for five minutes. Metrics of its links, local
             storage and instances are missing. Run systemctl status snap.lxd.daemon, or incus, there.
           runbook_url: /runbooks/MemberSilent.md
@@ -184,6 +192,8 @@ groups:
         annotations:
           summary: Ceph does not respond
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='CephSilent', cluster=%q})" $labels.cluster | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             No manager and no monitor has responded for three minutes. The storage is down, or rackwatch has no connection to it.
             Run ceph -s on a member.
           runbook_url: /runbooks/CephSilent.md
@@ -203,6 +213,8 @@ groups:
         annotations:
           summary: No OVN database responds
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='OvnSilent', cluster=%q})" $labels.cluster | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             No server of the OVN databases has responded for three minutes. Existing traffic continues, but no change of a network
             has an effect. Run ovn-nbctl show on a member.
           runbook_url: /runbooks/OvnSilent.md
@@ -222,6 +234,8 @@ groups:
         annotations:
           summary: Open vSwitch on {{ $labels.member }} does not respond
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='OvnVswitchSilent', cluster=%q, member=%q})" $labels.cluster $labels.member | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             The database of Open vSwitch on {{ $labels.member }} has not responded to rackwatch for five minutes. The state of its
             tunnels and ports is unknown. Run ovs-vsctl show there.
           runbook_url: /runbooks/OvnVswitchSilent.md
@@ -241,6 +255,8 @@ groups:
         annotations:
           summary: No router responds
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='FrrAllRoutersSilent', cluster=%q})" $labels.cluster | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             None of the FRR routers has responded for two minutes. If they are down, the cluster has no internet access. Run lxc
             (or incus) list frr, and check whether a service is reachable from outside.
           runbook_url: /runbooks/FrrAllRoutersSilent.md
@@ -260,6 +276,8 @@ groups:
         annotations:
           summary: Router {{ $labels.target }} does not respond
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='FrrRouterSilent', cluster=%q, target=%q})" $labels.cluster $labels.target | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             {{ $labels.target }} has not responded to rackwatch for five minutes. The other routers carry its traffic. Run lxc (or
             incus) list {{ $labels.target }}, and systemctl status frr in it.
           runbook_url: /runbooks/FrrRouterSilent.md
@@ -280,6 +298,8 @@ groups:
         annotations:
           summary: The BMC of {{ $labels.member }} does not respond
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='BmcSilent', cluster=%q, member=%q})" $labels.cluster $labels.member | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             The state of power supplies, fans and temperatures of {{ $labels.member }} is unknown, and the server cannot be
             switched off remotely. Run ipmitool -I lanplus -H ADDRESS -U monitor mc info, or ipmitool mc reset cold on the
             server itself.
@@ -300,6 +320,8 @@ groups:
         annotations:
           summary: Collector {{ $labels.source }}/{{ $labels.collector }} fails on {{ $labels.target }}
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='RackwatchCollectorFailing', cluster=%q, source=%q, target=%q, collector=%q})" $labels.cluster $labels.source $labels.target $labels.collector | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             The target responds, but this collector has failed for ten minutes. Its metrics are missing, and alerts that use them
             cannot fire. The status page of rackwatch and rackwatch_collector_errors_total show the reason.
           runbook_url: /runbooks/RackwatchCollectorFailing.md
@@ -385,6 +407,8 @@ groups:
         annotations:
           summary: "{{ $labels.source }}{{ with $labels.target }} {{ . }}{{ end }}: the {{ $labels.kind }} {{ $labels.name }} is missing"
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='ExpectedMissing', cluster=%q, source=%q, target=%q, kind=%q, name=%q})" $labels.cluster $labels.source $labels.target $labels.kind $labels.name | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             The {{ $labels.kind }} {{ $labels.name }} existed before, or is expected by the configuration, but
             {{ with $labels.target }}{{ . }} ({{ $labels.source }}){{ else }}{{ $labels.source }}{{ end }} has not reported it
             for 15 minutes. If this is intended, run rackwatch accept --config FILE --name '{{ $labels.name }}'. Otherwise check
@@ -511,6 +535,8 @@ groups:
         annotations:
           summary: rackwatch cannot write its state file
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='RackwatchStateNotSaved', cluster=%q})" $labels.cluster | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             rackwatch at {{ $labels.instance }} cannot write its state file (expectations.state_file). After its next restart,
             it does not report things that are missing by then, and reports accepted faults again. Its log shows the reason.
           runbook_url: /runbooks/RackwatchStateNotSaved.md

@@ -62,6 +62,8 @@ groups:
         annotations:
           summary: Switch {{ $labels.switch }} does not respond
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='SwitchDown', cluster=%q, switch=%q})" $labels.cluster $labels.switch | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             {{ $labels.switch }} has not responded for two minutes. If members do not respond either, the switch has failed.
             Otherwise the cause is its management port, its SNMP agent or the login. Check its lights, then run rackwatch
             doctor.
@@ -92,6 +94,8 @@ groups:
         annotations:
           summary: Power supply {{ or $labels.ciscoEnvMonSupplyStatusDescr $labels.part }} of {{ $labels.switch }} has failed
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='SwitchSupplyFailed', cluster=%q, switch=%q, part=%q, ciscoEnvMonSupplyStatusDescr=%q})" $labels.cluster $labels.switch $labels.part $labels.ciscoEnvMonSupplyStatusDescr | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             {{ $labels.switch }} only has its other power supply, if there is one. Check the input power first, then replace
             the power supply; the switch can keep running. show env power shows both.
           runbook_url: /runbooks/SwitchSupplyFailed.md
@@ -112,6 +116,8 @@ groups:
         annotations:
           summary: Fan {{ or $labels.ciscoEnvMonFanStatusDescr $labels.part }} of {{ $labels.switch }} has failed
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='SwitchFanFailed', cluster=%q, switch=%q, part=%q, ciscoEnvMonFanStatusDescr=%q})" $labels.cluster $labels.switch $labels.part $labels.ciscoEnvMonFanStatusDescr | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             The other fans still cool {{ $labels.switch }}. Watch its temperature, and replace the fan module; the switch can
             keep running. show env fan shows all fans.
           runbook_url: /runbooks/SwitchFanFailed.md
@@ -132,6 +138,8 @@ groups:
         annotations:
           summary: "{{ $labels.switch }} is too warm"
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='SwitchTooWarm', cluster=%q, switch=%q, part=%q, ciscoEnvMonTemperatureStatusDescr=%q})" $labels.cluster $labels.switch $labels.part $labels.ciscoEnvMonTemperatureStatusDescr | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             {{ or $labels.ciscoEnvMonTemperatureStatusDescr $labels.part }} has exceeded its limit. If the temperature
             increases further, the switch switches itself off and disconnects the cluster. Check the inlet temperatures of the
             servers: if they are high as well, the room is too warm.
@@ -152,6 +160,8 @@ groups:
         annotations:
           summary: The ring of the stack {{ $labels.switch }} is open
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='SwitchStackRingOpen', cluster=%q, switch=%q})" $labels.cluster $labels.switch | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             The switches of the stack are connected in one direction only. The next failure of a cable or switch splits the
             stack, and both parts use the same address. show switch stack-ports shows the cable.
           runbook_url: /runbooks/SwitchStackRingOpen.md
@@ -172,6 +182,8 @@ groups:
         annotations:
           summary: Port {{ $labels.ifName }} of {{ $labels.switch }} ({{ $labels.ifAlias }}) has no link
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='SwitchPortDown', cluster=%q, switch=%q, ifName=%q})" $labels.cluster $labels.switch $labels.ifName | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             The role of this port is {{ $labels.role }}. Check first whether the device at the other end is switched on, then
             the cable. Run show interfaces {{ $labels.ifName }} status on the switch.
           runbook_url: /runbooks/SwitchPortDown.md
@@ -190,6 +202,8 @@ groups:
         annotations:
           summary: "{{ $labels.ifName }} of {{ $labels.switch }} uses half duplex"
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='SwitchHalfDuplex', cluster=%q, switch=%q, ifName=%q})" $labels.cluster $labels.switch $labels.ifName | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             Only one end of the link to {{ or $labels.ifAlias "this port" }} uses autonegotiation, so frames collide under
             load. Enable it at both ends.
           runbook_url: /runbooks/SwitchHalfDuplex.md
@@ -209,6 +223,8 @@ groups:
         annotations:
           summary: "{{ $labels.switch }} has disabled {{ $labels.ifName }}"
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='SwitchPortErrDisabled', cluster=%q, switch=%q, ifName=%q})" $labels.cluster $labels.switch $labels.ifName | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             The switch has detected a problem at {{ or $labels.ifAlias "this port" }}, such as a loop or a flapping link, and
             has disabled the port until someone enables it. show interfaces status err-disabled shows the reason.
           runbook_url: /runbooks/SwitchPortErrDisabled.md
@@ -230,6 +246,8 @@ groups:
         annotations:
           summary: Port {{ $labels.ifName }} of {{ $labels.switch }} is not active in its bundle
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='SwitchLagLegMissing', cluster=%q, switch=%q, ifName=%q})" $labels.cluster $labels.switch $labels.ifName | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             The port has a link, but the two ends do not agree that it belongs to {{ or $labels.lag "a bundle" }}. The bundle
             has less bandwidth and no redundancy, which the server may not detect. Compare show lacp neighbor with
             /proc/net/bonding on the server.
@@ -282,6 +300,8 @@ groups:
         annotations:
           summary: "{{ $labels.ifName }} of {{ $labels.switch }} and {{ $labels.member }} disagree about their cable"
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='SwitchCableWrong', cluster=%q, switch=%q, ifName=%q})" $labels.cluster $labels.switch $labels.ifName | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             {{ if eq $labels.fault "wrong_port" }}The port leads to {{ $labels.device }} of {{ $labels.member }}, and its
             description names another destination. Correct the cable or the description.
             {{- else if eq $labels.fault "wrong_bundle" }}The legs of one bond of {{ $labels.member }} are in several bundles of
@@ -323,6 +343,8 @@ groups:
         annotations:
           summary: The received light of {{ $labels.name }} is outside of the limits of its transceiver
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='SwitchLightOutOfRange', cluster=%q, thing=%q})" $labels.cluster $labels.thing | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             The link still works. With less light, frames are damaged, and finally the link fails. Clean both connectors, then
             replace the patch cable, then the transceiver at the other end.
           runbook_url: /runbooks/SwitchLightOutOfRange.md
@@ -339,6 +361,8 @@ groups:
         annotations:
           summary: The transceiver in {{ $labels.name }} works outside of its limits
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='SwitchTransceiverFailing', cluster=%q, thing=%q})" $labels.cluster $labels.thing | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             Its temperature or the light that it transmits is outside of the limits of the module. The link will fail. Prepare
             a spare transceiver, and check the temperature of the switch.
           runbook_url: /runbooks/SwitchTransceiverFailing.md

@@ -40,6 +40,8 @@ groups:
         annotations:
           summary: unbound in {{ $labels.name }} does not answer its control channel
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='UnboundDown', cluster=%q, project=%q, name=%q})" $labels.cluster $labels.project $labels.name | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             {{ $labels.name }}{{ with $labels.member }} on {{ . }}{{ end }} runs, but unbound in it has stopped or hangs. If
             its control channel hangs, it does not answer DNS queries either. unbound-control status in the instance shows
             whether it has stopped or hangs.

@@ -387,3 +387,33 @@ tests:
       - expr: *BmcLogCritical
         eval_time: 215m # in maintenance
         exp_samples: [{ value: 1, labels: '{component="hardware", member="abydos", severity="warning"}' }]
+
+  # The exporter has judged the entries: those of langara are harmless.
+  - name: BmcLogCritical
+    interval: 1m
+    input_series:
+      - series: 'bmc_log_recent_faults{member="abydos",kind="power_loss"}'
+        values: '0x9 1x10'
+      - series: 'bmc_log_recent_faults{member="langara",kind="power_loss"}'
+        values: '0x20'
+      - series: 'bmc_sel_events_total{member="langara",kind="processor"}'
+        values: '0x9 2x10'
+    promql_expr_test:
+      - expr: *BmcLogCritical
+        eval_time: 12m # fires
+        exp_samples: [{ value: 1, labels: '{component="hardware", member="abydos", severity="warning"}' }]
+
+  # The exporter has judged the entries: those of langara are harmless.
+  - name: BmcMemoryErrors
+    interval: 1m
+    input_series:
+      - series: 'bmc_log_recent_faults{member="abydos",kind="memory"}'
+        values: '0x9 1x10'
+      - series: 'bmc_log_recent_faults{member="langara",kind="memory"}'
+        values: '0x20'
+      - series: 'bmc_sel_events_total{member="langara",kind="memory"}'
+        values: '0x9 2x10'
+    promql_expr_test:
+      - expr: *BmcMemoryErrors
+        eval_time: 13m # fires
+        exp_samples: [{ value: 1, labels: '{component="hardware", member="abydos", severity="warning"}' }]

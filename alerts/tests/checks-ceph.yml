@@ -44,3 +44,24 @@ tests:
       - expr: *CephWritesStalled
         eval_time: 35m # in maintenance
         exp_samples: [{ value: 1, labels: '{check="CephWritesStalled", member="abydos", thing="t.1", name="THING", severity="critical", component="ceph"}' }]
+
+  - name: CephClientEvicted
+    interval: 1m
+    input_series:
+      - series: 'rackwatch_finding{check="CephClientEvicted",part="storage",member="abydos",thing="t.1",name="THING",state="degraded"}'
+        values: '_x10 1x3 _x15 1x7'
+      - series: 'rackwatch_member_maintenance{member="abydos"}'
+        values: '0x28 1x7'
+    promql_expr_test:
+      - expr: &CephClientEvicted sum without (alertname, alertstate) (ALERTS{alertname="CephClientEvicted", alertstate="firing"})
+        eval_time: 9m # silent
+        exp_samples: []
+      - expr: *CephClientEvicted
+        eval_time: 13m # fires
+        exp_samples: [{ value: 1, labels: '{check="CephClientEvicted", member="abydos", thing="t.1", name="THING", severity="warning", component="ceph", absent="abydos", scope="member"}' }]
+      - expr: *CephClientEvicted
+        eval_time: 26m # recovers
+        exp_samples: []
+      - expr: *CephClientEvicted
+        eval_time: 33m # in maintenance
+        exp_samples: [{ value: 1, labels: '{check="CephClientEvicted", member="abydos", thing="t.1", name="THING", severity="warning", component="ceph", absent="abydos", scope="member"}' }]

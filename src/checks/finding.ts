@@ -26,7 +26,10 @@ export interface Fault {
   readonly thing: Thing;
   /** Display name of the thing: `osd.5 of langara`. */
   readonly name: string;
-  /** A clause without a full stop, subject first: `osd.5 of langara is down`. */
+  /**
+   * A clause without a full stop, subject first: `osd.5 of langara is down`. Words of the monitored system stand after a
+   * colon, in parentheses or in quotes, which keeps them out of labels (verdict/diagnoses.ts).
+   */
   readonly text: string;
   /** Plural form of `text`, shown after a count: `instances are down`. If unset, each fault is listed separately. */
   readonly plural?: string;
@@ -41,6 +44,8 @@ export interface Fault {
    * `member` defaults to the field above.
    */
   readonly labels?: Labels | readonly Labels[];
+  /** A sentence without a full stop, which notifications show too. It becomes a label: only names and fixed words. */
+  readonly hint?: string;
   /** Messages of the monitored system, one line each. */
   readonly details?: readonly string[];
   /** The faults that this finding bundles, such as full file systems. An acceptance covers no later ones. */

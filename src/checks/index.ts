@@ -54,6 +54,7 @@ import { nsdFaults } from './services/nsd.ts';
 import { ovnBalancerFaults } from './services/ovn-load-balancers.ts';
 import { unboundFaults } from './services/unbound.ts';
 import { cephDaemonFaults } from './storage/daemons.ts';
+import { cephClientEvicted } from './storage/evictions.ts';
 import { flagFaults } from './storage/flags.ts';
 import { healthFaults } from './storage/health.ts';
 import { latencyFaults } from './storage/latency.ts';
@@ -95,6 +96,7 @@ export const faults: readonly FaultDefinition[] = [
   ...osdFaults,
   ...latencyFaults,
   ...stallFaults,
+  cephClientEvicted,
   ...placementGroupFaults,
   ...cephPoolFaults,
   ...networkFaults,

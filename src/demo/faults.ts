@@ -144,6 +144,8 @@ export const noFaults = () => ({
   oldKernels: new Set<string>(),
   /** Instances and volumes whose scheduled snapshots fail: `db/mariadb`. */
   failedSnapshots: new Set<string>(),
+  /** The errors of instances that cannot start again after their stop: `games/minecraft`. */
+  startErrors: new Map<string, string>(),
   /** Overrides of `limits.instances`, by project. */
   instanceLimits: new Map<string, number>(),
   /** Ratio of used space of the local storage pool, by member. */

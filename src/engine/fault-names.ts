@@ -39,6 +39,7 @@ export type FaultName =
   | 'BmcSilent'
   | 'BmcSystemUnhealthy'
   | 'BondLegLost'
+  | 'CephClientEvicted'
   | 'CephDataStale'
   | 'CephFilesystemDown'
   | 'CephFlagLeftSet'

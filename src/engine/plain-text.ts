@@ -12,3 +12,18 @@ export function plainText(text: string, max = MAX_TEXT_LENGTH): string {
   if (cleanText.length <= max && head.length === text.length) return cleanText;
   return `${cleanText.slice(0, max - 1).replace(/[\ud800-\udbff]$/, '')}…`;
 }
+
+/** Logins in URLs, and values of parameters and options with the name of a secret, such as those of a mount command. */
+const secrets = [
+  /(:\/\/)[^\s/]+(?=@)/g,
+  /((?:secret|token|password|passwd|key|signature)(?:=|":\s?))(?:"[^"]*"|'[^']*'|[^\s"'&,]+)/gi,
+  /(--(?:secret|token|password|key) |\bBearer )\S+/g,
+];
+
+/** A message of a monitored system, for display. A long one keeps its end, where chained errors have their cause. */
+export function systemMessage(message: string): string {
+  const line = plainText(message, 8 * MAX_TEXT_LENGTH);
+  const text = secrets.reduce((rest, secret) => rest.replaceAll(secret, '$1<secret>'), line);
+  const half = MAX_TEXT_LENGTH / 2;
+  return text.length <= MAX_TEXT_LENGTH ? text : `${plainText(text, half)}${plainText(text.slice(-half))}`;
+}

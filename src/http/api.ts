@@ -4,6 +4,7 @@ import { codeOf, describeError, type ErrorCode } from '../engine/errors.ts';
 import { shareReads } from '../engine/shared-read.ts';
 import { summariseServers } from '../verdict/servers.ts';
 import { toTargetGroupResponse } from './responses/discovery.ts';
+import { toEventsResponse } from './responses/events.ts';
 import { toPreflightResponse } from './responses/preflight.ts';
 import { toServerResponse } from './responses/servers.ts';
 import { toVerdictResponse } from './responses/verdict.ts';
@@ -67,6 +68,13 @@ export function verdictRoute(server: FastifyInstance, app: App): void {
     const servers = summariseServers(app.facts(), verdict).map(toServerResponse);
     return reply.header('cache-control', 'no-store').send({ ...toVerdictResponse(verdict), servers });
   });
+}
+
+/** `GET /api/events`: what the systems have reported in words, the newest first. */
+export function eventsRoute(server: FastifyInstance, app: App): void {
+  server.get('/api/events', async (_request, reply) =>
+    reply.header('cache-control', 'no-store').send(toEventsResponse(app.assessment.records.latest)),
+  );
 }
 
 /** Minimum interval of the reads that confirm a yes, which ignore `min_age`. */

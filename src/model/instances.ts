@@ -10,7 +10,8 @@ export const expectsRunning = (instance: InstanceFacts): boolean =>
   !instance.startProtected && (instance.autorestart === true || (instance.autostart ?? instance.lastPowerRunning));
 
 /** Whether the instance must be running now. A new instance or a copy with `boot.autostart` need not. */
-export const isInService = (instance: InstanceFacts): boolean => expectsRunning(instance) && !instance.neverStarted;
+export const isInService = (instance: InstanceFacts): boolean =>
+  instance.startError !== undefined || (expectsRunning(instance) && !instance.neverStarted);
 
 /** Whether a user has stopped the instance, or has not started it yet. */
 export const isStoppedOnPurpose = (instance: InstanceFacts, view: ClusterView): boolean =>
@@ -47,7 +48,7 @@ export function selfStoppedInstances(view: ClusterView): readonly InstanceFacts[
       instance.state === 'stopped' &&
       inService.has(instance.member) &&
       !instance.lastPowerRunning &&
-      !expectsRunning(instance) &&
+      !isInService(instance) &&
       endedNames.has(instanceName(instance)),
   );
 }

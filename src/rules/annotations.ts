@@ -1,4 +1,5 @@
-import type { FaultDefinition } from '../checks/definition.ts';
+import type { AlertDefinition, FaultDefinition } from '../checks/definition.ts';
+import { fromFindings } from '../checks/recordings.ts';
 import { cluster, type RenderContext, render, template } from '../checks/template.ts';
 import { panelId } from './panel-id.ts';
 
@@ -17,7 +18,7 @@ export function renderAnnotations(
   const panel = title === undefined ? undefined : String(id ?? panelId(title));
   return {
     summary: render(alert.summary, context),
-    description: render(alert.description, context),
+    description: renderDiagnosis(alert, context) + render(alert.description, context),
     runbook_url: `${withoutTrailingSlash(runbooks)}/runbooks/${name}.md`,
     dashboard_url: dashboards
       ? `${withoutTrailingSlash(dashboards)}/d/${uid}?${dashboardQuery(panel, context.clusterLabel)}`
@@ -25,6 +26,19 @@ export function renderAnnotations(
     ...(panel && { dashboard_panel: panel }),
     ...(alert.hasVerdict !== false && { verdict: verdict.render(context), last_seen: lastSeen }),
   };
+}
+
+/** `Cause: langara is powered off. Affected: web/www1 and web/www2. `, or nothing if rackwatch has no finding. */
+function renderDiagnosis({ expr, thingLabels }: AlertDefinition, { alert, clusterLabel }: RenderContext): string {
+  const identity = expr === fromFindings ? ['thing'] : thingLabels;
+  if (!identity) return '';
+  const labels = [clusterLabel, ...identity];
+  const selector = `rackwatch_alert_diagnosis_info{alert='${alert}'${labels.map((name) => `, ${name}=%q`).join('')}}`;
+  return [
+    `{{ range printf "topk(1, ${selector})" ${labels.map((name) => `$labels.${name}`).join(' ')} | query -}}`,
+    '{{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}',
+    '',
+  ].join('\n');
 }
 
 const withoutTrailingSlash = (url: string): string => url.replace(/\/+$/, '');

@@ -9,6 +9,7 @@ import type { Families } from '../engine/text/family-text.ts';
 import { SampleBuffer } from '../engine/text/sample-buffer.ts';
 import type { InsightResult } from '../insights/run-insight.ts';
 import type { AcceptedSeries } from '../verdict/accepted-alerts.ts';
+import type { Diagnosis } from '../verdict/diagnoses.ts';
 import type { Preflight } from '../verdict/preflight/preflight.ts';
 import type { Verdict } from '../verdict/verdict.ts';
 import { revision, version } from '../version.ts';
@@ -105,6 +106,10 @@ const metrics = {
     help: 'A series of an alert whose findings are accepted, with only the labels that identify its thing.',
     labels: ['alert', ...thingLabelNames],
   }),
+  alertDiagnosis: info('rackwatch_alert_diagnosis_info', {
+    help: 'The cause, the first affected instances and a hint, for the notification of a series of an alert.',
+    labels: ['alert', 'cause', 'affected', 'hint', 'thing', ...thingLabelNames],
+  }),
   preflightReady: gauge('rackwatch_preflight_ready', {
     help: '1 if the member can be rebooted now.',
     labels: ['member'],
@@ -129,6 +134,7 @@ interface Conclusions {
   readonly verdict: Verdict;
   readonly ownCertificates?: CheckInput['ownCertificates'];
   readonly acceptedAlerts: readonly AcceptedSeries[];
+  readonly diagnoses: readonly Diagnosis[];
   /** Whether each member can be rebooted now. */
   readonly rebootReadiness: ReadonlyMap<string, Pick<Preflight, 'answer'>>;
   readonly emitExpectations: (emit: Emit) => void;
@@ -163,10 +169,15 @@ export function renderSelfMetrics(input: SelfMetricsInput): Families {
   return buffer.seal();
 }
 
-function emitCluster(emit: Emit, { acceptedAlerts, emitExpectations, rebootReadiness, verdict }: Conclusions): void {
+function emitCluster(emit: Emit, conclusions: Conclusions): void {
+  const { acceptedAlerts, diagnoses, emitExpectations, rebootReadiness, verdict } = conclusions;
   emitVerdict(emit, verdict);
   for (const { alert, labels } of acceptedAlerts)
     emit({ ...metrics.alertAccepted, labels: ['alert', ...Object.keys(labels)] }, { alert, ...labels }, 1);
+  for (const { labels, ...diagnosis } of diagnoses) {
+    const all = { ...diagnosis, ...labels };
+    emit({ ...metrics.alertDiagnosis, labels: Object.keys(all) }, all, 1);
+  }
   emitExpectations(emit);
   for (const [member, { answer }] of rebootReadiness)
     if (answer !== 'unknown') emit(metrics.preflightReady, { member }, answer === 'yes' ? 1 : 0);

@@ -3,6 +3,7 @@ import { useContext } from 'preact/hooks';
 import type { App } from '../app.ts';
 import type { DatedFinding } from '../checks/finding.ts';
 import type { FactsView } from '../engine/insight.ts';
+import type { SystemEvent } from '../model/events/event.ts';
 import type { FiringAlert } from '../protocols/prometheus/api.ts';
 import type { RangeName } from '../usage/ring.ts';
 import type { Usage } from '../usage/usage.ts';
@@ -42,6 +43,8 @@ export interface Cluster {
   readonly verdict: Verdict;
   /** Causes first. */
   readonly findings: readonly DatedFinding[];
+  /** The newest first. */
+  readonly events: readonly SystemEvent[];
   readonly states: States;
   readonly usage: Usage;
   /** The time of the result, at which graphs end. */
@@ -79,6 +82,7 @@ export function clusterOf({ app }: Pick<Visit, 'app'>): Cluster | undefined {
     facts: input.facts,
     verdict,
     findings,
+    events: result.events ?? [],
     states: new States(input.facts, findings, listUnmeasuredPools(input.facts, usage)),
     usage,
     atMs: input.nowMs,

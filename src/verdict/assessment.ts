@@ -29,6 +29,7 @@ import { SeenFaults } from './acceptances/seen-faults.ts';
 import { settle } from './acceptances/settle.ts';
 import { AcceptanceStore } from './acceptances/store.ts';
 import { AcceptedAlerts } from './accepted-alerts.ts';
+import { EventList } from './events/event-list.ts';
 import { Expectations, type ExpectationsOptions, type KnownThings } from './expectations/expectations.ts';
 import type { Observation } from './expectations/learner.ts';
 import { LastVerdict } from './last-verdict.ts';
@@ -68,6 +69,7 @@ export class Assessment {
   readonly #acceptances: AcceptanceStore;
   readonly #seenFaults: SeenFaults;
   readonly #verdictFile: LastVerdict;
+  readonly #events: EventList;
   readonly #writesStateFile: boolean;
   #settings: AssessmentSettings;
   #previousVerdict: PreviousVerdict | undefined;
@@ -80,6 +82,8 @@ export class Assessment {
     this.records = new Records(options.log);
     this.#seenFaults = new SeenFaults(options.log);
     this.#verdictFile = new LastVerdict(options.log, options.writesStateFile);
+    this.#events = new EventList(options.log, options.writesStateFile);
+    this.#events.storeBeside(settings.expectations.state_file);
     this.rebootAnswers = new RebootAnswers(options.clock);
     this.#expectations = new Expectations({ config: settings.expectations, ...options });
   }
@@ -87,6 +91,7 @@ export class Assessment {
   configure(settings: AssessmentSettings): void {
     this.#settings = settings;
     this.#expectations.configure(settings.expectations);
+    this.#events.storeBeside(settings.expectations.state_file);
   }
 
   /** Keeps all ages as they are after a step of the wall clock. The start times are shown and stored, so they are wall times. */
@@ -129,7 +134,8 @@ export class Assessment {
       if (!isRestarting) this.#verdictFile.write(state_file, verdict, nowMs);
     }
     this.acceptedAlerts.update(findingsOf(verdict), input);
-    this.records.add({ input, verdict, views }, this.#writesStateFile ? state_file : undefined);
+    const events = this.#events.update(input.facts, findingsOf(verdict), nowMs);
+    this.records.add({ input, verdict, views, events }, this.#writesStateFile ? state_file : undefined);
     return { input, verdict };
   }
 
@@ -153,7 +159,7 @@ export class Assessment {
   }
 
   #createInput(views: readonly TargetView[], nowMs: number, known: KnownThings): CheckInput {
-    const facts = factsView(views);
+    const facts = this.#events.complete(factsView(views), nowMs);
     return {
       facts,
       nowMs,
@@ -162,7 +168,7 @@ export class Assessment {
       ...known,
       stateErrors: [
         ...this.#expectations.fileErrors,
-        ...[this.#acceptances, this.#seenFaults, this.#verdictFile, this.records].flatMap(
+        ...[this.#acceptances, this.#seenFaults, this.#verdictFile, this.records, this.#events].flatMap(
           ({ failures }) => failures.messages,
         ),
       ],
@@ -226,7 +232,8 @@ export class Assessment {
   }
 
   /** Runs the insights. Yields after each one, so that a large cluster does not block the event loop. */
-  async deriveInsights(input: InsightFacts): Promise<InsightResult[]> {
+  async deriveInsights({ facts, nowMs }: InsightFacts): Promise<InsightResult[]> {
+    const input = { facts: this.#events.complete(facts, nowMs), nowMs };
     const results: InsightResult[] = [];
     for (const { config, insight } of this.#settings.insights) {
       results.push(

@@ -2,6 +2,7 @@ import type { Logger } from 'pino';
 import type { CheckInput } from '../checks/check.ts';
 import { describeError } from '../engine/errors.ts';
 import type { TargetView } from '../engine/target.ts';
+import type { SystemEvent } from '../model/events/event.ts';
 import { Usage } from '../usage/usage.ts';
 import { VerdictHistory } from './history.ts';
 import { HistoryFile } from './history-file.ts';
@@ -15,6 +16,8 @@ export interface Evaluation {
 
 export interface Result extends Evaluation {
   readonly views: readonly TargetView[];
+  /** The newest first. */
+  readonly events?: readonly SystemEvent[];
 }
 
 /** The last result, and what is kept of the earlier ones. The pages read nothing else. */

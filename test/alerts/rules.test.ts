@@ -15,6 +15,7 @@ import {
   readShipped,
   ruleTests,
   secondsOf,
+  withoutDiagnosis,
 } from './shipped.ts';
 
 const catalogue = buildCatalogue();
@@ -61,7 +62,8 @@ describe.each(alerts)('$alert', (alert) => {
   });
 
   test('describes the fault, its severity and the first step', () => {
-    const { summary = '', description = '', verdict, last_seen, ...links } = alert.annotations;
+    const { summary = '', description: full = '', verdict, last_seen, ...links } = alert.annotations;
+    const description = withoutDiagnosis(full);
     expect(summary.length).toBeGreaterThan(10);
     // If the text has alternatives, the first one counts.
     expect(description.length).toBeGreaterThan((summary.split('{{- else')[0] ?? '').length);

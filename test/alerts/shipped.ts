@@ -192,3 +192,7 @@ export function matches(matcher: string, labels: LabelSet): boolean {
   const isEqual = operator.endsWith('~') ? new RegExp(`^(?:${value})$`).test(actual) : actual === value;
   return isEqual !== operator.startsWith('!');
 }
+
+/** A description without the query at its start, which is the same for all alerts. */
+export const withoutDiagnosis = (text: string): string =>
+  text.replace(/^\{\{ range printf "topk\(1, rackwatch_alert_diagnosis_info.*?\{\{ end -\}\}\s*/s, '');

@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { findingKey } from '../../src/checks/finding.ts';
 import { isFaultState } from '../../src/checks/hardware/sensor-states.ts';
 import { eventStates } from '../../src/protocols/ipmi/event-states.ts';
+import type { LogFault } from '../../src/sources/bmc/hardware/recent-log.ts';
 import { computeVerdict } from '../../src/verdict/verdict.ts';
 import { alerts } from '../alerts/shipped.ts';
 import { findingsOf, inputOf, targetsOf, verdictOf } from './judging.ts';
@@ -45,17 +46,20 @@ test('the state of a disabled power supply is known', () => {
   ]);
 });
 
+const logged = (fault: LogFault | undefined, logsSensorFaults = true) => ({
+  log: [{ id: '1', atMs: 0, level: 'error', text: 'an entry', fault } as const],
+  logsSensorFaults,
+});
+
 test('memory errors in the event log', () => {
-  expect(found({ hasNewMemoryEvent: true })).toEqual([
-    'BmcMemoryErrors: the BMC of abydos logged memory errors within the last hour',
+  expect(found(logged('memory', false))).toEqual([
+    'BmcMemoryErrors: the BMC of abydos logged memory errors (an entry)',
   ]);
 });
 
 test('a critical entry in the event log', () => {
-  expect(found({ hasNewCriticalEvent: false })).toEqual([]);
-  expect(found({ hasNewCriticalEvent: true })).toEqual([
-    'BmcLogCritical: the BMC of abydos logged a critical event within the last hour',
-  ]);
+  expect(found(logged(undefined))).toEqual([]);
+  expect(found(logged('critical'))).toEqual(['BmcLogCritical: the BMC of abydos logged a critical event (an entry)']);
 });
 
 test('a worn drive is reported like by the alert', () => {
@@ -102,15 +106,15 @@ test.each([
     'BmcSensorFault',
   ],
   ['the chassis', { chassisFaults: ['power'] }, 'BmcChassisFault'],
-  ['the event log', { hasNewCriticalEvent: true }, 'BmcLogCritical'],
+  ['the event log', logged('critical'), 'BmcLogCritical'],
 ])('a failed power supply explains that %s reports a fault', (_, facts, check) => {
   expect(causesOf({ ...facts, powerSupplies: supplies })).toEqual(['BmcPsuFailed supply.a.2']);
   expect(new Set(causesOf(facts).map((key) => key.split(' ')[0]))).toEqual(new Set([check]));
 });
 
 test.each([
-  ['memory errors', { hasNewMemoryEvent: true }, 'BmcMemoryErrors sensors.a'],
-  ['a machine check', { hasNewCriticalEvent: true, hasNewMemoryEvent: false }, 'BmcLogCritical sensors.a'],
+  ['memory errors', logged('memory', false), 'BmcMemoryErrors sensors.a'],
+  ['a machine check', logged('critical', false), 'BmcLogCritical sensors.a'],
   [
     'lost redundancy of the memory',
     {
@@ -126,7 +130,7 @@ test.each([
 });
 
 test('a failed memory module explains memory errors', () => {
-  expect(causesOf({ hasNewMemoryEvent: true, components: [unhealthy('memory', '1')] })).toEqual([
+  expect(causesOf({ ...logged('memory', false), components: [unhealthy('memory', '1')] })).toEqual([
     'BmcPartUnhealthy part.a.memory.1',
   ]);
 });
@@ -135,7 +139,7 @@ test('a power supply that failed earlier does not explain a new entry in the eve
   const facts = { reachable: true, powerOn: true, member: 'a', powerSupplies: supplies };
   const previous = verdictOf({ bmc: [{ target: 'a', facts }] });
   const verdict = verdictOf(
-    { bmc: [{ target: 'a', facts: { ...facts, hasNewCriticalEvent: true } }] },
+    { bmc: [{ target: 'a', facts: { ...facts, ...logged('critical') } }] },
     { previous, nowMs: 7_200_000 },
   );
   const [hardware] = verdict.parts;
@@ -146,7 +150,7 @@ test('a power supply that failed earlier does not explain a new entry in the eve
 });
 
 test('an accepted power supply does not hide a new entry in the event log', () => {
-  const facts = { reachable: true, powerOn: true, member: 'a', powerSupplies: supplies, hasNewCriticalEvent: true };
+  const facts = { reachable: true, powerOn: true, member: 'a', powerSupplies: supplies, ...logged('critical') };
   const input = inputOf({ bmc: [{ target: 'a', facts }] });
   const supply = { check: 'BmcPsuFailed', thing: 'supply.a.2', untilMs: Number.MAX_SAFE_INTEGER };
   const acceptances = new Map([[findingKey(supply), supply]]);

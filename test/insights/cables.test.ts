@@ -192,3 +192,20 @@ test('the redundancy ledger contains power supplies and fans of the switch, and 
     'port Gi1 of sw01 has no link, but eno1 of abydos at its other end has one',
   ]);
 });
+
+test('the fault of a link names both ends of its cable', () => {
+  const hintOf = (observed: ObservedCluster) =>
+    findingsOf(observed).find(({ thing }) => thing === 'link.abydos.bond0')?.hint;
+  const port = sw({ 'Gi1/0/1': { alias: 'abydos eno1', isUp: false } });
+  expect(hintOf({ lxd: lxd('abydos eno1'), switch: [port] })).toBe(
+    'Check the cable from eno1 of abydos to Gi1/0/1 of sw01',
+  );
+  expect(hintOf({ lxd: lxd('abydos eno1') })).toBe('Check the cable at eno1 of abydos');
+  const mesh = members.map((member, n) => {
+    const link = { member, device: 'bond0', role: 'mesh', up: false, addresses: [`10.0.0.${n + 1}/30`] };
+    return { target: member, facts: { links: [{ ...link, ports: [{ device: `eno${n + 3}`, up: false }] }] } };
+  });
+  expect(hintOf({ lxd: [...lxd().slice(0, 1), ...mesh] })).toBe(
+    'Check the cable from eno3 of abydos to eno4 of langara',
+  );
+});

@@ -1,6 +1,7 @@
 import type { CheckInput } from '../../src/checks/check.ts';
 import type { FactsView } from '../../src/engine/insight.ts';
 import type { TargetView } from '../../src/engine/target.ts';
+import type { SystemEvent } from '../../src/model/events/event.ts';
 import type { FailureImpact } from '../../src/model/next-failure/next-failure.ts';
 import type { ServerMembers } from '../../src/model/survival/server-members.ts';
 import { createLogger } from '../../src/telemetry/logger.ts';
@@ -21,6 +22,7 @@ export interface Given {
   readonly targets?: readonly TargetView[];
   readonly impact?: FailureImpact;
   readonly records?: Records;
+  readonly events?: readonly SystemEvent[];
   readonly monitoring?: Visit['monitoring'];
 }
 
@@ -38,7 +40,7 @@ export function renderAt(url: string, observed: ObservedCluster, given: Given = 
   const input = inputOf(observed, given.input);
   const { impact = { rows: [], losses: [], osds: [] }, monitoring = {}, targets = [] } = given;
   const { records = new Records(createLogger('silent')), verdict = computeVerdict(input) } = given;
-  records.add({ input, verdict, views: targets }, undefined);
+  records.add({ input, verdict, views: targets, events: given.events ?? [] }, undefined);
   const app = {
     assessment: { records, serverMembers: {}, failureImpact: () => impact },
     config: { links: {}, expectations: {} },

@@ -312,11 +312,12 @@ test('a critical sensor explains the new entry in the event log, as long as this
     reachable: true,
     powerOn: true,
     faultySensors: [{ name: 'Temp', number: '1', health: 'critical', thresholds: {} }],
-    hasNewCriticalEvent: true,
+    log: [{ id: '1', atMs: 0, level: 'error', text: 'an entry', fault: 'critical' }],
+    logsSensorFaults: true,
   };
   const observed = { bmc: [{ target: 'a', facts }] };
   expect(causesOf(observed)).toEqual(['BmcSensorCritical sensor.a.Temp.1']);
-  const before = { bmc: [{ target: 'a', facts: { ...facts, hasNewCriticalEvent: false } }] };
+  const before = { bmc: [{ target: 'a', facts: { ...facts, log: [] } }] };
   const HOUR_MS = 3_600_000;
   const first = verdictOf(observed, { nowMs: HOUR_MS / 4, previous: verdictOf(before) });
   const last = verdictOf(observed, { nowMs: 1.2 * HOUR_MS, previous: first });

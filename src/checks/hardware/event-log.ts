@@ -1,23 +1,43 @@
-import { thingOf } from '../../model/things.ts';
-import type { BmcFacts } from '../../sources/bmc/facts.ts';
+import type { FactsView } from '../../engine/insight.ts';
+import { plainText } from '../../engine/plain-text.ts';
+import { viewCluster } from '../../model/cluster-view.ts';
+import { isHealed } from '../../model/healing.ts';
+import { reportedPhase } from '../../model/maintenance.ts';
+import { thingId, thingOf } from '../../model/things.ts';
+import type { DatedEntry, LogFault } from '../../sources/bmc/facts.ts';
 import type { Find } from '../check.ts';
 import { defineFault, type FaultDefinition } from '../definition.ts';
+import { ofMember } from '../finding.ts';
 import { amountLimit } from '../limit.ts';
 import { held, heldAs, heldFindings } from '../recordings.ts';
 import { cluster, promql, template } from '../template.ts';
 import { HOUR_MS } from '../units.ts';
+import type { Server } from './servers.ts';
 import { componentThing, fanIds, forEachServer, sensorThing, supplyIds } from './servers.ts';
+
+/** The most telling first. All but the last two are reasons for which a server stops. */
+const faultTexts: Readonly<Record<LogFault, string>> = {
+  overheating: 'overheating',
+  power_loss: 'a loss of power',
+  panic: 'a kernel panic',
+  watchdog: 'a reset by the watchdog',
+  critical: 'a critical event',
+  memory: 'memory errors',
+};
+const criticalFaults = (Object.keys(faultTexts) as LogFault[]).filter((fault) => fault !== 'memory');
+const MAX_DETAILS = 5;
 
 /**
  * Reports a new event log entry for one hour. A hardware fault explains the entry, unless the fault began more than an
  * hour before it, or is accepted: the entry may be about something else, which the acceptance must not hide.
  */
-const findLogEntries = (hasEntry: (bmc: Partial<BmcFacts>) => boolean | undefined, entryText: string): Find =>
-  forEachServer((server, { check, nowMs, previousFindings = [] }) => {
+const findLogEntries = (faults: readonly LogFault[]): Find =>
+  forEachServer((server, { check, facts, nowMs, previousFindings = [] }) => {
     const { bmc, owner } = server;
-    if (!hasEntry(bmc)) return [];
+    const entries = faults.flatMap((fault) => bmc.log?.filter((entry) => entry.fault === fault) ?? []);
+    const [first] = entries.filter((entry) => !isUnpluggedForWork(entry, owner, facts));
+    if (!first?.fault) return [];
     const thing = thingOf('sensors', owner);
-    const text = `the BMC of ${owner} logged ${entryText} within the last hour`;
     const previous = previousFindings.find((finding) => finding.check === check && finding.thing === thing.id);
     const loggedMs = previous?.sinceMs ?? nowMs;
     const unrelated = new Set(
@@ -25,41 +45,70 @@ const findLogEntries = (hasEntry: (bmc: Partial<BmcFacts>) => boolean | undefine
         .filter(({ acceptedUntilMs, sinceMs }) => loggedMs - sinceMs > HOUR_MS || acceptedUntilMs !== undefined)
         .map((finding) => finding.thing),
     );
-    // Over IPMI, only events of memory, processors and buses are counted.
-    const isIpmi = bmc.hasNewMemoryEvent !== undefined;
-    const componentIds = (bmc.components ?? [])
-      .filter(({ kind }) => !isIpmi || kind === 'memory' || kind === 'processor')
-      .map((component) => componentThing(owner, component).id);
-    const sensorIds = (bmc.faultySensors ?? []).map((sensor) => sensorThing(owner, sensor).id);
-    const redfishCauses = isIpmi ? [] : [...supplyIds(server), ...fanIds(server), ...sensorIds, thing.id];
-    const possibleCauses = [...redfishCauses, ...componentIds].filter((id) => !unrelated.has(id));
-    return [{ state: 'degraded', thing, name: owner, text, possibleCauses }];
+    const isStop = first.fault !== 'critical' && first.fault !== 'memory';
+    const texts = [...new Set(entries.map(({ text }) => text))];
+    return [
+      {
+        state: 'degraded',
+        thing,
+        name: owner,
+        text: `the BMC of ${owner} logged ${faultTexts[first.fault]} (${plainText(first.text, 100)})`,
+        plural: `BMCs logged ${faultTexts[first.fault]}`,
+        ...((texts.length > 1 || first.text.length > 100) && { details: texts.slice(0, MAX_DETAILS) }),
+        ...(isStop && { ...ofMember(owner), hint: `The BMC of ${owner} has logged ${faultTexts[first.fault]}` }),
+        possibleCauses: listHardwareCauses(server, isStop).filter((id) => !unrelated.has(id)),
+      },
+    ];
   });
 
+function listHardwareCauses(server: Server, isStop: boolean): readonly string[] {
+  const { bmc, owner } = server;
+  const isOfAnyPart = isStop || bmc.logsSensorFaults;
+  const components = (bmc.components ?? [])
+    .filter(({ kind }) => bmc.logsSensorFaults || kind === 'memory' || kind === 'processor')
+    .map((component) => componentThing(owner, component).id);
+  const sensors = (bmc.faultySensors ?? []).map((sensor) => sensorThing(owner, sensor).id);
+  return [
+    ...(isOfAnyPart ? [...supplyIds(server), ...fanIds(server), ...sensors, thingId('sensors', owner)] : []),
+    ...components,
+  ];
+}
+
+/** A repair of an evacuated server includes pulling its cords. */
+function isUnpluggedForWork({ atMs, fault }: DatedEntry, name: string, facts: FactsView): boolean {
+  const view = viewCluster(facts);
+  const member = view.members?.find((one) => one.name === name);
+  if (fault !== 'power_loss' || !member || isHealed(member, view)) return false;
+  const { evacuatedAt = 0, restoredAt = 0 } = view.histories.get(name) ?? {};
+  return atMs >= 1000 * evacuatedAt && (reportedPhase(member, view) !== undefined || atMs <= 1000 * restoredAt);
+}
+
+const recentFaults = held('bmc_log_recent_faults');
 const selEvents = heldAs('bmc_sel_events', 'bmc_sel_events_total');
 
 const bmcLogCritical = defineFault({
   name: 'BmcLogCritical',
   check: {
     part: 'hardware',
-    find: findLogEntries(({ hasNewCriticalEvent }) => hasNewCriticalEvent, 'a critical event'),
+    find: findLogEntries(criticalFaults),
   },
   alert: {
     file: 'bmc',
     component: 'hardware',
     severity: 'warning',
     comment: [
-      'Aggregated over the logs of one BMC, because many BMCs write the same event to two logs. Over IPMI, the',
-      'alert only covers events that can end before their sensor is read again: machine checks and bus errors. The',
-      'sensor alerts cover the other events. The rule avoids increase(), which in VictoriaMetrics counts the first',
-      'sample of a series, and thus old events. After a reset of the counter, all its events are new.',
-      'In a full Redfish log, a new entry may replace one of the same severity. Only the finding shows that.',
+      'Around a maintenance, only the finding knows whether a loss of power was a part of it.',
+      'The last term is for exporters before 0.5.0, which only count entries. It avoids increase(), which in',
+      'VictoriaMetrics counts the first sample of a series, and thus old events. After a reset of the counter, all its',
+      'events are new. Aggregated over the logs of one BMC, because many write the same event to two logs.',
     ],
     expr: promql`
-      max by (${cluster}, member) (${held('bmc_log_entries')}{severity="critical"} - max without (instance, replica, job) (min_over_time(bmc_log_entries{severity="critical"}[1h]))
-      or last_over_time(bmc_sel_events_total{kind=~"processor|critical_interrupt"}[1h]) - min_over_time(bmc_sel_events_total{kind=~"processor|critical_interrupt"}[1h]) * (resets(bmc_sel_events_total{kind=~"processor|critical_interrupt"}[1h]) == bool 0)
-      and on (${cluster}, member) ${selEvents}) > 0
+      sum by (${cluster}, member) (${recentFaults}{kind!~"memory|power_loss"}
+      or ${recentFaults}{kind="power_loss"} unless on (${cluster}, member) max_over_time(rackwatch_member_maintenance[1h]) == 1) > 0
       or max by (${cluster}, member) (${heldFindings}{check="BmcLogCritical"})
+      or max by (${cluster}, member) (${held('bmc_log_entries')}{severity="critical"} - max without (instance, replica, job) (min_over_time(bmc_log_entries{severity="critical"}[1h]))
+      or last_over_time(bmc_sel_events_total{kind=~"processor|critical_interrupt"}[1h]) - min_over_time(bmc_sel_events_total{kind=~"processor|critical_interrupt"}[1h]) * (resets(bmc_sel_events_total{kind=~"processor|critical_interrupt"}[1h]) == bool 0)
+      and on (${cluster}, member) ${selEvents}) > 0 unless on (${cluster}, member) ${recentFaults}
     `,
     for: ['1m', 'the range of the query already delays the alert'],
     thingLabels: ['member'],
@@ -77,22 +126,24 @@ const bmcMemoryErrors = defineFault({
   check: {
     // IPMI reports memory errors only in the event log.
     part: 'hardware',
-    find: findLogEntries(({ hasNewMemoryEvent }) => hasNewMemoryEvent, 'memory errors'),
+    find: findLogEntries(['memory']),
   },
   alert: {
     file: 'bmc',
     component: 'hardware',
     severity: 'warning',
     comment: [
+      'The second term is for exporters before 0.5.0.',
       'Avoids increase(), like BmcLogCritical. All events of the counter are new if it was reset, or if it appeared',
       'with the first error and therefore has fewer samples than the counters of other kinds. Aggregated over the',
       'kinds, to compare with the oldest series.',
     ],
     expr: promql`
-      max without (instance, replica, job, kind) (last_over_time(bmc_sel_events_total{kind="memory"}[1h])
+      max without (kind) (${recentFaults}{kind="memory"}) > 0
+      or max without (instance, replica, job, kind) (last_over_time(bmc_sel_events_total{kind="memory"}[1h])
       and ignoring (kind) (resets(bmc_sel_events_total{kind="memory"}[1h]) > 0 or count_over_time(bmc_sel_events_total{kind="memory"}[1h]) < ignoring (kind) max without (kind) (count_over_time(bmc_sel_events_total[1h])))
       or last_over_time(bmc_sel_events_total{kind="memory"}[1h]) - min_over_time(bmc_sel_events_total{kind="memory"}[1h])) > 0
-      and on (${cluster}, member) ${selEvents}
+      and on (${cluster}, member) ${selEvents} unless on (${cluster}, member) ${recentFaults}
     `,
     for: ['2m', 'the range of the query already delays the alert'],
     thingLabels: ['member'],

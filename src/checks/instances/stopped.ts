@@ -58,7 +58,16 @@ export function findDownInstances(context: CheckContext): readonly Fault[] {
     const server = thingId('server', member ?? instance.member);
     const down = { ...dependingOn(fields, member === instance.member ? [] : [server]), isOutOfService: true };
     if (member === undefined || lostService || wasDownBefore({ check, thing: thing.id }, server))
-      return [{ ...down, state: 'broken', text: `${name} is down`, plural: 'instances are down', ...lostService }];
+      return [
+        {
+          ...down,
+          state: 'broken',
+          text: `${name} is down`,
+          plural: 'instances are down',
+          ...describeFailedStart(instance),
+          ...lostService,
+        },
+      ];
     return [
       {
         ...down,
@@ -69,6 +78,9 @@ export function findDownInstances(context: CheckContext): readonly Fault[] {
     ];
   });
 }
+
+const describeFailedStart = (instance: InstanceFacts) =>
+  instance.startError === undefined ? {} : { hint: 'Its last start has failed', details: [instance.startError] };
 
 /** The member whose maintenance has stopped the instance, for its duration or for a move. */
 function memberThatStopped(

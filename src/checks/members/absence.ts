@@ -44,8 +44,10 @@ const memberOffline = defineFault({
     summary: 'Member {{ $labels.member }} is offline',
     description: template`
       {{ $labels.member }} has not responded to the other members for over ${delay}, and was not evacuated. Its
-      instances are down or disconnected, and the cluster has less redundancy. Check ipmitool chassis status first, then
-      the console of the server.
+      instances are down or disconnected, and the cluster has less redundancy. {{ with printf
+      "rackwatch_finding{${cluster}=%q, check='BmcPoweredOff', member=%q}" $labels.${cluster} $labels.member | query -}}
+      Read its events before you switch it on{{ else }}Check ipmitool chassis status first, then the console of the
+      server{{ end }}.
     `,
     dashboard: ['rackwatch-cluster', 'Members'],
   },

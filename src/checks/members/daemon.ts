@@ -1,4 +1,5 @@
 import { isRunning, viewCluster } from '../../model/cluster-view.ts';
+import { featureWarnings } from '../../model/events/lxd.ts';
 import { currentList } from '../../model/known-list.ts';
 import { thingId, thingOf } from '../../model/things.ts';
 import { instanceThing } from '../../model/things-of-facts.ts';
@@ -66,10 +67,8 @@ const operationHangs = defineFault({
  * Warnings about missing features of the kernel, the host or dnsmasq. Offline members are also ignored here, because
  * MemberOffline reports them.
  */
-const ignoredWarnings = oneOf(
-  ...['.*CGroup.*', '.*AppArmor.*', 'SELinux.*', '.*netfilter.*', 'Missing virtiofsd', 'IPv6 networks.*'],
-  ...['Instance type not operational', 'Offline cluster member'],
-);
+const ignoredWarnings = oneOf(...featureWarnings, 'Offline cluster member');
+const MAX_MESSAGES = 5;
 
 const serverWarningActive = defineFault({
   name: 'ServerWarningActive',
@@ -78,13 +77,17 @@ const serverWarningActive = defineFault({
     find: forEachTarget(lxdFacts, ({ warnings = [] }, input) =>
       warnings
         .filter(({ type }) => !ignoredWarnings.matches(type))
-        .map(({ member, type }) => ({
+        .map(({ member, messages = [], type }) => ({
           state: 'degraded',
           thing: thingOf('warning', member, type),
           name: type,
           labels: { warning: type },
           ...ofMember(member),
           text: `the server reports a warning${memberSuffix(member)}: ${type}`,
+          details: messages
+            .filter(({ text }) => text !== '')
+            .slice(0, MAX_MESSAGES)
+            .map(({ entity, text }) => (entity ? `${entity.name}: ${text}` : text)),
           possibleCauses: findWarningCauses(type, member, input),
         })),
     ),

@@ -1,5 +1,6 @@
 import type { FactsView } from '../../engine/insight.ts';
 import { groupBy } from '../../engine/list-at.ts';
+import { cableHint, describeLostCables } from '../../model/cables/hint.ts';
 import { findCables } from '../../model/cables.ts';
 import { networksByName } from '../../model/index-of-networks.ts';
 import { linksAndBonds } from '../../model/links.ts';
@@ -67,6 +68,7 @@ const findLinks = (
         member,
         dependsOn,
         possibleCauses,
+        ...cableHint(describeLostCables(facts, link)),
         ...describe(link),
       };
     });

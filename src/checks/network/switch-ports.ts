@@ -1,4 +1,5 @@
 import type { FactsView } from '../../engine/insight.ts';
+import { cableHint, describeCable } from '../../model/cables/hint.ts';
 import { type Cable, findCables } from '../../model/cables.ts';
 import { oncePerView } from '../../model/once-per-view.ts';
 import { linkedPorts } from '../../model/services/switches.ts';
@@ -72,12 +73,13 @@ function causesOfPortFault(
   facts: FactsView,
   target: string,
   ifName: string,
-): Pick<Fault, 'dependsOn' | 'possibleCauses'> {
+): Pick<Fault, 'dependsOn' | 'possibleCauses' | 'hint'> {
   const port = portThing(target, ifName).id;
   const cable = cablesByPort(facts).get(port);
   if (!cable) return { possibleCauses: [port] };
   const { bond, device, member } = cable;
   return {
+    ...cableHint([describeCable(cable)]),
     dependsOn: [thingId('server', member)],
     possibleCauses: [port, linkThing({ member, device: bond ?? device }).id],
   };

@@ -76,6 +76,7 @@ export function buildResources(board: Board): Readonly<Record<string, Json>> {
         Id: String(index + 1),
         EntryType: 'SEL',
         Severity: isCritical ? 'Critical' : 'OK',
+        ...(isCritical && { Message: 'Uncorrectable ECC in P1-DIMMA1' }),
       })),
     },
   };

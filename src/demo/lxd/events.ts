@@ -59,6 +59,7 @@ export class EventServer {
   #serverFaultsJson = '';
   #faultyInstances: readonly string[] = [];
   #newestSnapshotAt = 0;
+  #failedStarts: readonly string[] = [];
 
   constructor(state: RackState) {
     this.#state = state;
@@ -89,6 +90,7 @@ export class EventServer {
     for (const [id, operation] of operations) if (!this.#operations.has(id)) this.#sendStart(operation);
     this.#pollInstances();
     this.#pollFaults();
+    this.#pollStartErrors();
     this.#pollSnapshots();
     for (const [id, operation] of this.#operations) if (!operations.has(id)) this.#sendEnd(operation);
     this.#operations = operations;
@@ -125,6 +127,19 @@ export class EventServer {
       this.#sendLifecycle('instance-updated', urlOf('instances', name, project), '', project);
     }
     this.#faultyInstances = faultyInstances;
+  }
+
+  #pollStartErrors(): void {
+    const { startErrors } = this.#state.faults;
+    for (const instance of instances.filter(({ key }) => startErrors.has(key) && !this.#failedStarts.includes(key))) {
+      const { key, name, project, uuid } = instance;
+      const { location } = this.#state.placementOf(instance);
+      const operation = { id: uuid, class: 'task', description: 'Starting instance', location };
+      const result = { status: 'Failure', status_code: 400, err: startErrors.get(key) };
+      const resources = { instances: [urlOf('instances', name, project)] };
+      this.#send('operation', { ...operation, ...result, resources }, location, project);
+    }
+    this.#failedStarts = [...startErrors.keys()];
   }
 
   /** All scheduled snapshots are created at the same time, so one timestamp is enough to detect new ones. */

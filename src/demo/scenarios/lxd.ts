@@ -25,6 +25,7 @@ const cutLinks = (member: string, ...ports: readonly string[]) =>
   );
 
 const HOUR_MS = 3_600_000;
+const missingSource = 'Failed start validation for device "data": Missing source path "/srv/data" for disk "data"';
 const photosInstance = findInstance('photos');
 const poolWarning: DemoWarning = {
   type: 'Storage pool unavailable',
@@ -47,6 +48,23 @@ export const lxdScenarios: readonly Scenario[] = [
     'home/photos is moved home',
   ),
   stopInstanceScenario('instance-ends', 'An instance without autostart stops by itself.', 'minecraft'),
+  faultScenario(
+    'start-fails',
+    'An instance without autostart fails to start after its backup.',
+    forEach(
+      [findInstance('minecraft')],
+      (state, instance) => {
+        state.faults.startErrors.set(instance.key, missingSource);
+        state.stop(instance);
+      },
+      (state, instance) => {
+        state.faults.startErrors.delete(instance.key);
+        state.start(instance);
+      },
+    ),
+    'games/minecraft stops for its backup, and fails to start',
+    'games/minecraft starts',
+  ),
   faultScenario(
     'snapshots-fail',
     'The scheduled snapshots of a volume fail.',

@@ -62,6 +62,7 @@ export interface FindingResponse {
   readonly sinceMs: number;
   readonly many?: string | undefined;
   readonly member?: string | undefined;
+  readonly hint?: string | undefined;
   readonly details?: readonly string[] | undefined;
   readonly affects?: readonly { readonly thing: string; readonly name: string }[] | undefined;
   readonly dependsOn?: readonly string[] | undefined;
@@ -119,6 +120,7 @@ const toFindingResponse = (finding: DatedFinding): FindingResponse => ({
   sinceMs: finding.sinceMs,
   many: finding.plural,
   member: finding.member,
+  hint: finding.hint,
   details: finding.details,
   affects: finding.affects?.map(({ name, thing }) => ({ thing, name })),
   dependsOn: finding.dependsOn,

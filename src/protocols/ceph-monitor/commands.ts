@@ -1,6 +1,7 @@
 import { decodeCrushMap } from './answers/crush-map.ts';
 import { decodeDevices, decodeFileSystems, decodeManagers, decodeMetadata, decodeVersions } from './answers/daemons.ts';
 import { decodeHealth } from './answers/health.ts';
+import { decodeCrashes, decodeLog } from './answers/log.ts';
 import { decodeOsdMap } from './answers/osd-map.ts';
 import { decodeClocks, decodeQuorum } from './answers/quorum.ts';
 import * as usage from './answers/usage.ts';
@@ -16,6 +17,8 @@ export interface ReadCommand {
   /** Name of the command, as in the capability `mon 'allow command "…"'`. */
   readonly prefix: string;
   readonly args?: CommandArguments;
+  /** Limits the capability to some arguments. */
+  readonly restriction?: string;
   /** Keys of earlier releases do not allow the command. This data is then not verified, which is no failure. */
   readonly optional?: { readonly subject: string; readonly alerts: readonly string[] };
   /** The monitor forwards the command to the active manager, and does not answer while no manager is active. */
@@ -40,10 +43,19 @@ export const readCommands = {
   mgrMetadata: { prefix: 'mgr metadata', stable: true, decode: decodeMetadata },
   mdsMetadata: { prefix: 'mds metadata', stable: true, decode: decodeMetadata },
   osdMetadata: { prefix: 'osd metadata', stable: true, decode: decodeMetadata },
+  log: {
+    prefix: 'log last',
+    // `num` includes the debug line that the manager adds every two seconds, so this is about an hour.
+    args: { channel: 'cluster', level: 'info', num: 2000 },
+    // The audit log has the commands of all users, with their secrets.
+    restriction: 'with channel=cluster',
+    optional: { subject: 'the log of Ceph and evicted clients of CephFS', alerts: ['CephClientEvicted'] },
+    decode: decodeLog,
+  },
   osdUsage: { prefix: 'osd df', manager: true, decode: usage.decodeOsdUsage },
   osdLatency: { prefix: 'osd perf', manager: true, decode: usage.decodeOsdLatency },
   poolActivity: { prefix: 'osd pool stats', manager: true, decode: usage.decodePoolActivity },
-  crashes: { prefix: 'crash ls-new', manager: true, decode: usage.decodeCrashes },
+  crashes: { prefix: 'crash ls-new', manager: true, decode: decodeCrashes },
   devices: { prefix: 'device ls', manager: true, stable: true, decode: decodeDevices },
 } as const satisfies Readonly<Record<string, ReadCommand>>;
 
@@ -54,5 +66,5 @@ export const encodeCommand = ({ prefix, args }: ReadCommand, more?: CommandArgum
 
 /** Minimum `mon` capabilities for these commands, in the format of `ceph auth`. */
 export const requiredCapabilities: string = Object.values(readCommands)
-  .map(({ prefix }) => `allow command "${prefix}"`)
+  .map(({ prefix, restriction = '' }: ReadCommand) => `allow command "${prefix}" ${restriction}`.trim())
   .join(', ');

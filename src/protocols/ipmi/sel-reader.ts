@@ -14,6 +14,9 @@ const MAX_OLDER_PER_READ = 128;
 const KNOWN_ENTRIES = 4;
 
 type IdRange = Readonly<Record<'next' | 'last', number>>;
+/** Called once for each entry. @param isNew whether it was written after the first read */
+type OnEntry = (stored: StoredEntry, isNew: boolean) => void;
+
 export type SelState = Awaited<ReturnType<SelReader['read']>>;
 
 /**
@@ -36,6 +39,13 @@ export class SelReader {
   readonly #olderSearch = new SelSearch();
   /** Ids of the next and the last older entry to read. Undefined if none are left. */
   #unreadOlder: IdRange | undefined;
+  readonly #onEntry: OnEntry | undefined;
+  /** Whether all entries from before the first read have been fetched. */
+  #hasReadAll = false;
+
+  constructor(onEntry?: OnEntry) {
+    this.#onEntry = onEntry;
+  }
 
   /**
    * In the result, `counts` is the number of events by kind since the log was cleared, excluding deassertions. It is
@@ -52,6 +62,7 @@ export class SelReader {
     else if (this.#hasChanged(info) && (await this.#readNewer(ask, info))) this.#caughtUpInfo = info;
     if (this.#unreadOlder) await this.#readOlder(createAskForOlder());
     const isComplete = !this.#unreadOlder && !this.#hasChanged(info);
+    this.#hasReadAll ||= isComplete;
     return {
       info,
       ...(this.#overwrites && { overwrites: true }),
@@ -156,6 +167,7 @@ export class SelReader {
     const next = stored.entry.recordId === last ? undefined : await idAfter(ask, stored);
     if (id === 0) this.#first = stored;
     this.#contents.addOlder(stored.entry);
+    if (!this.#hasReadAll) this.#onEntry?.(stored, false);
     return next === undefined ? undefined : { next, last };
   }
 
@@ -163,6 +175,7 @@ export class SelReader {
     const { entry } = stored;
     this.#known = [stored, ...this.#known.slice(0, KNOWN_ENTRIES - 1)];
     this.#contents.addNewer(entry);
+    this.#onEntry?.(stored, this.#caughtUpInfo !== undefined);
     if (!entry.isDeassertion) this.#counts.set(entry.kind, (this.#counts.get(entry.kind) ?? 0) + 1);
   }
 }

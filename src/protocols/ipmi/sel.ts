@@ -43,9 +43,15 @@ const UNSPECIFIED_TIME = 0xffffffff;
 /** Decodes Get SEL Time (§31.10). Returns seconds since the epoch, or undefined if the clock was never set. */
 export function decodeSelTime(data: Buffer): number | undefined {
   if (data.length < 4) throw new SourceError('protocol', 'Get SEL Time: the response is too short');
-  const seconds = data.readUInt32LE(0);
-  return seconds <= LAST_RELATIVE_TIME || seconds === UNSPECIFIED_TIME ? undefined : seconds;
+  return absoluteTime(data.readUInt32LE(0));
 }
+
+const absoluteTime = (seconds: number): number | undefined =>
+  seconds <= LAST_RELATIVE_TIME || seconds === UNSPECIFIED_TIME ? undefined : seconds;
+
+/** The time of a record by the clock of the BMC. Records of the types from E0h have none (§32.3). */
+export const timeOfRecord = (record: Buffer): number | undefined =>
+  record.readUInt8(2) < 0xe0 ? absoluteTime(record.readUInt32LE(3)) : undefined;
 
 /** Requests a whole entry, so no reservation is needed (§31.5). Id 0 is the first entry, and FFFFh the last. */
 export const getSelEntry = (recordId: number): IpmiRequest => ({
@@ -77,6 +83,14 @@ function decodeRecord(record: Buffer): SelEntry {
 const THRESHOLD_EVENT_TYPE = 1;
 /** Each severity has two event offsets (§42.1). Offsets 0 to 5 are for lower thresholds, and 6 to 11 for upper ones. */
 const thresholdSeverities: readonly Severity[] = ['noncritical', 'critical', 'nonrecoverable'];
+
+/** The name of a standard event, such as `ac_lost` or `upper_critical`. */
+export function eventOfRecord(record: Buffer): string | undefined {
+  const { eventReadingType, offset = 0 } = decodeRecord(record);
+  if (eventReadingType === THRESHOLD_EVENT_TYPE)
+    return `${offset < 6 ? 'lower' : 'upper'}_${thresholdSeverities[Math.floor(offset / 2) % 3]}`;
+  return eventStates(eventReadingType ?? 0, record.readUInt8(10))[offset]?.name || undefined;
+}
 
 /** Severity of an assertion event. */
 function severityOf(event: { eventReadingType: number; offset: number }, sensorType: number): Severity | undefined {

@@ -203,6 +203,7 @@ export interface Warning {
   readonly severity: string;
   readonly first_seen_at?: string;
   readonly last_seen_at?: string;
+  readonly count?: number;
   readonly last_message?: string;
   /** URL of the affected object. LXD 5.0 leaves it empty in warnings about members. */
   readonly entity_url?: string;
@@ -216,6 +217,9 @@ export interface Operation {
   readonly created_at?: string;
   /** URLs of the affected objects by type. */
   readonly resources?: Readonly<Record<string, readonly string[]>> | null;
+  /** LXD 6 names the affected object here instead. */
+  readonly metadata?: { readonly entity_url?: string } | null;
   readonly location?: string;
   readonly status: string;
+  readonly err?: string;
 }

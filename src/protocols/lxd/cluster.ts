@@ -226,6 +226,9 @@ export class LxdCluster extends AnyServer implements MemberContext {
     this.journal.add(event);
     if (event.kind === 'lifecycle' && event.instance && canChangeInstance(event))
       this.instances.invalidate(event.instance);
+    // A failed restart stops the instance without a lifecycle event.
+    for (const { entity } of (event.kind === 'change' && event.failures) || [])
+      if (entity) this.instances.invalidate(entity);
     const paths = event.kind === 'lifecycle' && outdatedPaths(event);
     if (paths)
       for (const memo of [this.#memo, ...this.members.map((member) => member.memo)]) memo.forgetMatching(paths);

@@ -1,3 +1,5 @@
+import type { EntrySummary, OnRedfishEntry, RedfishEntry } from './log-entry.ts';
+import { summarizeEntry } from './log-entry.ts';
 import { expandPath, isExpanded, nextPageOf, type RedfishReader, type ReportError } from './reader.ts';
 import { linkOf, listOf, numberOf, pathKeyOf, pathOf, type Resource, textOf } from './resource.ts';
 
@@ -24,12 +26,14 @@ const isEventLog = (service: Resource): boolean =>
 export class EventLogs {
   readonly #reader: RedfishReader;
   readonly #now: () => number;
+  readonly #onEntry: OnRedfishEntry;
   /** Includes logs that could not be read last time. */
   readonly #logsByPath = new Map<string, EventLog>();
   #readableLogs: readonly EventLog[] = [];
   #listedAt = Number.NEGATIVE_INFINITY;
 
-  constructor(reader: RedfishReader, now: () => number) {
+  constructor(reader: RedfishReader, now: () => number, onEntry: OnRedfishEntry) {
+    this.#onEntry = onEntry;
     this.#reader = reader;
     this.#now = now;
   }
@@ -48,11 +52,9 @@ export class EventLogs {
     const mayRequest = () => remaining-- > 0 && this.#now() - startedAt < MAX_CALL_MS;
     for (const log of this.#readableLogs) await log.continueRead(this.#reader, signal, reportError, mayRequest);
     const [first] = this.#readableLogs;
-    const newCriticalCount = [...this.#logsByPath.values()].reduce((sum, log) => sum + log.newCriticalCount, 0);
     return (
       first && {
         entries: first.entries,
-        newCriticalCount,
         severities: this.#readableLogs.flatMap((log) => log.severities),
       }
     );
@@ -66,7 +68,7 @@ export class EventLogs {
         const path = linkOf(service, 'Entries');
         const firstPage = await this.#reader.read(path, signal, reportError);
         if (!firstPage || path === undefined) continue;
-        const log = this.#logsByPath.get(pathKeyOf(path)) ?? new EventLog(this.#uniqueNameOf(service));
+        const log = this.#logsByPath.get(pathKeyOf(path)) ?? new EventLog(this.#uniqueNameOf(service), this.#onEntry);
         // A manager and a system can share a log.
         if (logs.includes(log)) continue;
         this.#logsByPath.set(pathKeyOf(path), log);
@@ -99,36 +101,29 @@ interface LogRead {
   readonly signature: string;
   readonly requests: PendingRequest[];
   readonly counts: Map<string, number>;
-  /** The `key` of each critical entry. */
-  readonly critical: string[];
+  readonly notable: RedfishEntry[];
   /** The entries that were read one by one. */
   readonly byPath: Map<string, EntrySummary>;
   countedEntries: number;
 }
 
-interface EntrySummary {
-  readonly severity: string;
-  /** Identifies the entry. Some BMCs renumber their entries when they drop the oldest one. */
-  readonly key: string;
-}
-
 class EventLog {
   entries = 0;
-  /** Critical entries that were added since the first complete read. */
-  newCriticalCount = 0;
   severities: readonly LogSeverity[] = [];
   readonly name: string;
   /** Entries that are read one by one. They do not change, so each is read once. */
   #byPath: ReadonlyMap<string, EntrySummary> = new Map();
-  /** `critical` of the last complete read. */
-  #knownCritical: readonly string[] | undefined;
+  readonly #onEntry: OnRedfishEntry;
+  /** The keys of `notable` in the last complete read. */
+  #knownKeys: readonly string[] | undefined;
   #currentRead: LogRead | undefined;
   /** `signature` of the last complete read. */
   #lastSignature = '';
   /** A failed request for a page is retried after the next `startRead`. */
   #hasPageFailed = false;
 
-  constructor(name: string) {
+  constructor(name: string, onEntry: OnRedfishEntry) {
+    this.#onEntry = onEntry;
     this.name = name;
   }
 
@@ -146,7 +141,7 @@ class EventLog {
       signature,
       requests: [],
       counts: new Map(),
-      critical: [],
+      notable: [],
       byPath: new Map(),
       countedEntries: 0,
     };
@@ -181,19 +176,19 @@ class EventLog {
     this.#byPath = current.byPath;
     const isComplete = current.countedEntries >= this.entries;
     this.severities = isComplete ? this.#groupBySeverity(current) : [];
-    if (isComplete) this.#countNewCritical(current);
+    if (isComplete) this.#reportNewEntries(current);
   }
 
-  /** Compares entries instead of their number, which stays the same if a full log replaces a critical entry. */
-  #countNewCritical({ critical }: LogRead): void {
+  /** Compares entries instead of their number, which stays the same if a full log replaces one. */
+  #reportNewEntries({ notable }: LogRead): void {
     const known = new Map<string, number>();
-    for (const key of this.#knownCritical ?? critical) known.set(key, (known.get(key) ?? 0) + 1);
-    for (const key of critical) {
-      const remaining = known.get(key) ?? 0;
-      if (remaining === 0) this.newCriticalCount++;
-      else known.set(key, remaining - 1);
+    for (const key of this.#knownKeys ?? []) known.set(key, (known.get(key) ?? 0) + 1);
+    for (const entry of notable) {
+      const remaining = known.get(entry.key) ?? 0;
+      if (remaining === 0) this.#onEntry(entry, this.#knownKeys !== undefined);
+      else known.set(entry.key, remaining - 1);
     }
-    this.#knownCritical = critical;
+    this.#knownKeys = notable.map(({ key }) => key);
   }
 
   #addResponse(current: LogRead, request: PendingRequest, resource: Resource | undefined): void {
@@ -201,7 +196,7 @@ class EventLog {
     else if (request.isPage) this.#addPage(current, resource ?? {});
     else {
       // The severity of unreadable entries is unknown.
-      const summary = summarize(resource ?? {});
+      const summary = summarizeEntry(resource ?? {});
       if (resource) current.byPath.set(request.path, summary);
       countEntry(current, summary);
     }
@@ -213,7 +208,7 @@ class EventLog {
       const path = pathOf(entry);
       const known = isExpanded(entry) ? undefined : this.#byPath.get(path ?? '');
       if (known) current.byPath.set(path ?? '', known);
-      if (known || isExpanded(entry)) countEntry(current, known ?? summarize(entry));
+      if (known || isExpanded(entry)) countEntry(current, known ?? summarizeEntry(entry));
       else if (path !== undefined) current.requests.push({ path, isPage: false });
     }
     const next = nextPageOf(page);
@@ -235,17 +230,8 @@ class EventLog {
   }
 }
 
-function countEntry(current: LogRead, { key, severity }: EntrySummary): void {
-  if (severity === 'critical') current.critical.push(key);
+function countEntry(current: LogRead, { entry, severity }: EntrySummary): void {
+  if (entry) current.notable.push(entry);
   current.countedEntries++;
   current.counts.set(severity, (current.counts.get(severity) ?? 0) + 1);
-}
-
-function summarize(entry: Resource): EntrySummary {
-  const severity = textOf(entry, 'Severity', 'MessageSeverity')?.toLowerCase() ?? '';
-  if (severity !== 'critical') return { severity, key: '' };
-  return {
-    severity,
-    key: `${textOf(entry, 'Created', 'EventTimestamp', 'Id') ?? pathOf(entry)} ${textOf(entry, 'Message', 'MessageId')}`,
-  };
 }

@@ -1,6 +1,9 @@
 import { defineFacts } from '../../engine/insight.ts';
 import type { CertificateFacts } from '../../protocols/tls/certificate-facts.ts';
 import type { Component, HealthState, PowerSupply, SensorReport } from './hardware/hardware.ts';
+import type { DatedEntry } from './hardware/recent-log.ts';
+
+export type { DatedEntry, LogFault } from './hardware/recent-log.ts';
 
 /** Facts of one BMC. Missing fields are unknown. */
 export interface BmcFacts {
@@ -36,10 +39,10 @@ export interface BmcFacts {
   readonly sensorStates: readonly SensorStateFacts[];
   /** Whether the BMC has a discrete intrusion sensor, asserted or not. That sensor reports the same as `isIntruded`. */
   readonly hasIntrusionSensor: boolean;
-  /** Whether a critical event was logged within the last hour. */
-  readonly hasNewCriticalEvent: boolean;
-  /** Whether a memory event was logged within the last hour. IPMI reports memory errors only in the event log. */
-  readonly hasNewMemoryEvent: boolean;
+  /** The entries of its event logs from the last day, oldest first. */
+  readonly log: readonly DatedEntry[];
+  /** Whether the faults in `log` include those that a sensor shows too. Redfish does not distinguish them. */
+  readonly logsSensorFaults: boolean;
   /** Rounded inlet temperature, or the system temperature if the board has no inlet sensor. */
   readonly airCelsius: number;
   /** Worst state of the temperatures, fans, voltages and other readings. */

@@ -9,7 +9,6 @@ import type { BmcFacts } from './facts.ts';
 import { type Bmc, omitUndefined, type ReportItemError } from './hardware/hardware.ts';
 import { IpmiBmc } from './hardware/ipmi-bmc.ts';
 import { RedfishBmc } from './hardware/redfish-bmc.ts';
-import { RecentIncrease } from './recent-increase.ts';
 
 /** The client that the collectors of one BMC receive. */
 export interface BmcTarget {
@@ -17,9 +16,6 @@ export interface BmcTarget {
   /** Configured address or name without port. */
   readonly address: string;
   readonly bmc: Bmc;
-  /** Increase in the number of critical events and of memory events in the event logs within the last hour. */
-  readonly criticalEvents: RecentIncrease;
-  readonly memoryEvents: RecentIncrease;
   /** Whether the configured user and password are a vendor's default. Sends no request to the BMC. */
   hasVendorLogin(): boolean;
 }
@@ -80,8 +76,6 @@ export function openTarget(defaults: BmcConfig['defaults'], target: BmcTargetCon
     member,
     address,
     bmc: open({ ...login, address, user, secret }, shared),
-    criticalEvents: new RecentIncrease(shared.clock),
-    memoryEvents: new RecentIncrease(shared.clock),
     hasVendorLogin: () => vendorDefaultLogins.has(`${user} ${secret.reveal()}`),
   };
 }

@@ -5,6 +5,7 @@ import type { RbdImage } from '../../protocols/ceph/manager/images.ts';
 import type { ManagerAnswer } from '../../protocols/ceph/manager/managers.ts';
 import type { Osd } from '../../protocols/ceph/manager/osds.ts';
 import type { Pool } from '../../protocols/ceph/manager/pools.ts';
+import type { Eviction, LogLine } from '../../protocols/ceph-monitor/answers/log.ts';
 import type { CertificateFacts } from '../../protocols/tls/certificate-facts.ts';
 import type { Conflict, Evaluation, StaleReason } from './evaluate.ts';
 import type { LxdVolume } from './lxd-volume.ts';
@@ -42,6 +43,11 @@ export interface CephFacts {
   readonly fsid: string | undefined;
   /** Grows with each election of the monitors. Only known from them. */
   readonly electionEpoch: number | undefined;
+  /** Warnings and errors of the cluster log, and crashes. Pass the texts through `systemMessage`. */
+  readonly log: readonly (LogLine & { readonly member?: string | undefined })[];
+  /** The evictions that are still in the log. `member` is empty without a host, and may be no member of the cluster. */
+  readonly evictions: readonly (Eviction & { readonly member: string })[];
+  readonly blocklist: readonly string[];
   /** Write operations that clients have completed in all pools. */
   readonly completedWrites: number | undefined;
   readonly osds: readonly CephOsdFacts[];

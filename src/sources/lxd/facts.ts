@@ -1,10 +1,12 @@
 import { defineFacts } from '../../engine/insight.ts';
+import type { Failure } from '../../protocols/lxd/events/failure.ts';
 import type { MemberJournal, RecentEvent } from '../../protocols/lxd/events/journal.ts';
 import type { Maintenance } from '../../protocols/lxd/maintenance.ts';
 import type { LimitFacts } from './limit-facts.ts';
 import type { HostNetworkFacts } from './link-facts.ts';
 import type { NetworkFacts, NetworkPeerFacts } from './network-facts.ts';
 
+export type { Entity } from '../../protocols/lxd/entity.ts';
 export { changesInstance } from '../../protocols/lxd/events/event.ts';
 export { type DiskFacts, IGNORED_FILESYSTEM_TYPES } from './limit-facts.ts';
 export {
@@ -42,6 +44,8 @@ export interface LxdFacts extends LimitFacts, HostNetworkFacts {
   readonly histories: readonly HistoryFacts[];
   /** Latest events of members and instances, newest first. Their times are in milliseconds. */
   readonly recentEvents: readonly RecentEvent[];
+  /** Oldest first. Pass their texts through `systemMessage`. */
+  readonly failedOperations: readonly Failure[];
   /** Members that do not answer heartbeats, according to LXD's warnings. */
   readonly currentOutages: readonly OutageFacts[];
   /** Past outages of members, according to LXD's resolved warnings. */
@@ -196,6 +200,8 @@ export interface InstanceFacts {
   readonly lastUsedAt?: number;
   /** Set for a new instance or a copy that has not been started yet. */
   readonly neverStarted?: true;
+  /** The error of its last start, while it stays down. model/events/failed-starts.ts adds it. */
+  readonly startError?: string;
   /** Set if LXD refuses to start it: it has `security.protection.start`, or its project is a standby replica. */
   readonly startProtected?: true;
   readonly architecture?: string;

@@ -1,3 +1,4 @@
+import type { Entity } from '../../protocols/lxd/entity.ts';
 import type { CertificateFacts } from '../../protocols/tls/certificate-facts.ts';
 /** Values that checks compare with a threshold. Times are in seconds since the epoch. */
 export interface LimitFacts {
@@ -10,7 +11,12 @@ export interface LimitFacts {
   /** Oldest running operation of each type. */
   readonly operations: readonly { readonly member: string; readonly description: string; readonly startedAt: number }[];
   /** Unresolved and unacknowledged warnings of the server by type. */
-  readonly warnings: readonly { readonly member: string; readonly type: string; readonly count: number }[];
+  readonly warnings: readonly {
+    readonly member: string;
+    readonly type: string;
+    readonly count: number;
+    readonly messages?: readonly WarningMessage[];
+  }[];
   /** Time by which the schedule of an instance or volume must have created another snapshot. */
   readonly snapshotDeadlines: readonly SnapshotDeadlineFacts[];
   /** File systems of a member's running instances, from its `/1.0/metrics`, except those of a whole storage pool. */
@@ -70,4 +76,12 @@ export interface HostStorageFacts {
   readonly filesystems: readonly { readonly mountpoint: string; readonly fstype: string; readonly usedRatio: number }[];
   /** `state` is `online`, `degraded`, `faulted`, `offline`, `removed`, `unavail` or `suspended`. */
   readonly zpools: readonly { readonly name: string; readonly state: string }[];
+}
+
+/** The last occurrence of a warning about one object. */
+interface WarningMessage {
+  readonly atMs: number;
+  readonly count: number;
+  readonly text: string;
+  readonly entity: Entity | undefined;
 }

@@ -55,9 +55,10 @@ export function Accept({ finding }: OfFinding) {
 /** Details longer than this, such as a list of fifty instances, are collapsed. */
 const MAX_DETAIL_LENGTH = 200;
 
-/** The messages of the monitored system. */
-export const Details = ({ finding: { details = [] } }: OfFinding) => (
+/** The hint, and the messages of the monitored system. */
+export const Details = ({ finding: { details = [] }, hint }: OfFinding & { readonly hint: string | undefined }) => (
   <>
+    {hint && <p>{hint}.</p>}
     {details.map((line) =>
       line.length <= MAX_DETAIL_LENGTH ? (
         <p class="soft">{line}</p>
@@ -86,7 +87,7 @@ function FindingRow({ finding }: OfFinding) {
             Cause: <Link to={urlOfThing(facts, causing)}>{causing.text}</Link>
           </p>
         )}
-        <Details finding={finding} />
+        <Details finding={finding} hint={causing ? undefined : finding.hint} />
       </div>
       <div class="actions">
         <RunbookLink check={check} />

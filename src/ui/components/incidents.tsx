@@ -1,12 +1,15 @@
 import { affectsState, enumerate, plural } from '../../checks/finding.ts';
 import { groupBy } from '../../engine/list-at.ts';
 import { describeIncident } from '../../verdict/describe.ts';
+import { hintOf } from '../../verdict/diagnoses.ts';
+import { eventsOfIncident } from '../../verdict/events/relations.ts';
 import type { Incident } from '../../verdict/incidents.ts';
 import { lookOf } from '../../verdict/states/looks.ts';
 import { usePage } from '../context.ts';
 import { partNames } from '../looks.ts';
 import { urlOfThing } from '../urls.ts';
 import { Link, Since, State } from './basics.tsx';
+import { EventRows } from './events.tsx';
 import { Accept, Details, Effects, FindingRows, RunbookLink } from './findings.tsx';
 
 /** An id that is stable and safe for any key, so that an update keeps a card and what is open in it. */
@@ -20,11 +23,12 @@ function withoutRepeats(effects: Incident['effects']): Incident['effects'] {
 
 /** @param group incidents with the same fault of different things */
 function IncidentCard({ group }: { readonly group: readonly Incident[] }) {
-  const { facts } = usePage();
+  const { events: allEvents, facts } = usePage();
   const [first] = group as readonly [Incident];
   const causes = group.map(({ cause }) => cause);
   const effects = withoutRepeats(group.flatMap((incident) => incident.effects));
   const { worstEffect } = describeIncident(causes, effects);
+  const events = eventsOfIncident(allEvents, { ...first, effects: [...causes, ...effects] });
   const look = lookOf(first);
   return (
     <article class={`card incident ${look}`} id={idOf(first.key)}>
@@ -39,7 +43,7 @@ function IncidentCard({ group }: { readonly group: readonly Incident[] }) {
             <State look={look} /> <Since atMs={Math.min(...causes.slice(0, 1000).map(({ sinceMs }) => sinceMs))} />
             {worstEffect && ` · ${worstEffect}`}
           </p>
-          {group.length === 1 && <Details finding={first.cause} />}
+          {group.length === 1 && <Details finding={first.cause} hint={hintOf(first)} />}
         </div>
         <div class="actions">
           <RunbookLink check={first.cause.check} />
@@ -59,6 +63,12 @@ function IncidentCard({ group }: { readonly group: readonly Incident[] }) {
             {enumerate([...new Set(effects.map(({ part }) => partNames[part]))], 9)}
           </summary>
           <Effects findings={effects} />
+        </details>
+      )}
+      {events.length > 0 && (
+        <details class="more">
+          <summary>{plural(events.length, 'event')} that may be related</summary>
+          <EventRows events={events} />
         </details>
       )}
     </article>

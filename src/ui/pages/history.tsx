@@ -7,6 +7,7 @@ import { lookOf, rankOfLook } from '../../verdict/states/looks.ts';
 import { Card, Empty, Link, State, Time } from '../components/basics.tsx';
 import { timeAxis } from '../components/chart.tsx';
 import { stateColumn } from '../components/columns.tsx';
+import { Events } from '../components/events.tsx';
 import { Filter, Heading } from '../components/heading.tsx';
 import { type Column, Table } from '../components/table.tsx';
 import type { Page, View } from '../context.ts';
@@ -106,7 +107,7 @@ const entryColumns = ({ atMs }: Page): readonly Column<LogEntry>[] => [
 export const history: View = (page) => {
   const { entries } = page.app.assessment.records.history;
   const isStored = page.app.config.expectations.state_file !== undefined;
-  const events = knownList(page.facts, lxdFacts, 'recentEvents') ?? [];
+  const changes = knownList(page.facts, lxdFacts, 'recentEvents') ?? [];
   const body = (
     <>
       <Heading title="History" facts={[!isStored && 'Set expectations.state_file to keep it across restarts.']}>
@@ -120,15 +121,16 @@ export const history: View = (page) => {
         columns={entryColumns(page)}
         textOf={(entry) => `${entry.cause} ${entry.worstEffect ?? ''} ${entry.check} ${wordOf(lookOf(entry))}`}
       />
+      <Events of={() => true} pageSize={25} />
       <Table
-        id="events"
-        title="Recent events of servers and instances"
-        rows={events}
+        id="changes"
+        title="Recent changes of servers and instances"
+        rows={changes}
         textOf={({ action, subject }) => `${subject} ${action}`}
         columns={[
           { title: 'Time', value: ({ at }) => at, cell: ({ at }) => <Time atMs={at} /> },
           { title: 'Name', value: ({ subject }) => subject },
-          { title: 'Event', kind: 'prose', value: ({ action }) => action.replaceAll('-', ' ') },
+          { title: 'Change', kind: 'prose', value: ({ action }) => action.replaceAll('-', ' ') },
         ]}
       />
     </>

@@ -9,6 +9,7 @@ import type { InstanceFacts } from '../../sources/lxd/facts.ts';
 import { Alerts } from '../components/alerts.tsx';
 import { Empty, Link } from '../components/basics.tsx';
 import { Chart, Charts, trafficLines } from '../components/chart.tsx';
+import { Events } from '../components/events.tsx';
 import { Faults } from '../components/findings.tsx';
 import { Filter, Heading, Ranges } from '../components/heading.tsx';
 import { Paths } from '../components/path.tsx';
@@ -137,6 +138,7 @@ export const instance: View = (page) => {
       </Heading>
       <Faults of={(finding) => isOwn(finding) || isOfProgram(finding)} />
       <Alerts labels={{ project, name }} />
+      <Events of={instanceThing(found)} />
       <Paths title="Path to the internet" paths={pathsToInternet(facts, found, faults)} />
       <Paths title="Path to the disks" paths={pathsToDisks(facts, found, faults)} />
       {instanceCharts(found)}

@@ -3,6 +3,7 @@ import { thingOf } from '../../model/things.ts';
 import { WHOLE } from '../../usage/measures.ts';
 import { Empty, Link } from '../components/basics.tsx';
 import { Chart, Charts, trafficLines } from '../components/chart.tsx';
+import { Events } from '../components/events.tsx';
 import { Faults } from '../components/findings.tsx';
 import { Filter, Heading, Ranges } from '../components/heading.tsx';
 import { Paths } from '../components/path.tsx';
@@ -88,6 +89,7 @@ export const network: View = (page) => {
         <Ranges dashboard={gateway ? { kind: 'gateway', variables: { network: gateway.network } } : { kind: 'link' }} />
       </Heading>
       <Faults of={page.states.concerning(thing)} />
+      <Events of={thing} />
       <Paths title="Path to the internet" paths={page.states.pathsOf(thing)} />
       <Charts>
         <Chart title="Traffic of its instances" lines={trafficLines('network', id)} />

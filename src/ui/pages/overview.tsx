@@ -7,6 +7,7 @@ import { Alerts } from '../components/alerts.tsx';
 import { Link, More, Time } from '../components/basics.tsx';
 import { Chart, Charts, trafficLines } from '../components/chart.tsx';
 import { usageColumn } from '../components/columns.tsx';
+import { UnexplainedErrors } from '../components/events.tsx';
 import { Heading, Ranges } from '../components/heading.tsx';
 import { Incidents, QuietFindings } from '../components/incidents.tsx';
 import { Age, lookOfCluster } from '../components/layout.tsx';
@@ -107,6 +108,7 @@ export const overview: View = (page) => ({
         <Ranges dashboard={{ kind: 'finding' }} />
       </Heading>
       <Incidents />
+      <UnexplainedErrors />
       <QuietFindings />
       <Tiles />
       <Alerts />

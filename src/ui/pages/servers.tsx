@@ -7,6 +7,7 @@ import { listSamples } from '../../usage/samples.ts';
 import { Alerts } from '../components/alerts.tsx';
 import { Empty, Link } from '../components/basics.tsx';
 import { Chart, Charts } from '../components/chart.tsx';
+import { Events } from '../components/events.tsx';
 import { Faults } from '../components/findings.tsx';
 import { Filter, Heading, Ranges } from '../components/heading.tsx';
 import { Reboot } from '../components/reboot.tsx';
@@ -106,6 +107,7 @@ export const server: View = (page) => {
       <Faults of={({ member }) => member === name} />
       <Alerts labels={{ member: name }} />
       <Reboot member={name} />
+      <Events of={({ member }) => member === name} />
       {serverCharts(row)}
       <InstancesOf that={({ member }) => member === name} without="server" />
       <Table

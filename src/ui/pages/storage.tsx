@@ -4,6 +4,7 @@ import { thingOf } from '../../model/things.ts';
 import { WHOLE } from '../../usage/measures.ts';
 import { Empty, Link } from '../components/basics.tsx';
 import { Chart, Charts } from '../components/chart.tsx';
+import { Events } from '../components/events.tsx';
 import { Faults } from '../components/findings.tsx';
 import { Filter, Heading, Ranges } from '../components/heading.tsx';
 import { Table } from '../components/table.tsx';
@@ -69,6 +70,7 @@ export const storage: View = (page) => {
         title="Ceph daemons"
         items={storageItems(page.facts).filter(({ item }) => item.kind !== 'osd')}
       />
+      <Events of={({ part }) => part === 'storage'} />
     </>
   );
   return { title: 'Storage', section: 'storage', body };
@@ -117,6 +119,7 @@ export const pool: View = (page) => {
         <Ranges dashboard={{ kind: 'monitor' }} />
       </Heading>
       <Faults of={page.states.concerning(thingOf('pool', facts.name))} />
+      <Events of={thingOf('pool', facts.name)} />
       <Charts>
         {usedCharts}
         {cephPoolCharts(cephPool)}
@@ -176,6 +179,7 @@ export const osd: View = (page) => {
         <Ranges dashboard={{ kind: 'osd', variables: facts.deviceClass ? { device_class: facts.deviceClass } : {} }} />
       </Heading>
       <Faults of={page.states.concerning(thingOf('osd', id))} />
+      <Events of={thingOf('osd', id)} />
       <Charts>
         <Chart title="Latency" lines={[['osdLatency', id]]} />
         <Chart title="Operations" lines={[['osdOperations', id]]} />

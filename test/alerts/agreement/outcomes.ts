@@ -7,7 +7,7 @@ import { AcceptedAlerts } from '../../../src/verdict/accepted-alerts.ts';
 import { watchDemo } from '../../support/scenarios/watched-demo.ts';
 import type { LabelSet } from '../shipped.ts';
 import { evaluate } from './promtool.ts';
-import { record, withLastScrape } from './recording.ts';
+import { type Recording, record, withLastScrape } from './recording.ts';
 import { familiesOfAlerts, rulesOf, rulesThatRead } from './rule-inputs.ts';
 import { type Series, toSeries } from './series.ts';
 
@@ -20,6 +20,7 @@ export interface Outcome {
 }
 
 export interface Outcomes {
+  readonly recording: Recording;
   readonly plain: Outcome;
   /** After the acceptance of one finding of each check that has several. */
   readonly someAccepted: Outcome;
@@ -57,7 +58,7 @@ export async function play(steps: Scenario['steps']): Promise<Outcomes> {
       return withFindings(evaluate(rulesOf(plain.alerts), toSeries(accepted, familiesOfAlerts)));
     };
     const someAccepted = await accept(oneOfSeveral(plain.findings));
-    return { plain, someAccepted, allAccepted: await accept(plain.findings) };
+    return { recording, plain, someAccepted, allAccepted: await accept(plain.findings) };
   } finally {
     await demo.close();
   }

@@ -6,6 +6,7 @@ import { runLast } from '../../support/labs/priority.ts';
 import { expectations } from '../../support/scenarios/expectations.ts';
 import { findDifferences, findErrorsOfAcceptance } from './comparison.ts';
 import { intendedDifferences } from './differences.ts';
+import { expectedMessages, renderDescription } from './messages.ts';
 import { play } from './outcomes.ts';
 
 async function expectNoFault(): Promise<void> {
@@ -24,6 +25,9 @@ async function expectAgreement({ name, steps }: Scenario): Promise<void> {
   );
   expect(outcomes.plain.alerts.map(({ alertname }) => alertname)).toContain(expectations[name]?.[0]);
   expect({ unintended, unusedRows }).toEqual({ unintended: [], unusedRows: [] });
+  const alert = outcomes.plain.alerts.find(({ alertname }) => alertname === expectations[name]?.[0]) ?? {};
+  const message = expectedMessages[name];
+  if (message) expect(renderDescription(alert, outcomes.recording)).toMatch(message);
 }
 
 /** The most important faults of each layer. */

@@ -1,4 +1,5 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { expectFailedStart } from '../../sources/lxd/failed-start.ts';
 import { describeLab } from '../../support/labs/lab.ts';
 import { ask, lxc, lxdSource, startSingle, stopSingle } from '../../support/labs/lxd.ts';
 import type { Page } from '../../support/labs/page.ts';
@@ -138,4 +139,7 @@ describeLab('lxd', () => {
       current.samples.every(({ labels }) => labels.name !== 'w3'),
     );
   });
+
+  test('ordinary work causes no error, and a failed start is an outage until the next start', () =>
+    expectFailedStart(rackwatch, (...args) => lxc('s1', '--project', 'web', ...args), 'app'));
 });

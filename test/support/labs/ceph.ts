@@ -23,6 +23,8 @@ export interface CephLab {
   json<T>(...args: string[]): Promise<T>;
   /** Writes small objects for this time, and resolves when the last write is complete. */
   write(pool: string, seconds: number): Promise<string>;
+  /** Freezes a client of CephFS until it is evicted, which takes half a minute. */
+  evictClient(): Promise<void>;
   pid(daemon: string): number;
   kill(daemon: string, signal: NodeJS.Signals): Promise<void>;
   /** @param aheadBy clock offset in seconds, which requires libfaketime */
@@ -49,6 +51,11 @@ export function cephLab(release?: NewerCeph): CephLab {
     command,
     write: (pool, seconds) =>
       bash('cli.sh', ['rados', 'bench', '-p', pool, String(seconds), 'write', '-b', '4096', '-t', '8'], 400_000),
+    async evictClient() {
+      for (const key of ['session_timeout', 'session_autoclose']) await command('fs', 'set', 'labfs', key, '30');
+      const client = readFileSync(new URL('ceph/frozen-client.py', import.meta.url), 'utf8');
+      await bash('cli.sh', ['/usr/bin/python3', '-c', client], 200_000);
+    },
     pid,
     monitors: ['a', 'b', 'c'].map((name, i) => ({
       name,

@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { Report } from '../../../src/cli/doctor/report.ts';
+import type { EventsResponse } from '../../../src/http/responses/events.ts';
 import type { VerdictResponse } from '../../../src/http/responses/verdict.ts';
 import { freePort } from '../free-port.ts';
 import { shortRunFlags } from '../node-flags.ts';
@@ -33,6 +34,8 @@ export interface Rackwatch {
   scrapeUntil(what: string, satisfies: (page: Page) => boolean, timeoutMs?: number): Promise<Page>;
   /** The verdict of the last read. */
   verdict(): Promise<VerdictResponse>;
+  /** Scrapes, and returns `/api/events`. */
+  events(): Promise<EventsResponse>;
   /** Repeats scrapes until the verdict has this state and a finding of this check, and returns the verdict. */
   verdictUntil(state: VerdictResponse['state'], check: string, timeoutMs?: number): Promise<VerdictResponse>;
   /** Replaces the configuration file; takes effect after `reload`. */
@@ -80,6 +83,7 @@ export async function startRackwatch(initialConfig: object, namespace?: string):
     scrape: (options) => scrape(url, options),
     scrapeUntil: (what, satisfies, timeoutMs = 60_000) => scrapeUntil(url, what, satisfies, timeoutMs),
     verdict: () => fetchVerdict(url),
+    events: () => scrape(url).then(async () => (await (await fetch(`${url}/api/events`)).json()) as EventsResponse),
     verdictUntil: (state, check, timeoutMs = 60_000) => verdictUntil(url, state, check, timeoutMs),
     reload: async () => {
       const response = await fetch(`${url}/-/reload`, { method: 'POST' });

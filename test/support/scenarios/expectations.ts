@@ -98,6 +98,7 @@ export const expectations: Readonly<Record<string, Expectation>> = {
   'backend-down': ['OvnBackendDown', { instances: 'broken' }],
   'instance-stranded': ['InstanceDisplaced'],
   'instance-ends': ['InstanceEndedByItself', { instances: 'degraded' }],
+  'start-fails': ['InstanceDown', { instances: 'broken' }],
   'snapshots-fail': ['SnapshotOverdue', { instances: 'degraded' }],
   'series-forged': ['RackwatchSamplesRefused'],
   'clock-off': ['MemberClockOff', { members: 'degraded' }],

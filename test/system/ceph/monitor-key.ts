@@ -115,6 +115,33 @@ export function testMonitorKey(lab: CephLab): void {
     await lab.command('health', 'unmute', 'OSDMAP_FLAGS');
   });
 
+  test('the key reads an eviction in the cluster log, but not the audit log', async () => {
+    for (const channel of ['audit', '*']) {
+      const refused = lab.command('-n', 'client.rackwatch', '--keyring', keyring, 'log', 'last', '5', 'debug', channel);
+      await expect(refused).rejects.toThrow(/EACCES|access denied/);
+    }
+    await lab.evictClient();
+    await scrapeUntil('the client is on the blocklist', () => {
+      const { blocklist, evictions = [] } = watched.facts();
+      return evictions.some(({ address, member }) => member === 'abydos' && blocklist?.includes(address));
+    });
+  }, 300_000);
+
+  test('a crash has its time, its member and its reason', async () => {
+    const [timestamp, file] = ['2026-01-02T03:04:05.000000Z', `${keyring}.crash`];
+    const crash = { crash_id: `${timestamp}_1`, timestamp, entity_name: 'osd.1', utsname_hostname: 'langara' };
+    writeFileSync(file, JSON.stringify({ ...crash, backtrace: [], assert_condition: 'r == 0' }));
+    await lab.command('crash', 'post', '-i', file);
+    await scrapeUntil('it is counted', (now) => now.value('rackwatch_ceph_crashes_new{daemon="osd.1"}') === 1);
+    const line = watched.facts().log?.find(({ id }) => id === crash.crash_id);
+    await lab.command('crash', 'rm', crash.crash_id);
+    expect(line).toMatchObject({
+      atMs: Date.parse(timestamp),
+      member: 'langara',
+      text: expect.stringContaining('r == 0'),
+    });
+  });
+
   test('an MDS that replays a rank does not serve it', async () => {
     await lab.command('fs', 'set', 'labfs', 'allow_standby_replay', 'true');
     const following = (page: Page) =>

@@ -4,6 +4,7 @@ import { codeOf } from '../../../src/engine/errors.ts';
 import { LxdCluster } from '../../../src/protocols/lxd/cluster.ts';
 import { LxdExec } from '../../../src/protocols/lxd/exec.ts';
 import { watch } from '../../sources/lxd/drill.ts';
+import { expectFailedStart } from '../../sources/lxd/failed-start.ts';
 import { type IncusLab, incusLab, type Release } from '../../support/labs/incus.ts';
 import { describeLab, until } from '../../support/labs/lab.ts';
 import type { Page } from '../../support/labs/page.ts';
@@ -153,6 +154,9 @@ function describeRelease(release: Release, showsMaintenance: boolean): void {
     },
     DRILL_MS,
   );
+
+  test('ordinary work causes no error, and a failed start is an outage until the next start', () =>
+    expectFailedStart(rackwatch, (...args) => lab.incus('m1', '--project', 'web', ...args), `n${release}-app`));
 
   test('the expiry of every certificate is exposed', () => {
     const ends = initialPage.find('incus_certificate_expiry_timestamp_seconds');

@@ -39,6 +39,8 @@ export function decodeOsdMap(answer: unknown) {
         },
       ];
     }),
+    /** Addresses of the clients that the OSDs refuse. */
+    blocklist: Object.keys(itemAt(map, 'blocklist')).map((address) => address.replace(/^v[12]:/, '')),
     /** Flags that are set, such as noout. */
     flags: textsAt(map, 'flags_set'),
     ratios: {

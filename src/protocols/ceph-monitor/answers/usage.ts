@@ -62,13 +62,3 @@ export function decodePgStates(answer: unknown) {
     unfoundObjects: numberAt(map, 'unfound_objects') ?? 0,
   };
 }
-
-/** Number of crashes that are not archived (`crash ls-new`), by daemon. */
-export function decodeCrashes(answer: unknown): ReadonlyMap<string, number> {
-  const counts = new Map<string, number>();
-  for (const crash of itemsOf(answer)) {
-    const daemon = textAt(crash, 'entity_name') ?? 'unknown';
-    counts.set(daemon, (counts.get(daemon) ?? 0) + 1);
-  }
-  return counts;
-}

@@ -1,7 +1,9 @@
 import { SourceError } from '../../../engine/errors.ts';
 import { parseJson } from '../../json.ts';
 import type { Operation } from '../api.ts';
+import { decodeEntity } from '../entity.ts';
 import { isMaintenance, type Maintenance, maintenanceOf } from '../maintenance.ts';
+import { type Failure, failuresOf } from './failure.ts';
 
 /** The event fields that rackwatch uses. https://documentation.ubuntu.com/lxd/latest/reference/events/ */
 export type LxdEvent =
@@ -29,10 +31,15 @@ export type LxdEvent =
       /** The instance that the operation has begun to stop. */
       readonly stopping?: { readonly project: string; readonly name: string };
       readonly succeeded: boolean;
+      readonly failures?: readonly Failure[];
       readonly at: number;
     }
-  /** An operation changes an instance. LXD 5.0 only lists the operations of the default project. */
-  | { readonly kind: 'change'; readonly at: number };
+  | {
+      /** With `change`, the operation changes an instance. LXD 5.0 only lists those of the default project. */
+      readonly kind: 'change' | 'failure';
+      readonly failures?: readonly Failure[];
+      readonly at: number;
+    };
 
 /** Whether the operation changes the state of an instance before the server sends a lifecycle event about it. */
 export const changesInstance = ({ description }: Pick<Operation, 'description'>): boolean =>
@@ -62,22 +69,25 @@ export const isOrdinaryWork = (event: { readonly action: string; readonly reques
   outdatedPaths(event) !== undefined ||
   (event.requested === true && event.action.startsWith('instance-') && canChangeInstance(event));
 
-const memberPath = /^\/1\.0\/cluster\/members\/([^/?]+)/;
-const instancePath = /^\/1\.0\/instances\/([^/?]+)(?:\/[^?]*)?(?:\?(.*))?$/;
-
 /** Returns undefined for events that rackwatch does not use. @throws SourceError `protocol` for invalid messages */
 export function decodeEvent(text: string): LxdEvent | undefined {
-  const { location, metadata, timestamp, type } = parse(text);
+  const { location, metadata, project, timestamp, type } = parse(text);
   const at = Date.parse(String(timestamp));
   if (typeof type !== 'string' || !(at > 0)) throw invalidEventError();
   if (!isObject(metadata)) return undefined;
   if (type === 'lifecycle') return decodeLifecycle(metadata, at, location);
   if (type !== 'operation' || typeof metadata['description'] !== 'string') return undefined;
   const operation = metadata as unknown as Operation;
+  const failures = failuresOf(operation, at, (typeof project === 'string' && project) || undefined);
+  const event = decodeOperation(operation, at);
+  return failures.length === 0 ? event : { ...(event ?? { kind: 'failure', at }), failures };
+}
+
+function decodeOperation(operation: Operation, at: number): Exclude<LxdEvent, { kind: 'lifecycle' }> | undefined {
   const maintenance = maintenanceOf(operation);
   if (!maintenance) return changesInstance(operation) ? { kind: 'change', at } : undefined;
   const { id, status } = operation;
-  const stopping = decodeStopping(metadata['metadata']);
+  const stopping = decodeStopping(operation.metadata);
   return {
     kind: 'maintenance',
     maintenance,
@@ -102,32 +112,16 @@ function decodeLifecycle(
   location: unknown,
 ): LxdEvent | undefined {
   if (typeof action !== 'string') return undefined;
-  const [, member] = memberPath.exec(String(source)) ?? [];
-  const instance = decodeInstance(String(source));
+  const entity = decodeEntity(source);
   return {
     kind: 'lifecycle',
     action,
     at,
-    ...(member === undefined ? {} : { member: decodeName(member) }),
-    ...(instance && { instance }),
+    ...(entity?.kind === 'cluster/members' && { member: entity.name }),
+    ...(entity?.kind === 'instances' && { instance: { project: entity.project, name: entity.name } }),
     ...(typeof location === 'string' && { location }),
     ...(isObject(requestor) ? { requested: true } : {}),
   };
-}
-
-function decodeInstance(source: string): { readonly project: string; readonly name: string } | undefined {
-  const [, name, query] = instancePath.exec(source) ?? [];
-  if (name === undefined) return undefined;
-  return { project: new URLSearchParams(query).get('project') ?? 'default', name: decodeName(name) };
-}
-
-/** Names can contain a percent sign that is not an escape. */
-function decodeName(text: string): string {
-  try {
-    return decodeURIComponent(text);
-  } catch {
-    return text;
-  }
 }
 
 function parse(text: string): Readonly<Record<string, unknown>> {

@@ -1,5 +1,6 @@
 import type { Maintenance } from '../maintenance.ts';
 import { isOrdinaryWork, type LxdEvent } from './event.ts';
+import type { Failure } from './failure.ts';
 
 /** Maintenance history of a member, in milliseconds since the epoch. A time is missing if it was not observed. */
 export interface MemberJournal {
@@ -48,6 +49,7 @@ const MAX_SHUTDOWN_MS = 600_000;
 type LifecycleEvent = Extract<LxdEvent, { readonly kind: 'lifecycle' }>;
 
 const MAX_RECENT_EVENTS = 50;
+const MAX_FAILURES = 500;
 const recordedActions = /^cluster-member-|^instance-(?:created|deleted|migrated|restarted|shutdown|started|stopped)$/;
 
 const timeFieldByAction: Readonly<Record<string, keyof MemberJournal>> = {
@@ -81,6 +83,10 @@ export class Journal {
   readonly unrequestedStops = new Map<string, InstanceStop>();
   /** Time of the last change of an instance, network, project or pool by a user, an evacuation or a restore. */
   lastChangeAt: number | undefined;
+  /** The latest failed operations, oldest first. */
+  failures: readonly Failure[] = [];
+  /** Instances that have not run since their creation. */
+  readonly #newInstances = new Set<string>();
   /** Times at which an evacuation or a restore began to stop an instance. */
   readonly #stoppingAt = new Map<string, number>();
 
@@ -89,8 +95,9 @@ export class Journal {
       this.#addLifecycle(event);
       return;
     }
-    this.lastChangeAt = event.at;
-    if (event.kind === 'change') return;
+    for (const failure of event.failures ?? []) this.#addFailure(failure);
+    if (event.kind !== 'failure') this.lastChangeAt = event.at;
+    if (event.kind !== 'maintenance') return;
     const { at, id, maintenance, stopping, succeeded } = event;
     const { kind, member } = maintenance;
     this.#addMaintenance(maintenance);
@@ -125,6 +132,19 @@ export class Journal {
     return stop?.isByMaintenance === true && stop.at >= startedAt;
   }
 
+  /** Also called for listed instances, whose events rackwatch may have missed. */
+  setNew(instance: InstanceKey, isNew: boolean): void {
+    if (isNew) this.#newInstances.add(keyOf(instance));
+    else if (this.#newInstances.size > 0) this.#newInstances.delete(keyOf(instance));
+  }
+
+  /** LXD can send the end of an operation twice. */
+  #addFailure(failure: Failure): void {
+    if (this.failures.some(({ at, id }) => id === failure.id && Math.abs(at - failure.at) < 1000)) return;
+    const isNew = failure.entity !== undefined && this.#newInstances.has(keyOf(failure.entity));
+    this.failures = [...this.failures.slice(1 - MAX_FAILURES), { ...failure, isNew }];
+  }
+
   #addLifecycle(event: LifecycleEvent): void {
     const { action, at, instance, member } = event;
     if (isOrdinaryWork(event)) this.lastChangeAt = at;
@@ -134,7 +154,10 @@ export class Journal {
     this.countsByAction.set(action, (this.countsByAction.get(action) ?? 0) + 1);
     const field = timeFieldByAction[action];
     if (field && member !== undefined) this.#update(member, { [field]: at });
-    if (instance) this.#updateStops(event, instance);
+    if (!instance) return;
+    this.#updateStops(event, instance);
+    if (action === 'instance-created' || resetActions.includes(action))
+      this.setNew(instance, action === 'instance-created');
   }
 
   #updateStops({ action, at, location = '', requested }: LifecycleEvent, instance: InstanceKey): void {

@@ -1,5 +1,5 @@
 import { counter, emitKnown, gauge } from '../../../engine/metric.ts';
-import type { EventLog } from '../hardware/hardware.ts';
+import { logFaults } from '../hardware/recent-log.ts';
 import type { BmcCollector } from '../target.ts';
 
 const entries = gauge('bmc_sel_entries', { help: 'Entries in the system event log.', labels: ['member'] });
@@ -26,11 +26,16 @@ const logEntries = gauge('bmc_log_entries', {
   labels: ['member', 'log', 'severity'],
 });
 
+const recentFaults = gauge('bmc_log_recent_faults', {
+  help: 'Entries of the last hour that report a fault, by its kind, at most 64.',
+  labels: ['member', 'kind'],
+});
+
 export const eventLogs: BmcCollector = {
   name: 'event-logs',
   help: 'Fill level of the system event log, and its events by type. rackwatch does not clear the log.',
-  metrics: [entries, freeBytes, overwrites, events, entriesByKind, logEntries],
-  async collect({ client: { bmc, criticalEvents, member, memoryEvents }, emit, reportItemError, signal }) {
+  metrics: [entries, freeBytes, overwrites, events, entriesByKind, logEntries, recentFaults],
+  async collect({ client: { bmc, member }, emit, reportItemError, signal }) {
     const log = await bmc.eventLog(signal, reportItemError);
     if (!log) return undefined;
     emit(entries, { member }, log.entries);
@@ -42,16 +47,8 @@ export const eventLogs: BmcCollector = {
       emit(entriesByKind, { member, kind, severity }, count);
     for (const kind of faultKinds) if (log.counts?.has(kind) === false) emit(events, { member, kind }, 0);
     for (const [kind, count] of log.counts ?? []) emit(events, { member, kind }, count);
-    const criticalCount = countCritical(log);
-    return {
-      ...(criticalCount === undefined ? {} : { hasNewCriticalEvent: criticalEvents.add(criticalCount) > 0 }),
-      ...(log.counts ? { hasNewMemoryEvent: memoryEvents.add(log.counts.get('memory') ?? 0) > 0 } : {}),
-    };
+    for (const kind of logFaults)
+      emit(recentFaults, { member, kind }, log.recent.filter(({ fault }) => fault === kind).length);
+    return { log: log.recent, logsSensorFaults: bmc.protocol === 'redfish' };
   },
 };
-
-/** IPMI faults of these kinds can clear before the next sensor reading. Other faults show in the sensor state. */
-const transientKinds = ['processor', 'critical_interrupt'];
-
-const countCritical = ({ counts, newCriticalCount }: EventLog): number | undefined =>
-  counts ? transientKinds.reduce((sum, kind) => sum + (counts.get(kind) ?? 0), 0) : newCriticalCount;

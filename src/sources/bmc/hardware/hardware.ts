@@ -1,6 +1,7 @@
 import type { SelGroup } from '../../../protocols/ipmi/sel-contents.ts';
 import type { LogSeverity } from '../../../protocols/redfish/event-log.ts';
 import type { ServerCertificate } from '../../../protocols/tls/server-certificate.ts';
+import type { DatedEntry } from './recent-log.ts';
 
 /**
  * Reads the hardware state of a server in a protocol-independent format. A missing property is unknown, because the BMC
@@ -142,8 +143,8 @@ export interface EventLog {
   readonly freeBytes?: number;
   /** Whether new entries replace the oldest ones when the log is full. Missing until that has been observed. */
   readonly overwrites?: boolean;
-  /** Number of critical entries that were added to Redfish logs since they were first read. */
-  readonly newCriticalCount?: number;
+  /** Oldest first. */
+  readonly recent: readonly DatedEntry[];
   /** Events counted by kind, reset when the log is cleared. Missing until the end of the log has been reached once. */
   readonly counts?: ReadonlyMap<string, number>;
   /** Number of entries currently in an IPMI log, by kind and severity. Missing until all entries have been read. */

@@ -12,8 +12,9 @@ import {
   supermicroPsuAddresses,
 } from '../../../protocols/ipmi/power.ts';
 import type { Ask } from '../../../protocols/ipmi/sdr-repository.ts';
-import { decodeSelTime, getSelTime } from '../../../protocols/ipmi/sel.ts';
+import { decodeSelTime, getSelTime, timeOfRecord } from '../../../protocols/ipmi/sel.ts';
 import { SelReader } from '../../../protocols/ipmi/sel-reader.ts';
+import type { StoredEntry } from '../../../protocols/ipmi/sel-search.ts';
 import { CompletionError } from '../../../protocols/ipmi/status.ts';
 import { withTimeout } from '../../../protocols/with-timeout.ts';
 import {
@@ -32,9 +33,11 @@ import {
   type Traffic,
   withUniqueIds,
 } from './hardware.ts';
+import { EventJudge } from './ipmi-events.ts';
 import { isComponentSensor, toComponent } from './ipmi-sensor.ts';
 import { type IpmiSensorOptions, IpmiSensorReader } from './ipmi-sensor-reader.ts';
 import { isPowerSupplySensor, supplyNamesOf, toPowerSupplies } from './ipmi-supplies.ts';
+import { RecentLog } from './recent-log.ts';
 
 export interface IpmiBmcOptions extends Omit<IpmiClientOptions, keyof IpmiSensorOptions>, IpmiSensorOptions {
   /** Reads the input power of Supermicro's power supplies by PMBus. Most boards require a higher privilege for it. */
@@ -60,7 +63,11 @@ export class IpmiBmc implements Bmc {
   readonly #client: IpmiClient;
   readonly #options: IpmiBmcOptions;
   readonly #sensors: IpmiSensorReader;
-  readonly #sel = new SelReader();
+  readonly #unjudged: { readonly stored: StoredEntry; readonly isNew: boolean }[] = [];
+  readonly #sel = new SelReader((stored, isNew) => this.#unjudged.push({ stored, isNew }));
+  readonly #judge = new EventJudge();
+  readonly #recent: RecentLog;
+  #hasReadLog = false;
   #device: Device | undefined;
   #pendingDevice: Promise<Device> | undefined;
   /** Number of the last session in which the BMC did not support the power reading. */
@@ -68,6 +75,7 @@ export class IpmiBmc implements Bmc {
 
   constructor(options: IpmiBmcOptions) {
     this.#options = options;
+    this.#recent = new RecentLog(options.clock);
     this.#client = new IpmiClient(options);
     const identify = async (signal: AbortSignal) => (await this.#readDevice(signal)).id;
     this.#sensors = new IpmiSensorReader(this.#client, identify, options);
@@ -131,10 +139,12 @@ export class IpmiBmc implements Bmc {
       const { counts, held, info, overwrites } = await this.#sel.read(this.#ask(signal), () =>
         this.#ask(withTimeout(signal, OLD_EVENTS_TIMEOUT_MS)),
       );
+      await this.#judgeEntries(signal);
       const { entries, freeBytes } = info;
       return {
         entries,
         freeBytes,
+        recent: this.#recent.list(),
         ...(overwrites && { overwrites }),
         ...(counts ? { counts } : {}),
         ...(held ? { held } : {}),
@@ -142,6 +152,23 @@ export class IpmiBmc implements Bmc {
     } catch (error) {
       if (isUnsupported(error)) return undefined;
       throw error;
+    }
+  }
+
+  /** The clock of a BMC can be wrong, so it only gives the age of the entries from before the first read. */
+  async #judgeEntries(signal: AbortSignal): Promise<void> {
+    // The names of the sensors arrive during the first cycle.
+    if (!this.#hasReadLog) {
+      this.#hasReadLog = true;
+      if (!this.#sensors.hasInventory) return;
+    }
+    const entries = this.#unjudged.splice(0);
+    const needsClock = entries.some(({ isNew, stored }) => !isNew && timeOfRecord(stored.record) !== undefined);
+    const offset = needsClock ? await this.clockOffsetSeconds(signal).catch(() => undefined) : undefined;
+    const nowSeconds = this.#options.clock.now() / 1000 + (offset ?? Number.NaN);
+    for (const { isNew, stored } of entries) {
+      const ageMs = isNew ? 0 : 1000 * (nowSeconds - (timeOfRecord(stored.record) ?? Number.NaN));
+      this.#recent.add(this.#judge.judge(stored, this.#sensors.nameOf(stored.entry)), ageMs);
     }
   }
 

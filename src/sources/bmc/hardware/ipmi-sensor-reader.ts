@@ -3,9 +3,11 @@ import type { Clock } from '../../../engine/clock.ts';
 import { codeOf, SourceError } from '../../../engine/errors.ts';
 import type { IpmiClient } from '../../../protocols/ipmi/client.ts';
 import type { DeviceId } from '../../../protocols/ipmi/device-id.ts';
+import { sensorTypeName } from '../../../protocols/ipmi/event-states.ts';
 import { type Inventory, InventoryCache, InventoryPool } from '../../../protocols/ipmi/inventory.ts';
 import type { Ask } from '../../../protocols/ipmi/sdr-repository.ts';
 import type { Sensor } from '../../../protocols/ipmi/sdr-sensor.ts';
+import type { SelEntry } from '../../../protocols/ipmi/sel.ts';
 import { readSensor, readThresholds, type SensorValue, type Thresholds } from '../../../protocols/ipmi/sensor-value.ts';
 import { type SensorReport, type SensorScan, withUniqueNumbers } from './hardware.ts';
 import { toSensorReport } from './ipmi-sensor.ts';
@@ -122,6 +124,18 @@ export class IpmiSensorReader {
     } finally {
       clearTimeout(timer);
     }
+  }
+
+  get hasInventory(): boolean {
+    return this.#inventory !== undefined;
+  }
+
+  /** The name of the sensor of a log entry, if exactly one matches. */
+  nameOf({ kind, sensorNumber }: SelEntry): string | undefined {
+    const matches = this.#inventory?.sensors.filter(
+      ({ number, sensorType }) => number === sensorNumber && sensorTypeName(sensorType) === kind,
+    );
+    return matches?.length === 1 ? matches[0]?.name : undefined;
   }
 
   close(): void {

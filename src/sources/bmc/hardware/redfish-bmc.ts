@@ -2,6 +2,7 @@ import type { Clock } from '../../../engine/clock.ts';
 import { clockOffsetSeconds } from '../../../protocols/clock-offset.ts';
 import { RedfishConnection, type RedfishOptions } from '../../../protocols/redfish/connection.ts';
 import { EventLogs } from '../../../protocols/redfish/event-log.ts';
+import type { RedfishEntry } from '../../../protocols/redfish/log-entry.ts';
 import { PacedConnection } from '../../../protocols/redfish/paced-connection.ts';
 import { RedfishReader } from '../../../protocols/redfish/reader.ts';
 import { objectOf, pathOf, type Resource, textOf } from '../../../protocols/redfish/resource.ts';
@@ -20,7 +21,9 @@ import {
   type Traffic,
   throwItemError,
 } from './hardware.ts';
+import { RecentLog } from './recent-log.ts';
 import { ComponentWalk } from './redfish-component-walk.ts';
+import { judgeRedfishEntry } from './redfish-events.ts';
 import { toPowerSupplies, toServerPower } from './redfish-power.ts';
 import { toSensorReports } from './redfish-sensors.ts';
 
@@ -62,6 +65,8 @@ export class RedfishBmc implements Bmc {
   readonly #pacedReader: RedfishReader;
   readonly #componentWalk = new ComponentWalk();
   readonly #logs: EventLogs;
+  readonly #unjudged: { readonly entry: RedfishEntry; readonly isNew: boolean }[] = [];
+  readonly #recent: RecentLog;
   readonly #clock: Clock;
   readonly #cycleMs: number;
   #hasSeveralChassis = false;
@@ -77,7 +82,12 @@ export class RedfishBmc implements Bmc {
     this.#reader = new RedfishReader(this.#connection, requestTimeoutMs);
     this.#pacedConnection = new PacedConnection(this.#connection, () => options.clock.monotonic());
     this.#pacedReader = new RedfishReader(this.#pacedConnection, requestTimeoutMs);
-    this.#logs = new EventLogs(this.#reader, () => options.clock.monotonic());
+    this.#recent = new RecentLog(options.clock);
+    this.#logs = new EventLogs(
+      this.#reader,
+      () => options.clock.monotonic(),
+      (entry, isNew) => this.#unjudged.push({ entry, isNew }),
+    );
   }
 
   async identity(signal: AbortSignal): Promise<Identity> {
@@ -132,7 +142,12 @@ export class RedfishBmc implements Bmc {
     reportItemError: ReportItemError = throwItemError,
   ): Promise<EventLog | undefined> {
     const { managers, systems } = await this.#readTree(signal, ['managers'], reportItemError);
-    return this.#logs.read([...managers, ...systems], signal, reportItemError);
+    const log = await this.#logs.read([...managers, ...systems], signal, reportItemError);
+    // The clock of a BMC can be wrong, so it only gives the age of the entries from before the first read.
+    const nowMs = Date.parse(textOf(managers[0] ?? {}, 'DateTime') ?? '');
+    for (const { entry, isNew } of this.#unjudged.splice(0))
+      this.#recent.add(judgeRedfishEntry(entry), isNew ? 0 : nowMs - entry.createdMs);
+    return log && { ...log, recent: this.#recent.list() };
   }
 
   async components(signal: AbortSignal, reportItemError: ReportItemError = throwItemError): Promise<Component[]> {

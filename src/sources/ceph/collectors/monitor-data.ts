@@ -1,7 +1,9 @@
 import { SourceError } from '../../../engine/errors.ts';
+import { groupBy } from '../../../engine/list-at.ts';
 import { type Emit, emitKnown, gauge } from '../../../engine/metric.ts';
 import { readCommands } from '../../../protocols/ceph-monitor/commands.ts';
 import { type CephSettings, memberOf } from '../config.ts';
+import { readLogFacts } from '../monitor-data/log-facts.ts';
 import type { MonitorData } from '../monitor-data/reader.ts';
 import type { CephCollector } from './collector.ts';
 
@@ -71,7 +73,11 @@ export const monitorData: CephCollector = {
     emitQuorum(emit, data, (mon) => memberOf(config, hosts.get(mon)));
     emitHealth(emit, data);
     emitDaemons(emit, data, config);
-    return { electionEpoch: data.answers.quorum?.electionEpoch, fsid: data.answers.quorum?.fsid };
+    return {
+      electionEpoch: data.answers.quorum?.electionEpoch,
+      fsid: data.answers.quorum?.fsid,
+      ...readLogFacts(data, config),
+    };
   },
 };
 
@@ -98,7 +104,8 @@ function emitDaemons(emit: Emit, { answers }: MonitorData, config: CephSettings)
     emit(mdsState, { mds: name, member, filesystem, state }, 1);
   }
   for (const { name, ranks } of answers.filesystems?.fileSystems ?? []) emit(maxMds, { filesystem: name }, ranks);
-  for (const [daemon, count] of answers.crashes ?? []) emit(crashes, { daemon }, count);
+  for (const [daemon, all] of groupBy(answers.crashes ?? [], (crash) => crash.daemon))
+    emit(crashes, { daemon }, all.length);
   for (const { daemons, host, wearRatio } of answers.devices ?? []) {
     for (const daemon of daemons) emitKnown(emit, wear, { daemon, member: memberOf(config, host) }, wearRatio);
   }

@@ -62,7 +62,7 @@ const optionalData: readonly OptionalData[] = [
   },
   {
     subject: 'monitors_word',
-    what: 'data that only the monitors have: details and mutes of health checks, a crashed MDS without a standby, placement of pools and whether they survive the loss of a host, the age of blocked operations, elections, clock offsets, crashes, device wear, versions',
+    what: 'data that only the monitors have: details and mutes of health checks, a crashed MDS without a standby, placement of pools and whether they survive the loss of a host, the age of blocked operations, elections, clock offsets, crashes, the log, evicted clients, device wear, versions',
     metrics: [
       ...prefixed('manager_differences', 'mon_leader', 'quorum_age_seconds', 'mon_clock_offset_seconds'),
       // Omits the placement group metrics, because their alert also works with the managers' metrics.

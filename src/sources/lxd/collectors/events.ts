@@ -58,6 +58,7 @@ export const events: ClusterCollector = {
     emit(lifecycleEvents, { action: 'other' }, otherCount);
     return {
       recentEvents: journal.recentEvents,
+      failedOperations: journal.failures,
       ...(journal.lastChangeAt !== undefined && { lastChangeAtMs: journal.lastChangeAt }),
       endedInstances: [...journal.unrequestedStops.values()].map(({ at, name, project }) => ({
         project,

@@ -100,8 +100,10 @@ export const instances: ClusterCollector = {
     for (const instance of listedInstances) {
       try {
         const listed = readInstanceFacts(instance, serverName, (name) => client.memoryTotalBytes(name), client.server);
+        const previous = previousFacts.get(client)?.get(keyOf(instance));
+        noteWhetherNew(client, listed, previous);
         const instanceFacts: InstanceFacts = {
-          ...withLastKnownDevices(listed, previousFacts.get(client)?.get(keyOf(instance))),
+          ...withLastKnownDevices(listed, previous),
           ...(standbyProjects.has(instance.project) ? { startProtected: true } : {}),
           ...(client.journal.wasStoppedByMaintenance(listed, 1000 * (listed.lastUsedAt ?? 0)) && {
             lastPowerRunning: true,
@@ -144,6 +146,12 @@ async function isRestrictedClient(
   if (!projects.some(({ name }) => name === 'default')) return true;
   const isForbidden = (error: unknown) => codeOf(error) === 'forbidden';
   return !config && client.warnings(signal).then(() => false, isForbidden);
+}
+
+function noteWhetherNew(client: LxdCluster, listed: InstanceFacts, previous: InstanceFacts | undefined): void {
+  // A start that fails can show as running for one read.
+  const hasRun = listed.state === 'running' && previous?.state === 'running';
+  if (hasRun || listed.neverStarted) client.journal.setNew(listed, !hasRun);
 }
 
 function emitInstance(emit: Emit, instance: Instance, facts: InstanceFacts): void {

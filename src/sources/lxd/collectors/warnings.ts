@@ -1,5 +1,7 @@
 import { gauge } from '../../../engine/metric.ts';
+import { systemMessage } from '../../../engine/plain-text.ts';
 import type { ClusterMember, Warning } from '../../../protocols/lxd/api.ts';
+import { decodeEntity } from '../../../protocols/lxd/entity.ts';
 import { parseTimestamp } from '../../../protocols/lxd/limits.ts';
 import type { OutageFacts, PastOutageFacts } from '../facts.ts';
 import { type ClusterCollector, groupBy } from './collector.ts';
@@ -33,6 +35,12 @@ export const warnings: ClusterCollector = {
         member: labels.member,
         type: labels.warning,
         count: items.length,
+        messages: items.map(({ count, entity_url, last_message = '', last_seen_at, project }) => ({
+          atMs: Date.parse(last_seen_at ?? '') || 0,
+          count: Number(count) || 1,
+          text: systemMessage(last_message),
+          entity: decodeEntity(entity_url, project || undefined),
+        })),
       })),
       currentOutages: serverWarnings.flatMap((warning) =>
         warning.status === 'resolved' ? [] : readOutage(warning, members),

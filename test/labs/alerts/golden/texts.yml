@@ -17,6 +17,7 @@ BmcLogCritical:
   - value=1
 BmcMemoryErrors:
   - value=2
+  - value=1
 BmcPartUnhealthy:
   - summary=DIMM A1 of abydos is not healthy
 BmcSystemUnhealthy:
@@ -143,6 +144,7 @@ MemberLossNotSurvivable:
 MemberMemoryFull:
   - value=95.32%
 MemberOffline:
+  - description=abydos has not responded to the other members for over a minute, and was not evacuated. Its instances are down or disconnected, and the cluster has less redundancy. Check ipmitool chassis status first, then the console of the server.
   - verdict=The cluster is broken, with 1 instance down, mainly because of abydos.
 MemberVersionsDiffer:
   - value=2

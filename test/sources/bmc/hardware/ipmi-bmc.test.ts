@@ -327,6 +327,17 @@ describe('the clock', () => {
     expect(await startAt(seconds).bmc.clockOffsetSeconds(deadline())).toBe(offset);
   });
 
+  test.each([
+    [600, ['memory']],
+    [7200, []],
+    [-7200, []],
+  ])('gives the age of entries from before the first read: %i seconds', async (ageSeconds, faults) => {
+    const lastEntry = createCommands(createBoard('test'))(0x0a, 0x43, Buffer.of(0, 0, 0xff, 0xff, 0, 0xff), 4);
+    const { bmc } = startAt(Buffer.from(lastEntry ?? []).readUInt32LE(6) + ageSeconds);
+    await bmc.sensors(deadline());
+    expect((await bmc.eventLog(deadline()))?.recent.flatMap(({ fault }) => fault ?? [])).toEqual(faults);
+  });
+
   test('is an error if the BMC does not report it', async () => {
     const { bmc } = start(
       {},

@@ -80,7 +80,7 @@ describe('a Supermicro X10 board', () => {
     expect(await bmc.identity(deadline())).toMatchObject({ manufacturer: 'Supermicro', firmware: '3.88' });
     expect(await bmc.eventLog(deadline())).toEqual({
       entries: 3,
-      newCriticalCount: 0,
+      recent: [],
       severities: [
         { log: 'Log1', severity: 'ok', entries: 3 },
         { log: 'Log1', severity: 'warning', entries: 0 },

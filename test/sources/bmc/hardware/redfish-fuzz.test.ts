@@ -6,7 +6,6 @@ import { systemClock } from '../../../../src/engine/clock.ts';
 import { runCycle } from '../../../../src/engine/cycle.ts';
 import { expose } from '../../../../src/engine/text/exposition.ts';
 import { bmc as source } from '../../../../src/sources/bmc/index.ts';
-import { RecentIncrease } from '../../../../src/sources/bmc/recent-increase.ts';
 import { type RedfishFake, startRedfish } from '../../../support/fakes/bmc/redfish.ts';
 
 let fake: RedfishFake;
@@ -39,8 +38,6 @@ async function collect() {
         address: '192.0.2.1',
         bmc: fake.bmc,
         hasVendorLogin: () => false,
-        criticalEvents: new RecentIncrease(systemClock),
-        memoryEvents: new RecentIncrease(systemClock),
       },
     },
     settings: { timeout: 60_000 },

@@ -153,7 +153,7 @@ test('a full log that renumbers its entries counts a new critical one, although 
     }));
     faults.set(ENTRIES, (response) => void response.end(JSON.stringify({ Members: members })));
     clock.time += 300_000;
-    return (await bmc.eventLog(deadline()))?.newCriticalCount;
+    return (await bmc.eventLog(deadline()))?.recent.length;
   };
   expect([await countFrom(0), await countFrom(1), await countFrom(2)]).toEqual([0, 1, 1]);
 });

@@ -3,7 +3,6 @@ import { systemClock } from '../../../../src/engine/clock.ts';
 import { runCycle } from '../../../../src/engine/cycle.ts';
 import { expose } from '../../../../src/engine/text/exposition.ts';
 import { bmc as source } from '../../../../src/sources/bmc/index.ts';
-import { RecentIncrease } from '../../../../src/sources/bmc/recent-increase.ts';
 import type { RedfishFake } from '../../../support/fakes/bmc/redfish.ts';
 import type { Tree } from './redfish-trees.ts';
 
@@ -18,8 +17,6 @@ export async function read({ bmc }: RedfishFake) {
         address: '192.0.2.1',
         bmc,
         hasVendorLogin: () => false,
-        criticalEvents: new RecentIncrease(systemClock),
-        memoryEvents: new RecentIncrease(systemClock),
       },
     },
     settings: { timeout: 60_000 },

@@ -1,0 +1,40 @@
+import type { FactsView } from '../../engine/insight.ts';
+import type { GatewayFacts } from '../../sources/ovn/facts.ts';
+import { ovnFacts } from '../../sources/ovn/facts.ts';
+import { viewCluster } from '../cluster-view.ts';
+import { isMemberDown } from '../index-of-members.ts';
+import { networkTitle } from '../index-of-networks.ts';
+import { currentList } from '../known-list.ts';
+import { reportedPhase } from '../maintenance.ts';
+import { thingOf } from '../things.ts';
+import type { Message } from './event.ts';
+
+/** Gateways that have left a member which is online. OVN does that without a message if tunnels to the member fail. */
+export function gatewayMessages(facts: FactsView, before: readonly GatewayFacts[], nowMs: number): readonly Message[] {
+  const formerChassis = new Map(before.map(({ active, logicalPort }) => [logicalPort, active]));
+  return currentList(facts, ovnFacts, 'gateways').flatMap(({ active, candidates, logicalPort, network }): Message[] => {
+    const former = formerChassis.get(logicalPort);
+    if (!former || former.chassis === active?.chassis || !isInUse(facts, former.member)) return [];
+    const [formerRank = -1, rank = -1] = [former, active].map((one) =>
+      candidates.findIndex(({ chassis }) => chassis === one?.chassis),
+    );
+    // OVN also moves a gateway when a chassis with a higher priority returns or joins.
+    const isFailover = formerRank >= 0 && rank > formerRank;
+    const move = active ? `moved from ${former.member} to ${active.member}` : `left ${former.member}`;
+    return [
+      {
+        ...{ id: `${logicalPort} ${nowMs}`, atMs: nowMs, source: ovnFacts.source },
+        ...{ thing: thingOf('gateway', network), name: networkTitle(facts, network), member: former.member },
+        part: 'network',
+        level: isFailover ? 'error' : 'info',
+        text: `The gateway has ${move}${isFailover ? `, although ${former.member} is online` : ''}`,
+      },
+    ];
+  });
+}
+
+function isInUse(facts: FactsView, name: string): boolean {
+  const view = viewCluster(facts);
+  const member = view.members?.find((one) => one.name === name);
+  return member?.status === 'online' && !isMemberDown(facts, name) && !reportedPhase(member, view);
+}

@@ -1,0 +1,47 @@
+import { groupBy } from '../../engine/list-at.ts';
+import { systemMessage } from '../../engine/plain-text.ts';
+import { bmcFacts } from '../../sources/bmc/facts.ts';
+import type { Message, SystemEvent } from './event.ts';
+
+export const MAX_EVENT_AGE_MS = 30 * 86_400_000;
+/** For each source and level, so that a flood of warnings displaces no error. */
+const MAX_EVENTS = 100;
+
+/** Times, random ids, and numbers that are no part of a name such as `osd.3`, `web-1` or an IP address. */
+const variable = /\d{4}-\d\d-\d\dT\S+|\b[\da-f][\da-f-]{11,}\b|(?<![\w.-])\d+(\.\d{3,})?(?![\w.])/g;
+
+/** The same for repetitions. In the log of a BMC, a number names a part. */
+const keyOf = ({ source, text, thing }: Pick<Message, 'source' | 'text' | 'thing'>): string =>
+  `${source} ${thing.id} ${source === bmcFacts.source ? text : text.replaceAll(variable, '#')}`;
+
+/**
+ * Adds the messages that the events do not count yet, and returns them as `added`.
+ * @param messages oldest first within each source
+ * @returns the newest event first
+ */
+export function mergeMessages(known: readonly SystemEvent[], messages: readonly Message[], nowMs: number) {
+  const events = new Map(known.map((event) => [keyOf(event), event]));
+  const isRecent = ({ atMs }: Pick<Message, 'atMs'>) => nowMs - atMs < MAX_EVENT_AGE_MS;
+  const recent = messages.filter(isRecent).map((message) => ({ ...message, text: systemMessage(message.text) }));
+  const added: Message[] = [];
+  for (const [key, repetitions] of groupBy(recent, keyOf)) {
+    const event = events.get(key);
+    const news = event ? messagesAfter(event, repetitions) : repetitions;
+    const [first, last] = [news[0], news.at(-1)];
+    if (!first || !last) continue;
+    const { failedStart: _, ...fields } = last;
+    const count = Math.max((event?.count ?? 0) + news.length, last.count ?? 0);
+    events.set(key, { ...fields, firstAtMs: event?.firstAtMs ?? first.atMs, count, isExplained: false });
+    added.push(last);
+  }
+  const groups = groupBy([...events.values()].filter(isRecent), ({ level, source }) => `${source} ${level}`);
+  const newestFirst = (a: SystemEvent, b: SystemEvent) => b.atMs - a.atMs;
+  const kept = [...groups.values()].flatMap((group) => group.sort(newestFirst).slice(0, MAX_EVENTS));
+  return { events: kept.sort(newestFirst), added };
+}
+
+/** Prefers the id to the time, because clocks are set back. */
+function messagesAfter(event: SystemEvent, messages: readonly Message[]): readonly Message[] {
+  const index = messages.findLastIndex(({ id }) => id === event.id);
+  return index >= 0 ? messages.slice(index + 1) : messages.filter(({ atMs }) => atMs > event.atMs);
+}

@@ -1,0 +1,91 @@
+import type { Logger } from 'pino';
+import type { DatedFinding } from '../../checks/finding.ts';
+import type { FactsView } from '../../engine/insight.ts';
+import type { SystemEvent } from '../../model/events/event.ts';
+import { trackFailedStarts, withFailedStarts } from '../../model/events/failed-starts.ts';
+import { gatewayMessages } from '../../model/events/gateways.ts';
+import { MAX_EVENT_AGE_MS, mergeMessages } from '../../model/events/merge.ts';
+import { listMessages } from '../../model/events/messages.ts';
+import { currentList } from '../../model/known-list.ts';
+import type { GatewayFacts } from '../../sources/ovn/facts.ts';
+import { ovnFacts } from '../../sources/ovn/facts.ts';
+import { FileFailures } from '../stored-file.ts';
+import type { StoredEvents } from './file.ts';
+import { readEvents, writeEvents } from './file.ts';
+import { markExplained } from './relations.ts';
+
+interface State extends StoredEvents {
+  /** The messages of the last read. Most reads bring no other. */
+  readonly messageIds: ReadonlySet<string>;
+  readonly gateways: readonly GatewayFacts[];
+}
+
+/** Collects the messages of the systems, and keeps them across restarts. Only `update` changes the list. */
+export class EventList {
+  readonly failures: FileFailures;
+  readonly #log: Logger;
+  readonly #isWriter: boolean;
+  readonly #previews = new WeakMap<FactsView, { readonly state: State; readonly facts: FactsView }>();
+  #state: State = { events: [], failedStarts: [], messageIds: new Set(), gateways: [] };
+  #written: StoredEvents | undefined = this.#state;
+  #stateFile: string | undefined;
+
+  constructor(log: Logger, isWriter: boolean) {
+    this.#log = log;
+    this.#isWriter = isWriter;
+    this.failures = new FileFailures(log);
+  }
+
+  /** The events at the new place take precedence. If it has none, the present ones move there. */
+  storeBeside(stateFile: string | undefined): void {
+    if (stateFile === this.#stateFile) return;
+    this.#stateFile = stateFile;
+    const stored = stateFile === undefined ? undefined : readEvents(stateFile, this.#log, this.#isWriter);
+    this.#state = { ...this.#state, ...stored, messageIds: new Set() };
+    this.#written = stored ?? (this.#state.events.length === 0 ? this.#state : undefined);
+  }
+
+  /** Adds what only the events show: which instances have failed to start. */
+  complete(facts: FactsView, nowMs: number): FactsView {
+    return this.#preview(facts, nowMs).facts;
+  }
+
+  /** @returns the newest event first */
+  update(facts: FactsView, findings: readonly DatedFinding[], nowMs: number): readonly SystemEvent[] {
+    const { state } = this.#preview(facts, nowMs);
+    const events = markExplained(state.events, findings);
+    this.#state = { ...state, events };
+    const stateFile = this.#isWriter ? this.#stateFile : undefined;
+    const hasChanged = events !== this.#written?.events || state.failedStarts !== this.#written.failedStarts;
+    if (stateFile !== undefined && hasChanged) {
+      const isWritten = this.failures.attempt('write the events', () => writeEvents(stateFile, this.#state));
+      this.#written = isWritten ? this.#state : undefined;
+    }
+    return events;
+  }
+
+  #preview(facts: FactsView, nowMs: number) {
+    const known = this.#previews.get(facts);
+    if (known) return known;
+    const state = advance(this.#state, facts, nowMs);
+    const preview = { state, facts: withFailedStarts(facts, state.failedStarts) };
+    this.#previews.set(facts, preview).set(preview.facts, preview);
+    return preview;
+  }
+}
+
+function advance(state: State, facts: FactsView, nowMs: number): State {
+  const messages = [...listMessages(facts), ...gatewayMessages(facts, state.gateways, nowMs)];
+  const ids = messages.map(({ id, thing }) => `${thing.id} ${id}`);
+  const hasExpired = nowMs - (state.events.at(-1)?.atMs ?? nowMs) >= MAX_EVENT_AGE_MS;
+  const { added, events } =
+    hasExpired || ids.some((id) => !state.messageIds.has(id))
+      ? mergeMessages(state.events, messages, nowMs)
+      : { added: [], events: state.events };
+  return {
+    events,
+    failedStarts: trackFailedStarts(state.failedStarts, added, { facts, nowMs }),
+    messageIds: new Set(ids),
+    gateways: currentList(facts, ovnFacts, 'gateways'),
+  };
+}

@@ -1,0 +1,47 @@
+import type { DatedFinding } from '../../checks/finding.ts';
+import { DAY_MS } from '../../checks/units.ts';
+import type { SystemEvent } from '../../model/events/event.ts';
+import type { Incident } from '../incidents.ts';
+
+/** A system can report an error this long before its effect becomes a finding. */
+const NEARBY_MS = 10 * 60_000;
+/** The logs of Redfish are read every five minutes. */
+const SAME_TIME_MS = 6 * 60_000;
+
+/** Whether the event is about the faulty thing or its absent server, or about the same part when the fault began. */
+function concerns({ atMs, member, part, thing }: SystemEvent, finding: DatedFinding): boolean {
+  if (atMs < finding.sinceMs - NEARBY_MS || finding.part === 'watching') return false;
+  if (finding.thing === thing.id) return true;
+  if (finding.subject.kind === 'server' && finding.isOutOfService) return (member ?? finding.member) === finding.member;
+  const isOfSamePart = finding.part === part && (finding.member ?? member) === member && thing.kind !== 'instance';
+  return isOfSamePart && Math.abs(atMs - finding.sinceMs) < SAME_TIME_MS;
+}
+
+/** An event stays explained after the fault has ended. Returns the same list if nothing has changed. */
+export function markExplained(
+  events: readonly SystemEvent[],
+  findings: readonly DatedFinding[],
+): readonly SystemEvent[] {
+  const faults = findings.filter(({ state }) => state === 'broken' || state === 'degraded');
+  const explained = new Set(events.filter((event) => !event.isExplained && faults.some((one) => concerns(event, one))));
+  return explained.size === 0
+    ? events
+    : events.map((event) => (explained.has(event) ? { ...event, isExplained: true } : event));
+}
+
+/** The errors of the last day that no finding has explained. */
+export const unexplainedErrors = (events: readonly SystemEvent[], nowMs: number): readonly SystemEvent[] =>
+  events.filter(({ atMs, isExplained, level }) => level === 'error' && !isExplained && nowMs - atMs < DAY_MS);
+
+/** The errors and warnings that concern an incident, and then the others that came just before it. */
+export function eventsOfIncident(events: readonly SystemEvent[], incident: Incident): readonly SystemEvent[] {
+  const { cause, effects, sinceMs } = incident;
+  const nearby = events.filter(({ atMs, level }) => level !== 'info' && atMs >= sinceMs - NEARBY_MS);
+  return [
+    ...new Set([
+      ...nearby.filter((event) => concerns(event, cause)),
+      ...nearby.filter((event) => effects.some((effect) => concerns(event, effect))),
+      ...nearby.filter(({ atMs, firstAtMs }) => (firstAtMs >= sinceMs - NEARBY_MS ? firstAtMs : atMs) <= sinceMs),
+    ]),
+  ];
+}

@@ -1,0 +1,37 @@
+import { spawnSync } from 'node:child_process';
+import { writeFileSync } from 'node:fs';
+import { seriesOf } from '../../support/labs/page.ts';
+import { temporaryFolder } from '../../support/temporary.ts';
+import { alerts, type LabelSet, readLabels } from '../shipped.ts';
+import type { Recording } from './recording.ts';
+import { toSeries } from './series.ts';
+
+/** The start of the description of the expected alert, by scenario. */
+export const expectedMessages: Readonly<Record<string, RegExp>> = {
+  'member-dies':
+    /^Cause: langara is powered off\. Affected: \S+, \S+, \S+ and \d+ more\. langara has not .* switch it on\.$/,
+  'link-lost': /^Check the cable from enp3s0f0 of abydos to langara\./,
+  'transit-lost': /Affected: \w+\/\w+/,
+  'gateway-lost': /^Affected: \w+\/\w+/,
+  'instance-down': /^mail of project/,
+};
+
+/** Lets promtool render the shipped description of an alert with these labels, on the last scrape. */
+export function renderDescription({ alertname, ...labels }: LabelSet, recording: Recording): string | undefined {
+  const folder = temporaryFolder();
+  const description = alerts.find(({ alert }) => alert === alertname)?.annotations['description'];
+  const rule = { alert: alertname, expr: 'firing', annotations: { description } };
+  writeFileSync(`${folder}/rules.yml`, JSON.stringify({ groups: [{ name: 'shipped', rules: [rule] }] }));
+  const queried = toSeries(recording, new Set(description?.match(/\w+/g))).filter(({ values }) => values.at(-1) === 1);
+  const test = {
+    input_series: [...queried, { name: 'firing', labels }].map((one) => ({
+      series: seriesOf({ ...one, value: 1 }),
+      values: '1',
+    })),
+    // promtool only prints the alerts that a test does not expect.
+    alert_rule_test: [{ eval_time: '0s', alertname, exp_alerts: [] }],
+  };
+  writeFileSync(`${folder}/test.yml`, JSON.stringify({ rule_files: ['rules.yml'], tests: [test] }));
+  const { stderr, stdout } = spawnSync('promtool', ['test', 'rules', `${folder}/test.yml`], { encoding: 'utf8' });
+  return readLabels(/Annotations:(.*)/.exec(stdout + stderr)?.[1] ?? '')['description'];
+}
