@@ -7,6 +7,8 @@ import { Card, Link, Unknown } from './basics.tsx';
 export interface Column<Row> {
   /** Also names the column in the parameter `sort`. */
   readonly title: string;
+  /** Its name in `?sort=`, if the title varies. */
+  readonly key?: string;
   /** What the column is sorted by. It is left out if no row has a value. */
   readonly value: (row: Row) => number | string | undefined;
   /** By default, the value. */
@@ -94,8 +96,8 @@ function controlsOf(visit: Visit, id: string, size: number) {
 }
 type Controls = ReturnType<typeof controlsOf>;
 
-const keyOf = ({ title }: { readonly title: string }): string =>
-  title.toLowerCase().replaceAll(/\W+/g, '-').replace(/-$/, '');
+const keyOf = ({ key, title }: { readonly key?: string; readonly title: string }): string =>
+  key ?? title.toLowerCase().replaceAll(/\W+/g, '-').replace(/-$/, '');
 
 /** Sorts `web2` before `web10`. */
 export const naturalKey = (text: string): string =>

@@ -117,7 +117,7 @@ export function serverColumns(page: Page): readonly Column<ServerRow>[] {
   return [
     nameColumn(({ id }) => ({ name: id, url: urlOf('servers', id) })),
     stateColumn(({ status }) => status),
-    graphColumn(page, cpuTitle(page), 'serverCpu', { help: cpuHelp }),
+    { ...graphColumn(page, cpuTitle(page), 'serverCpu', { help: cpuHelp }), key: 'cpu' },
     shareColumn('Memory', ({ host, id }) => ({ used: usage.now('serverMemory', id), size: host?.memoryTotalBytes })),
     usageColumn(page, 'Load', ['serverLoad'], extra),
     countColumn(

@@ -3,6 +3,7 @@
 . "$(dirname "$0")/common.sh"
 start_bridge
 start_netns r1
+ip netns exec "$(netns r1)" sysctl -qw net.ipv4.ip_forward=1
 mkdir -p "$LAB/r1/run" "$LAB/r1/etc"
 cat >"$LAB/r1/etc/bgpd.conf" <<X
 router bgp 64512
