@@ -22,7 +22,6 @@ export type {
   ListenerTargetFacts,
   NetworkFacts,
   NetworkFamilyFacts,
-  PortRange,
 } from './network-facts.ts';
 
 /** Facts of LXD or Incus; "LXD" stands for both. Sizes are in bytes, and times in seconds since the epoch. */
