@@ -171,6 +171,11 @@ export class App {
     return this.#pool.describe();
   }
 
+  /** Waits for the data that sources read in the background, such as that of SMART. */
+  finishReads(): Promise<void> {
+    return this.#pool.finishReads();
+  }
+
   facts(): FactsView {
     return factsView(this.#pool.views());
   }

@@ -183,7 +183,7 @@ groups:
         keep_firing_for: 5m
         labels: { severity: warning, component: hardware }
         annotations:
-          summary: Drive {{ $labels.drive }} of {{ $labels.member }} is not healthy
+          summary: Drive {{ range printf "topk(1, group by (member, drive, serial, bay, daemons) (rackwatch_drive_info{cluster=%q, member=%q, id=%q}))" $labels.cluster $labels.member $labels.id | query }}{{ or .Labels.serial $labels.drive }}{{ with .Labels.bay }} in {{ if not (match "(?i)bay|slot" .) }}bay {{ end }}{{ . }}{{ end }}{{ with .Labels.member }} of {{ . }}{{ end }}{{ with .Labels.daemons }} ({{ . }}){{ end }}{{ else }}{{ $labels.drive }} of {{ $labels.member }}{{ end }} is not healthy
           description: >-
             {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='BmcDriveUnhealthy', cluster=%q, member=%q, id=%q})" $labels.cluster $labels.member $labels.id | query -}}
             {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}

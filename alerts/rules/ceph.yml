@@ -442,7 +442,7 @@ groups:
         keep_firing_for: 5m
         labels: { severity: warning, component: ceph, absent: "{{ $labels.member }}", scope: member }
         annotations:
-          summary: OSD {{ $labels.osd }}{{ with $labels.device_class }} ({{ . }}){{ end }}{{ with $labels.member }} on {{ . }}{{ end }} is down
+          summary: OSD {{ $labels.osd }}{{ with $labels.device_class }} ({{ . }}){{ end }}{{ with $labels.member }} on {{ . }}{{ end }} is down{{ range printf "topk(3, group by (member, drive, serial, bay, daemons) (rackwatch_drive_info{cluster=%q, daemons=~'(.*,)?osd[.]%s(,.*)?'}))" $labels.cluster $labels.osd | query }}, drive {{ or .Labels.serial .Labels.drive }}{{ with .Labels.bay }} in {{ if not (match "(?i)bay|slot" .) }}bay {{ end }}{{ . }}{{ end }}{{ end }}
           description: >-
             {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='CephOsdDown', cluster=%q, osd=%q})" $labels.cluster $labels.osd | query -}}
             {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}

@@ -14,6 +14,8 @@ groups:
         expr: max by (cluster) (up{exporter="rackwatch"} or up{job="rackwatch"} or up and on (cluster, job, instance) last_over_time(rackwatch_build_info[1d])) == 0 unless on (cluster) (last_over_time(rackwatch_build_info[6m]) or last_over_time(insights:rackwatch_scrapes:down[4m]))
       - record: rackwatch_scrapes:join_coverage_ratio
         expr: max without (instance, replica, job) (rackwatch_join_coverage_ratio) or rackwatch_scrapes:join_coverage_ratio and on (cluster) insights:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:join_coverage_ratio[5m]) and on (cluster) insights:rackwatch_scrapes:down
+      - record: rackwatch_scrapes:insights_finding
+        expr: max without (instance, replica, job) (max without (part, state) (rackwatch_finding{state!~"unknown|accepted"})) or rackwatch_scrapes:insights_finding and on (cluster) insights:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:insights_finding[5m]) and on (cluster) insights:rackwatch_scrapes:down
       - record: rackwatch_scrapes:route_missing
         expr: max without (instance, replica, job) (rackwatch_route_missing) or rackwatch_scrapes:route_missing and on (cluster) insights:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:route_missing[5m]) and on (cluster) insights:rackwatch_scrapes:down
       # Faults that `rackwatch accept` has accepted. The last line of an alert excludes them.
@@ -23,8 +25,6 @@ groups:
         expr: max without (instance, replica, job) (rackwatch_route_received) or rackwatch_scrapes:route_received and on (cluster) insights:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:route_received[5m]) and on (cluster) insights:rackwatch_scrapes:down
       - record: rackwatch_scrapes:route_unexpected
         expr: max without (instance, replica, job) (rackwatch_route_unexpected) or rackwatch_scrapes:route_unexpected and on (cluster) insights:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:route_unexpected[5m]) and on (cluster) insights:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:insights_finding
-        expr: max without (instance, replica, job) (max without (part, state) (rackwatch_finding{state!~"unknown|accepted"})) or rackwatch_scrapes:insights_finding and on (cluster) insights:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:insights_finding[5m]) and on (cluster) insights:rackwatch_scrapes:down
       - record: rackwatch_scrapes:survives_member_loss
         expr: max without (instance, replica, job) (rackwatch_survives_member_loss unless rackwatch_member_loss_by_design_info) or rackwatch_scrapes:survives_member_loss and on (cluster) insights:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:survives_member_loss[5m]) and on (cluster) insights:rackwatch_scrapes:down
       - record: rackwatch_scrapes:survives_osd_loss
@@ -56,6 +56,42 @@ groups:
             {{- range printf "topk(1, count by (cause_thing) (rackwatch_finding_cause_info{cluster=%q, cause_thing=~'(server|instance|osd|link|supply)[.].+'} and on (cluster, check, thing) rackwatch_finding{state=%q}))" $cluster .Labels.state | query }}
             {{- range printf "topk(1, rackwatch_finding{cluster=%q, thing=%q})" $cluster .Labels.cause_thing | query }}, mainly because of {{ if match "Maintenance|Evacuated" .Labels.check }}the maintenance of {{ end }}{{ .Labels.name }}{{ end }}{{ end }}{{ end }}.
             {{- end }}
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+
+      - alert: DriveFailing
+        expr: rackwatch_scrapes:insights_finding{check="DriveFailing"} == 1
+        for: 5m # the other sources add the bay and the OSD meanwhile
+        keep_firing_for: 7m # longer than DriveWornOut, which it mutes
+        labels: { severity: warning, component: hardware }
+        annotations:
+          summary: Drive {{ range printf "topk(1, group by (member, drive, serial, bay, daemons) (rackwatch_drive_info{cluster=%q, thing=%q}))" $labels.cluster $labels.thing | query }}{{ or .Labels.serial .Labels.drive }}{{ with .Labels.bay }} in {{ if not (match "(?i)bay|slot" .) }}bay {{ end }}{{ . }}{{ end }}{{ with .Labels.member }} of {{ . }}{{ end }}{{ with .Labels.daemons }} ({{ . }}){{ end }}{{ else }}{{ $labels.name }}{{ end }} is failing
+          description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='DriveFailing', cluster=%q, thing=%q})" $labels.cluster $labels.thing | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
+            The SMART data of {{ $labels.name }} shows unreadable sectors, new errors or a failed self-assessment, or Ceph predicts
+            its failure. The page Disks has the details. Move its data away, and replace it.
+          runbook_url: /runbooks/DriveFailing.md
+          dashboard_url: /d/rackwatch-hardware
+          dashboard_panel: "59633" # Faults
+          verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+
+      - alert: DriveWornOut
+        expr: rackwatch_scrapes:insights_finding{check="DriveWornOut"} == 1
+        for: 15m # DriveFailing fires first
+        keep_firing_for: 5m
+        labels: { severity: warning, component: hardware }
+        annotations:
+          summary: Drive {{ range printf "topk(1, group by (member, drive, serial, bay, daemons) (rackwatch_drive_info{cluster=%q, thing=%q}))" $labels.cluster $labels.thing | query }}{{ or .Labels.serial .Labels.drive }}{{ with .Labels.bay }} in {{ if not (match "(?i)bay|slot" .) }}bay {{ end }}{{ . }}{{ end }}{{ with .Labels.member }} of {{ . }}{{ end }}{{ with .Labels.daemons }} ({{ . }}){{ end }}{{ else }}{{ $labels.name }}{{ end }} is wearing out
+          description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='DriveWornOut', cluster=%q, thing=%q})" $labels.cluster $labels.thing | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
+            {{ $labels.name }} has used more than 90 % of its rated writes, and may become read-only. Order a
+            replacement, and check the other drives of the same age on the page Disks.
+          runbook_url: /runbooks/DriveWornOut.md
+          dashboard_url: /d/rackwatch-hardware
+          dashboard_panel: "59633" # Faults
+          verdict: *verdict
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       # Aggregated over routers, because a route that all of them lack is one fault, at the peer that announces it.

@@ -405,7 +405,7 @@ groups:
         keep_firing_for: 5m
         labels: { severity: warning, component: rackwatch, absent: "{{ $labels.member }}", scope: member }
         annotations:
-          summary: "{{ $labels.source }}{{ with $labels.target }} {{ . }}{{ end }}: the {{ $labels.kind }} {{ $labels.name }} is missing"
+          summary: '{{ range printf "topk(1, group by (member, drive, serial, bay, daemons) (rackwatch_expected_missing_drive_info{cluster=%q, target=%q, name=%q}))" $labels.cluster $labels.target $labels.name | query }}Drive {{ or .Labels.serial $labels.name }}{{ with .Labels.bay }} in {{ if not (match "(?i)bay|slot" .) }}bay {{ end }}{{ . }}{{ end }}{{ with .Labels.member }} of {{ . }}{{ end }}{{ with .Labels.daemons }} ({{ . }}){{ end }}{{ else }}{{ $labels.source }}{{ with $labels.target }} {{ . }}{{ end }}: the {{ $labels.kind }} {{ $labels.name }}{{ end }} is missing'
           description: >-
             {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='ExpectedMissing', cluster=%q, source=%q, target=%q, kind=%q, name=%q})" $labels.cluster $labels.source $labels.target $labels.kind $labels.name | query -}}
             {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}

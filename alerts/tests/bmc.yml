@@ -208,6 +208,8 @@ tests:
   - name: BmcDriveUnhealthy
     interval: 1m
     input_series:
+      - series: 'rackwatch_drive_info{member="abydos",drive="K1",id="1.3",serial="K1",bay="Bay 3",daemons="mon.a,osd.3"}'
+        values: '1x49'
       - series: 'bmc_drive_health{member="abydos",drive="Disk 3",id="1.3",state="critical"}'
         values: '0x9 1x10 0x12 1x10 0x4'
       - series: 'bmc_drive_health{member="abydos",drive="Disk 4",id="1.4",state="absent"}'

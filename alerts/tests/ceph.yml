@@ -302,6 +302,8 @@ tests:
   - name: CephOsdDown
     interval: 1m
     input_series:
+      - series: 'rackwatch_drive_info{member="abydos",drive="K1",id="1.3",serial="K1",bay="1I:1:3",daemons="mon.a,osd.3"}'
+        values: '1x49'
       - series: 'rackwatch_ceph_osd_up{osd="3",member="abydos",device_class="hdd"}'
         values: '1x9 0x10 1x12 0x10 1x4'
       - series: 'rackwatch_ceph_osd_up{osd="4",member="langara",device_class="hdd"}'

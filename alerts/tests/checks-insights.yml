@@ -3,6 +3,48 @@ rule_files:
   - ../rules/insights.yml
 evaluation_interval: 1m
 tests:
+  - name: DriveFailing
+    interval: 1m
+    input_series:
+      - series: 'rackwatch_finding{check="DriveFailing",part="hardware",member="abydos",thing="t.1",name="THING",state="degraded"}'
+        values: '_x10 1x6 _x15 1x10'
+      - series: 'rackwatch_member_maintenance{member="abydos"}'
+        values: '0x31 1x10'
+    promql_expr_test:
+      - expr: &DriveFailing sum without (alertname, alertstate) (ALERTS{alertname="DriveFailing", alertstate="firing"})
+        eval_time: 9m # silent
+        exp_samples: []
+      - expr: *DriveFailing
+        eval_time: 16m # fires
+        exp_samples: [{ value: 1, labels: '{check="DriveFailing", member="abydos", thing="t.1", name="THING", severity="warning", component="hardware"}' }]
+      - expr: *DriveFailing
+        eval_time: 29m # recovers
+        exp_samples: []
+      - expr: *DriveFailing
+        eval_time: 39m # in maintenance
+        exp_samples: [{ value: 1, labels: '{check="DriveFailing", member="abydos", thing="t.1", name="THING", severity="warning", component="hardware"}' }]
+
+  - name: DriveWornOut
+    interval: 1m
+    input_series:
+      - series: 'rackwatch_finding{check="DriveWornOut",part="hardware",member="abydos",thing="t.1",name="THING",state="degraded"}'
+        values: '_x10 1x16 _x15 1x20'
+      - series: 'rackwatch_member_maintenance{member="abydos"}'
+        values: '0x41 1x20'
+    promql_expr_test:
+      - expr: &DriveWornOut sum without (alertname, alertstate) (ALERTS{alertname="DriveWornOut", alertstate="firing"})
+        eval_time: 9m # silent
+        exp_samples: []
+      - expr: *DriveWornOut
+        eval_time: 26m # fires
+        exp_samples: [{ value: 1, labels: '{check="DriveWornOut", member="abydos", thing="t.1", name="THING", severity="warning", component="hardware"}' }]
+      - expr: *DriveWornOut
+        eval_time: 39m # recovers
+        exp_samples: []
+      - expr: *DriveWornOut
+        eval_time: 59m # in maintenance
+        exp_samples: [{ value: 1, labels: '{check="DriveWornOut", member="abydos", thing="t.1", name="THING", severity="warning", component="hardware"}' }]
+
   - name: LeaderUnstable
     interval: 1m
     input_series:

@@ -5,6 +5,7 @@ import { collapsed, line, row, top } from './kit/layout.ts';
 import { jobsOf, variable } from './kit/shared.ts';
 import * as ceph from './overview/ceph.ts';
 import * as capacity from './storage/capacity.ts';
+import { physicalDrives } from './storage/drives.ts';
 import * as health from './storage/health.ts';
 import * as localPools from './storage/local-pools.ts';
 import * as recovery from './storage/recovery.ts';
@@ -40,6 +41,7 @@ export const storage = defineDashboard({
         4,
       ]),
     ),
+    collapsed('Drives', line(10, physicalDrives)),
     collapsed(
       'Recovery',
       line(7, recovery.objects, recovery.recoveryByPool, recovery.pgsByState, [recovery.remainingTime, 6]),

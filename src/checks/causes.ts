@@ -26,6 +26,7 @@ export function findDirectCauses<F extends Finding>(
     const worse = findingsOf([finding.thing]).filter(({ check }) => check === finding.supersededBy);
     const [cause] = [...worse, ...outages, ...findingsOf(finding.possibleCauses)]
       .filter((candidate) => canExplain(candidate, finding))
+      .filter((candidate) => !(candidate.isEarlyWarning && finding.isOutOfService && isAccepted(candidate)))
       .filter(({ planned, thing }) => !planned || !predatesMaintenance(finding, thing))
       .toSorted((a, b) => Number(isAccepted(a)) - Number(isAccepted(b)) || rankOf(a.state) - rankOf(b.state));
     if (cause) directCauses.set(finding, cause);

@@ -60,6 +60,8 @@ export interface Fault {
   readonly possibleCauses?: readonly string[];
   /** The thing is gone or out of service, which explains the faults of everything that depends on it. */
   readonly isOutOfService?: boolean;
+  /** The thing may still work. To accept this fault does not accept that something goes out of service. */
+  readonly isEarlyWarning?: boolean;
   /** Planned work has taken the thing away. With `running`, a server still runs, and only its instances are gone. */
   readonly planned?: 'running' | 'absent';
   /** Until when the work is taken to go on without a further sign of it, in milliseconds since the epoch. */

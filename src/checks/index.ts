@@ -4,6 +4,7 @@ import { beginWait, pastOf, shareWaits } from './confirmation.ts';
 import type { FaultDefinition } from './definition.ts';
 import type { Finding } from './finding.ts';
 import { componentFaults } from './hardware/components.ts';
+import { driveFaults } from './hardware/drives.ts';
 import { eventLogFaults } from './hardware/event-log.ts';
 import { sensorFaults } from './hardware/sensors.ts';
 import { supplieFaults } from './hardware/supplies.ts';
@@ -87,6 +88,7 @@ export const faults: readonly FaultDefinition[] = [
   ...lxdDaemonFaults,
   ...resourceFaults,
   ...supplieFaults,
+  ...driveFaults,
   ...componentFaults,
   ...sensorFaults,
   ...eventLogFaults,

@@ -1,3 +1,4 @@
+import type { DriveFault } from './drives.ts';
 /** Abnormal states of a power supply, except for a failure, which is recorded in `failedSupplies`. */
 export type SupplyState = 'removed' | 'input_lost' | 'failure_predicted';
 
@@ -43,6 +44,8 @@ export const noFaults = () => ({
   chassisFaults: new Set<string>(),
   /** Drives with a predicted failure: `orilla/Disk.Bay.2`. */
   failingDrives: new Set<string>(),
+  /** Faults that only the SMART data shows, with the same keys. */
+  smartFaults: new Map<string, DriveFault>(),
   /** BMC firmware versions that replace the default, by member. */
   firmwares: new Map<string, string>(),
   /** Members whose BMC has logged a critical event. */

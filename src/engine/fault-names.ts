@@ -78,6 +78,8 @@ export type FaultName =
   | 'DnsServiceDown'
   | 'DnsSignatureExpiring'
   | 'DnsTcpFailing'
+  | 'DriveFailing'
+  | 'DriveWornOut'
   | 'EvacuatedMemberUnreachable'
   | 'ExpectedMissing'
   | 'ForwardTargetMissing'

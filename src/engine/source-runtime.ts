@@ -1,3 +1,4 @@
+import { waitAtMost } from './clock.ts';
 import { SourceError } from './errors.ts';
 import type { AnySource, DiscoveredAddress, Io, OpenSource, TargetDescription, TargetSpec } from './source.ts';
 import { Target, type TargetInput } from './target.ts';
@@ -70,6 +71,13 @@ export class SourceRuntime {
       return description ? [{ ...description, source: this.source.name, target: name }] : [];
     });
     return (await Promise.all(descriptions)).flat();
+  }
+
+  /** Waits for the reads outside of the cycle, at most for the timeout, and collects their results. */
+  async finishReads(): Promise<void> {
+    const reads = this.#openSource.finishReads?.();
+    if (reads && (await waitAtMost(reads, this.#settings.timeout)) !== false)
+      await Promise.all(this.targets().map((target) => target.readAfresh()));
   }
 
   async expireCaches(): Promise<void> {

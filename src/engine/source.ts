@@ -70,6 +70,8 @@ export interface OpenSource<Client> {
    * from before the call. @throws SourceError if the system keeps serving old data
    */
   expireCaches?(): Promise<void>;
+  /** For commands that read once: waits for reads outside of the cycle. True if another cycle would return more. */
+  finishReads?(): Promise<boolean>;
   /** Closes all connections and timers. */
   close(): Promise<void>;
 }

@@ -107,6 +107,10 @@ export class TargetPool {
     return (await Promise.all(this.#runtimes.map((runtime) => runtime.describe()))).flat();
   }
 
+  async finishReads(): Promise<void> {
+    await Promise.all(this.#runtimes.map((runtime) => runtime.finishReads()));
+  }
+
   /** Reads an address that is not configured. @throws SourceError `not_found` if the source cannot probe */
   probe(source: string, address: string, module: string, deadline: number): Promise<TargetView> {
     return this.#track(this.#probe(source, address, module, deadline));

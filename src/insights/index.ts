@@ -2,6 +2,7 @@ import type { AnyInsight } from '../engine/insight.ts';
 import { bridges } from './bridges.ts';
 import { cables } from './cables.ts';
 import { dns } from './dns.ts';
+import { drives } from './drives.ts';
 import { egressInsight } from './egress.ts';
 import { healed } from './healing.ts';
 import { instances } from './instances.ts';
@@ -26,6 +27,7 @@ export const insights: readonly AnyInsight[] = [
   ports,
   joins,
   placement,
+  drives,
   cables,
   links,
   redundancy,

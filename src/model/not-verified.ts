@@ -1,4 +1,5 @@
 import type { FactsView, HasSeen } from '../engine/insight.ts';
+import { drivesNotVerified } from './drives/health.ts';
 import { hostsNotVerified } from './not-verified/hosts.ts';
 import type { NotVerified } from './not-verified/item.ts';
 import { ovnNotVerified } from './not-verified/ovn.ts';
@@ -14,6 +15,7 @@ const listers: readonly ((facts: FactsView, hasSeen: HasSeen) => readonly NotVer
   hostsNotVerified,
   instancesNotVerified,
   cephNotVerified,
+  drivesNotVerified,
   ovnNotVerified,
   routingNotVerified,
   routersNotVerified,

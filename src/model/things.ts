@@ -40,6 +40,8 @@ export type ThingKind =
   | 'pool'
   /** A file system or ZFS pool of a host. */
   | 'disk'
+  /** A physical disk. */
+  | 'drive'
   | 'project'
   | 'volume'
   | 'certificate'

@@ -1,4 +1,5 @@
 import type { View } from './context.ts';
+import { disks } from './pages/disks.tsx';
 import { history } from './pages/history.tsx';
 import { instance, instances } from './pages/instances.tsx';
 import { monitoring } from './pages/monitoring.tsx';
@@ -18,6 +19,7 @@ export const views = {
   '/instances': instances,
   '/instances/:project/:name': instance,
   '/storage': storage,
+  '/disks': disks,
   '/pools/:name': pool,
   '/ceph-pools/:name': cephPool,
   '/osds/:name': osd,

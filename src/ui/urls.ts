@@ -77,6 +77,8 @@ export function urlOfThing(
   const ownerAmong = (targets: readonly { readonly target: string }[]) =>
     targets.find(({ target }) => target === first)?.target;
   if (kind === 'instance' || kind === 'nic') return urlOf('instances', ...keys.slice(0, 2));
+  if (kind === 'drive' || (kind === 'part' && keys[1] === 'drive') || (kind === 'missing' && keys[2] === 'drive'))
+    return 'disks';
   const folder = folders.get(kind);
   if (folder) return urlOf(folder, ...keys.slice(-1));
   const network = kind === 'gateway' ? networkNames(facts).get(first) : undefined;

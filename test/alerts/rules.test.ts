@@ -65,8 +65,10 @@ describe.each(alerts)('$alert', (alert) => {
     const { summary = '', description: full = '', verdict, last_seen, ...links } = alert.annotations;
     const description = withoutDiagnosis(full);
     expect(summary.length).toBeGreaterThan(10);
-    // If the text has alternatives, the first one counts.
-    expect(description.length).toBeGreaterThan((summary.split('{{- else')[0] ?? '').length);
+    // If the text has alternatives, the first one counts. Queries are no text.
+    expect(description.length).toBeGreaterThan(
+      (summary.split('{{- else')[0] ?? '').replaceAll(/\{\{.*?\}\}/g, '').length,
+    );
     expect(links).toEqual({
       runbook_url: `/runbooks/${alert.alert}.md`,
       dashboard_url: expect.any(String),

@@ -56,6 +56,7 @@ const cases: Readonly<Record<string, readonly [facts: object, limit: number]>> =
     { bmc: [{ facts: { components: [{ kind: 'drive', id: '1', name: 'SSD', lifeLeftRatio: 0.2 }] } }] },
     0.3,
   ],
+  DriveWornOut: [ceph({ drives: [{ id: 'A_1', member: 'a', wearRatio: 0.6 }] }), 0.5],
   CephOsdNearlyFull: [osd, 0.5],
   CephOsdFull: [osd, 0.5],
   CephPoolNearQuota: [ceph({ pools: [{ name: 'p', usedQuota: 0.6 }] }), 0.5],

@@ -85,7 +85,7 @@ test('a healthy cluster', async () => {
     else expect(Math.abs(offset ?? Number.NaN), source).toBeLessThan(30);
   }
   expect(text).toMatch(/^lxd +abydos +yes +5\.21\.4 /m);
-  expect(text).toMatch(/^OK: every configured target was reached and read\.\n/);
+  expect(text).toMatch(/^OK: every configured target was reached and read; 1 item is not verified\.\n/);
   expect(report.not_configured).toEqual([]);
   // The simulated rack has one switch, no RPKI, and boards that report little.
   expect(report.without_input.alerts).toEqual(['RpkiCachesGone', 'SwitchStackRingOpen']);

@@ -1,67 +1,11 @@
 import { thingOf } from '../../model/things.ts';
-import { allOf, type CheckInput, type Find } from '../check.ts';
+import { allOf, type Find } from '../check.ts';
 import { defineFault, type FaultDefinition } from '../definition.ts';
-import type { Fault } from '../finding.ts';
-import { amountLimit, ratioLimit } from '../limit.ts';
+import { amountLimit } from '../limit.ts';
 import { held, heldAs, recorded } from '../recordings.ts';
 import { cluster, delay, promql, template } from '../template.ts';
 import { discreteState } from './sensors.ts';
-import {
-  componentLabels,
-  componentThing,
-  fanOrSupplyIds,
-  findUnhealthyComponents,
-  forEachServer,
-  isWholeSystem,
-  needsBmc,
-  type Server,
-} from './servers.ts';
-
-const minLifeLeft = ratioLimit(0.1, 'Minimum remaining write endurance of a drive, as a ratio.');
-
-/** Reports drives that are worn, but have no other fault. */
-const findWornDrives = (
-  { bmc: { components = [] }, owner }: Server,
-  { limits }: CheckInput,
-): readonly Omit<Fault, 'member'>[] =>
-  components
-    .filter(({ health, lifeLeftRatio = 1 }) => lifeLeftRatio < limits.of(minLifeLeft) && (health ?? 'ok') === 'ok')
-    .map((drive) => {
-      const name = `${drive.name} of ${owner}`;
-      const text = `drive ${name} has ${Math.round(100 * (drive.lifeLeftRatio ?? 0))} % of its rated writes left`;
-      return { state: 'degraded', thing: componentThing(owner, drive), labels: componentLabels(drive), name, text };
-    });
-
-const bmcDriveUnhealthy = defineFault({
-  name: 'BmcDriveUnhealthy',
-  limit: minLifeLeft,
-  check: {
-    part: 'hardware',
-    needs: needsBmc('components'),
-    find: allOf(
-      findUnhealthyComponents(({ kind }) => kind === 'drive'),
-      forEachServer(findWornDrives),
-    ),
-  },
-  alert: {
-    file: 'bmc',
-    component: 'hardware',
-    severity: 'warning',
-    comment: ['Aggregated over the two states that are not healthy.'],
-    expr: promql`
-      max without (state) (${held('bmc_drive_health')}{state=~"warning|critical"}) == 1
-      or ${held('bmc_drive_life_left_ratio')} < ${minLifeLeft}
-    `,
-    for: ['5m', 'two readings of a slow BMC'],
-    thingLabels: ['member', 'id'],
-    summary: 'Drive {{ $labels.drive }} of {{ $labels.member }} is not healthy',
-    description: template`
-      The BMC of {{ $labels.member }} reports drive {{ $labels.drive }} as worn or failing. Find its OSD with ceph
-      device ls-by-host {{ $labels.member }}, and remove it from the cluster before it fails.
-    `,
-    dashboard: ['rackwatch-hardware', 'Drives'],
-  },
-});
+import { fanOrSupplyIds, findUnhealthyComponents, forEachServer, isWholeSystem } from './servers.ts';
 
 const partUnhealthy = heldAs(
   'bmc_part_unhealthy',
@@ -245,7 +189,6 @@ const bmcFirmwareDiffers = defineFault({
 });
 
 export const componentFaults: readonly FaultDefinition[] = [
-  bmcDriveUnhealthy,
   bmcPartUnhealthy,
   bmcSystemUnhealthy,
   bmcChassisFault,

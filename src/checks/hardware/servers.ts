@@ -1,7 +1,8 @@
 import type { FactsView } from '../../engine/insight.ts';
+import { listMissingDrives } from '../../model/inventories/drive-things.ts';
 import type { Thing } from '../../model/things.ts';
 import { thingId, thingOf } from '../../model/things.ts';
-import { type BmcFacts, bmcFacts, type FaultySensor } from '../../sources/bmc/facts.ts';
+import { type BmcFacts, bmcFacts, type FaultySensor, isPartOf, isUnhealthy } from '../../sources/bmc/facts.ts';
 import type { CheckContext, Find, RequiredCollectors } from '../check.ts';
 import { type Fault, type Labels, severityItems } from '../finding.ts';
 
@@ -47,16 +48,27 @@ export const fanOrSupplyIds = (server: Server, isCooling: boolean): readonly str
   isCooling ? fanIds(server) : supplyIds(server);
 
 /** Things whose faults also make the component unhealthy. */
-function listCausesOf({ id, kind }: Component, server: Server): readonly string[] {
-  if (kind === 'redundancy') return fanOrSupplyIds(server, id.includes('.cooling.'));
-  if (!isWholeSystem({ kind })) return [];
+function listCausesOf(component: Component, server: Server, { missing }: CheckContext): readonly string[] {
+  const { id, kind } = component;
   const { bmc, owner } = server;
+  const gone = listMissingDrives(missing).filter(({ member }) => member === owner);
+  if (kind === 'redundancy') return fanOrSupplyIds(server, id.includes('.cooling.'));
+  if (!isWholeSystem({ kind }))
+    return [
+      ...gone
+        .filter(({ partId = '' }) => isPartOf(component, { kind: 'drive', id: partId }))
+        .map(({ thing }) => thing.id),
+      ...(bmc.components ?? [])
+        .filter((part) => isUnhealthy(part) && isPartOf(component, part))
+        .map((part) => componentThing(owner, part).id),
+    ];
   const sensors = (bmc.faultySensors ?? []).map((sensor) => sensorThing(owner, sensor).id);
   const systems = kind === 'chassis' ? (bmc.components ?? []).filter((other) => other.kind === 'system') : [];
   return [
     ...supplyIds(server),
     ...fanIds(server),
     ...sensors,
+    ...gone.map(({ thing }) => thing.id),
     ...systems.map((system) => componentThing(owner, system).id),
   ];
 }
@@ -65,7 +77,7 @@ function listCausesOf({ id, kind }: Component, server: Server): readonly string[
 export const findUnhealthyComponents = (
   isReported: (component: Component, unhealthy: readonly Component[]) => boolean,
 ): Find =>
-  forEachServer((server) => {
+  forEachServer((server, input) => {
     const { bmc, owner } = server;
     return (bmc.components ?? [])
       .filter(({ health }) => health === 'critical' || health === 'warning')
@@ -82,7 +94,7 @@ export const findUnhealthyComponents = (
           labels: componentLabels(component),
           name,
           text,
-          possibleCauses: listCausesOf(component, server),
+          possibleCauses: listCausesOf(component, server, input),
         };
       });
   });

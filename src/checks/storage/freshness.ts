@@ -4,7 +4,7 @@ import { type CheckInput, type Find, type FindOnTarget, forEachTarget } from '..
 import { asConfirmed } from '../confirmation.ts';
 import type { DatedFinding, Fault } from '../finding.ts';
 
-const previousFaults = (name: string, { previousFindings = [] }: CheckInput): readonly Fault[] =>
+export const previousFaults = (name: string, { previousFindings = [] }: CheckInput): readonly Fault[] =>
   previousFindings.filter(({ check, state }) => check === name && state !== 'unknown').map(toFault);
 
 function toFault({ acceptedUntilMs: _, cause: __, key: ___, isMaintenance: ____, ...finding }: DatedFinding): Fault {

@@ -1,5 +1,6 @@
 import { describeCheck } from '../../model/ceph-checks.ts';
 import { mayHoldData } from '../../model/ceph-layout.ts';
+import { listDrives } from '../../model/drives/drives.ts';
 import { thingId, thingOf } from '../../model/things.ts';
 import { missingThing } from '../../model/things-of-facts.ts';
 import type { CephCheckFacts, CephFacts } from '../../sources/ceph/facts.ts';
@@ -69,6 +70,8 @@ export const findHealthFaults =
 /** Things whose faults raise the health check, and which rackwatch detects independently of Ceph's current data. */
 function listIndependentCauses({ name }: CephCheckFacts, input: TargetInput): readonly string[] {
   if (name === 'MON_CLOCK_SKEW') return findWrongClocks(input).map(({ thing }) => thing.id);
+  if (name.startsWith('DEVICE_HEALTH'))
+    return listDrives(input.facts).flatMap(({ failsByMs, thing }) => (failsByMs ? thing.id : []));
   const isCausedByMds = /^(FS_DEGRADED|FS_WITH_FAILED_MDS|MDS_INSUFFICIENT_STANDBY|MDS_UP_LESS_THAN_MAX)$/.test(name);
   return isCausedByMds ? input.missing.filter(({ kind }) => kind === 'mds').map((one) => missingThing(one).id) : [];
 }

@@ -1,9 +1,12 @@
 import { isOsdUp } from '../../model/ceph-layout.ts';
+import { drivesOfDaemon, nameWithBay } from '../../model/drives/drives.ts';
 import { thingId } from '../../model/things.ts';
 import { type CephFacts, type CephOsdFacts, cephFacts } from '../../sources/ceph/facts.ts';
 import type { Find, TargetInput } from '../check.ts';
 import { defineFault, type FaultDefinition, findingsOfChecks, mutedWithMember } from '../definition.ts';
 import type { Fault } from '../finding.ts';
+import { eachDrive, serialAndBay } from '../hardware/drive-texts.ts';
+import { driveCausesOf } from '../hardware/drives.ts';
 import { amountLimit, ratioLimit } from '../limit.ts';
 import { previousCauseOf } from '../members/earlier-faults.ts';
 import { serversInMaintenance } from '../members/worst-fault.ts';
@@ -13,7 +16,7 @@ import { ifFresh } from './freshness.ts';
 import { findPlannedOsds, identifyOsd } from './osd-work.ts';
 
 /** `text` is the part of the message after the name of the OSD. */
-type OsdFault = Pick<Fault, 'state' | 'text' | 'plural' | 'isOutOfService' | 'dependsOn'>;
+type OsdFault = Pick<Fault, 'state' | 'text' | 'plural' | 'isOutOfService' | 'dependsOn' | 'possibleCauses'>;
 
 const forEachOsd = (
   findFault: (osd: CephOsdFacts, ceph: Partial<CephFacts>, input: TargetInput) => OsdFault | undefined,
@@ -48,8 +51,7 @@ const cephOsdDown = defineFault({
     for: ['5m', 'an OSD restarts within one or two minutes'],
     labels: mutedWithMember,
     thingLabels: ['osd'],
-    summary:
-      'OSD {{ $labels.osd }}{{ with $labels.device_class }} ({{ . }}){{ end }}{{ with $labels.member }} on {{ . }}{{ end }} is down',
+    summary: template`OSD {{ $labels.osd }}{{ with $labels.device_class }} ({{ . }}){{ end }}{{ with $labels.member }} on {{ . }}{{ end }} is down${eachDrive("daemons=~'(.*,)?osd[.]%s(,.*)?'", '$labels.osd', { count: 3 })}, drive ${serialAndBay()}{{ end }}`,
     description: template`
       OSD {{ $labels.osd }}{{ with $labels.member }} on {{ . }}{{ end }} has been down for ${delay}. After ten minutes,
       Ceph copies its data to other OSDs. journalctl -u ceph-osd@{{ $labels.osd }} and dmesg on
@@ -63,7 +65,10 @@ function describeOsdState(osd: CephOsdFacts, ceph: Partial<CephFacts>, input: Ta
   if (osd.up === undefined)
     return { state: 'unknown', text: 'has an unknown state', plural: 'OSDs have an unknown state' };
   if (isOsdUp(osd)) return undefined;
-  const fault = { state: 'degraded', text: 'is down', plural: 'OSDs are down', isOutOfService: true } as const;
+  const drives = drivesOfDaemon(input.facts, `osd.${osd.id}`).map((drive) => `drive ${nameWithBay(drive)}`);
+  const text = drives.length > 0 ? `is down (${drives.join(', ')})` : 'is down';
+  const possibleCauses = driveCausesOf(`osd.${osd.id}`, input);
+  const fault = { state: 'degraded', text, plural: 'OSDs are down', isOutOfService: true, possibleCauses } as const;
   return hasFailedAlone(osd, ceph, input) ? { ...fault, dependsOn: [] } : fault;
 }
 

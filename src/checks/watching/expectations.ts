@@ -1,7 +1,9 @@
 import type { ClusterPart } from '../../engine/cluster-part.ts';
 import type { FactsView } from '../../engine/insight.ts';
+import { describeDrive } from '../../model/drives/drives.ts';
 import { isConnectivity } from '../../model/inventories/connectivity-things.ts';
 import { instanceOfTarget } from '../../model/inventories/deleted-things.ts';
+import { listMissingDrives } from '../../model/inventories/drive-things.ts';
 import type { KnownThing } from '../../model/inventories/things.ts';
 import { currentList } from '../../model/known-list.ts';
 import { thingId } from '../../model/things.ts';
@@ -9,6 +11,7 @@ import { instanceThing, missingThing } from '../../model/things-of-facts.ts';
 import { cephFacts } from '../../sources/ceph/facts.ts';
 import { defineFault, type FaultDefinition, mutedWithMember } from '../definition.ts';
 import { type Fault, ofMember } from '../finding.ts';
+import { driveInFull, eachDrive } from '../hardware/drive-texts.ts';
 import { held } from '../recordings.ts';
 import { afterAChange, onlyFor } from '../settling.ts';
 import { delay, promql, template } from '../template.ts';
@@ -28,6 +31,7 @@ const expectedMissing = defineFault({
           return {
             ...describeMissing(thing, profile && partsOfSource(profile)[0]),
             ...findCausesOfMissing(thing, facts),
+            ...(thing.kind === 'drive' && describeMissingDrive(thing, missing, facts)),
           };
         }),
   },
@@ -43,8 +47,7 @@ const expectedMissing = defineFault({
     for: ['15m', 'longer than any restart'],
     labels: mutedWithMember,
     thingLabels: ['source', 'target', 'kind', 'name'],
-    summary:
-      '{{ $labels.source }}{{ with $labels.target }} {{ . }}{{ end }}: the {{ $labels.kind }} {{ $labels.name }} is missing',
+    summary: template`${eachDrive('target=%q, name=%q', '$labels.target $labels.name', { metric: 'rackwatch_expected_missing_drive_info' })}Drive ${driveInFull('$labels.name')}{{ else }}{{ $labels.source }}{{ with $labels.target }} {{ . }}{{ end }}: the {{ $labels.kind }} {{ $labels.name }}{{ end }} is missing`,
     description: template`
       The {{ $labels.kind }} {{ $labels.name }} existed before, or is expected by the configuration, but
       {{ with $labels.target }}{{ . }} ({{ $labels.source }}){{ else }}{{ $labels.source }}{{ end }} has not reported it
@@ -74,6 +77,18 @@ function describeMissing(missing: KnownThing, part: ClusterPart | undefined): Fa
     ...ofMember(member),
     ...(part && { part }),
   };
+}
+
+function describeMissingDrive(thing: KnownThing, missing: readonly KnownThing[], facts: FactsView) {
+  const ofServer = missing.filter(({ member }) => member === thing.member);
+  const drive = listMissingDrives(ofServer, facts).find(({ known }) => known.includes(thing));
+  return (
+    drive && {
+      part: 'hardware' as const,
+      text: `the ${describeDrive(drive)} is gone`,
+      possibleCauses: [drive.thing.id],
+    }
+  );
 }
 
 /** Returns the things whose faults can explain why this thing is missing. */

@@ -42,6 +42,7 @@ export async function examine(
 ): Promise<Report> {
   const { config } = app;
   await app.scrape(app.deadline(fullReadTimeoutMs(config)));
+  await app.finishReads();
   const descriptions = await app.describe();
   const views = app.views();
   const facts = factsView(views);

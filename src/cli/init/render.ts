@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { stringify } from 'yaml';
+import { requiredCapabilities } from '../../protocols/ceph-monitor/commands.ts';
 import { serverTitles } from '../../protocols/lxd/api.ts';
 import { describeAs } from '../../sources/frr/propose-roles.ts';
 import { printable } from '../printable.ts';
@@ -89,8 +90,14 @@ function renderLxd({ access, links, lxd }: Discovery): string[] {
 function renderCeph({ ceph: { managers, monitors }, lxd }: Discovery): string[] {
   const pools = `# Pools used by ${serverTitles[lxd.server]}: ${printable(lxd.cephPools.join(', '))}.`;
   const comments = lxd.cephPools.length > 0 ? ['', pools] : [''];
+  const keyring = '/etc/rackwatch/ceph.client.rackwatch.keyring';
+  const key = [
+    '# The wear and SMART data of the disks, and other data of the monitors, need a key that can only read:',
+    `#   ceph auth get-or-create client.rackwatch mon '${requiredCapabilities}' -o ${keyring}`,
+    '# Then set monitor_keyring to that file.',
+  ];
   if (managers.length > 0)
-    return [...comments, ...yamlLines({ ceph: { managers, ...(monitors.length > 0 && { monitors }) } })];
+    return [...comments, ...key, ...yamlLines({ ceph: { managers, ...(monitors.length > 0 && { monitors }) } })];
   return lxd.cephPools.length > 0
     ? [...comments, '# No manager of Ceph answered. Running init again prints what to do.']
     : [];

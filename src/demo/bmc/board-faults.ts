@@ -29,7 +29,10 @@ export function createFaultUpdater(board: Board, faults: RackFaults): () => void
     updateSensors();
     board.chassisFaults = faultsOfBoard(faults.chassisFaults);
     board.failedModules = faultsOfBoard(faults.failedModules);
-    for (const drive of board.drives) drive.isFailing = faults.failingDrives.has(`${board.name}/${drive.name}`);
+    for (const drive of board.drives) {
+      const key = `${board.name}/${drive.name}`;
+      drive.fault = faults.failingDrives.has(key) ? 'predicted' : faults.smartFaults.get(key);
+    }
     board.firmware = faults.firmwares.get(board.name) ?? normalFirmware;
     updateLog();
   };

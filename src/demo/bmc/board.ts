@@ -1,3 +1,4 @@
+import type { DemoDrive, DriveFault } from '../drives.ts';
 export interface BoardSensor {
   readonly number: number;
   readonly name: string;
@@ -33,9 +34,9 @@ export interface BoardEvent {
 }
 
 /** A drive on a storage controller that the BMC can monitor. */
-export interface BoardDrive {
+export interface BoardDrive extends DemoDrive {
   readonly name: string;
-  isFailing: boolean;
+  fault: DriveFault | undefined;
 }
 
 /** A simulated board: the sensors of a Supermicro X10DRU, an event log and a FRU inventory. */

@@ -2,8 +2,9 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { WallClock } from '../../engine/clock.ts';
+import { drivesOf } from '../drives.ts';
 import { noFaults, type RackFaults } from '../faults.ts';
-import { members, osds } from '../rack.ts';
+import { members } from '../rack.ts';
 import { listen, listenUdp, type RunningServer } from '../server.ts';
 import type { SimulatedSystem } from '../system.ts';
 import { type Board, createBoard } from './board.ts';
@@ -59,8 +60,8 @@ export async function startBmcs({
       targets.push({ member, address: '127.0.0.1', port: ipmi.port, protocol: 'ipmi' });
       continue;
     }
-    for (const [slot] of osds.filter((osd) => osd.member === member).entries())
-      board.drives.push({ name: `Disk.Bay.${slot}`, isFailing: false });
+    for (const drive of drivesOf(member))
+      board.drives.push({ ...drive, name: `Disk.Bay.${drive.bay}`, fault: undefined });
     const redfish = await startRedfish(board, isUnresponsive, refresh);
     servers.push(redfish);
     targets.push({ member, address: '127.0.0.1', port: redfish.port, protocol: 'redfish', plain_http: true });

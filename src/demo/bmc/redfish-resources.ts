@@ -119,16 +119,32 @@ function buildStorage(
 }
 
 /** The health of a drive is OK even if it predicts a failure. */
-const buildDrive = ({ isFailing, name }: BoardDrive): Json => ({
-  Id: name,
-  Name: name,
-  Model: 'DEMO-960',
-  SerialNumber: `DEMO${name.replaceAll(/\D/g, '').padStart(4, '0')}`,
-  MediaType: 'SSD',
-  PhysicalLocation: { PartLocation: { ServiceLabel: name.replace(/^Disk\.Bay\./, 'Bay ') } },
-  PredictedMediaLifeLeftPercent: isFailing ? 4 : 92,
-  FailurePredicted: isFailing,
+const buildDrive = (drive: BoardDrive): Json => ({
+  Id: drive.name,
+  Name: drive.name,
+  Model: drive.model,
+  SerialNumber: drive.serial,
+  CapacityBytes: drive.sizeBytes,
+  MediaType: drive.isSsd ? 'SSD' : 'HDD',
+  PhysicalLocation: { PartLocation: { ServiceLabel: `Bay ${drive.bay}` } },
+  FailurePredicted: drive.fault === 'predicted',
   Status: { State: 'Enabled', Health: 'OK' },
+  ...(drive.isSsd && buildNvmeHealth(drive)),
+});
+
+const buildNvmeHealth = ({ bay, fault }: BoardDrive): Json => ({
+  PredictedMediaLifeLeftPercent: fault === 'worn' ? 4 : 92,
+  Metrics: {
+    NVMeSMART: {
+      PercentageUsed: fault === 'worn' ? 96 : 8,
+      AvailableSparePercent: fault === 'failing' ? 3 : 100,
+      AvailableSpareThresholdPercent: 10,
+      CriticalWarnings: { SpareCapacityWornOut: fault === 'failing' },
+      MediaAndDataIntegrityErrors: fault === 'failing' ? 24 : 0,
+      CompositeTemperatureCelsius: 31 + bay,
+      PowerOnHours: 28_000,
+    },
+  },
 });
 
 function buildMemoryModule({ name, value }: BoardSensor, index: number, failedSlots: ReadonlySet<string>): Json {

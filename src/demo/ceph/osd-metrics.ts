@@ -1,3 +1,4 @@
+import { drivesOf } from '../drives.ts';
 import { type DemoOsd, members, osds } from '../rack.ts';
 import { sumOf } from '../sum.ts';
 import { type CephCluster, VERSION } from './cluster.ts';
@@ -58,6 +59,15 @@ export function writeOsdMetrics(writer: MetricsWriter, cluster: CephCluster): vo
 
 const labelsOf = ({ id }: DemoOsd) => ({ ceph_daemon: `osd.${id}` });
 
+const listDisks = ({ name: instance }: { readonly name: string }) =>
+  drivesOf(instance).map(({ device, model, osd, serial }): Line => {
+    const devices = { device: `/dev/${device}`, db_device: '', wal_device: '', instance, devices: device };
+    return [
+      { ceph_daemon: `osd.${osd}`, ...devices, device_ids: `${device}=${model.replaceAll(' ', '_')}_${serial}` },
+      1,
+    ];
+  });
+
 function writeOsdMap(writer: MetricsWriter, cluster: CephCluster): void {
   const metadata = osds.map((osd): Line => {
     const address = members.find(({ name }) => name === osd.member)?.address ?? '';
@@ -75,6 +85,7 @@ function writeOsdMap(writer: MetricsWriter, cluster: CephCluster): void {
     return [labels, 1];
   });
   writer.family('osd_metadata', 'untyped', 'OSD Metadata', metadata);
+  writer.family('disk_occupation', 'untyped', 'Associate Ceph daemon with disk used', members.flatMap(listDisks));
   const linesOf = (value: (osd: DemoOsd) => number) => osds.map((osd): Line => [labelsOf(osd), value(osd)]);
   const upLines = linesOf((osd) => (cluster.isOsdUp(osd) ? 1 : 0));
   const allOnes = linesOf(() => 1);

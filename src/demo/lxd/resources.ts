@@ -1,6 +1,7 @@
+import { drivesOf } from '../drives.ts';
 import { type HostLink, hostLinks, linkStateOf } from '../links.ts';
 import { hostCpu, hostLoadOf, hostMemoryBytes } from '../load.ts';
-import { members, osds } from '../rack.ts';
+import { members } from '../rack.ts';
 import type { RackState } from '../state.ts';
 import { hardwareAddress } from './interfaces.ts';
 import type { ApiRequest } from './request.ts';
@@ -108,28 +109,23 @@ function describePort(member: string, link: HostLink, index: number, state: Rack
   };
 }
 
-/** Linux continues with `sdaa` after `sdz`. */
-export const diskName = (index: number): string =>
-  (index < 26 ? 'sd' : diskName(Math.floor(index / 26) - 1)) + String.fromCharCode(0x61 + (index % 26));
-
 function describeDisks(member: string) {
-  const disks = osds
-    .filter((osd) => osd.member === member)
-    .map(({ deviceClass, sizeBytes }, index) => ({
-      id: diskName(index),
-      device: `8:${16 * index}`,
-      model: deviceClass === 'hdd' ? 'HGST HUH721008AL' : 'SAMSUNG MZ7KH1T9',
-      type: 'sata',
-      read_only: false,
-      size: sizeBytes,
-      removable: false,
-      numa_node: 0,
-      block_size: 4096,
-      rpm: deviceClass === 'hdd' ? 7200 : 0,
-      device_id: '',
-      partitions: [],
-      pci_address: '0000:00:1f.2',
-    }));
+  const disks = drivesOf(member).map(({ bay, device, isSsd, model, serial, sizeBytes }) => ({
+    id: device,
+    device: isSsd ? `259:${bay}` : `8:${16 * bay}`,
+    model,
+    serial,
+    type: isSsd ? 'nvme' : 'sata',
+    read_only: false,
+    size: sizeBytes,
+    removable: false,
+    numa_node: 0,
+    block_size: 4096,
+    rpm: isSsd ? 0 : 7200,
+    device_id: '',
+    partitions: [],
+    pci_address: '0000:00:1f.2',
+  }));
   return { disks, total: disks.length };
 }
 

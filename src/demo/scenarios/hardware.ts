@@ -59,6 +59,20 @@ export const hardwareScenarios: readonly Scenario[] = [
     'Disk.Bay.2 of orilla is replaced',
   ),
   faultScenario(
+    'drive-failing',
+    'An SSD of orilla has media errors and runs out of spare blocks. Drives are read every five minutes.',
+    setInMap((state) => state.faults.smartFaults, 'orilla/Disk.Bay.3', 'failing'),
+    'Disk.Bay.3 of orilla is failing',
+    'Disk.Bay.3 of orilla is replaced',
+  ),
+  faultScenario(
+    'drive-worn',
+    'An SSD of orilla has used 96 % of its rated writes. Drives are read every five minutes.',
+    setInMap((state) => state.faults.smartFaults, 'orilla/Disk.Bay.2', 'worn'),
+    'Disk.Bay.2 of orilla is worn',
+    'Disk.Bay.2 of orilla is replaced',
+  ),
+  faultScenario(
     'module-fails',
     'The BMC of orilla reports a failed memory module. Modules are read every five minutes.',
     addToSet((state) => state.faults.failedModules, 'orilla/P1-DIMMA1'),

@@ -1,4 +1,9 @@
+import type { FactsView } from '../../engine/insight.ts';
 import { type BmcFacts, bmcFacts } from '../../sources/bmc/facts.ts';
+import { isDrive } from '../../sources/lxd/facts.ts';
+import { driveOfComponent } from '../drives/drives.ts';
+import { rememberDrive } from './drive-things.ts';
+import type { Inventory } from './things.ts';
 import { createLister } from './things.ts';
 
 type ComponentKind = BmcFacts['components'][number]['kind'];
@@ -10,22 +15,10 @@ const removableKinds: readonly ComponentKind[] = ['drive', 'memory', 'processor'
  * Power supplies, fans and other hardware of a server. Many BMCs list none while the host is off. Hardware that the BMC
  * marks as absent counts as missing, except for power supplies, which the alert BmcPsuRemoved covers.
  */
-export const bmcThings = createLister(bmcFacts, (facts) => {
+export const bmcThings = createLister(bmcFacts, (facts, view) => {
   const { components, componentsComplete, fans, fansComplete, member, powerOn } = facts;
-  const { powerSupplies, powerSuppliesComplete, unreadComponents, unreadSensors, unreadSupplies } = facts;
+  const { powerSupplies, powerSuppliesComplete, unreadSensors, unreadSupplies } = facts;
   if (!powerOn) return [];
-  const present = components?.filter(({ health }) => health !== 'absent') ?? [];
-  const inventoryOf = (kind: ComponentKind) => ({
-    kind,
-    things: present
-      .filter((component) => component.kind === kind)
-      .map((component) => ({ name: componentName(component), member, slot: component.id })),
-    // Earlier releases stored a component once for each BMC list that contains it. These duplicates are not missing.
-    unread: isAmong(
-      unreadComponents,
-      present.filter((component) => component.kind === kind),
-    ),
-  });
   return [
     powerSupplies &&
       powerSuppliesComplete && {
@@ -50,9 +43,33 @@ export const bmcThings = createLister(bmcFacts, (facts) => {
         ),
         unread: isAmong(unreadSensors),
       },
-    ...(components && componentsComplete ? removableKinds.map(inventoryOf) : []),
+    ...(components && componentsComplete ? removableKinds.map((kind) => listComponents(kind, facts, view)) : []),
   ];
 });
+
+function listComponents(
+  kind: ComponentKind,
+  { components = [], member, unreadComponents = [] }: Partial<BmcFacts>,
+  view: FactsView,
+): Inventory {
+  const present = components.filter((component) => component.kind === kind && component.health !== 'absent');
+  const transient = present.filter(
+    ({ details, listedFor, name }) => listedFor || !isDrive({ model: details?.model ?? name }),
+  );
+  return {
+    kind,
+    things: present
+      .filter((component) => !transient.includes(component))
+      .map((component) => ({
+        name: componentName(component),
+        member,
+        slot: component.id,
+        ...(component.details && rememberDrive(driveOfComponent(view, member ?? '', component.id))),
+      })),
+    // Earlier releases stored a component once for each BMC list that contains it. These duplicates are not missing.
+    unread: isAmong([...unreadComponents, ...transient.map(componentName)], present),
+  };
+}
 
 /** A test for the things of unread sensors, whose ids are unknown, and for the aliases of these parts. */
 function isAmong(

@@ -10,6 +10,7 @@ import { oncePerView } from '../once-per-view.ts';
 import { isPrefixDeleted } from '../routes/owners.ts';
 import { ADVERTISED_PREFIX, splitPrefixName } from './advertised-things.ts';
 import { ADDRESS, isAddressRemoved } from './connectivity-things.ts';
+import { isDriveReplaced } from './drive-things.ts';
 import type { KnownThing } from './things.ts';
 
 /** Whether a missing thing is gone because a user has deleted or stopped it, or its owner, in LXD or Incus. */
@@ -17,6 +18,7 @@ export function isDeleted(thing: KnownThing, facts: FactsView): boolean {
   const { kind, name, of: owner } = thing;
   // The server lists pools from its database, also those that do not work.
   if (kind === 'storage_pool') return true;
+  if (kind === 'drive') return isDriveReplaced(thing, facts);
   if (kind === ADDRESS) return isAddressRemoved(thing, facts);
   if (kind === ADVERTISED_PREFIX) return owner?.name === 'lxd' && isPrefixDeleted(facts, splitPrefixName(name).prefix);
   if (kind === 'link')

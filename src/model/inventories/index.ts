@@ -7,6 +7,7 @@ import { listHeldTargets } from '../listeners.ts';
 import { bmcThings } from './bmc-things.ts';
 import { cephThings } from './ceph-things.ts';
 import { listAddresses } from './connectivity-things.ts';
+import { hostDriveThings } from './drive-things.ts';
 import { frrThings } from './frr-things.ts';
 import { switchThings } from './switch-things.ts';
 import { createLister, type ListedThing, type Lister } from './things.ts';
@@ -49,5 +50,5 @@ const nsdThings = createLister(nsdFacts, ({ zones }) => [
 
 /** Functions that list the expected things of each source. Sources and targets themselves are always expected. */
 export const listers: readonly Lister[] = [
-  ...[lxdThings, cephThings, ovnThings, frrThings, bmcThings, switchThings, nsdThings],
+  ...[lxdThings, hostDriveThings, cephThings, ovnThings, frrThings, bmcThings, switchThings, nsdThings],
 ];

@@ -8,6 +8,8 @@ export interface ListedThing {
   readonly member?: string | undefined;
   /** Hardware slot, with which `name` ends: `Disk (SLOT)`. A new thing in the same slot replaces the old one. */
   readonly slot?: string | undefined;
+  /** For a thing without a slot: when it is new, it replaces one absent thing that passes this test. */
+  readonly replaces?: (old: KnownThing) => boolean;
   /** Name in the state files of earlier releases. */
   readonly formerly?: string | undefined;
   /** Parent thing, which contains this one. If both are missing, only the parent is reported. */

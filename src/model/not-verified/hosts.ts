@@ -1,6 +1,7 @@
 import type { FactsView } from '../../engine/insight.ts';
 import { groupBy } from '../../engine/list-at.ts';
 import { lxdFacts } from '../../sources/lxd/facts.ts';
+import { currentList } from '../known-list.ts';
 import { currentLinks, currentUplinks } from '../links.ts';
 import { listBlindUplinks } from '../uplinks.ts';
 import type { NotVerified } from './item.ts';
@@ -15,6 +16,9 @@ export function hostsNotVerified(facts: FactsView): readonly NotVerified[] {
   return [
     ...describeMemory(frozen),
     ...describePorts(facts, frozen),
+    ...(frozen && currentList(facts, lxdFacts, 'drives').length > 0
+      ? [{ subject: 'the presence of the drives', reason: frozen, remedy: UPGRADE, alerts: ['ExpectedMissing'] }]
+      : []),
     ...describeVirtual(facts),
     ...describeUplinks(facts),
   ].map((entry) => ({ source, ...entry }));

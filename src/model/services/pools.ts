@@ -13,6 +13,7 @@ import {
 import { serverOf } from '../survival/hosts.ts';
 import { thingOf } from '../things.ts';
 import type { OsdUnit } from './ceph.ts';
+import { countLeft } from './remainder.ts';
 import type { Service, ServiceKind, Shortfall, Survey } from './service.ts';
 export interface PoolService extends Service<OsdUnit> {
   /** Its layout as a reboot finds it. */
@@ -154,4 +155,25 @@ function countCopies(pool: CephPoolFacts, size: number, units: readonly OsdUnit[
 /** If the rule of a degraded pool is unknown, it may be limited to any device class. */
 function possibleOsds(pool: CephPoolFacts, units: readonly OsdUnit[]): readonly (readonly OsdUnit[])[] {
   return isClassUnknown(pool) && countDegraded(pool) > 0 ? byClass(units) : [units];
+}
+
+/** The copies that all data keeps if these OSDs stop now. Undefined unless it is certain that all pools go on. */
+export function copiesWithout(services: readonly PoolService[], osds: readonly string[]): number | undefined {
+  const left = services.flatMap((service) => {
+    const { pool, units } = service;
+    const lost = units.filter(({ osd }) => osds.includes(`osd.${osd.id}`));
+    if (lost.length === 0) return [];
+    const down = units.filter(({ works }) => !works);
+    const copies = countLeft(service.beforeReboot?.('') ?? service, {
+      how: 'reboots',
+      isWorst: true,
+      down,
+      lost,
+      moving: [],
+    });
+    const isClean =
+      pool.inactivePgs === 0 && pool.pgStates?.has('degraded') && countDegraded(pool) === 0 && !pool.inconsistentPgs;
+    return isClean && pool.minSize !== undefined && copies >= pool.minSize ? copies : 0;
+  });
+  return left.length === 0 || left.includes(0) ? undefined : Math.min(...left);
 }

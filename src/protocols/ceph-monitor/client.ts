@@ -3,7 +3,7 @@ import { SourceError } from '../../engine/errors.ts';
 import { parseJson } from '../json.ts';
 import { withTimeout } from '../with-timeout.ts';
 import type { Identity } from './cephx.ts';
-import type { CommandArguments } from './commands.ts';
+import type { Command, CommandArguments } from './commands.ts';
 import { encodeCommand, type ReadCommandName, readCommands } from './commands.ts';
 import { FrameStream } from './frame-stream.ts';
 import type { Mode } from './handshake.ts';
@@ -67,14 +67,19 @@ export class MonitorClient {
    * error of `connect`
    */
   async run(name: ReadCommandName, signal: AbortSignal, args?: CommandArguments): Promise<unknown> {
-    const { prefix } = readCommands[name];
+    return parseOutput(await this.send(readCommands[name], signal, args));
+  }
+
+  /** Like `run`, but does not parse the response. */
+  async send(request: Command, signal: AbortSignal, args?: CommandArguments): Promise<Buffer> {
+    const { prefix } = request;
     const { session } = await this.connect(signal);
-    const command = encodeCommand(readCommands[name], args);
+    const command = encodeCommand(request, args);
     if (session.isStuck(command)) throw new SourceError('timeout', 'no manager has answered the previous request yet');
     const { code, status, output } = await session.run(command, signal);
     if (code === EACCES) throw new SourceError('forbidden', `the key does not allow "${prefix}"`);
     if (code !== 0) throw new SourceError('unavailable', `error ${code} ${status.slice(0, 200)}`.trim());
-    return parseOutput(output);
+    return output;
   }
 
   /** Ends the session, so that the next command uses another monitor. */

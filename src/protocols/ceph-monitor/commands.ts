@@ -61,10 +61,15 @@ export const readCommands = {
 
 export type ReadCommandName = keyof typeof readCommands;
 
-export const encodeCommand = ({ prefix, args }: ReadCommand, more?: CommandArguments): string =>
+/** Not part of a cycle. It reads stored samples, unlike `device query-daemon-health-metrics`, which wakes the disks. */
+export const deviceHealthCommand = { prefix: 'device get-health-metrics' } as const;
+
+export type Command = Omit<ReadCommand, 'decode'>;
+
+export const encodeCommand = ({ prefix, args }: Command, more?: CommandArguments): string =>
   JSON.stringify({ prefix, ...args, ...more, format: 'json' });
 
 /** Minimum `mon` capabilities for these commands, in the format of `ceph auth`. */
-export const requiredCapabilities: string = Object.values(readCommands)
-  .map(({ prefix, restriction = '' }: ReadCommand) => `allow command "${prefix}" ${restriction}`.trim())
+export const requiredCapabilities: string = [...Object.values(readCommands), deviceHealthCommand]
+  .map(({ prefix, restriction = '' }: Command) => `allow command "${prefix}" ${restriction}`.trim())
   .join(', ');

@@ -54,6 +54,8 @@ export interface MemberState {
 export interface Resources {
   readonly system?: { readonly uuid?: string } | null;
   readonly cpu: { readonly total: number };
+  /** See drives.ts. */
+  readonly storage?: { readonly disks?: unknown } | null;
   readonly memory: { readonly total: number; readonly used: number };
   readonly load?: { readonly Average1Min: number; readonly Average5Min: number; readonly Average10Min: number } | null;
   readonly network: {

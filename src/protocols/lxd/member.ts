@@ -2,6 +2,7 @@ import { codeOf } from '../../engine/errors.ts';
 import { Memo } from '../memo.ts';
 import { maxAge } from './ages.ts';
 import type { Resources, ServerName, StoragePool } from './api.ts';
+import { OsDrives } from './drives.ts';
 import { HostDevices } from './host-devices.ts';
 import type { ManagedNetworks } from './managed-networks.ts';
 import type { LxdApi, LxdServer, Query, ServerDescription } from './server.ts';
@@ -71,6 +72,7 @@ export class LxdMember {
   /** Cached responses of this member. */
   readonly memo = new Memo();
   readonly devices = new HostDevices(this);
+  readonly osDrives = new OsDrives();
 
   constructor(options: MemberOptions) {
     this.name = options.name;
@@ -139,6 +141,7 @@ export class LxdMember {
   }
 
   async close(): Promise<void> {
+    this.osDrives.reads.close();
     await Promise.allSettled(this.servers.map((server) => server.close()));
   }
 }

@@ -17,7 +17,7 @@ export const listPools = (cluster: LxdCluster, signal: AbortSignal): Promise<rea
   withPerPoolFallback(cluster, cluster.getCached(`${PATH}?recursion=1`, signal), signal);
 
 /**
- * Returns the pool with its status on a member. In a cluster, the list has a pool as `Created` even if the member
+ * Returns the pool with its status and configuration on a member. In a cluster, the list has a pool as `Created` even if the member
  * could not mount it. After an error, the listed status remains.
  */
 export async function withStatusOn(member: LxdMember, pool: StoragePool, signal: AbortSignal): Promise<StoragePool> {
@@ -25,7 +25,11 @@ export async function withStatusOn(member: LxdMember, pool: StoragePool, signal:
   const path = `${PATH}/${encodeURIComponent(pool.name)}`;
   const request = () => member.get<StoragePool>(path, signal, { target: member.name });
   const local = await member.memo.read(path, maxAge.list, request, () => maxAge.list).catch(() => pool);
-  return local?.status === 'Unavailable' ? { ...pool, status: local.status } : pool;
+  return {
+    ...pool,
+    ...(local?.config && { config: local.config }),
+    ...(local?.status === 'Unavailable' && { status: local.status }),
+  };
 }
 
 /**

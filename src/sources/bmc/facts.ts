@@ -5,6 +5,8 @@ import type { DatedEntry } from './hardware/recent-log.ts';
 
 export type { DatedEntry, LogFault } from './hardware/recent-log.ts';
 
+export { isPartOf, isUnhealthy } from './hardware/redfish-duplicates.ts';
+
 /** Facts of one BMC. Missing fields are unknown. */
 export interface BmcFacts {
   readonly certificates: readonly CertificateFacts[];

@@ -20,7 +20,8 @@ import { withTimeout } from '../../protocols/with-timeout.ts';
 import { type CephSettings, loadMonitors } from './config.ts';
 import { type CycleData, type Freshness, FreshnessTracker } from './freshness-tracker.ts';
 import { type ClusterMetrics, combineMetrics, type ManagerMetrics } from './monitor-data/combine.ts';
-import { type MonitorData, type MonitorReader, openMonitorReader } from './monitor-data/reader.ts';
+import { DeviceReader } from './monitor-data/devices.ts';
+import { type MonitorData, MonitorReader, openMonitorClient } from './monitor-data/reader.ts';
 import { findRemovedMonitors, joinMonitors } from './monitor-join.ts';
 import { awaitNextCollection, type Counters } from './next-collection.ts';
 import { readPerfCounters } from './perf-counters.ts';
@@ -60,6 +61,7 @@ const HTTP_TIMEOUT_FRACTION = 2 / 3;
 export class CephClient {
   /** Fetches the metrics of managers and exporters. */
   readonly http: HttpTextClient;
+  readonly devices: DeviceReader;
   readonly #settings: CephSettings;
   readonly #clock: Clock;
   readonly #freshness: FreshnessTracker;
@@ -85,7 +87,9 @@ export class CephClient {
     this.#freshness = new FreshnessTracker(settings.frozen_after);
     this.#managers = new Managers(settings.managers, this.http.fetch);
     this.#monitors = new MonitorProbe(monitors);
-    this.#monitorReader = openMonitorReader(settings, monitors, clock);
+    const monitorClient = openMonitorClient(settings, monitors, clock);
+    this.#monitorReader = monitorClient && new MonitorReader(monitorClient, settings.timeout, clock.monotonic);
+    this.devices = new DeviceReader(openMonitorClient(settings, monitors, clock), settings.monitor_user, clock);
   }
 
   /**
@@ -134,7 +138,7 @@ export class CephClient {
 
   async close(): Promise<void> {
     this.#closed.abort();
-    await Promise.all([this.http.close(), this.#monitorReader?.close()]);
+    await Promise.all([this.http.close(), this.#monitorReader?.close(), this.devices.close()]);
   }
 
   async #read(signal: AbortSignal): Promise<Reading> {

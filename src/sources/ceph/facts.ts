@@ -6,6 +6,7 @@ import type { ManagerAnswer } from '../../protocols/ceph/manager/managers.ts';
 import type { Osd } from '../../protocols/ceph/manager/osds.ts';
 import type { Pool } from '../../protocols/ceph/manager/pools.ts';
 import type { Eviction, LogLine } from '../../protocols/ceph-monitor/answers/log.ts';
+import type { DriveReport } from '../../protocols/drive.ts';
 import type { CertificateFacts } from '../../protocols/tls/certificate-facts.ts';
 import type { Conflict, Evaluation, StaleReason } from './evaluate.ts';
 import type { LxdVolume } from './lxd-volume.ts';
@@ -51,6 +52,8 @@ export interface CephFacts {
   /** Write operations that clients have completed in all pools. */
   readonly completedWrites: number | undefined;
   readonly osds: readonly CephOsdFacts[];
+  /** Their id is Ceph's `devid`. */
+  readonly drives: readonly (DriveReport & { readonly member: string })[];
   /** Numbers of the OSDs that were destroyed or have not started yet. Only the monitors list them. */
   readonly reservedOsds?: readonly string[];
   /** Fill levels at which Ceph warns about an OSD, and at which it refuses writes. */

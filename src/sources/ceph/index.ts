@@ -3,6 +3,7 @@ import type { ProbedMonitor } from '../../protocols/ceph/monitor/probe.ts';
 import { CephClient, type Reading } from './client.ts';
 import { capacity } from './collectors/capacity.ts';
 import { daemons } from './collectors/daemons.ts';
+import { drives } from './collectors/drives.ts';
 import { families } from './collectors/families.ts';
 import { freshness } from './collectors/freshness.ts';
 import { health } from './collectors/health.ts';
@@ -37,7 +38,12 @@ export const ceph = defineSource({
     const client = new CephClient(config, io.clock);
     // Managers and monitors belong to the same cluster, so there is one target.
     const targets = [{ name: 'cluster', client }];
-    return { targets: () => targets, expireCaches: () => client.awaitNextCollection(), close: () => client.close() };
+    return {
+      targets: () => targets,
+      expireCaches: () => client.awaitNextCollection(),
+      finishReads: () => client.devices.samples.finish(),
+      close: () => client.close(),
+    };
   },
   async describe({ client, signal }) {
     const reading = await client.read(signal);
@@ -54,6 +60,7 @@ export const ceph = defineSource({
     health,
     capacity,
     osds,
+    drives,
     pools,
     daemons,
     images,

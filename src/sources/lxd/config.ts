@@ -39,6 +39,12 @@ export const serverConfig = (server: ServerName) =>
         )
         .default([])
         .describe('Network links of the hosts to monitor. The first matching entry applies.'),
+      incusos_smart: z
+        .boolean()
+        .optional()
+        .describe(
+          'Read the SMART data of IncusOS once a day. It wakes all disks, and needs write access to the server.',
+        ),
       max_body_bytes: z
         .int()
         .min(1024)

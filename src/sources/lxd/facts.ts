@@ -2,10 +2,21 @@ import { defineFacts } from '../../engine/insight.ts';
 import type { Failure } from '../../protocols/lxd/events/failure.ts';
 import type { MemberJournal, RecentEvent } from '../../protocols/lxd/events/journal.ts';
 import type { Maintenance } from '../../protocols/lxd/maintenance.ts';
+import type { HostDriveFacts } from './drive-facts.ts';
 import type { LimitFacts } from './limit-facts.ts';
 import type { HostNetworkFacts } from './link-facts.ts';
 import type { NetworkFacts, NetworkPeerFacts } from './network-facts.ts';
 
+export {
+  DAY_MS,
+  type DriveReport,
+  errorKinds,
+  GROWTH_DAYS,
+  isDrive,
+  serialOf,
+  sumErrors,
+  type Unread,
+} from '../../protocols/drive.ts';
 export type { Entity } from '../../protocols/lxd/entity.ts';
 export { changesInstance } from '../../protocols/lxd/events/event.ts';
 export { type DiskFacts, IGNORED_FILESYSTEM_TYPES } from './limit-facts.ts';
@@ -25,7 +36,7 @@ export type {
 } from './network-facts.ts';
 
 /** Facts of LXD or Incus; "LXD" stands for both. Sizes are in bytes, and times in seconds since the epoch. */
-export interface LxdFacts extends LimitFacts, HostNetworkFacts {
+export interface LxdFacts extends LimitFacts, HostDriveFacts, HostNetworkFacts {
   readonly clustered: boolean;
   readonly serverVersion: string;
   /** SHA-256 of the certificate of the cluster or of the standalone server. */

@@ -163,6 +163,8 @@ function open(config: LxdConfig, server: ServerName): OpenSource<LxdCluster | Lx
     targets: () => [...clusterTargets, ...cluster.members.map((member) => specOf(member, specs))],
     discover: () => addressesOf(cluster.members),
     expireCaches: async () => cluster.expireCaches(),
+    finishReads: async () =>
+      (await Promise.all(cluster.members.map(({ osDrives }) => osDrives.reads.finish()))).includes(true),
     close: () => cluster.close(),
   };
 }

@@ -15,6 +15,7 @@ import { hardwareItems } from '../rack/hardware-items.ts';
 import { sessionStatus } from '../rack/router-cards.ts';
 import { portStatus } from '../rack/switch-cards.ts';
 import { portRows, routerRows, sessionRows, switchRows } from '../tables/devices.tsx';
+import { driveRows, driveUrl } from '../tables/drives.tsx';
 import { addressesOfInstance, hasWords, instanceStatus, listInstances } from '../tables/instances.tsx';
 import { linkRows, networkRows, textOfNetwork } from '../tables/network.tsx';
 import { addressesOf, serverRows } from '../tables/servers.tsx';
@@ -72,6 +73,13 @@ const listStorage = (page: Page): readonly Match[] => [
     status,
   })),
   ...osdRows(page).map(({ id, status }) => ({ kind: 'OSD', name: `osd.${id}`, url: urlOf('osds', id), status })),
+  ...driveRows(page).map((row) => ({
+    kind: `disk of ${row.member}`,
+    name: row.name,
+    url: driveUrl(row),
+    aliases: [row.id, row.model ?? ''],
+    status: row.status,
+  })),
 ];
 
 const listNetworks = (page: Page): readonly Match[] => [
@@ -173,7 +181,9 @@ export const search: View = (page) => {
       <div id="results">
         {matches.length === 0 ? (
           <Empty>
-            {words.length === 0 ? 'Enter a name, an IP address or a MAC address.' : 'Nothing has this name or address.'}
+            {words.length === 0
+              ? 'Enter a name, an IP or MAC address, or a serial number.'
+              : 'Nothing has this name or address.'}
           </Empty>
         ) : (
           <ul class="card results">

@@ -15,6 +15,7 @@ import { Table } from '../components/table.tsx';
 import type { Page, View } from '../context.ts';
 import { formatDuration, formatValue } from '../format.ts';
 import { hardwareItems } from '../rack/hardware-items.ts';
+import { DriveTable, driveRows } from '../tables/drives.tsx';
 import { InstancesOf } from '../tables/instances.tsx';
 import { ItemTable } from '../tables/items.tsx';
 import { linkColumns, linkRows } from '../tables/network.tsx';
@@ -116,6 +117,7 @@ export const server: View = (page) => {
         rows={osdRows(page).filter(({ facts }) => facts.member === name)}
         columns={osdColumns(page).filter(({ title }) => title !== 'Server')}
       />
+      <DriveTable rows={driveRows(page, ({ member }) => member === name)} />
       <Table
         id="links"
         title="Links"

@@ -11,6 +11,7 @@ import { Table } from '../components/table.tsx';
 import type { View } from '../context.ts';
 import { formatValue } from '../format.ts';
 import { storageItems } from '../rack/storage-items.ts';
+import { DriveTable, driveRows } from '../tables/drives.tsx';
 import { InstancesOf } from '../tables/instances.tsx';
 import { ItemTable } from '../tables/items.tsx';
 import {
@@ -23,6 +24,7 @@ import {
   poolRows,
 } from '../tables/storage.tsx';
 import { urlOf } from '../urls.ts';
+import { StorageTabs } from './disks.tsx';
 
 const ofBytes = (bytes: number | undefined) => (bytes ? `of ${formatValue('bytes', bytes)}` : undefined);
 
@@ -36,9 +38,10 @@ export const storage: View = (page) => {
         note={[plural(pools.length, 'pool'), ...(osds.length > 0 ? [plural(osds.length, 'OSD')] : [])].join(', ')}
       >
         <Filter hint="Name" />
+        <StorageTabs />
         <Ranges dashboard={{ kind: 'monitor' }} />
       </Heading>
-      <Faults of={({ part, subject }) => part === 'storage' || subject.kind === 'pool'} />
+      <Faults of={({ part, subject }) => part === 'storage' || subject.kind === 'pool' || subject.kind === 'drive'} />
       {pools.length + osds.length === 0 && <Empty>No source reports a storage pool.</Empty>}
       <Table
         title="Storage pools"
@@ -185,6 +188,7 @@ export const osd: View = (page) => {
         <Chart title="Operations" lines={[['osdOperations', id]]} />
         <Chart title="Used" lines={[['osdUsed', id]]} limit={facts.sizeBytes} note={ofBytes(facts.sizeBytes)} />
       </Charts>
+      <DriveTable rows={driveRows(page, ({ daemons }) => daemons.includes(`osd.${id}`))} />
       <Table id="ceph-pools" title="Ceph pools that may use it" rows={pools} columns={cephPoolColumns(page)} />
     </>
   );

@@ -6,6 +6,7 @@ import type { FactsView, HasSeen } from '../../engine/insight.ts';
 import { type Emit, gauge } from '../../engine/metric.ts';
 import { isConnectivity } from '../../model/inventories/connectivity-things.ts';
 import { isDeleted } from '../../model/inventories/deleted-things.ts';
+import { listMissingDrives } from '../../model/inventories/drive-things.ts';
 import { listers as allListers } from '../../model/inventories/index.ts';
 import type { KnownThing, Lister } from '../../model/inventories/things.ts';
 import { Learner, type Observation } from './learner.ts';
@@ -26,11 +27,15 @@ const missingSinceGauge = gauge('rackwatch_expected_missing_timestamp_seconds', 
   help: 'Time at which the thing went missing, in seconds since the epoch.',
   labels: ['source', 'target', 'kind', 'name', 'member'],
 });
+const missingDriveGauge = gauge('rackwatch_expected_missing_drive_info', {
+  help: 'Serial number, bay and daemons of Ceph that a missing drive had.',
+  labels: ['target', 'name', 'member', 'serial', 'bay', 'daemons'],
+});
 const savedGauge = gauge('rackwatch_expectations_saved', {
   help: '1 if the last write of `state_file` succeeded.',
 });
 
-export const expectationMetrics = [expectedGauge, missingGauge, missingSinceGauge, savedGauge];
+export const expectationMetrics = [expectedGauge, missingGauge, missingSinceGauge, missingDriveGauge, savedGauge];
 
 /** What the checks need to know about expected things. */
 export interface KnownThings {
@@ -127,6 +132,9 @@ export class Expectations {
       emit(missingGauge, { source, target, kind, name, member }, 1);
       emit(missingSinceGauge, { source, target, kind, name, member }, Math.round(missingSinceMs / 1000));
     }
+    for (const { bay = '', daemons, known, member, serial = '' } of listMissingDrives(this.missing()))
+      for (const { name, target } of known)
+        emit(missingDriveGauge, { target, name, member, serial, bay, daemons: daemons.join() }, 1);
     if (this.#store.lastSaveSucceeded !== undefined) emit(savedGauge, {}, this.#store.lastSaveSucceeded ? 1 : 0);
   }
 

@@ -82,9 +82,9 @@ export class ThingMemory {
       const { formerly, name } = current;
       const known = group.get(name) ?? (formerly === undefined ? undefined : group.get(formerly));
       if (known && isUpToDate(known, current)) continue;
-      const { formerly: _, slot, ...thing } = current;
+      const { formerly: _, replaces, slot, ...thing } = current;
       if (known && known.name !== name) this.#delete(known);
-      if (!known && slot !== undefined) this.#forgetPredecessor(group, slot, present);
+      if (!known) this.#forgetPredecessor(group, current, present);
       this.put({ ...thing, kind, source, target, sinceMs: known?.sinceMs ?? nowMs });
     }
     this.#updateMissing(group, present, unread, nowMs);
@@ -112,7 +112,10 @@ export class ThingMemory {
   }
 
   /** Forgets the predecessor of a new thing in the same slot, such as a drive of another model. */
-  #forgetPredecessor(group: Group, slot: string, present: ReadonlyMap<string, ListedThing>): void {
+  #forgetPredecessor(group: Group, { replaces, slot }: ListedThing, present: ReadonlyMap<string, ListedThing>): void {
+    const replaced = replaces && [...group.values()].find((old) => !present.has(old.name) && replaces(old));
+    if (replaced) this.#delete(replaced);
+    if (slot === undefined) return;
     const isInSlot = (name: string) => name.endsWith(` (${slot})`);
     // Several IPMI sensors can have the same slot without replacing each other.
     if ([...present.keys()].filter(isInSlot).length > 1) return;

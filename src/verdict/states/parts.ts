@@ -1,4 +1,5 @@
 import type { FactsView } from '../../engine/insight.ts';
+import { drivesByMember, thingsOfDrive } from '../../model/drives/drives.ts';
 import { instancesByName, knownInstances } from '../../model/index-of-instances.ts';
 import { gatewaysByNetwork, networksByName } from '../../model/index-of-networks.ts';
 import { knownList } from '../../model/known-list.ts';
@@ -29,6 +30,13 @@ export function partsOfThing(facts: FactsView, thing: Thing): readonly Thing[] {
   switch (kind) {
     case 'instance':
       return [thing, thingOf('nic', ...keys)];
+    case 'drive':
+      return (
+        drivesByMember(facts)
+          .get(keys[0] ?? '')
+          ?.filter((drive) => drive.thing.id === thing.id)
+          .flatMap(thingsOfDrive) ?? [thing]
+      );
     case 'router':
       return ofDevice(frrFacts.source, kindsOfRouter);
     case 'switch':

@@ -60,6 +60,24 @@ describeLab('promtool', () => {
     expect(rendered.find((alert) => alert.test.name === name)?.annotations['summary']).toMatch(summary);
   });
 
+  test.each([
+    ['DriveFailing', 'rackwatch_drive_info{thing="t.1"', 'failing'],
+    ['ExpectedMissing', 'rackwatch_expected_missing_drive_info{target="ovn",name="c1"', 'missing'],
+  ])('the summary of %s looks the drive up', async (name, start, fault) => {
+    const info = { series: `${start},member="abydos",serial="K1",bay="3",daemons="osd.5"}`, values: '1x80' };
+    const files = listShipped('tests', '.yml')
+      .map((path) => readTestFile(path))
+      .flatMap((file) =>
+        file.tests
+          .filter((one) => one.name === name)
+          .map((one) => ({ ...file, tests: [{ ...one, input_series: [...one.input_series, info] }] })),
+      );
+    const summaries = (await Promise.all(files.map(renderAlerts)))
+      .flat()
+      .map(({ annotations }) => annotations['summary']);
+    expect(summaries).toContain(`Drive K1 in bay 3 of abydos (osd.5) is ${fault}`);
+  });
+
   test('texts with branches and values are as reviewed', async () => {
     const entries = alerts.flatMap(({ alert }) => {
       const texts = new Set(rendered.filter(({ test: { name } }) => name === alert).flatMap(computedTextsOf));

@@ -45,6 +45,8 @@ export interface WatchedCeph {
   unreached(): Promise<readonly UnreachedAddress[]>;
   /** Facts for insights. */
   facts(): Partial<CephFacts>;
+  /** Waits for the reads outside of the cycle. */
+  finishReads(): Promise<void>;
   /** Advances the program's clock. */
   advance(ms: number): void;
   close(): Promise<void>;
@@ -80,6 +82,7 @@ export function watchCeph(
     advance: (ms) => {
       offset += ms;
     },
+    finishReads: () => pool.finishReads(),
     close: () => pool.close(),
   };
 }

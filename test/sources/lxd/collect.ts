@@ -20,7 +20,9 @@ export async function collectOnce(responses: Answers, settings = '', source: 'lx
     clock: systemClock,
   });
   try {
-    const views = await pool.read(performance.now() + 20_000);
+    await pool.read(performance.now() + 20_000);
+    await pool.finishReads();
+    const views = pool.views();
     return {
       page: Buffer.concat(expose(views.flatMap((view) => view.snapshot?.texts ?? []))).toString(),
       facts: Object.fromEntries(

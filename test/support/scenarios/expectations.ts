@@ -26,6 +26,8 @@ export const expectations: Readonly<Record<string, Expectation>> = {
   'too-warm': ['BmcSensorWarning', { hardware: 'degraded' }],
   'cooling-fault': ['BmcChassisFault', { hardware: 'degraded' }],
   'drive-expects-to-fail': ['BmcDriveUnhealthy', { hardware: 'degraded' }],
+  'drive-failing': ['DriveFailing', { hardware: 'degraded' }],
+  'drive-worn': ['DriveWornOut', { hardware: 'degraded' }],
   'module-fails': ['BmcPartUnhealthy', { hardware: 'degraded' }],
   'chassis-open': ['BmcSensorFault', { hardware: 'degraded' }],
   'firmware-differs': ['BmcFirmwareDiffers'],

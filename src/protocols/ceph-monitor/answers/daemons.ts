@@ -79,8 +79,17 @@ export function decodeVersions(answer: unknown) {
 /** `device ls` */
 export const decodeDevices = (answer: unknown) =>
   itemsOf(answer).flatMap((device) => {
-    if (textAt(device, 'devid') === undefined) return [];
-    const host = textAt(itemsAt(device, 'location')[0] ?? {}, 'host');
+    const id = textAt(device, 'devid');
+    if (id === undefined) return [];
+    const locations = itemsAt(device, 'location').map((one) => ({
+      host: textAt(one, 'host'),
+      device: textAt(one, 'dev'),
+      path: textAt(one, 'path'),
+    }));
     // The wear is 0 for a new device and 1 for a worn out one. It is missing if Ceph has not read it.
-    return [{ daemons: textsAt(device, 'daemons'), host, wearRatio: numberAt(device, 'wear_level') }];
+    const wearRatio = numberAt(device, 'wear_level');
+    // Without an upper bound, Ceph writes `0.000000`.
+    const failsByMs =
+      Date.parse(/^2\d{3}-\d\d-\d\d/.exec(textAt(device, 'life_expectancy_max') ?? '')?.[0] ?? '') || undefined;
+    return [{ id, daemons: textsAt(device, 'daemons'), host: locations[0]?.host, locations, wearRatio, failsByMs }];
   });

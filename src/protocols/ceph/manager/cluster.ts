@@ -19,7 +19,7 @@ const decodedFamilies = new Set([
   ...['ceph_cluster_by_class_total_bytes', 'ceph_cluster_by_class_total_used_raw_bytes'],
   ...['ceph_osd_metadata', 'ceph_osd_up', 'ceph_osd_in', 'ceph_osd_stat_bytes', 'ceph_osd_stat_bytes_used'],
   ...['ceph_osd_numpg', 'ceph_osd_commit_latency_ms', 'ceph_osd_apply_latency_ms'],
-  ...['ceph_osd_nearfull_ratio', 'ceph_osd_full_ratio'],
+  ...['ceph_osd_nearfull_ratio', 'ceph_osd_full_ratio', 'ceph_disk_occupation'],
   ...['ceph_osd_op_r_latency_sum', 'ceph_osd_op_r_latency_count'],
   ...['ceph_osd_op_w_latency_sum', 'ceph_osd_op_w_latency_count'],
   ...['ceph_bluestore_commit_lat_sum', 'ceph_bluestore_commit_lat_count'],
@@ -40,6 +40,8 @@ export function decodeCluster(samples: Samples) {
   return {
     health: decodeHealth(samples),
     osds,
+    /** The metadata of each OSD about its disks. */
+    diskLabels: (samples.get('ceph_disk_occupation') ?? []).map(({ labels }) => labels),
     pools: decodePools(samples),
     unnamedPools: unnamedPools(samples),
     daemons: decodeDaemons(samples),

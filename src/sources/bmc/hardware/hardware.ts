@@ -1,3 +1,4 @@
+import type { DriveReport } from '../../../protocols/drive.ts';
 import type { SelGroup } from '../../../protocols/ipmi/sel-contents.ts';
 import type { LogSeverity } from '../../../protocols/redfish/event-log.ts';
 import type { ServerCertificate } from '../../../protocols/tls/server-certificate.ts';
@@ -188,6 +189,12 @@ export interface Component {
   readonly lifeLeftRatio?: number;
   /** Only for drives: model, serial number and slot. */
   readonly details?: Readonly<Partial<Record<'slot' | 'model' | 'serial' | 'media', string>>>;
+  /** Only for drives: what the metrics of this source omit. */
+  readonly drive?: Pick<DriveReport, 'sizeBytes' | 'wwn' | 'smart'>;
+  /** For an unhealthy controller or volume: the ids, or the starts of the ids, of the parts that can explain it. */
+  readonly partIds?: readonly string[];
+  /** Set if the component is only listed while this field of its status is bad. */
+  readonly listedFor?: 'health' | 'rollup';
   /** Ids and names of the same component in other Redfish collections. */
   readonly aliases?: readonly { readonly id: string; readonly name: string }[];
 }

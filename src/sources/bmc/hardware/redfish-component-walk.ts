@@ -1,17 +1,21 @@
 import { codeOf } from '../../../engine/errors.ts';
 import { isExpanded, type RedfishReader } from '../../../protocols/redfish/reader.ts';
-import { listOf, pathKeyOf, pathOf, type Resource } from '../../../protocols/redfish/resource.ts';
+import { idOf, listOf, objectOf, pathKeyOf, pathOf, type Resource } from '../../../protocols/redfish/resource.ts';
 import type { ChassisTree, RedfishTree } from '../../../protocols/redfish/walk.ts';
 import { type Component, type ComponentKind, type ReportItemError, withUniqueIds } from './hardware.ts';
 import {
   type ComponentRequest,
+  linkedDriveIds,
   redundancyComponents,
   requestsOfResource,
   requestsOfTree,
   storageToComponents,
+  summaryFaults,
   toComponents,
+  withParts,
 } from './redfish-components.ts';
-import { mergeDuplicates } from './redfish-duplicates.ts';
+import { metricsLinkOf } from './redfish-drives.ts';
+import { mergeDuplicates, withoutExplainedRollups } from './redfish-duplicates.ts';
 import { findBatteries, findNestedFaults } from './redfish-nested.ts';
 
 /** Components are cached for this time, because each memory module, processor, drive and volume needs a request. */
@@ -76,7 +80,10 @@ export class ComponentWalk {
         const isSimpleStorage = /\/simplestorage(\/|$)/.test(path);
         return result.components.map((component) => ({ ...component, path, isSimpleStorage }));
       });
-    return withUniqueIds([...treeToComponents(tree), ...mergeDuplicates(components)], ({ kind }) => kind);
+    return withUniqueIds(
+      [...treeToComponents(tree), ...withoutExplainedRollups(mergeDuplicates(components))],
+      ({ kind }) => kind,
+    );
   }
 
   /** Requests for the components of the tree, including those of a system that is currently unreadable. */
@@ -118,7 +125,14 @@ async function requestComponent(
     if (!resource) return { readAt, components: [], requests: [] };
     if (request.isCollection) return { readAt, ...(await readCollection(request, resource, reader, signal)) };
     const { kind } = request;
-    return { readAt, components: resourceToComponents(kind, resource), requests: requestsOfResource(kind, resource) };
+    const metricsLink = kind === 'drive' ? metricsLinkOf(resource) : undefined;
+    // The drive has its own health, so unreadable metrics must not hide it.
+    const Metrics = metricsLink && (await reader.get(metricsLink, signal).catch(() => undefined));
+    return {
+      readAt,
+      components: resourceToComponents(kind, Metrics ? { ...resource, Metrics } : resource),
+      requests: requestsOfResource(kind, resource),
+    };
   } catch (error) {
     return { readAt, components: [], requests: [], error };
   }
@@ -139,7 +153,7 @@ async function readCollection(
   };
   for (const resource of await reader.listItems(firstPage, path, signal, reportError)) {
     const resourcePath = pathOf(resource);
-    if (isExpanded(resource)) {
+    if (isExpanded(resource) && !(kind === 'drive' && metricsLinkOf(resource))) {
       components.push(...resourceToComponents(kind, resource));
       requests.push(...requestsOfResource(kind, resource));
     } else if (resourcePath !== undefined) requests.push({ kind, path: resourcePath });
@@ -190,7 +204,18 @@ function withoutCompleted(
 const sortKeyOf = (key: string): string => key.replace('/simplestorage/', '/~/');
 
 function resourceToComponents(kind: ComponentRequest['kind'], resource: Resource): Component[] {
-  if (kind === 'smart_storage' || kind === 'update') return [];
+  const id = idOf(pathOf(resource) ?? '');
+  if (kind === 'update') return [];
+  if (kind === 'smart_storage')
+    return withParts(summaryFaults(resource, `${id}.SmartStorage`), [id]).map((fault) => ({
+      ...fault,
+      listedFor: 'rollup',
+    }));
+  if (kind === 'volume' || kind === 'controller') {
+    const drives = linkedDriveIds(objectOf(resource, 'Links'));
+    const storageId = idOf((pathOf(resource) ?? '').replace(/(\/[^/]+){2}\/?$/, ''));
+    return withParts(toComponentsWithNestedFaults(kind, resource), drives.length > 0 ? drives : [storageId]);
+  }
   if (kind !== 'storage') return toComponentsWithNestedFaults(kind, resource);
   const controllers = listOf(resource, 'StorageControllers');
   const controllerFaults = controllers.flatMap((controller) => findNestedFaults('controller', controller));

@@ -1,3 +1,4 @@
+import { serialOf } from '../../../protocols/drive.ts';
 import { isExpanded } from '../../../protocols/redfish/reader.ts';
 import {
   type Health,
@@ -7,7 +8,6 @@ import {
   isResource,
   linkOf,
   listOf,
-  numberOf,
   objectOf,
   pathOf,
   type Resource,
@@ -16,7 +16,9 @@ import {
 } from '../../../protocols/redfish/resource.ts';
 import type { ChassisTree, RedfishTree } from '../../../protocols/redfish/walk.ts';
 import { type Component, type ComponentKind, omitUndefined } from './hardware.ts';
-import { isUnhealthy, serialOf } from './redfish-duplicates.ts';
+import { driveProperties } from './redfish-drives.ts';
+import { isUnhealthy } from './redfish-duplicates.ts';
+import { findBatteries } from './redfish-nested.ts';
 
 /** A request for a resource with components, or for a collection of such resources. */
 export interface ComponentRequest {
@@ -104,12 +106,26 @@ export function storageToComponents(storage: Resource): Component[] {
     });
   const controllers = convertList('controller', 'StorageControllers');
   const devices = convertList('drive', 'Devices');
-  if (controllers.length === 0) return [...toComponents('controller', storage, parentId), ...devices];
-  // Omits `HealthRollup`, because drives report their own faults.
-  const Status = { Health: textOf(objectOf(storage, 'Status'), 'Health') };
-  const storageFaults = toComponents('controller', { ...storage, Status }, parentId).filter(isUnhealthy);
-  return [...controllers, ...storageFaults, ...devices];
+  const own =
+    controllers.length === 0 ? toComponents('controller', storage, parentId) : summaryFaults(storage, parentId);
+  const partIds = [parentId, ...linkedDriveIds(storage), ...findBatteries(storage).map(({ id }) => id)];
+  return [...withParts([...controllers, ...own], partIds), ...devices];
 }
+
+/** The fault of a resource that only groups other components. */
+export function summaryFaults(resource: Resource, id: string): Component[] {
+  const ownHealth = healthOf({ Status: { Health: objectOf(resource, 'Status')['Health'] } }) ?? 'ok';
+  const listedFor = ownHealth === 'ok' ? 'rollup' : 'health';
+  return toComponents('controller', resource, id)
+    .filter(isUnhealthy)
+    .map((fault) => ({ ...fault, listedFor }));
+}
+
+export const linkedDriveIds = (resource: Resource): readonly string[] =>
+  listOf(resource, 'Drives').map((link) => idOf(pathOf(link) ?? ''));
+
+export const withParts = (components: readonly Component[], partIds: readonly string[]): Component[] =>
+  components.map((component) => (isUnhealthy(component) ? { ...component, partIds } : component));
 
 /** Redundancy groups of power supplies and fans, which are part of the power and thermal resources. */
 export const redundancyComponents = ({ chassis, power, subsystems, thermal }: ChassisTree): Component[] => {
@@ -173,35 +189,14 @@ function dimmHealthOf(module: Resource): Health | undefined {
 
 function healthProperty(resource: Resource, health: Health | undefined): Pick<Component, 'health'> {
   if (isAbsent(resource)) return { health: 'absent' };
-  if (!health) return {};
-  const isFailurePredicted = resource['FailurePredicted'] === true && health === 'ok';
-  return { health: isFailurePredicted ? 'warning' : health };
+  if (resource['FailurePredicted'] === true && health !== 'critical') return { health: 'warning' };
+  return health ? { health } : {};
 }
 
 function kindSpecificProperties(kind: ComponentKind, resource: Resource): Partial<Component> {
   if (kind === 'nic') return omitUndefined({ isLinkUp: linkStateOf(resource) });
   if (kind === 'firmware') return isInstalled(resource) ? omitUndefined({ version: textOf(resource, 'Version') }) : {};
-  if (kind !== 'drive' || isAbsent(resource)) return {};
-  const details = describeDrive(resource);
-  return omitUndefined({
-    lifeLeftRatio: lifeLeftOf(resource),
-    details: Object.keys(details).length === 0 ? undefined : details,
-  });
-}
-
-/** Maximum of "Percentage Used" in NVMe. It is above 100 because drives can be used beyond their rated life. */
-const MAX_USED_PERCENT = 255;
-
-/** Returns the remaining life as a ratio; undefined for hard disks and drives whose wear the BMC cannot read. */
-function lifeLeftOf(drive: Resource): number | undefined {
-  const usedPercent = numberOf(drive, 'SSDEnduranceUtilizationPercentage') ?? Number.POSITIVE_INFINITY;
-  // iLO 4 returns values above the maximum for some drives.
-  const leftFromUsed = usedPercent > MAX_USED_PERCENT ? -1 : Math.max(0, 100 - usedPercent);
-  const leftPercent = numberOf(drive, 'PredictedMediaLifeLeftPercent') ?? leftFromUsed;
-  // Cisco BMCs return 0 for hard disks. Dell BMCs return 0 for drives that Dell has not certified.
-  const dellDisk = objectOf(objectOf(objectOf(drive, 'Oem'), 'Dell'), 'DellPhysicalDisk');
-  const isInvalid = leftPercent < 0 || (leftPercent === 0 && textOf(dellDisk, 'Certified') === 'No');
-  return isInvalid || textOf(drive, 'MediaType') === 'HDD' ? undefined : leftPercent / 100;
+  return kind === 'drive' && !isAbsent(resource) ? driveProperties(resource) : {};
 }
 
 /** Dell's firmware inventory also contains previous and available versions. */
@@ -210,17 +205,4 @@ const isInstalled = (firmware: Resource): boolean => !/^(previous|available)-/i.
 function linkStateOf(port: Resource): boolean | undefined {
   const state = textOf(port, 'LinkStatus')?.toLowerCase().replace(/^link/, '');
   return state === 'up' ? true : state === 'down' || state === 'nolink' ? false : undefined;
-}
-
-function describeDrive(drive: Resource): NonNullable<Component['details']> {
-  const location = objectOf(objectOf(drive, 'PhysicalLocation'), 'PartLocation');
-  const ordinal = numberOf(location, 'LocationOrdinalValue');
-  // In older Redfish schemas, `Location` is a list.
-  const olderLocation = textOf(drive, 'Location') ?? textOf(listOf(drive, 'Location')[0] ?? {}, 'Info');
-  return omitUndefined({
-    slot: textOf(location, 'ServiceLabel') ?? (ordinal === undefined ? olderLocation : String(ordinal)),
-    model: textOf(drive, 'Model'),
-    serial: textOf(drive, 'SerialNumber'),
-    media: textOf(drive, 'MediaType'),
-  });
 }

@@ -66,11 +66,20 @@ function merge(group: readonly ListedComponent[]): Component {
 const healthsWorstFirst: readonly ComponentHealth[] = ['critical', 'warning', 'ok', 'absent'];
 
 /** Number of fields, plus 100 unless from SimpleStorage. Ignores `health`, so that a fault does not change the id. */
-const completenessOf = ({ health: _, ...component }: ListedComponent): number =>
+const completenessOf = ({ health, drive, partIds, ...component }: ListedComponent): number =>
   (component.isSimpleStorage ? 0 : 100) + Object.keys(component).length + Object.keys(component.details ?? {}).length;
 
-/** Returns the serial number, or undefined for placeholders such as `N/A`. */
-export const serialOf = (text: string | undefined): string | undefined =>
-  text === undefined || /^(n\/?a|none|unknown|not (available|specified)|to be filled.*|[0\W]*)$/i.test(text.trim())
-    ? undefined
-    : text.trim();
+/** A fault of a kind can explain those of the later kinds. */
+const storageKinds: readonly Component['kind'][] = ['drive', 'volume', 'battery', 'controller'];
+
+/** Whether a fault of `part` explains that of a controller or volume. */
+export function isPartOf(whole: Component, part: Pick<Component, 'aliases' | 'id' | 'kind'>): boolean {
+  const kinds = whole.listedFor ? storageKinds : storageKinds.slice(0, storageKinds.indexOf(whole.kind));
+  const isBelow = ({ id }: { readonly id: string }) => whole.partIds?.some((start) => `${id}.`.startsWith(`${start}.`));
+  return part !== whole && kinds.includes(part.kind) && [part, ...(part.aliases ?? [])].some(isBelow);
+}
+
+export const withoutExplainedRollups = (components: readonly Component[]): Component[] =>
+  components.filter(
+    (whole) => whole.listedFor !== 'rollup' || !components.some((part) => isUnhealthy(part) && isPartOf(whole, part)),
+  );

@@ -1,3 +1,4 @@
+import { serialOf } from '../../../protocols/drive.ts';
 import {
   idOf,
   isAbsent,
@@ -22,7 +23,6 @@ import {
   type ServerPower,
   withUniqueIds,
 } from './hardware.ts';
-import { serialOf } from './redfish-duplicates.ts';
 
 /** Power of the whole server. Minimum, maximum, limit and energy are omitted unless exactly one chassis has them. */
 export function toServerPower({ chassis }: RedfishTree): ServerPower {

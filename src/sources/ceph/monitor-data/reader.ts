@@ -35,14 +35,14 @@ const MONITOR_TIMEOUT_SHARE = 0.6;
 const MANAGER_TIMEOUT_SHARE = 0.4;
 
 /** Returns undefined if `monitor_keyring` is not set. */
-export function openMonitorReader(
+export function openMonitorClient(
   { monitor_keyring: keyring, monitor_user: user, monitor_modes: modes, timeout }: CephSettings,
   monitors: readonly Monitor[],
   { monotonic: now }: Clock,
-): MonitorReader | undefined {
+): MonitorClient | undefined {
   if (keyring === undefined) return undefined;
   const addresses = monitors.flatMap((monitor) => v2AddressesOf(monitor.addresses));
-  const client = new MonitorClient({
+  return new MonitorClient({
     endpoints: [...new Map(addresses.map((address) => [formatAddress(address), address])).values()],
     credentials: () => ({ entity: user, key: readKeyring(readKeyringFile(keyring), user) }),
     modes,
@@ -53,7 +53,6 @@ export function openMonitorReader(
     silenceMs: IDLE_TIMEOUT_MS,
     now,
   });
-  return new MonitorReader(client, timeout, now);
 }
 
 function readKeyringFile(path: string): string {

@@ -7,6 +7,7 @@ import { isConnectionError, type LxdMember } from '../../../protocols/lxd/member
 import { withTimeout } from '../../../protocols/with-timeout.ts';
 import { type HostFacts, knownFacts } from '../facts.ts';
 import { itemTimeoutMs, type MemberCollector } from './collector.ts';
+import { readDrives } from './drives.ts';
 
 const labels = ['member'] as const;
 
@@ -26,10 +27,11 @@ const windows = ['1m', '5m', '15m'] as const;
 
 export const hosts: MemberCollector = {
   name: 'hosts',
-  help: 'CPU count, memory and load of the host of each member.',
+  help: 'CPU count, memory, load and drives of the host of each member.',
   scope: 'member',
   metrics: [cpuCount, memoryTotal, memoryUsed, loadAverage, uptime],
-  async collect({ client, clock, config, emit, reportItemError, signal }) {
+  async collect(input) {
+    const { client, clock, config, emit, reportItemError, signal } = input;
     await client.checkReachable(signal);
     const deadline = withTimeout(signal, itemTimeoutMs(config));
     // The used memory comes from `/1.0/resources`, because the member state counts the page cache as used (sysinfo(2)
@@ -61,6 +63,7 @@ export const hosts: MemberCollector = {
       ...(isComplete(host)
         ? { host: { ...host, ...knownFacts({ memoryUsedBytes }), ...loadPerCpu(loads[0], host.cpus) } }
         : {}),
+      ...readDrives(input, resources),
       ...knownFacts({ boardUuid: boardUuidOf(resources) }),
       ...(state?.uptime === undefined ? {} : { boot: { member, at: clock.now() / 1000 - state.uptime } }),
     };

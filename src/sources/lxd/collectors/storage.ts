@@ -99,15 +99,26 @@ export const localStorage: MemberCollector = {
     const onMember = await Promise.all(
       pools.filter((pool) => isLocal(pool) || hasWarning).map((pool) => withStatusOn(client, pool, deadline)),
     );
-    return emitPools(input, {
+    const usage = await emitPools(input, {
       cluster: client.cluster,
       pools: onMember.filter((pool) => isLocal(pool) || pool.status === 'Unavailable'),
       member: client.name,
       readResources: (path, itemSignal) => client.memo.read(path, maxAge.list, () => client.get(path, itemSignal)),
       listVolumes: (pool, itemSignal) => listMemberVolumes(client, pool, itemSignal),
     });
+    const poolSources = onMember.flatMap(listSources);
+    return { ...usage, ...(poolSources.length > 0 && { poolSources }) };
   },
 };
+
+/** ZFS and LVM replace `source` by a name. The first one only counts if it cannot mean another device by now. */
+function listSources({ config, name: pool }: StoragePool): LxdFacts['poolSources'] {
+  const initial = config?.['volatile.initial_source'];
+  const files = (initial?.startsWith('/dev/disk/') ? initial : config?.['source'])?.split(',') ?? [];
+  return files
+    .filter((file) => file.startsWith('/dev/'))
+    .map((file) => ({ pool, file: file.replace(/-part\d+$|(?<=\dn\d+)p\d+$|(?<=^\/dev\/[sv]d[a-z]+)\d+$/, '') }));
+}
 
 type Input = Pick<CollectInput<unknown, LxdConfig>, 'config' | 'emit' | 'reportItemError' | 'signal'>;
 

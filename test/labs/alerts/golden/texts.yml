@@ -7,6 +7,9 @@ AlertmanagerNotificationsFailing:
   - description=Alertmanager's notifications through email keep failing, so you may have missed alerts. Read the log of Alertmanager, then test the receiver with rackwatch rehearse MemberOffline.
 BgpSessionFlapping:
   - value=10
+BmcDriveUnhealthy:
+  - summary=Drive K1 in Bay 3 of abydos (mon.a,osd.3) is not healthy
+  - summary=Drive Disk 5 of abydos is not healthy
 BmcEventLogNearlyFull:
   - value=512
 BmcFirmwareDiffers:
@@ -31,7 +34,7 @@ CephHealthWarning:
 CephObjectsUnfound:
   - value=7
 CephOsdDown:
-  - summary=OSD 3 (hdd) on abydos is down
+  - summary=OSD 3 (hdd) on abydos is down, drive K1 in bay 1I:1:3
   - description=OSD 3 on abydos has been down for five minutes. After ten minutes, Ceph copies its data to other OSDs. journalctl -u ceph-osd@3 and dmesg on abydos show whether the disk or only the process has failed.
   - summary=OSD 5 is down
   - description=OSD 5 has been down for five minutes. After ten minutes, Ceph copies its data to other OSDs. journalctl -u ceph-osd@5 and dmesg on its host show whether the disk or only the process has failed.
@@ -84,6 +87,10 @@ DnsOriginDown:
 DnsServiceDown:
   - summary=No DNS server answers (resolver)
   - description=No server with the role resolver responds to any query. Everything that needs names fails. Run dig @ADDRESS with the unicast address of each server, then check whether the anycast route is announced.
+DriveFailing:
+  - summary=Drive THING is failing
+DriveWornOut:
+  - summary=Drive THING is wearing out
 ExpectedMissing:
   - "summary=ovn ovn: the chassis c1 is missing"
   - description=The chassis c1 existed before, or is expected by the configuration, but ovn (ovn) has not reported it for 15 minutes. If this is intended, run rackwatch accept --config FILE --name 'c1'. Otherwise check ovn.

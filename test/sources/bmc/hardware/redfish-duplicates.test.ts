@@ -1,9 +1,6 @@
 import { expect, test } from 'vitest';
-import {
-  type ListedComponent,
-  mergeDuplicates,
-  serialOf,
-} from '../../../../src/sources/bmc/hardware/redfish-duplicates.ts';
+import { serialOf } from '../../../../src/protocols/drive.ts';
+import { type ListedComponent, mergeDuplicates } from '../../../../src/sources/bmc/hardware/redfish-duplicates.ts';
 
 let resources = 0;
 const drive = (id: string, properties: Partial<ListedComponent> = {}): ListedComponent => ({

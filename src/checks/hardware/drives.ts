@@ -1,0 +1,202 @@
+import type { Drive } from '../../model/drives/drives.ts';
+import {
+  describeDrive,
+  driveOfComponent,
+  drivesOfDaemon,
+  listDrives,
+  thingsOfDrive,
+} from '../../model/drives/drives.ts';
+import { symptomsOf } from '../../model/drives/health.ts';
+import { listMissingDrives } from '../../model/inventories/drive-things.ts';
+import { isUnhealthy } from '../../sources/bmc/facts.ts';
+import type { CheckInput, Find } from '../check.ts';
+import type { FaultDefinition } from '../definition.ts';
+import { defineFault } from '../definition.ts';
+import type { Fault } from '../finding.ts';
+import { severityItems } from '../finding.ts';
+import { inPercent, ratioLimit } from '../limit.ts';
+import { fromFindings, held } from '../recordings.ts';
+import { previousFaults } from '../storage/freshness.ts';
+import { promql, template } from '../template.ts';
+import { driveInFull, eachDrive } from './drive-texts.ts';
+import type { Server } from './servers.ts';
+import { componentLabels, componentThing, forEachServer, needsBmc } from './servers.ts';
+
+/** A drive that is gone explains its other faults. */
+const goneAs = (drive: Drive | undefined, { facts, missing }: CheckInput): readonly string[] =>
+  listMissingDrives(missing, facts).flatMap(({ listed, thing }) => (drive && listed === drive ? thing.id : []));
+
+/** The things whose faults explain why a daemon of Ceph is down. */
+export const driveCausesOf = (daemon: string, { facts, missing }: CheckInput): readonly string[] => [
+  ...listMissingDrives(missing, facts).flatMap(({ daemons, thing }) => (daemons.includes(daemon) ? thing.id : [])),
+  ...drivesOfDaemon(facts, daemon)
+    .flatMap(thingsOfDrive)
+    .map(({ id }) => id),
+];
+
+const minLifeLeft = ratioLimit(0.1, 'Minimum remaining write endurance of a drive, as a ratio.');
+
+function judgeComponent(
+  { health = 'ok', lifeLeftRatio = 1 }: NonNullable<Drive['component']>,
+  { limits }: CheckInput,
+): DriveFault | undefined {
+  if (health === 'critical' || health === 'warning')
+    return {
+      text: health === 'critical' ? 'has failed' : 'has a warning',
+      items: severityItems(health === 'critical'),
+    };
+  const isWorn = health === 'ok' && lifeLeftRatio < limits.of(minLifeLeft);
+  return isWorn ? { text: `has ${Math.round(100 * lifeLeftRatio)} % of its rated writes left` } : undefined;
+}
+
+const findDrivesOfBmc = ({ bmc: { components = [] }, owner }: Server, input: CheckInput): readonly Fault[] =>
+  components.flatMap((component) => {
+    const fault = component.kind === 'drive' && judgeComponent(component, input);
+    if (!fault) return [];
+    const [drive, name] = [driveOfComponent(input.facts, owner, component.id), `${component.name} of ${owner}`];
+    return {
+      ...fault,
+      state: 'degraded',
+      thing: componentThing(owner, component),
+      labels: componentLabels(component),
+      isEarlyWarning: component.health !== 'critical',
+      name,
+      text: `${drive ? describeDrive(drive) : `drive ${name}`} ${fault.text}`,
+      possibleCauses: [...goneAs(drive, input), ...(drive && !isUnhealthy(component) ? [drive.thing.id] : [])],
+    };
+  });
+
+const bmcDriveUnhealthy = defineFault({
+  name: 'BmcDriveUnhealthy',
+  limit: minLifeLeft,
+  check: {
+    part: 'hardware',
+    needs: needsBmc('components'),
+    find: forEachServer(findDrivesOfBmc),
+  },
+  alert: {
+    file: 'bmc',
+    component: 'hardware',
+    severity: 'warning',
+    comment: ['Aggregated over the two states that are not healthy.'],
+    expr: promql`
+      max without (state) (${held('bmc_drive_health')}{state=~"warning|critical"}) == 1
+      or ${held('bmc_drive_life_left_ratio')} < ${minLifeLeft}
+    `,
+    for: ['5m', 'two readings of a slow BMC'],
+    thingLabels: ['member', 'id'],
+    summary: template`Drive ${eachDrive('member=%q, id=%q', '$labels.member $labels.id')}${driveInFull('$labels.drive')}{{ else }}{{ $labels.drive }} of {{ $labels.member }}{{ end }} is not healthy`,
+    description: template`
+      The BMC of {{ $labels.member }} reports drive {{ $labels.drive }} as worn or failing. Find its OSD with ceph
+      device ls-by-host {{ $labels.member }}, and remove it from the cluster before it fails.
+    `,
+    dashboard: ['rackwatch-hardware', 'Drives'],
+  },
+});
+
+/** `text` is the part of the message after the name of the drive. */
+type DriveFault = Pick<Fault, 'text' | 'items'>;
+
+const forEachDrive =
+  (find: (drive: Drive, input: CheckInput) => DriveFault | undefined): Find =>
+  (input) => {
+    const found = listDrives(input.facts).flatMap((drive) => {
+      const fault = find(drive, input);
+      return fault ? [toFault(drive, fault, input)] : [];
+    });
+    const earlier = previousFaults(input.check, input).filter(
+      ({ thing }) => !found.some((one) => one.thing.id === thing.id),
+    );
+    return [...found, ...earlier.filter((fault) => isUnread(fault, input))];
+  };
+
+/** A drive does not recover because rackwatch has restarted, or because a source is silent. */
+function isUnread({ member, thing }: Fault, { facts, targets }: CheckInput): boolean {
+  const drive = listDrives(facts).find((one) => one.thing.id === thing.id);
+  if (drive?.reports.some(({ unread }) => unread?.isPending)) return true;
+  return (
+    !drive?.smart &&
+    targets.some(
+      ({ source, target, up }) => !up && (drive ? target === member : source === 'ceph' || target === member),
+    )
+  );
+}
+
+function toFault(drive: Drive, fault: DriveFault, input: CheckInput): Fault {
+  const { component, id, member, smart, thing } = drive;
+  const ofBmc = component && isUnhealthy(component) ? [componentThing(member, component).id] : [];
+  return {
+    ...fault,
+    state: 'degraded',
+    isEarlyWarning: true,
+    thing,
+    // It is a label of the alert, so it has nothing that a further source can change.
+    name: member ? `${id} of ${member}` : id,
+    text: `${describeDrive(drive)} ${fault.text}`,
+    possibleCauses: [...goneAs(drive, input), ...ofBmc],
+    ...(member && { member }),
+    ...(smart?.atMs && { details: [`SMART data of ${new Date(smart.atMs).toISOString().slice(0, 10)}`] }),
+  };
+}
+
+const driveOfAlert = template`Drive ${eachDrive('thing=%q', '$labels.thing')}${driveInFull()}{{ else }}{{ $labels.name }}{{ end }}`;
+
+const driveAlert = {
+  file: 'insights',
+  component: 'hardware',
+  severity: 'warning',
+  sources: ['ceph', 'bmc', 'incus'],
+  expr: fromFindings,
+  dashboard: ['rackwatch-hardware', 'Faults'],
+} as const;
+
+const driveFailing = defineFault({
+  name: 'DriveFailing',
+  explains: 'DriveWornOut',
+  mutes: [{ faults: ['DriveWornOut'], equal: ['thing'] }],
+  check: {
+    part: 'hardware',
+    find: forEachDrive((drive, { nowMs }) => {
+      const symptoms = symptomsOf(drive, nowMs);
+      return symptoms.size === 0
+        ? undefined
+        : { text: `is failing: ${[...symptoms.values()].join(', ')}`, items: [...symptoms.keys()] };
+    }),
+  },
+  alert: {
+    ...driveAlert,
+    for: ['5m', 'the other sources add the bay and the OSD meanwhile'],
+    keepFiringFor: ['7m', 'longer than DriveWornOut, which it mutes'],
+    summary: template`${driveOfAlert} is failing`,
+    description: template`
+      The SMART data of {{ $labels.name }} shows unreadable sectors, new errors or a failed self-assessment, or Ceph predicts
+      its failure. The page Disks has the details. Move its data away, and replace it.
+    `,
+  },
+});
+
+const maxWear = ratioLimit(0.9, 'Maximum used share of the rated writes of a drive, according to SMART or Ceph.');
+
+const driveWornOut = defineFault({
+  name: 'DriveWornOut',
+  limit: maxWear,
+  check: {
+    part: 'hardware',
+    find: forEachDrive(({ wearRatio = 0 }, { limits }) =>
+      wearRatio > limits.of(maxWear)
+        ? { text: `is worn: it has used ${Math.round(100 * wearRatio)} % of its rated writes` }
+        : undefined,
+    ),
+  },
+  alert: {
+    ...driveAlert,
+    for: ['15m', 'DriveFailing fires first'],
+    summary: template`${driveOfAlert} is wearing out`,
+    description: template`
+      {{ $labels.name }} has used more than ${inPercent(maxWear)} of its rated writes, and may become read-only. Order a
+      replacement, and check the other drives of the same age on the page Disks.
+    `,
+  },
+});
+
+export const driveFaults: readonly FaultDefinition[] = [driveFailing, driveWornOut, bmcDriveUnhealthy];

@@ -1,0 +1,98 @@
+import type { FactsView } from '../../engine/insight.ts';
+import { groupBy } from '../../engine/list-at.ts';
+import { lxdFacts } from '../../sources/lxd/facts.ts';
+import type { Drive, DriveLabel } from '../drives/drives.ts';
+import { drivesByMember, drivesOfDaemon } from '../drives/drives.ts';
+import { isSameDrive, normalSerial } from '../drives/join.ts';
+import type { Thing } from '../things.ts';
+import { missingThing } from '../things-of-facts.ts';
+import type { KnownThing, ListedThing, Lister } from './things.ts';
+
+/**
+ * What nobody reports after a drive is gone. It is stored as the name of a parent, because earlier releases reject a state
+ * file with other fields.
+ */
+export function rememberDrive(drive: Drive | undefined, path?: string): Pick<ListedThing, 'of'> {
+  const { bay, component, daemons, serial } = drive ?? {};
+  const fields = Object.entries({ serial, bay, path, part: component?.id, daemons: daemons?.join() });
+  const name = String(new URLSearchParams(fields.filter((field): field is [string, string] => Boolean(field[1]))));
+  return name === '' ? {} : { of: { kind: 'drive_details', name } };
+}
+
+const recall = (thing: KnownThing, field: 'serial' | 'bay' | 'path' | 'part' | 'daemons'): string | undefined =>
+  new URLSearchParams(thing.of?.name).get(field) ?? undefined;
+
+/** The drives of a host, except for removable ones and those that have only the name of a device. */
+export const hostDriveThings: Lister = (facts) =>
+  facts.of(lxdFacts).flatMap(({ facts: { drives }, source = lxdFacts.source, target: member, up }) => {
+    if (!up || !drives) return [];
+    const things = (drivesByMember(facts).get(member) ?? []).flatMap((drive): ListedThing[] => {
+      const { isRemovable, path, serial, wwn } = drive.reports.find((report) => report.source === source) ?? {};
+      const name = serial ?? wwn ?? path;
+      if (name === undefined || isRemovable) return [];
+      const replaces = (old: KnownThing) =>
+        !path ||
+        name === path ||
+        path === (recall(old, 'path') ?? path) ||
+        (drive.bay !== undefined && drive.bay === recall(old, 'bay'));
+      return [{ name, member, replaces, ...rememberDrive(drive, path) }];
+    });
+    return { source, target: member, inventories: [{ kind: 'drive', things }] };
+  });
+
+const findListed = (facts: FactsView, member: string, serial: string | undefined): Drive | undefined =>
+  drivesByMember(facts)
+    .get(member)
+    ?.find(({ reports }) => reports.some((report) => isSameDrive(report, { id: '', serial })));
+
+/** Whether the daemons of a missing drive have moved to other drives, which can be in other bays. */
+export function isDriveReplaced(thing: KnownThing, facts: FactsView): boolean {
+  const [daemons, serial] = [recall(thing, 'daemons')?.split(','), recall(thing, 'serial')];
+  if (!daemons || !serial || findListed(facts, thing.member ?? '', serial)) return false;
+  const isPresent = ({ reports }: Drive) => reports.some(({ source }) => source === thing.source);
+  return daemons
+    .map((daemon) => drivesOfDaemon(facts, daemon))
+    .every((drives) => drives.length > 0 && drives.every(isPresent));
+}
+
+export interface MissingDrive extends DriveLabel {
+  /** One for each source that misses it. */
+  readonly known: readonly KnownThing[];
+  /** The first of them, which explains the other faults of the drive. */
+  readonly thing: Thing;
+  /** Its id in the BMC. */
+  readonly partId: string | undefined;
+  /** Set while another source still lists it. */
+  readonly listed: Drive | undefined;
+}
+
+export function listMissingDrives(missing: readonly KnownThing[], facts?: FactsView): readonly MissingDrive[] {
+  const keyOf = (thing: KnownThing) =>
+    `${thing.member || thing.target} ${normalSerial(recall(thing, 'serial') ?? thing.name)}`;
+  return [
+    ...groupBy(
+      missing.filter(({ kind }) => kind === 'drive'),
+      keyOf,
+    ).values(),
+  ].map((known) => {
+    const [first] = known as [KnownThing];
+    const [serial, bay, partId, daemons] = (['serial', 'bay', 'part', 'daemons'] as const).map(
+      (field) => known.flatMap((thing) => recall(thing, field) ?? [])[0],
+    );
+    const member = first.member || first.target;
+    const listed = facts && findListed(facts, member, serial);
+    // The name in a BMC shows the place if there is no bay.
+    const name = serial && !bay && first.source === 'bmc' ? `${serial}, ${first.name}` : (serial ?? first.name);
+    return {
+      known,
+      thing: missingThing(first),
+      partId,
+      listed,
+      member,
+      name,
+      serial,
+      bay,
+      daemons: daemons?.split(',') ?? listed?.daemons ?? [],
+    };
+  });
+}

@@ -1,0 +1,109 @@
+/** Sources omit what they do not know. */
+type Optional<T> = { readonly [K in keyof T]?: T[K] | undefined };
+
+/** What one source knows about a physical drive. */
+export type DriveReport = {
+  /** The source's own name of the drive, unique on its server. */
+  readonly id: string;
+} & Optional<{
+  /** Never a placeholder. */
+  serial: string;
+  /** See `wwnOf`. */
+  wwn: string;
+  model: string;
+  /** `HDD` or `SSD`. */
+  media: string;
+  sizeBytes: number;
+  bay: string;
+  /** Such as `sda`. It changes at reboots. */
+  device: string;
+  /** The port, as in /dev/disk/by-path. */
+  path: string;
+  isRemovable: boolean;
+  /** Daemons of Ceph, such as `osd.5`. */
+  daemons: readonly string[];
+  /** A local storage pool. */
+  pool: string;
+  /** Used share of the rated writes. It can exceed 1. */
+  wearRatio: number;
+  /** The latest time at which Ceph expects the failure. */
+  failsByMs: number;
+  smart: Smart;
+  unread: Unread;
+}>;
+
+/** Why the current health of a drive is unknown. */
+export interface Unread {
+  readonly reason: string;
+  readonly remedy: string;
+  /** No answer has arrived, so that earlier faults may still exist. */
+  readonly isPending?: boolean;
+}
+
+export const errorKinds = ['reallocated', 'pending', 'uncorrectable', 'reported', 'media'] as const;
+export type ErrorCounts = Optional<Record<(typeof errorKinds)[number], number>>;
+
+export type Smart = Optional<{
+  /** Time of a stored sample. */
+  atMs: number;
+  /** The self-assessment. */
+  hasPassed: boolean;
+  hasCriticalWarning: boolean;
+  isSpareLow: boolean;
+  wearRatio: number;
+  celsius: number;
+  powerOnHours: number;
+  errors: ErrorCounts;
+  /** The increase of `errors`, and their sum in each sample, within `GROWTH_DAYS`. */
+  growth: ErrorCounts;
+  trend: readonly number[];
+}>;
+
+export const DAY_MS = 86_400_000;
+export const GROWTH_DAYS = 30;
+
+export function sumErrors({ errors = {} }: Smart = {}): number | undefined {
+  const counts = Object.values(errors).filter((count) => count !== undefined);
+  return counts.length === 0 ? undefined : counts.reduce((sum, count) => sum + count);
+}
+
+/** The samples by which growth is judged, and at least two. @param samples the oldest first */
+export const recentSamples = (samples: readonly Smart[]): readonly Smart[] =>
+  samples.filter(
+    ({ atMs = 0 }, i) => i >= samples.length - 2 || (samples.at(-1)?.atMs ?? 0) - atMs <= GROWTH_DAYS * DAY_MS,
+  );
+
+/** The last sample, with the growth of its errors. */
+export function withGrowth(samples: readonly Smart[]): Smart | undefined {
+  const recent = recentSamples(samples);
+  const growth = errorKinds.map((kind) => {
+    const counts = recent.flatMap(({ errors }) => errors?.[kind] ?? []);
+    return [kind, Math.max(0, (counts.at(-1) ?? 0) - (counts[0] ?? 0))];
+  });
+  const trend = recent.flatMap((sample) => sumErrors(sample) ?? []);
+  return recent[0] && { ...recent.at(-1), growth: Object.fromEntries(growth), trend };
+}
+
+export const percentToRatio = (percent: number | undefined): number | undefined => percent && percent / 100;
+
+const placeholder =
+  /^(n\/?a|none|null|unknown|unavailable|unspecified|default( string)?|not ?(available|specified|applicable|provided|present)|(no |system )?serial ?(number)?|to be filled.*|0?12345678(90?)?(abc(def?)?)?|f{4,}|x{4,}|(0x)?[0\W]*)$/i;
+
+/** Returns the serial number, or undefined for placeholders such as `N/A`. udev replaces spaces by underscores. */
+export const serialOf = (text: string | undefined): string | undefined =>
+  text === undefined || placeholder.test(text.replaceAll('_', ' ').trim()) ? undefined : text.trim();
+
+/** The hexadecimal digits of a world wide name, which each source spells differently. */
+export const wwnOf = (text = ''): string | undefined =>
+  /^(?:wwn-|nvme-)?(?:0x|naa\.|eui\.)?(?!.0+$)([\da-f]{16,32})$/.exec(
+    text.trim().toLowerCase().replaceAll(':', ''),
+  )?.[1];
+
+/** False for network block devices, devices of the kernel, optical drives and the virtual media of a BMC. */
+export const isDrive = ({ device = '', model = '', path = '' }: Omit<DriveReport, 'id'>): boolean =>
+  !/^(rbd|nbd|drbd|zd|loop|z?ram|dm-|md|bcache|sr|fd|mmcblk\d+boot)\d/.test(device) &&
+  !/(^|-)(iscsi|fc|nvmf)-/.test(path) &&
+  !/virtual[ _]?(cd|dvd|floppy|hdisk|media|flash)|^(linux|lio-org.*)$|file-(stor|cd)[ _]gadget/i.test(model);
+
+/** LXD reports 1 for a device that only the kernel calls rotational, such as a virtual disk. */
+export const mediaOf = (rpm = 1): string | undefined => (rpm === 0 ? 'SSD' : rpm > 1 ? 'HDD' : undefined);

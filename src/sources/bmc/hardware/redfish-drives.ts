@@ -1,0 +1,78 @@
+import type { Smart } from '../../../protocols/drive.ts';
+import { percentToRatio, wwnOf } from '../../../protocols/drive.ts';
+import { isExpanded } from '../../../protocols/redfish/reader.ts';
+import { linkOf, listOf, numberOf, objectOf, type Resource, textOf } from '../../../protocols/redfish/resource.ts';
+import type { Component } from './hardware.ts';
+import { omitUndefined } from './hardware.ts';
+
+export function driveProperties(resource: Resource): Partial<Component> {
+  const details = describeDrive(resource);
+  const drive = omitUndefined({
+    sizeBytes: (numberOf(resource, 'CapacityBytes') ?? 2 ** 20 * (numberOf(resource, 'CapacityMiB') ?? 0)) || undefined,
+    wwn: listOf(resource, 'Identifiers').flatMap((identifier) => wwnOf(textOf(identifier, 'DurableName')) ?? [])[0],
+    smart: smartOf(resource),
+  });
+  return omitUndefined({
+    lifeLeftRatio: lifeLeftOf(resource),
+    details: unlessEmpty(details),
+    drive: unlessEmpty(drive),
+  });
+}
+
+const unlessEmpty = <T extends object>(value: T): T | undefined =>
+  Object.keys(value).length === 0 ? undefined : value;
+
+/** The path of the metrics of an NVMe drive, unless the drive includes them. */
+export const metricsLinkOf = (drive: Resource): string | undefined =>
+  /^(SAS|SATA)$/.test(textOf(drive, 'Protocol') ?? '') || isExpanded(objectOf(drive, 'Metrics'))
+    ? undefined
+    : linkOf(drive, 'Metrics');
+
+/** From `NVMeSMART` of DriveMetrics (DSP2046), or from the fields of HPE's Smart Array. */
+function smartOf(drive: Resource): Smart | undefined {
+  const log = unlessEmpty(objectOf(objectOf(drive, 'Metrics'), 'NVMeSMART'));
+  if (!log)
+    return unlessEmpty(
+      omitUndefined({
+        celsius: numberOf(drive, 'CurrentTemperatureCelsius') || undefined,
+        powerOnHours: numberOf(drive, 'PowerOnHours'),
+      }),
+    );
+  return {
+    hasCriticalWarning: Object.values(objectOf(log, 'CriticalWarnings')).includes(true),
+    isSpareLow:
+      (numberOf(log, 'AvailableSparePercent') ?? 100) < (numberOf(log, 'AvailableSpareThresholdPercent') ?? 0),
+    wearRatio: percentToRatio(numberOf(log, 'PercentageUsed')),
+    celsius: numberOf(log, 'CompositeTemperatureCelsius'),
+    powerOnHours: numberOf(log, 'PowerOnHours'),
+    errors: { media: numberOf(log, 'MediaAndDataIntegrityErrors') },
+  };
+}
+
+/** Maximum of "Percentage Used" in NVMe. It is above 100 because drives can be used beyond their rated life. */
+const MAX_USED_PERCENT = 255;
+
+/** Returns the remaining life as a ratio; undefined for hard disks and drives whose wear the BMC cannot read. */
+function lifeLeftOf(drive: Resource): number | undefined {
+  const usedPercent = numberOf(drive, 'SSDEnduranceUtilizationPercentage') ?? Number.POSITIVE_INFINITY;
+  // iLO 4 returns values above the maximum for some drives.
+  const leftFromUsed = usedPercent > MAX_USED_PERCENT ? -1 : Math.max(0, 100 - usedPercent);
+  const leftPercent = numberOf(drive, 'PredictedMediaLifeLeftPercent') ?? leftFromUsed;
+  // Cisco BMCs return 0 for hard disks. Dell BMCs return 0 for drives that Dell has not certified.
+  const dellDisk = objectOf(objectOf(objectOf(drive, 'Oem'), 'Dell'), 'DellPhysicalDisk');
+  const isInvalid = leftPercent < 0 || (leftPercent === 0 && textOf(dellDisk, 'Certified') === 'No');
+  return isInvalid || textOf(drive, 'MediaType') === 'HDD' ? undefined : leftPercent / 100;
+}
+
+function describeDrive(drive: Resource): NonNullable<Component['details']> {
+  const location = objectOf(objectOf(drive, 'PhysicalLocation'), 'PartLocation');
+  const ordinal = numberOf(location, 'LocationOrdinalValue');
+  // In older Redfish schemas, `Location` is a list.
+  const olderLocation = textOf(drive, 'Location') ?? textOf(listOf(drive, 'Location')[0] ?? {}, 'Info');
+  return omitUndefined({
+    slot: textOf(location, 'ServiceLabel') ?? (ordinal === undefined ? olderLocation : String(ordinal)),
+    model: textOf(drive, 'Model'),
+    serial: textOf(drive, 'SerialNumber'),
+    media: textOf(drive, 'MediaType'),
+  });
+}

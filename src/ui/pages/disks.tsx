@@ -1,0 +1,169 @@
+import type { ComponentChildren } from 'preact';
+import type { DatedFinding } from '../../checks/finding.ts';
+import { capitalized, enumerate, plural } from '../../checks/finding.ts';
+import { groupBy } from '../../engine/list-at.ts';
+import { nameWithBay } from '../../model/drives/drives.ts';
+import { drivesNotVerified } from '../../model/drives/health.ts';
+import { copiesWithout } from '../../model/services/pools.ts';
+import { GROWTH_DAYS } from '../../sources/lxd/facts.ts';
+import { worstLook } from '../../verdict/states/looks.ts';
+import { Card, Empty, Link, Mark, markedLine, Since, State } from '../components/basics.tsx';
+import { Accept, RunbookLink } from '../components/findings.tsx';
+import { Filter, Heading } from '../components/heading.tsx';
+import { sparkline } from '../components/sparkline.tsx';
+import { containsAll, searchWords } from '../components/table.tsx';
+import type { Page, View } from '../context.ts';
+import { useVisit } from '../context.ts';
+import { formatCount, formatDuration, formatValue } from '../format.ts';
+import type { DriveRow } from '../tables/drives.tsx';
+import { DriveTable, driveRows, driveUrl, showModel, textOfDrive, usersOf } from '../tables/drives.tsx';
+
+export function StorageTabs() {
+  const { path } = useVisit();
+  return (
+    <div class="choice">
+      <Link to="storage" aria-current={path === 'storage' ? 'true' : undefined}>
+        Pools
+      </Link>
+      <Link to="disks" aria-current={path === 'disks' ? 'true' : undefined}>
+        Disks
+      </Link>
+    </div>
+  );
+}
+
+type Fact = readonly [title: string, value: ComponentChildren];
+
+function mayStop({ result }: Page, { daemons }: DriveRow): Fact {
+  const { osds, pools } = result.input.services;
+  const running = daemons.filter((daemon) => osds.some(({ osd, works }) => works && daemon === `osd.${osd.id}`));
+  const copies = copiesWithout(pools, running);
+  const answer = copies ? (
+    <State look="ok">
+      yes, all data keeps {copies} {copies === 1 ? 'copy' : 'copies'}
+    </State>
+  ) : (
+    <State look="unknown">ask ceph osd ok-to-stop</State>
+  );
+  return [`Stop ${running.join(', ')} now?`, running.length > 0 && answer];
+}
+
+function replacementCard(page: Page, row: DriveRow) {
+  const { device, findings, serial, sizeBytes, smart: { trend = [] } = {}, status } = row;
+  const finding = findings.find(({ cause }) => !cause) ?? (findings[0] as DatedFinding);
+  const errors = trend.at(-1);
+  const facts: readonly Fact[] = [
+    ['Serial on the label', serial],
+    ['Model', showModel(row)],
+    ['Size', sizeBytes && formatValue('bytes', sizeBytes)],
+    ['Device', device && status.word !== 'gone' && `/dev/${device}`],
+    [
+      `Errors, ${GROWTH_DAYS} days`,
+      errors && [
+        trend.length > 1 && sparkline([{ values: Float32Array.from(trend), breaks: [] }]),
+        formatCount(errors),
+      ],
+    ],
+    mayStop(page, row),
+  ];
+  return (
+    <article class={`card incident ${status.look}`}>
+      <div class="summary">
+        <div class="text">
+          <h2>
+            Replace the disk {nameWithBay(row)}
+            {row.member && ` of ${row.member}`}
+          </h2>
+          <p>
+            <State look={status.look} /> <Since atMs={finding.sinceMs} /> · {finding.text}
+          </p>
+        </div>
+        <div class="actions">
+          <RunbookLink check={status.word === 'gone' ? 'DriveFailing' : finding.check} />
+          <Accept finding={finding} />
+        </div>
+      </div>
+      <dl class="more across">
+        {facts
+          .filter(([, value]) => value)
+          .map(([title, value]) => (
+            <div>
+              <dt>{title}</dt>
+              <dd>{value}</dd>
+            </div>
+          ))}
+      </dl>
+    </article>
+  );
+}
+
+/** No source knows how the bays are arranged, so they are in the order of their names. */
+const bayCard = ([member, rows]: readonly [string, readonly DriveRow[]]) => (
+  <Card title={member} aside={`${plural(rows.length, 'bay')} in use`}>
+    <div class="bays">
+      {rows.map((row) => (
+        <Link to={driveUrl(row)} class={row.findings.length > 0 ? row.status.look : undefined}>
+          <span class="soft">{row.bay}</span> {usersOf(row)[0] ?? row.name}
+          {row.status.look !== 'ok' && <Mark look={row.status.look} />}
+        </Link>
+      ))}
+    </div>
+  </Card>
+);
+
+const MAX_CARDS = 6;
+
+function summarize(rows: readonly DriveRow[], nowMs: number) {
+  const count = (word: string) => rows.filter(({ status }) => status.word === word).length;
+  const faults = ['gone', 'failing', 'worn']
+    .filter(count)
+    .map((word) => `${plural(count(word), 'disk')} ${count(word) === 1 ? 'is' : 'are'} ${word}`);
+  const oldestMs = Math.min(...rows.flatMap(({ smart }) => smart?.atMs ?? []));
+  return {
+    look: rows.length === 0 ? 'unknown' : worstLook(rows.map(({ status }) => status.look)),
+    title: enumerate(faults) || 'Disks',
+    facts: [
+      `${plural(rows.length, 'disk')} in ${plural(new Set(rows.map(({ member }) => member)).size, 'server')}`,
+      count('works') > 0 && `${count('works')} without a fault`,
+      count('not verified') > 0 && `${count('not verified')} not verified`,
+      Number.isFinite(oldestMs) && `SMART data up to ${formatDuration(nowMs - oldestMs)} old`,
+    ],
+  };
+}
+
+export const disks: View = (page) => {
+  const rows = driveRows(page);
+  const matching = rows.filter((row) => containsAll(textOfDrive(row), searchWords(page)));
+  const bays = [
+    ...groupBy(
+      rows.filter(({ bay }) => bay),
+      ({ member }) => member,
+    ),
+  ].filter(([name]) => matching.some(({ member }) => member === name));
+  const unverified = drivesNotVerified(page.facts);
+  const body = (
+    <>
+      <Heading {...summarize(rows, page.nowMs)}>
+        <Filter hint="Serial, model or OSD" />
+        <StorageTabs />
+      </Heading>
+      {matching
+        .filter(({ findings }) => findings.length > 0)
+        .slice(0, MAX_CARDS)
+        .map((row) => replacementCard(page, row))}
+      {bays.length > 0 && bays.length <= MAX_CARDS && <div class="chassis-list">{bays.map(bayCard)}</div>}
+      {rows.length === 0 && <Empty>No source reports a disk.</Empty>}
+      <DriveTable rows={rows} />
+      {unverified.length > 0 && (
+        <Card title="Not verified">
+          <ul class="rows">
+            {unverified.map(({ reason, remedy, subject }) =>
+              markedLine('unknown', `${capitalized(subject)}: ${reason}`, capitalized(remedy).replaceAll('`', '')),
+            )}
+          </ul>
+        </Card>
+      )}
+    </>
+  );
+  return { title: 'Disks', section: 'storage', body };
+};
