@@ -10,6 +10,7 @@ import {
   routingNotVerified,
   targetsNotVerified,
 } from './not-verified/sources.ts';
+import { suppliesNotVerified } from './not-verified/supplies.ts';
 
 const listers: readonly ((facts: FactsView, hasSeen: HasSeen) => readonly NotVerified[])[] = [
   hostsNotVerified,
@@ -18,6 +19,7 @@ const listers: readonly ((facts: FactsView, hasSeen: HasSeen) => readonly NotVer
   drivesNotVerified,
   ovnNotVerified,
   routingNotVerified,
+  suppliesNotVerified,
   routersNotVerified,
   targetsNotVerified,
 ];

@@ -19,19 +19,19 @@ export const listUnreported = (facts: FactsView): readonly UnreportedOfTarget[] 
   ...facts
     .of(switchFacts)
     .filter((target) => !reportsSupplies(target.facts))
-    .map(({ target }) => ({ source: 'switch', target, ...unreportedSupplies(target) })),
+    .map(({ target }) => ({ source: 'switch', target, ...unreportedSupplies })),
   ...facts
     .of(haproxyFacts)
     .filter(({ facts: { frontends = [] } }) => frontends.some(({ isOpen }) => isOpen === undefined))
     .map(({ target }) => ({ source: 'haproxy', target, ...unreportedFrontends })),
 ];
 
-const unreportedSupplies = (target: string): UnreportedValue => ({
+const unreportedSupplies: UnreportedValue = {
   subject: 'power_supplies',
   what: 'the state of its power supplies',
   metrics: ['ciscoEnvMonSupplyState', 'switch_part_healthy'],
-  remedy: `allow its SNMP user to read all tables that the README of the source \`switch\` lists. If the switch has none of these tables, accept the finding: rackwatch accept SwitchSupplyFailed switch.${target}`,
-});
+  remedy: 'allow its SNMP user to read all tables that the README of the source `switch` lists, if the switch has them',
+};
 
 const unreportedFrontends: UnreportedValue = {
   subject: 'stopped_frontends',

@@ -1,8 +1,10 @@
 import { expect, test } from 'vitest';
 import { findingKey } from '../../src/checks/finding.ts';
 import { isFaultState } from '../../src/checks/hardware/sensor-states.ts';
+import { thingOf } from '../../src/model/things.ts';
 import { eventStates } from '../../src/protocols/ipmi/event-states.ts';
 import type { LogFault } from '../../src/sources/bmc/hardware/recent-log.ts';
+import { States } from '../../src/verdict/states/states.ts';
 import { computeVerdict } from '../../src/verdict/verdict.ts';
 import { alerts } from '../alerts/shipped.ts';
 import { findingsOf, inputOf, targetsOf, verdictOf } from './judging.ts';
@@ -41,9 +43,19 @@ test('alert and check use the same states', () => {
 test('the state of a disabled power supply is known', () => {
   const supply = { name: 'PS2', id: '1', isPresent: true };
   expect(found({ powerSupplies: [{ ...supply, isOff: true }] })).toEqual([]);
-  expect(found({ powerSupplies: [supply] })).toEqual([
-    'BmcPsuFailed: power supply PS2 of abydos does not report whether it works',
-  ]);
+});
+
+test.each([
+  ['without a reading', {}, [], 'ok'],
+  ['that has lost its reading', {}, ['installed_power_supply'], 'unknown'],
+  ['without a health', { isPresent: true }, ['installed_power_supply'], 'ok'],
+  ['that has lost its health', { isPresent: true }, ['installed_power_supply', 'reporting_power_supply'], 'unknown'],
+])('a supply %s is not verified, and gets no tick', (_name, reading, seen: string[], state) => {
+  const powerSupplies = [{ name: 'PS2', id: '1', ...reading }];
+  const observed = { bmc: [{ target: 'a', facts: { member: 'a', powerOn: true, powerSupplies } }] };
+  const verdict = verdictOf(observed, { hasSeen: ({ kind, name }) => seen.includes(kind) && name === 'PS2 (1)' });
+  expect(verdict).toMatchObject({ state, notVerified: [{ subject: 'power supplies of a (PS2)' }] });
+  expect(new States(inputOf(observed).facts, []).of(thingOf('supply', 'a', '1'))).toBe('unknown');
 });
 
 const logged = (fault: LogFault | undefined, logsSensorFaults = true) => ({

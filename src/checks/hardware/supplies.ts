@@ -1,4 +1,11 @@
-import { isInstalled, removedSupplies, reportsHealth } from '../../model/services/hardware.ts';
+import type { HasSeen } from '../../engine/insight.ts';
+import {
+  componentName,
+  INSTALLED_SUPPLY,
+  REPORTING_SUPPLY,
+  reportsHealth,
+} from '../../model/inventories/bmc-things.ts';
+import { isInstalled, removedSupplies } from '../../model/services/hardware.ts';
 import { thingId, thingOf } from '../../model/things.ts';
 import type { BmcFacts } from '../../sources/bmc/facts.ts';
 import type { Find } from '../check.ts';
@@ -19,14 +26,24 @@ const describeSupply = ({ id, name }: Supply, owner: string, state: Fault['state
   items: severityItems(['has failed', 'has no input power'].includes(stateText)),
 });
 
+/** A supply that never had a state is only not verified. Without any reading, its earlier presence counts as one. */
+const hadState = (supply: Supply, target: string, hasSeen: HasSeen): boolean =>
+  hasSeen({
+    source: 'bmc',
+    target,
+    kind: supply.isPresent ? REPORTING_SUPPLY : INSTALLED_SUPPLY,
+    name: componentName(supply),
+  });
+
 /** Reports power supplies whose `supplyStateText` is a key of `severities`. */
 const findSupplies = (severities: Readonly<Record<string, Fault['state']>>): Find =>
-  forEachServer(({ bmc: { powerOn, powerSupplies = [] }, owner }, { check }) =>
+  forEachServer(({ bmc: { powerOn, powerSupplies = [] }, owner, target }, { check, hasSeen }) =>
     powerSupplies.flatMap((supply) => {
       const stateText = supplyStateText(supply);
       const state = severities[stateText];
       // Many BMCs do not report the state of power supplies while the server is off.
       if (state === undefined || (state === 'unknown' && powerOn === false)) return [];
+      if (state === 'unknown' && !hadState(supply, target, hasSeen)) return [];
       const formerId = supply.aliases?.find(({ id }) => id !== supply.id)?.id;
       const former = formerId !== undefined && { formerId: { check, thing: thingId('supply', owner, formerId) } };
       return [{ ...describeSupply(supply, owner, state, stateText), ...former }];

@@ -1,13 +1,15 @@
-import { reportsSupplies } from '../../model/services/switches.ts';
+import { REPORTING_SUPPLY } from '../../model/inventories/bmc-things.ts';
+import { STACK_MEMBER } from '../../model/inventories/switch-things.ts';
 import { thingOf } from '../../model/things.ts';
 import { switchComponentThing } from '../../model/things-of-facts.ts';
 import { type SwitchComponentFacts, switchFacts } from '../../sources/switch/facts.ts';
-import { allOf, type Find, forEachTarget } from '../check.ts';
+import { type Find, forEachTarget } from '../check.ts';
 import { defineFault, type FaultDefinition } from '../definition.ts';
 import { type Fault, severityItems } from '../finding.ts';
 import { releasedConstant } from '../limit.ts';
 import { held } from '../recordings.ts';
 import { cluster, promql, template } from '../template.ts';
+import { absenceFromStack } from './stacks.ts';
 
 const normalSupply = releasedConstant(1);
 
@@ -19,14 +21,22 @@ const descriptionLabels = {
 } as const;
 
 const findUnhealthyComponents = (kind: SwitchComponentFacts['kind']): Find =>
-  forEachTarget(switchFacts, ({ components = [] }, { target }) =>
+  forEachTarget(switchFacts, ({ components = [] }, { hasSeen, target }) =>
     components
       .filter((component) => component.kind === kind)
+      // A supply that never had a state is only not verified.
+      .filter(
+        ({ health, name }) =>
+          kind !== 'supply' ||
+          health !== 'unknown' ||
+          hasSeen({ source: 'switch', target, kind: REPORTING_SUPPLY, name }),
+      )
       .flatMap((component) =>
         describeHealth(component, target).map((fault) => ({
           thing: switchComponentThing(target, component),
           name: `${component.name} of ${target}`,
           labels: ['part', descriptionLabels[kind]].map((label) => ({ switch: target, [label]: component.name })),
+          dependsOn: absenceFromStack(target, component.unit),
           ...fault,
         })),
       ),
@@ -40,14 +50,7 @@ const switchSupplyFailed = defineFault({
   check: {
     part: 'network',
     needs: { source: switchFacts, collectors: ['environment'], subject: 'the state of power supplies and fans' },
-    find: allOf(
-      findUnhealthyComponents('supply'),
-      forEachTarget(switchFacts, (facts, { target }) => {
-        if (reportsSupplies(facts)) return [];
-        const text = `${target} does not report the state of its power supplies`;
-        return [{ state: 'unknown', thing: thingOf('switch', target), name: target, text }];
-      }),
-    ),
+    find: findUnhealthyComponents('supply'),
   },
   alert: {
     file: 'switch',
@@ -156,10 +159,22 @@ const switchStackRingOpen = defineFault({
   name: 'SwitchStackRingOpen',
   check: {
     part: 'network',
-    find: forEachTarget(switchFacts, ({ isRingOpen }, { target }) => {
+    find: forEachTarget(switchFacts, ({ isRingOpen }, { missing, target }) => {
+      const dependsOn = missing.flatMap(({ kind, name }) =>
+        kind === STACK_MEMBER ? absenceFromStack(target, name) : [],
+      );
       const text = `the ring of the stack ${target} is open`;
       return isRingOpen
-        ? [{ state: 'degraded', labels: { switch: target }, thing: thingOf('switch', target), name: target, text }]
+        ? [
+            {
+              state: 'degraded',
+              labels: { switch: target },
+              thing: thingOf('switch', target),
+              name: target,
+              text,
+              dependsOn,
+            },
+          ]
         : [];
     }),
   },

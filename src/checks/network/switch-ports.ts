@@ -12,6 +12,7 @@ import type { Fault } from '../finding.ts';
 import { countLimit, inWords } from '../limit.ts';
 import { held, heldAs } from '../recordings.ts';
 import { cluster, promql, template } from '../template.ts';
+import { absenceFromStack } from './stacks.ts';
 
 export const identifyPort = (target: string, ifName: string) => ({
   thing: portThing(target, ifName),
@@ -76,11 +77,13 @@ function causesOfPortFault(
 ): Pick<Fault, 'dependsOn' | 'possibleCauses' | 'hint'> {
   const port = portThing(target, ifName).id;
   const cable = cablesByPort(facts).get(port);
-  if (!cable) return { possibleCauses: [port] };
+  // Gi2/0/1 is a port of the second switch of a stack.
+  const ofStack = absenceFromStack(target, /^\D*(\d+)\/\d+\/\d/.exec(ifName)?.[1]);
+  if (!cable) return { dependsOn: ofStack, possibleCauses: [port] };
   const { bond, device, member } = cable;
   return {
     ...cableHint([describeCable(cable)]),
-    dependsOn: [thingId('server', member)],
+    dependsOn: [...ofStack, thingId('server', member)],
     possibleCauses: [port, linkThing({ member, device: bond ?? device }).id],
   };
 }

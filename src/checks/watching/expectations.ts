@@ -4,6 +4,7 @@ import { describeDrive } from '../../model/drives/drives.ts';
 import { isConnectivity } from '../../model/inventories/connectivity-things.ts';
 import { instanceOfTarget } from '../../model/inventories/deleted-things.ts';
 import { listMissingDrives } from '../../model/inventories/drive-things.ts';
+import { STACK_MEMBER } from '../../model/inventories/switch-things.ts';
 import type { KnownThing } from '../../model/inventories/things.ts';
 import { currentList } from '../../model/known-list.ts';
 import { thingId } from '../../model/things.ts';
@@ -12,6 +13,7 @@ import { cephFacts } from '../../sources/ceph/facts.ts';
 import { defineFault, type FaultDefinition, mutedWithMember } from '../definition.ts';
 import { type Fault, ofMember } from '../finding.ts';
 import { driveInFull, eachDrive } from '../hardware/drive-texts.ts';
+import { describeStackMember } from '../network/stacks.ts';
 import { held } from '../recordings.ts';
 import { afterAChange, onlyFor } from '../settling.ts';
 import { delay, promql, template } from '../template.ts';
@@ -32,6 +34,7 @@ const expectedMissing = defineFault({
             ...describeMissing(thing, profile && partsOfSource(profile)[0]),
             ...findCausesOfMissing(thing, facts),
             ...(thing.kind === 'drive' && describeMissingDrive(thing, missing, facts)),
+            ...(thing.kind === STACK_MEMBER && describeStackMember(thing, facts)),
           };
         }),
   },

@@ -137,6 +137,6 @@ export const switchScenarios: readonly Scenario[] = [
     'A second switch is stacked with a single cable.',
     'ring',
     'a second switch joins the stack with one cable',
-    'the second switch is removed',
+    'a second cable closes the ring',
   ),
 ];

@@ -188,11 +188,15 @@ function environmentLeaves(state: SwitchState): readonly Leaf[] {
   ];
 }
 
-/** During the fault `ring`, the stack has a second switch that is connected by only one cable. */
+/** With the fault `ring`, a second switch joins by one cable. It stays after the repair, or it would be missing. */
 function stackLeaves(state: SwitchState): readonly Leaf[] {
-  const hasSecondSwitch = () => state.isHardwareFaulty('ring');
+  let hasJoined = false;
+  const hasSecondSwitch = () => {
+    hasJoined ||= state.isHardwareFaulty('ring');
+    return hasJoined;
+  };
   return [
-    leaf(`${CISCO}.500.1.1.3`, 0, () => integer(2)),
+    leaf(`${CISCO}.500.1.1.3`, 0, () => integer(hasJoined && !state.isHardwareFaulty('ring') ? 1 : 2)),
     leaf(`${CISCO}.500.1.2.1.1.1`, 1001, () => integer(1)),
     leaf(`${CISCO}.500.1.2.1.1.6`, 1001, () => integer(4)),
     leaf(`${CISCO}.500.1.2.1.1.1`, 2001, () => (hasSecondSwitch() ? integer(2) : undefined)),

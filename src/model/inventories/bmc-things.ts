@@ -34,6 +34,11 @@ export const bmcThings = createLister(bmcFacts, (facts, view) => {
       // Things of this kind are never missing. A supply that is no longer listed counts as a missing `power_supply`.
       unread: 'others',
     },
+    powerSupplies && {
+      kind: REPORTING_SUPPLY,
+      things: powerSupplies.filter(reportsHealth).map((supply) => ({ name: componentName(supply), member })),
+      unread: 'others',
+    },
     // A fan is only expected once it has reported a speed, because a fan header may be unused.
     fans &&
       fansComplete && {
@@ -83,6 +88,13 @@ function isAmong(
 
 /** Inventory kind that records which slots ever had a power supply. BMCs also list slots that were always empty. */
 export const INSTALLED_SUPPLY = 'installed_power_supply';
+
+/** Inventory kind that records which supplies of a server or a switch ever had a state. */
+export const REPORTING_SUPPLY = 'reporting_power_supply';
+
+/** Some BMCs list power supplies without their state. */
+export const reportsHealth = ({ hasFailed, isInputLost }: BmcFacts['powerSupplies'][number]): boolean =>
+  hasFailed !== undefined || isInputLost === true;
 
 /** The vendor's name of a component, followed by the identifier that the BMC assigns to it. */
 export const componentName = ({ id, name }: { readonly id: string; readonly name: string }): string =>

@@ -1,15 +1,53 @@
+import type { SwitchFacts } from '../../sources/switch/facts.ts';
 import { switchFacts } from '../../sources/switch/facts.ts';
-import { createLister } from './things.ts';
+import { REPORTING_SUPPLY } from './bmc-things.ts';
+import { createLister, type Inventory } from './things.ts';
 
 /** Maps the hardware kinds of the switch source to `ListedName.kind`. */
 export const thingKinds = { supply: 'power_supply', fan: 'fan' } as const;
 
-/** Installed power supplies and fans. An empty slot is only reported if it was occupied before. */
-export const switchThings = createLister(switchFacts, ({ components }) => {
-  const ofKind = (kind: 'supply' | 'fan') =>
-    components
-      ?.filter((component) => component.kind === kind && component.health !== 'absent')
-      .map(({ name }) => ({ name }));
-  const [supplies, fans] = [ofKind('supply'), ofKind('fan')];
-  return [supplies && { kind: thingKinds.supply, things: supplies }, fans && { kind: thingKinds.fan, things: fans }];
+export const STACK_MEMBER = 'stack_member';
+
+/** Installed power supplies and fans, and the switches of a stack. An empty slot is only reported if it was occupied before. */
+export const switchThings = createLister(switchFacts, ({ components, stackMembers }) => {
+  const installed = (kind: 'supply' | 'fan') =>
+    (components ?? []).filter((component) => component.kind === kind && component.health !== 'absent');
+  const inventoryOf = (kind: 'supply' | 'fan') => ({
+    kind: thingKinds[kind],
+    things: installed(kind).map(({ name, unit }) => ({
+      name,
+      ...(unit && { of: { kind: STACK_MEMBER, name: unit } }),
+    })),
+  });
+  const reporting = installed('supply').flatMap(({ health, name }) => (health === 'unknown' ? [] : { name }));
+  return [
+    components && inventoryOf('supply'),
+    components && inventoryOf('fan'),
+    components && { kind: REPORTING_SUPPLY, things: reporting, unread: 'others' },
+    stackMembers && listStack(stackMembers, listWorkingUnits({ components: components ?? [], stackMembers })),
+  ];
 });
+
+/** The switches that take part in a stack. Without Cisco's table, those that have a supply or a fan. */
+export const listWorkingUnits = ({ components = [], stackMembers = [] }: Partial<SwitchFacts>): readonly string[] =>
+  stackMembers.length > 0
+    ? stackMembers.flatMap(({ state, unit }) => (state === 'ready' ? unit : []))
+    : [
+        ...new Set(
+          components.flatMap(({ health, kind, unit }) =>
+            unit && kind !== 'temperature' && health !== 'absent' ? unit : [],
+          ),
+        ),
+      ];
+
+function listStack(members: SwitchFacts['stackMembers'], working: readonly string[]): Inventory | undefined {
+  // Some switch has answered, so an empty list is wrong.
+  if (working.length === 0) return undefined;
+  return {
+    kind: STACK_MEMBER,
+    // A single switch is no stack, and may get another number.
+    things: working.length > 1 ? working.map((name) => ({ name })) : [],
+    unread: working,
+    configured: members.flatMap(({ state, unit }) => (['ready', 'provisioned'].includes(state) ? [] : { name: unit })),
+  };
+}

@@ -1,6 +1,6 @@
 import type { HasSeen } from '../../engine/insight.ts';
 import { type BmcFacts, bmcFacts } from '../../sources/bmc/facts.ts';
-import { componentName, INSTALLED_SUPPLY } from '../inventories/bmc-things.ts';
+import { componentName, INSTALLED_SUPPLY, reportsHealth } from '../inventories/bmc-things.ts';
 import { thingOf } from '../things.ts';
 import type { Service, Survey } from './service.ts';
 import { unitsIn } from './service.ts';
@@ -64,10 +64,6 @@ function listSupplies(bmc: Partial<BmcFacts>, owner: string, removedCount: numbe
     },
   ];
 }
-
-/** Some BMCs list power supplies without their state. */
-export const reportsHealth = ({ hasFailed, isInputLost }: PowerSupply): boolean =>
-  hasFailed !== undefined || isInputLost === true;
 
 /** Number of supplies needed for `watts`, assuming the lowest capacity for each. 1 if no capacity is known. */
 function countRequired(supplies: readonly PowerSupply[], watts: number): number {

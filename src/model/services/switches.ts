@@ -3,7 +3,7 @@ import { groupBy } from '../../engine/list-at.ts';
 import { type SwitchFacts, switchFacts } from '../../sources/switch/facts.ts';
 import { type CabledPort, findCabledPorts, rolesOf } from '../cables/cabled-ports.ts';
 import { findCables } from '../cables.ts';
-import { thingKinds } from '../inventories/switch-things.ts';
+import { listWorkingUnits, thingKinds } from '../inventories/switch-things.ts';
 import type { Thing } from '../things.ts';
 import { thingOf } from '../things.ts';
 import type { Component, Service, Survey } from './service.ts';
@@ -38,20 +38,34 @@ function listPartsOfSwitches(facts: FactsView, hasSeen: HasSeen): readonly Servi
   return [...switches.flatMap((target) => listComponents(target.facts, target.target, hasSeen)), ...listBundles(legs)];
 }
 
-/** Lists power supplies and fans, including removed ones. One supply is sufficient, and one fan may fail. */
-function listComponents({ components = [] }: Partial<SwitchFacts>, name: string, hasSeen: HasSeen): readonly Service[] {
-  const ofKind = (kind: 'supply' | 'fan') => {
-    const thing = { source: 'switch', target: name, kind: thingKinds[kind] };
-    return components.filter(
-      (component) =>
-        component.kind === kind && (component.health !== 'absent' || hasSeen({ ...thing, name: component.name })),
-    );
-  };
-  const [fans, supplies] = [ofKind('fan'), ofKind('supply')];
-  return [
-    toService('psu', name, supplies.map(isWorking), thingOf('supply', name)),
-    { ...toService('fan', name, fans.map(isWorking), thingOf('fan', name)), minimum: Math.max(1, fans.length - 1) },
-  ];
+/**
+ * Lists the power supplies and fans of each switch of a stack, including removed ones. One supply is sufficient, and one
+ * fan may fail. Switches that share power count together, and one of them can do without a supply.
+ */
+function listComponents(facts: Partial<SwitchFacts>, target: string, hasSeen: HasSeen): readonly Service[] {
+  const { components = [], stackMembers = [] } = facts;
+  const sharing = stackMembers.flatMap(({ sharesPower, unit }) => (sharesPower ? unit : []));
+  const working = listWorkingUnits(facts);
+  const isListed = (unit: string) => stackMembers.length === 0 || stackMembers.some((member) => member.unit === unit);
+  const hasLeft = (unit?: string) => unit && working.length > 0 && isListed(unit) && !working.includes(unit);
+  return (['supply', 'fan'] as const).flatMap((kind) => {
+    const parts = components
+      .filter((part) => part.kind === kind && !hasLeft(part.unit))
+      .filter(
+        ({ health, name }) =>
+          health !== 'absent' || hasSeen({ source: 'switch', target, kind: thingKinds[kind], name }),
+      );
+    const shares = (unit = '') => kind === 'supply' && sharing.includes(unit);
+    const groups = groupBy(parts, ({ unit }) => (shares(unit) ? sharing.join('+') : unit));
+    return [...groups].map(([unit, group]): Service => {
+      const name = unit && groups.size > 1 ? `${target} switch ${unit}` : target;
+      const service = toService(kind === 'fan' ? 'fan' : 'psu', name, group.map(isWorking), thingOf(kind, target));
+      if (kind === 'fan') return { ...service, minimum: Math.max(1, group.length - 1) };
+      const minimum = shares(group[0]?.unit) ? Math.max(1, sharing.length - 1) : 1;
+      // A switch that is in its stack has power, if need be from an external supply.
+      return { ...service, minimum, ...(working.length > 1 && { isServing: true }) };
+    });
+  });
 }
 
 /** Names of the ports with a link. */

@@ -10,6 +10,17 @@ export interface SwitchFacts {
   readonly transceivers: readonly TransceiverFacts[];
   /** Whether the ring of cables that connects stacked switches is interrupted. */
   readonly isRingOpen: boolean;
+  /** Empty without CISCO-STACKWISE-MIB. */
+  readonly stackMembers: readonly StackMemberFacts[];
+}
+
+export interface StackMemberFacts {
+  /** Number of the switch in its stack. */
+  readonly unit: string;
+  /** `ready`, `provisioned` (only in the configuration), or another state in words. */
+  readonly state: string;
+  /** Whether one of its StackPower cables works. */
+  readonly sharesPower: boolean;
 }
 
 export interface SwitchPortFacts {
@@ -50,6 +61,8 @@ export interface SwitchComponentFacts {
   readonly kind: 'supply' | 'fan' | 'temperature';
   readonly name: string;
   readonly health: 'ok' | 'warning' | 'failed' | 'absent' | 'unknown';
+  /** The switch of a stack that contains it. */
+  readonly unit?: string;
   /** Temperature in °C. Only set for temperature sensors. */
   readonly reading?: number;
 }

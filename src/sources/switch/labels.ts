@@ -32,3 +32,7 @@ export function findPort(name: string, ports: ReadonlySet<string>): { ifName: st
   }
   return undefined;
 }
+
+/** The number of the switch in the name of a part: `Sw2, PS1`, `Switch 2 - Power Supply A`, `main of unit 2`. */
+export const findUnit = (name: string): string | undefined =>
+  /(?:^(?:sw|switch|chassis|unit)[ #]?| of unit )(\d+)\b/i.exec(name)?.[1];

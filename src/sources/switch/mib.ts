@@ -123,4 +123,6 @@ export const cpuAndMemoryColumns = {
 
 /** CISCO-STACKWISE-MIB, indexed by entity. Empty for switches that cannot be stacked. */
 export const stackColumns = { number: `${cisco}.500.1.2.1.1.1`, cswSwitchState: `${cisco}.500.1.2.1.1.6` } as const;
+/** cswStackPowerPortLinkStatus, indexed by entity and port. */
+export const stackPowerColumns = { link: `${cisco}.500.1.3.2.1.5` } as const;
 export const cswRingRedundant = `${cisco}.500.1.1.3.0`;

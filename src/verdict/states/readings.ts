@@ -5,6 +5,7 @@ import { listDrives } from '../../model/drives/drives.ts';
 import { hostsByMember, membersByName, powerByMember } from '../../model/index-of-members.ts';
 import { currentList, knownList } from '../../model/known-list.ts';
 import { linksAndBonds } from '../../model/links.ts';
+import { listStatelessSupplies } from '../../model/not-verified/supplies.ts';
 import { listPrograms } from '../../model/programs.ts';
 import type { Thing, ThingKind } from '../../model/things.ts';
 import { thingOf } from '../../model/things.ts';
@@ -44,6 +45,7 @@ export function listUnread(facts: FactsView): readonly Thing[] {
       all(['supply', 'fan', 'sensor', 'part'], bmc.member || target),
     ),
     ...listDrives(facts).flatMap(({ isVerified, thing }) => (isVerified ? [] : thing)),
+    ...listStatelessSupplies(facts).map(({ id, owner }) => thingOf('supply', owner, id)),
     ...namesOfSilent(switchFacts).flatMap((target) => all(kindsOfSwitch, target)),
     ...namesOfSilent(frrFacts).flatMap((target) => all(kindsOfRouter, target)),
     ...(facts.of(frrFacts).some(({ up }) => up) ? [] : all(['vrrp'])),

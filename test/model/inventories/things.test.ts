@@ -43,6 +43,7 @@ test("servers: power supplies, fans and components by the BMC's own key. A faile
   expect(namesByKind(listed(bmcThings, 'bmc', server))).toEqual({
     power_supply: ['PS (10.1) @abydos', 'PS (10.2) @abydos'],
     installed_power_supply: ['PS (10.1) @abydos'],
+    reporting_power_supply: [],
     fan: ['FAN1 (65) @abydos'],
     drive: ['Disk 0 (Disk.Bay.0) @abydos', 'Disk 1 (Disk.Bay.1) @abydos'],
     memory: ['A1 @abydos'],
@@ -67,6 +68,7 @@ test('nothing is missing if a server is off or was read incompletely', () => {
   expect(Object.keys(namesByKind(listed(bmcThings, 'bmc', { ...server, componentsComplete: false })))).toEqual([
     'power_supply',
     'installed_power_supply',
+    'reporting_power_supply',
     'fan',
   ]);
   expect(Object.keys(namesByKind(listed(bmcThings, 'bmc', { ...server, fansComplete: false })))).not.toContain('fan');
@@ -155,6 +157,7 @@ test('switches: installed power supplies and fans, and none while they are unrea
   const components = [bay('supply', 'PS1', 'ok'), bay('supply', 'PS2', 'absent'), bay('fan', 'Fan1', 'failed')];
   expect(namesByKind(listed(switchThings, 'switch', { components }))).toEqual({
     power_supply: ['PS1 @'],
+    reporting_power_supply: ['PS1 @'],
     fan: ['Fan1 @'],
   });
   expect(listed(switchThings, 'switch', {})).toEqual([]);

@@ -2,9 +2,9 @@ import type { Rows } from '../../../protocols/snmp/client.ts';
 import { type SnmpValue, toNumber, toText } from '../../../protocols/snmp/value.ts';
 import { fallbackIfRejected, type SwitchDevice } from '../device.ts';
 import type { SwitchComponentFacts } from '../facts.ts';
-import { findPort, uniqueNames, withoutState } from '../labels.ts';
+import { findPort, findUnit, uniqueNames, withoutState } from '../labels.ts';
 import { environmentColumns } from '../mib.ts';
-import { type Entities, kindOf, readEntityStates, uniqueEntityNames } from './entities.ts';
+import { type Entities, kindOf, readEntityStates, uniqueEntityNames, unitOf } from './entities.ts';
 import { readSensorLimits, readSensors } from './sensors.ts';
 import { environmentStates, type StateTable, stateTables } from './state-tables.ts';
 
@@ -41,7 +41,10 @@ export async function readComponents(device: SwitchDevice, signal: AbortSignal):
   const components: Component[] = [];
   for (const [kind, read] of readerByKind)
     components.push(...(await read(device, signal)).filter((component) => component.kind === kind));
-  return components;
+  return components.map((component) => {
+    const unit = findUnit(component.name);
+    return unit === undefined ? component : { ...component, unit };
+  });
 }
 
 /** For each kind, selects the reader that returns the highest fraction of known states. The first one wins a tie. */
@@ -87,7 +90,16 @@ function parseTable(
   return [...rows].flatMap(([index, row]) => {
     const kind = isIndexedByEntity ? kindOf(entities, index) : kindOfRow(table, row);
     const isIncluded = kind !== undefined && (!isIndexedByEntity || kind === table.kind);
-    return isIncluded ? [{ kind, name: names.get(index) ?? index, health: healthOf(table, row) }] : [];
+    return isIncluded
+      ? [
+          {
+            kind,
+            name: names.get(index) ?? index,
+            health: healthOf(table, row),
+            ...(isIndexedByEntity && unitOf(entities, index)),
+          },
+        ]
+      : [];
   });
 }
 

@@ -2,7 +2,7 @@ import type { Rows } from '../../../protocols/snmp/client.ts';
 import { type SnmpValue, toNumber, toText } from '../../../protocols/snmp/value.ts';
 import type { SwitchDevice } from '../device.ts';
 import type { SwitchComponentFacts } from '../facts.ts';
-import { uniqueNames } from '../labels.ts';
+import { findUnit, uniqueNames } from '../labels.ts';
 import { type entityColumns, entityStateColumns } from '../mib.ts';
 
 export type Entities = Rows<keyof typeof entityColumns>;
@@ -22,6 +22,15 @@ export function uniqueEntityNames(entities: Entities, indexes: readonly string[]
   return uniqueNames(indexes.map((index) => [index, nameOf(index)]));
 }
 
+const CHASSIS = 3;
+
+/** The chassis that contains an entity: its number, or its index if its name has none. */
+export function unitOf(entities: Entities, index: string, depth = 0): Pick<SwitchComponentFacts, 'unit'> {
+  const { class: type, name, parent } = entities.get(index) ?? {};
+  if (toNumber(type) !== CHASSIS) return depth < 8 && parent ? unitOf(entities, String(parent), depth + 1) : {};
+  return { unit: findUnit(toText(name)) ?? /^\d+$/.exec(toText(name))?.[0] ?? `#${index}` };
+}
+
 /** Reads the state of power supplies and fans from ENTITY-STATE-MIB. Requests only their rows, not those of ports. */
 export async function readEntityStates(
   device: SwitchDevice,
@@ -36,6 +45,7 @@ export async function readEntityStates(
   return indexes.map((index) => ({
     kind: kindOf(entities, index) ?? 'fan',
     name: names.get(index) ?? index,
+    ...unitOf(entities, index),
     health: healthOf(
       values.get(`${entityStateColumns.state}.${index}`),
       values.get(`${entityStateColumns.alarm}.${index}`),
