@@ -67,6 +67,7 @@ describeLab(['tarball', 'bundle'], () => {
     expect(screen).toContain('Next: sudo systemctl restart rackwatch\n');
     expect(screen).toContain('  sudo docker compose --file /etc/rackwatch/compose.yaml up');
     expect(screen).toContain('  sudo rackwatch configure --for debian\n');
+    expect(await onHost('SUDO_UID=1000 rackwatch configure --for existing')).toMatch(/sudo sh -c '.*\/\*\.json'\n/);
     const command = await onHost(`sed -n s/^ExecStart=//p ${UNIT}`);
     const service = start('unit', 'nsenter', enter(`cd /; exec ${asUser('rackwatch')} ${command}`));
     onTestFinished(async () => void (await service.stop()));
