@@ -31,7 +31,9 @@ export function mergeMessages(known: readonly SystemEvent[], messages: readonly 
     if (!first || !last) continue;
     const { failedStart: _, ...fields } = last;
     const count = Math.max((event?.count ?? 0) + news.length, last.count ?? 0);
-    events.set(key, { ...fields, firstAtMs: event?.firstAtMs ?? first.atMs, count, isExplained: false });
+    // An event from a clock that is ahead would not expire.
+    const times = { atMs: Math.min(last.atMs, nowMs), firstAtMs: event?.firstAtMs ?? Math.min(first.atMs, nowMs) };
+    events.set(key, { ...fields, ...times, count, isExplained: false });
     added.push(last);
   }
   const groups = groupBy([...events.values()].filter(isRecent), ({ level, source }) => `${source} ${level}`);

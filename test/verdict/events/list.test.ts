@@ -29,6 +29,16 @@ test('repetitions count once each, also across a restart and after the clock was
   expect(read(withFailures(...twice, ...later)).events.map(({ count }) => count)).toEqual([1, 3]);
 });
 
+test('an error from a clock that is a year ahead counts once, and for a day', () => {
+  const { read } = observe();
+  const early = backup('timeout', 365 * 24 * 60);
+  read(withFailures(early));
+  expect(read(withFailures(early, backup('other')), 24 * 60)).toMatchObject({
+    unexplainedErrors: 0,
+    events: [{ count: 1 }, { count: 1 }],
+  });
+});
+
 test('a flood has a limit, and displaces no error', () => {
   const flood = Array.from({ length: 400 }, (_, n) => failure('Executing command', `e${n}`, { at: START_MS + n }));
   const { events, unexplainedErrors } = observe().read(withFailures(backup('x'.repeat(4000)), ...flood));
