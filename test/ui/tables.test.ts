@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { createLogger } from '../../src/telemetry/logger.ts';
 import { views } from '../../src/ui/routes.ts';
+import { cpuTitle } from '../../src/ui/tables/servers.tsx';
 import { Records } from '../../src/verdict/records.ts';
 import { computeVerdict } from '../../src/verdict/verdict.ts';
 import { inputOf } from '../checks/judging.ts';
@@ -136,3 +137,25 @@ test.each(['"><img src=x onerror=alert(1)>', 'javascript:alert(1)//', '../?a#b%'
     }
   },
 );
+
+test('the search finds an external route', () => {
+  expect(textOf(renderAt('/search?q=203.0.113.80', many))).toContain('q/db instance 203.0.113.80/30');
+});
+
+test('a CephFS pool links to the Ceph pools of its file system', () => {
+  const cluster = clusterOf([], 'a', { pools: [{ name: 'shared', driver: 'cephfs', shared: true, filesystem: 'fs' }] });
+  const pools = Object.entries({ data: 'fs', meta: 'fs', other: 'fs2' }).map(([name, filesystem]) => ({
+    name,
+    filesystem,
+  }));
+  const links = linksOf(renderAt('/pools/shared', { ...cluster, ceph: [{ facts: { pools } }] }));
+  expect(links.flatMap((link) => link.split('ceph-pools/')[1] ?? [])).toEqual(['data', 'meta']);
+});
+
+test.each([
+  [{}, 'CPU of instances'],
+  [{ hostStorage: { member: 'a', filesystems: [], zpools: [] } }, 'CPU'],
+])('the CPU time of a server with %j is called %s', (more, title) => {
+  const { facts } = inputOf(clusterOf([], 'a', more));
+  expect(cpuTitle({ facts }, ['a'])).toBe(title);
+});

@@ -117,6 +117,7 @@ export interface CephOsdFacts extends Pick<Osd, 'id' | 'up' | 'in' | 'sizeBytes'
 export interface CephPoolFacts
   extends PoolLayout,
     Pick<Pool, 'name' | 'redundancy' | 'storedBytes' | 'usedBytes' | 'availableBytes' | 'pgs'> {
+  readonly filesystem?: Pool['filesystem'];
   /** Used fraction of the byte or object quota, whichever is higher; undefined without a quota. */
   readonly usedQuota?: number | undefined;
   /** Numbers of placement groups by state. `undersizedPgs` counts those with too few copies. */

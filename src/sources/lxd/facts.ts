@@ -162,6 +162,8 @@ export interface StoragePoolFacts {
   readonly driver: string;
   /** Name of the pool in Ceph; only for the driver ceph, if the configuration is visible. */
   readonly cephPool?: string;
+  /** Name of the file system in Ceph; only for the driver cephfs, if the configuration is visible. */
+  readonly filesystem?: string;
   /** Custom volumes; only for the driver ceph. */
   readonly volumes?: readonly { readonly project: string; readonly name: string }[];
   /** Whether all members access the same data, as with Ceph. */

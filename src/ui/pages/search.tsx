@@ -44,7 +44,10 @@ function findInstances(page: Page, words: readonly string[]): readonly Match[] {
     kind: 'instance',
     name: instanceName(instance),
     url: instanceUrl(instance),
-    aliases: [...addressesOfInstance(instance), ...instance.nics.flatMap(({ hwaddr }) => hwaddr ?? [])],
+    aliases: [
+      ...addressesOfInstance(instance),
+      ...instance.nics.flatMap(({ externalRoutes, hwaddr }) => externalRoutes.concat(hwaddr ?? [])),
+    ],
     status: instanceStatus(page, instance),
   }));
 }

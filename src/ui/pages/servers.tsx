@@ -20,7 +20,7 @@ import { InstancesOf } from '../tables/instances.tsx';
 import { ItemTable } from '../tables/items.tsx';
 import { linkColumns, linkRows } from '../tables/network.tsx';
 import { bmcOf, Sensors, serverSensorRows, snapshotOf } from '../tables/sensors.tsx';
-import { addressesOf, type ServerRow, serverColumns, serverRows } from '../tables/servers.tsx';
+import { addressesOf, cpuTitle, type ServerRow, serverColumns, serverRows } from '../tables/servers.tsx';
 import { osdColumns, osdRows } from '../tables/storage.tsx';
 
 export const servers: View = (page) => {
@@ -44,7 +44,7 @@ export const servers: View = (page) => {
         textOf={({ id, status }) => [id, status.word, ...addressesOf(page.facts, id)].join(' ')}
       />
       <Charts>
-        <Chart title="CPU" lines={[['totalCpu', WHOLE]]} />
+        <Chart title={cpuTitle(page)} lines={[['totalCpu', WHOLE]]} />
         <Chart title="Memory" lines={[['totalMemory', WHOLE]]} />
         <Chart title="Power" lines={[['totalPower', WHOLE]]} />
         <Chart title="Hottest sensor" lines={[['totalTemperature', WHOLE]]} />
@@ -76,9 +76,9 @@ function describeServer(page: Page, { host, id, reason, status }: ServerRow) {
   ];
 }
 
-const serverCharts = ({ host, id }: ServerRow) => (
+const serverCharts = (page: Page, { host, id }: ServerRow) => (
   <Charts>
-    <Chart title="CPU" lines={[['serverCpu', id]]} note={host && `of ${plural(host.cpus, 'core')}`} />
+    <Chart title={cpuTitle(page, [id])} lines={[['serverCpu', id]]} note={host && `of ${plural(host.cpus, 'core')}`} />
     <Chart
       title="Memory"
       lines={[['serverMemory', id]]}
@@ -109,7 +109,7 @@ export const server: View = (page) => {
       <Alerts labels={{ member: name }} />
       <Reboot member={name} />
       <Events of={({ member }) => member === name} />
-      {serverCharts(row)}
+      {serverCharts(page, row)}
       <InstancesOf that={({ member }) => member === name} without="server" />
       <Table
         id="osds"

@@ -98,12 +98,12 @@ const MAX_CHARTS = 12;
 export const pool: View = (page) => {
   const row = poolRows(page).find((candidate) => candidate.pool.name === page.params['name']);
   if (!row) return undefined;
-  const { cephPool = '', ids, pool: facts, status } = row;
-  const isInCeph = cephPoolRows(page).some(({ id }) => id === cephPool);
+  const { cephPools, ids, pool: facts, status } = row;
+  const inCeph = cephPoolRows(page).filter(({ id }) => cephPools.includes(id));
   const description = [
     status.word,
     `${facts.shared ? 'shared' : 'local'} pool with the driver ${facts.driver}`,
-    isInCeph && ['Ceph pool ', <Link to={urlOf('ceph-pools', cephPool)}>{cephPool}</Link>],
+    ...inCeph.map(({ id }) => ['Ceph pool ', <Link to={urlOf('ceph-pools', id)}>{id}</Link>]),
   ];
   const usedCharts = ids.slice(0, MAX_CHARTS).map((id) => {
     const [size, member] = [page.usage.now('poolSize', id), id.slice(facts.name.length + 1)];
@@ -125,7 +125,7 @@ export const pool: View = (page) => {
       <Events of={thingOf('pool', facts.name)} />
       <Charts>
         {usedCharts}
-        {cephPoolCharts(cephPool)}
+        {cephPools.length === 1 && cephPools.map(cephPoolCharts)}
       </Charts>
       <InstancesOf that={({ pools }) => pools.includes(facts.name)} />
     </>
@@ -137,7 +137,7 @@ export const cephPool: View = (page) => {
   const row = cephPoolRows(page).find(({ id }) => id === page.params['name']);
   if (!row) return undefined;
   const { facts, id, status } = row;
-  const users = poolRows(page).filter((candidate) => candidate.cephPool === id);
+  const users = poolRows(page).filter((candidate) => candidate.cephPools.includes(id));
   const description = [
     status.word,
     describeCopies(facts),

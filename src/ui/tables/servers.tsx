@@ -103,7 +103,10 @@ const rebootColumn = ({ reboots }: Page): Column<ServerRow> => ({
 });
 
 /** Only a server that relays node_exporter reports the CPU time of the whole host. */
-export function cpuTitle({ facts }: Page, members: readonly string[] = [...hostsByMember(facts).keys()]): string {
+export function cpuTitle(
+  { facts }: Pick<Page, 'facts'>,
+  members: readonly string[] = [...hostsByMember(facts).keys()],
+): string {
   const relaying = facts.of(lxdFacts).map((target) => target.facts.hostStorage?.member);
   return members.every((member) => relaying.includes(member)) ? 'CPU' : 'CPU of instances';
 }

@@ -2,6 +2,7 @@ import { groupBy } from '../../engine/list-at.ts';
 import { isOsdUp } from '../../model/ceph-layout.ts';
 import { knownList } from '../../model/known-list.ts';
 import { toleratedFailures } from '../../model/services/rows.ts';
+import { cephPoolsOf } from '../../model/storage-pools.ts';
 import { thingOf } from '../../model/things.ts';
 import { type CephOsdFacts, type CephPoolFacts, cephFacts } from '../../sources/ceph/facts.ts';
 import { lxdFacts, type StoragePoolFacts } from '../../sources/lxd/facts.ts';
@@ -31,7 +32,7 @@ export interface PoolRow {
   readonly used: number | undefined;
   readonly size: number | undefined;
   readonly status: Status;
-  readonly cephPool: string | undefined;
+  readonly cephPools: readonly string[];
   readonly reason?: undefined;
 }
 
@@ -43,19 +44,20 @@ export function poolRows(page: Page): readonly PoolRow[] {
     const sizes = ids.map((id) => ({ used: usage.now('poolUsed', id), size: usage.now('poolSize', id) }));
     const ratioOf = ({ size, used }: (typeof sizes)[number]) => (used === undefined || !size ? -1 : used / size);
     const [fullest = { used: undefined, size: undefined }] = sizes.toSorted((a, b) => ratioOf(b) - ratioOf(a));
-    const cephPool = pool.driver === 'ceph' ? (pool.cephPool ?? pool.name) : undefined;
     const status = statusOfLook(states.of(thingOf('pool', pool.name)), 'available');
-    return { pool, ids, ...fullest, status, cephPool };
+    return { pool, ids, ...fullest, status, cephPools: cephPoolsOf(facts, pool) };
   });
 }
 
 export const describePool = ({ ids, pool: { driver, shared } }: PoolRow): string =>
   shared || ids.length < 2 ? driver : `${driver}, fullest of ${ids.length} servers`;
 
-/** How many more hosts a Ceph pool can lose without interrupting IO. */
-const spareColumn = <Row,>({ result, states }: Page, nameOf: (row: Row) => string | undefined): Column<Row> => {
+/** How many more hosts the weakest of some Ceph pools can lose without interrupting IO. */
+const spareColumn = <Row,>({ result, states }: Page, namesOf: (row: Row) => readonly string[]): Column<Row> => {
   const countsOf = (row: Row) =>
-    result.input.services.rows.find(({ component, name }) => component === 'ceph_osd_host' && name === nameOf(row));
+    result.input.services.rows
+      .filter(({ component, name = '' }) => component === 'ceph_osd_host' && namesOf(row).includes(name))
+      .sort((a, b) => toleratedFailures(a) - toleratedFailures(b))[0];
   const value = (row: Row) => {
     const counts = countsOf(row);
     return counts && toleratedFailures(counts);
@@ -99,7 +101,7 @@ export const poolColumns = (page: Page) => ({
     false,
   ),
   size: bytesColumn<PoolRow>('Size', ({ size }) => size),
-  spare: spareColumn<PoolRow>(page, ({ cephPool }) => cephPool),
+  spare: spareColumn<PoolRow>(page, ({ cephPools }) => cephPools),
 });
 
 interface CephRow<Facts> {
@@ -133,7 +135,7 @@ export const cephPoolColumns = (page: Page): readonly Column<CephPoolRow>[] => [
   usageColumn(page, 'Read', ['cephPoolRead'], { isExtra: true }),
   usageColumn(page, 'Write', ['cephPoolWrite'], { isExtra: true }),
   { title: 'Copies', kind: 'number', isExtra: true, value: ({ facts }) => facts.size },
-  spareColumn(page, ({ id }) => id),
+  spareColumn(page, ({ id }) => [id]),
 ];
 
 export const osdRows = ({ facts, states }: Page): readonly OsdRow[] =>

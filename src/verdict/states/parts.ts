@@ -7,6 +7,7 @@ import type { Path, PathFaults } from '../../model/paths/path.ts';
 import { toPath } from '../../model/paths/path.ts';
 import { pathsToDisks, stepsInCeph } from '../../model/paths/to-disks.ts';
 import { pathsToInternet, stepsOfNetwork } from '../../model/paths/to-internet.ts';
+import { cephPoolsOf } from '../../model/storage-pools.ts';
 import type { Thing, ThingKind } from '../../model/things.ts';
 import { thingOf } from '../../model/things.ts';
 import { instanceThing } from '../../model/things-of-facts.ts';
@@ -47,8 +48,11 @@ export function partsOfThing(facts: FactsView, thing: Thing): readonly Thing[] {
       return network === undefined ? own : [...own, thingOf('gateway', network), thingOf('network', network)];
     }
     case 'pool': {
-      const { cephPool = name, driver } = poolNamed(facts, name) ?? {};
-      return [thingOf('pool'), ...(driver === 'ceph' ? [thingOf('cephpool', cephPool)] : [])];
+      const pool = poolNamed(facts, name);
+      return [
+        thingOf('pool'),
+        ...(pool ? cephPoolsOf(facts, pool) : []).map((cephPool) => thingOf('cephpool', cephPool)),
+      ];
     }
     default:
       return [thing];

@@ -28,6 +28,12 @@ export function decodePools(samples: Samples) {
     return {
       id,
       name,
+      /** The CephFS that keeps its data or metadata in the pool. */
+      filesystem: samples
+        .get('ceph_fs_metadata')
+        ?.find((fs) => `${fs.labels['data_pools']},${fs.labels['metadata_pool']}`.split(',').includes(id))?.labels[
+        'name'
+      ],
       /** Copies of each object, or data and coding chunks; undefined if the label `description` is missing. */
       redundancy,
       /** User data, without copies. */

@@ -79,6 +79,7 @@ export const pools: CephCollector = {
           usedBytes,
           availableBytes,
           pgs,
+          filesystem: pool.filesystem,
           usedQuota: usedQuotaRatioOf(pool),
           ...resolveLayout(pool, config, layouts.get(name)),
           knownLayout: knownLayout(pool, config, layouts.get(name)),

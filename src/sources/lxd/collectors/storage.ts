@@ -17,6 +17,7 @@ import { fullVolumeExtension, listMemberVolumes, listSharedVolumes } from '../..
 import { withTimeout } from '../../../protocols/with-timeout.ts';
 import type { LxdConfig } from '../config.ts';
 import type { FailedPoolFacts, LxdFacts } from '../facts.ts';
+import { knownFacts } from '../facts.ts';
 import type { PoolUseFacts } from '../limit-facts.ts';
 import { type ClusterCollector, itemTimeoutMs, type MemberCollector } from './collector.ts';
 
@@ -68,6 +69,7 @@ export const sharedStorage: ClusterCollector = {
       driver: pool.driver,
       shared: sharedPools.includes(pool),
       ...(pool.driver === 'ceph' ? cephPoolFacts(pool) : {}),
+      ...knownFacts({ filesystem: pool.config?.['cephfs.path']?.split('/')[0] }),
     }));
     return { pools: facts, ...usage };
   },
