@@ -58,7 +58,12 @@ export function listServices(facts: FactsView, options: Options): Services {
   )
     return cached.services;
   const { hasSeen = () => false, nowMs, overrides = [], servers = {} } = options;
-  const services = survey({ facts, nowMs, hasSeen, servers, locate: createLocator(facts, servers) }, overrides);
+  const isConfigured = (component: string, name: string) =>
+    overrides.some((one) => one.component === component && one.name === name);
+  const services = survey(
+    { isConfigured, facts, nowMs, hasSeen, servers, locate: createLocator(facts, servers) },
+    overrides,
+  );
   cache.set(facts, { options, services });
   return services;
 }

@@ -118,6 +118,8 @@ export interface Survey {
   readonly hasSeen: HasSeen;
   readonly servers: ServerMembers;
   readonly locate: Locate;
+  /** Whether `insights.redundancy.expected` has an entry with this name. */
+  readonly isConfigured: (component: string, name: string) => boolean;
 }
 
 export const majorityOf = (count: number): number => Math.floor(count / 2) + 1;

@@ -1,4 +1,3 @@
-import type { FactsView, HasSeen } from '../../engine/insight.ts';
 import { groupBy } from '../../engine/list-at.ts';
 import { type SwitchFacts, switchFacts } from '../../sources/switch/facts.ts';
 import { type CabledPort, findCabledPorts, rolesOf } from '../cables/cabled-ports.ts';
@@ -10,9 +9,9 @@ import type { Component, Service, Survey } from './service.ts';
 import { unitsIn } from './service.ts';
 
 /** Lists the switches of each link role, and the power supplies, fans and LACP bundle ports of each switch. */
-export const listSwitchServices = ({ facts, hasSeen }: Survey): readonly Service[] => [
-  ...listSwitches(findCabledPorts(facts)),
-  ...listPartsOfSwitches(facts, hasSeen),
+export const listSwitchServices = (survey: Survey): readonly Service[] => [
+  ...listSwitches(findCabledPorts(survey.facts)),
+  ...listPartsOfSwitches(survey),
 ];
 
 /**
@@ -29,20 +28,25 @@ const listSwitches = (ports: readonly CabledPort[]): readonly Service[] =>
     return toService('switch', role, states, thingOf('link'));
   });
 
-function listPartsOfSwitches(facts: FactsView, hasSeen: HasSeen): readonly Service[] {
+function listPartsOfSwitches(survey: Survey): readonly Service[] {
+  const { facts } = survey;
   const switches = facts.of(switchFacts).filter(({ up }) => up);
   const bondPorts = new Set(
     findCables(facts).flatMap((cable) => (cable.bond ? [`${cable.switch} ${cable.ifName}`] : [])),
   );
   const legs = switches.flatMap((target) => linkedLegs(target.facts, target.target, bondPorts));
-  return [...switches.flatMap((target) => listComponents(target.facts, target.target, hasSeen)), ...listBundles(legs)];
+  return [...switches.flatMap((target) => listComponents(target.facts, target.target, survey)), ...listBundles(legs)];
 }
 
 /**
  * Lists the power supplies and fans of each switch of a stack, including removed ones. One supply is sufficient, and one
  * fan may fail. Switches that share power count together, and one of them can do without a supply.
  */
-function listComponents(facts: Partial<SwitchFacts>, target: string, hasSeen: HasSeen): readonly Service[] {
+function listComponents(
+  facts: Partial<SwitchFacts>,
+  target: string,
+  { hasSeen, isConfigured }: Survey,
+): readonly Service[] {
   const { components = [], stackMembers = [] } = facts;
   const sharing = stackMembers.flatMap(({ sharesPower, unit }) => (sharesPower ? unit : []));
   const working = listWorkingUnits(facts);
@@ -56,7 +60,8 @@ function listComponents(facts: Partial<SwitchFacts>, target: string, hasSeen: Ha
           health !== 'absent' || hasSeen({ source: 'switch', target, kind: thingKinds[kind], name }),
       );
     const shares = (unit = '') => kind === 'supply' && sharing.includes(unit);
-    const groups = groupBy(parts, ({ unit }) => (shares(unit) ? sharing.join('+') : unit));
+    const isOneGroup = isConfigured(kind === 'fan' ? 'fan' : 'psu', target);
+    const groups = groupBy(parts, ({ unit }) => (isOneGroup ? undefined : shares(unit) ? sharing.join('+') : unit));
     return [...groups].map(([unit, group]): Service => {
       const name = unit && groups.size > 1 ? `${target} switch ${unit}` : target;
       const service = toService(kind === 'fan' ? 'fan' : 'psu', name, group.map(isWorking), thingOf(kind, target));

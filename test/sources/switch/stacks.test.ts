@@ -106,3 +106,9 @@ test('a supply is only unknown if it had a state', async () => {
     'the state of power supply Sw1, PS1 of core is unknown',
   ]);
 });
+
+test('a stack that the configuration names keeps its one row', async () => {
+  const observed = { switch: [{ target: 'core', facts: await readFacts([...first, ...second]) }] };
+  const { rows } = inputOf(observed, { overrides: [{ component: 'psu', name: 'core', expected: 3 }] }).services;
+  expect(rows).toMatchObject([{ name: 'core', current: 2, expected: 3 }]);
+});
