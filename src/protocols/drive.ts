@@ -49,6 +49,7 @@ export type Smart = Optional<{
   /** The self-assessment. */
   hasPassed: boolean;
   hasCriticalWarning: boolean;
+  isTooHot: boolean;
   isSpareLow: boolean;
   wearRatio: number;
   celsius: number;
@@ -101,9 +102,11 @@ export const wwnOf = (text = ''): string | undefined =>
 
 /** False for network block devices, devices of the kernel, optical drives and the virtual media of a BMC. */
 export const isDrive = ({ device = '', model = '', path = '' }: Omit<DriveReport, 'id'>): boolean =>
-  !/^(rbd|nbd|drbd|zd|loop|z?ram|dm-|md|bcache|sr|fd|mmcblk\d+boot)\d/.test(device) &&
+  !/^(rbd|nbd|drbd|zd|loop|z?ram|dm-|md|bcache|sr|fd|mmcblk\d+boot)\d|^scini/.test(device) &&
   !/(^|-)(iscsi|fc|nvmf)-/.test(path) &&
-  !/virtual[ _]?(cd|dvd|floppy|hdisk|media|flash)|^(linux|lio-org.*)$|file-(stor|cd)[ _]gadget/i.test(model);
+  !/virtual[ _]?(cd|dvd|floppy|hdisk|media|flash)|^(linux|lio-org.*)$|flasharray|netapp[ _]ontap|ceph[ _]bdev|file-(stor|cd)[ _]gadget/i.test(
+    model,
+  );
 
 /** LXD reports 1 for a device that only the kernel calls rotational, such as a virtual disk. */
 export const mediaOf = (rpm = 1): string | undefined => (rpm === 0 ? 'SSD' : rpm > 1 ? 'HDD' : undefined);

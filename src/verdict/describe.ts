@@ -94,7 +94,12 @@ function groupEffects(causes: Findings, effects: Findings): readonly Findings[] 
     part !== 'watching' &&
     check !== 'CephHealthWarning';
   const noticed = effects.filter(
-    (effect) => (isOutage(effect) || isOfInstance(effect) || isLostWithServer(effect)) && !repeatsCause(effect),
+    (effect) =>
+      (isOutage(effect) ||
+        isOfInstance(effect) ||
+        isLostWithServer(effect) ||
+        (causes[0]?.isEarlyWarning && effect.isOutOfService)) &&
+      !repeatsCause(effect),
   );
   return [
     ...groupBy(

@@ -130,10 +130,20 @@ describe('a drive that vanishes', () => {
     ['renamed', [disk('sdb', 'K1'), disk('sda', 'K2')], []],
     ['replaced', [disk('sda', 'K3'), disk('sdb', 'K2')], []],
     ['gone, while another gets its name', [disk('sda', 'K2')], ['the drive K1 of a is gone']],
+    [
+      'gone, while one without a port is added',
+      [disk('sdb', 'K2'), disk('sdd', 'K3', { device_path: '' })],
+      ['the drive K1 of a is gone'],
+    ],
     ['gone, while another is added', [disk('sdb', 'K2'), disk('sdd', 'K3')], ['the drive K1 of a is gone']],
   ])('%s', (_, disks, expected) => {
     const before = cluster([disk('sda', 'K1'), disk('sdb', 'K2'), disk('sdc', 'STICK', { removable: true })]);
     expect(incidentsAfter(before, cluster(disks))).toEqual(expected);
+  });
+
+  test('is reported although another has the same serial number', () => {
+    const twins = [disk('sda', 'K1'), disk('sdb', 'K1')];
+    expect(incidentsAfter(cluster(twins), cluster(twins.slice(1)))).toEqual(['the drive K1 of a is gone']);
   });
 
   test('is replaced by the new drive of its OSD in another bay', () => {

@@ -95,7 +95,7 @@ const bmcDriveUnhealthy = defineFault({
 });
 
 /** `text` is the part of the message after the name of the drive. */
-type DriveFault = Pick<Fault, 'text' | 'items'>;
+type DriveFault = Pick<Fault, 'text' | 'items' | 'plural'>;
 
 const forEachDrive =
   (find: (drive: Drive, input: CheckInput) => DriveFault | undefined): Find =>
@@ -160,7 +160,11 @@ const driveFailing = defineFault({
       const symptoms = symptomsOf(drive, nowMs);
       return symptoms.size === 0
         ? undefined
-        : { text: `is failing: ${[...symptoms.values()].join(', ')}`, items: [...symptoms.keys()] };
+        : {
+            text: `is failing: ${[...symptoms.values()].join(', ')}`,
+            items: [...symptoms.keys()],
+            plural: 'drives are failing',
+          };
     }),
   },
   alert: {
@@ -184,7 +188,10 @@ const driveWornOut = defineFault({
     part: 'hardware',
     find: forEachDrive(({ wearRatio = 0 }, { limits }) =>
       wearRatio > limits.of(maxWear)
-        ? { text: `is worn: it has used ${Math.round(100 * wearRatio)} % of its rated writes` }
+        ? {
+            text: `is worn: it has used ${Math.round(100 * wearRatio)} % of its rated writes`,
+            plural: 'drives are worn',
+          }
         : undefined,
     ),
   },

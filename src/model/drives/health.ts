@@ -26,7 +26,7 @@ export function symptomsOf({ failsByMs, reports }: Drive, nowMs: number): Readon
 
 function* symptomsIn(smart: NonNullable<Drive['smart']>): Generator<readonly [string, string]> {
   if (smart.hasPassed === false) yield ['status', 'failed SMART self-assessment'];
-  if (smart.hasCriticalWarning) yield ['warning', 'critical warning'];
+  if (smart.hasCriticalWarning) yield ['warning', describeWarning(smart)];
   if (smart.isSpareLow) yield ['spare', 'too few spare blocks'];
   for (const kind of errorKinds) {
     // These sectors are unreadable now. Healthy drives can have hundreds of old errors of the other kinds.
@@ -68,3 +68,6 @@ export function drivesNotVerified(facts: FactsView): readonly NotVerified[] {
     }));
   });
 }
+
+const describeWarning = ({ isTooHot }: NonNullable<Drive['smart']>): string =>
+  isTooHot ? 'critical warning about its temperature' : 'critical warning';

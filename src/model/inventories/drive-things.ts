@@ -26,15 +26,15 @@ const recall = (thing: KnownThing, field: 'serial' | 'bay' | 'path' | 'part' | '
 export const hostDriveThings: Lister = (facts) =>
   facts.of(lxdFacts).flatMap(({ facts: { drives }, source = lxdFacts.source, target: member, up }) => {
     if (!up || !drives) return [];
-    const things = (drivesByMember(facts).get(member) ?? []).flatMap((drive): ListedThing[] => {
+    const joined = drivesByMember(facts).get(member) ?? [];
+    const ofHost = joined.flatMap(({ reports }) => reports.find((report) => report.source === source) ?? []);
+    const things = joined.flatMap((drive): ListedThing[] => {
       const { isRemovable, path, serial, wwn } = drive.reports.find((report) => report.source === source) ?? {};
-      const name = serial ?? wwn ?? path;
+      const isShared = ofHost.filter((other) => other.serial === serial).length > 1;
+      const name = (isShared ? undefined : serial) ?? wwn ?? path;
       if (name === undefined || isRemovable) return [];
       const replaces = (old: KnownThing) =>
-        !path ||
-        name === path ||
-        path === (recall(old, 'path') ?? path) ||
-        (drive.bay !== undefined && drive.bay === recall(old, 'bay'));
+        name === path || path === recall(old, 'path') || (drive.bay !== undefined && drive.bay === recall(old, 'bay'));
       return [{ name, member, replaces, ...rememberDrive(drive, path) }];
     });
     return { source, target: member, inventories: [{ kind: 'drive', things }] };

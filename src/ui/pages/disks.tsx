@@ -5,7 +5,6 @@ import { groupBy } from '../../engine/list-at.ts';
 import { nameWithBay } from '../../model/drives/drives.ts';
 import { drivesNotVerified } from '../../model/drives/health.ts';
 import { copiesWithout } from '../../model/services/pools.ts';
-import { GROWTH_DAYS } from '../../sources/lxd/facts.ts';
 import { worstLook } from '../../verdict/states/looks.ts';
 import { Card, Empty, Link, Mark, markedLine, Since, State } from '../components/basics.tsx';
 import { Accept, RunbookLink } from '../components/findings.tsx';
@@ -58,7 +57,7 @@ function replacementCard(page: Page, row: DriveRow) {
     ['Size', sizeBytes && formatValue('bytes', sizeBytes)],
     ['Device', device && status.word !== 'gone' && `/dev/${device}`],
     [
-      `Errors, ${GROWTH_DAYS} days`,
+      'Errors in total',
       errors && [
         trend.length > 1 && sparkline([{ values: Float32Array.from(trend), breaks: [] }]),
         formatCount(errors),

@@ -80,6 +80,7 @@ function decodeSmart(item: Item): Smart {
   return {
     hasPassed: typeof passed === 'boolean' ? passed : undefined,
     hasCriticalWarning: Boolean(nvme('critical_warning')),
+    isTooHot: Boolean((nvme('critical_warning') ?? 0) & 2) || undefined,
     isSpareLow: (nvme('available_spare') ?? 100) < (nvme('available_spare_threshold') ?? 0),
     wearRatio: percentToRatio(
       nvme('percentage_used') ??

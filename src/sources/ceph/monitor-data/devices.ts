@@ -84,7 +84,7 @@ const sharedId: Unread = {
 const failedSmartctl: Unread = {
   reason: 'smartctl has failed or reports no health',
   remedy:
-    'install smartmontools 7 and sudo where the daemon runs, and try ceph device query-daemon-health-metrics DAEMON. With MicroCeph or a RAID controller, read the BMC by Redfish',
+    'install smartmontools 7 and sudo where the daemon runs, and try ceph device query-daemon-health-metrics DAEMON. rackwatch sees the repair after a day or a restart. With MicroCeph or a RAID controller, read the BMC by Redfish',
 };
 const noSample: Unread = {
   reason: `Ceph has no SMART sample of the last ${MAX_SAMPLE_DAYS} days`,
