@@ -17,12 +17,16 @@ export function plainText(text: string, max = MAX_TEXT_LENGTH): string {
 const secrets = [
   /(:\/\/)[^\s/]+(?=@)/g,
   /((?:secret|token|password|passwd|key|signature)(?:=|":\s?))(?:"[^"]*"|'[^']*'|[^\s"'&,]+)/gi,
-  /(--(?:secret|token|password|key) |\bBearer )\S+/g,
+  /(--(?:secret|token|password|key) |\bBearer |Authorization: \w+ |\b[Pp]assword: )\S+/g,
 ];
 
 /** A message of a monitored system, for display. A long one keeps its end, where chained errors have their cause. */
 export function systemMessage(message: string): string {
-  const line = plainText(message, 8 * MAX_TEXT_LENGTH);
+  const reach = 4 * MAX_TEXT_LENGTH;
+  const line = plainText(
+    message.length > 2 * reach ? `${message.slice(0, reach)} ${message.slice(1 - reach)}` : message,
+    2 * reach,
+  );
   const text = secrets.reduce((rest, secret) => rest.replaceAll(secret, '$1<secret>'), line);
   const half = MAX_TEXT_LENGTH / 2;
   return text.length <= MAX_TEXT_LENGTH ? text : `${plainText(text, half)}${plainText(text.slice(-half))}`;

@@ -4,7 +4,7 @@ import type { InstanceFacts } from '../../sources/lxd/facts.ts';
 import { lxdFacts } from '../../sources/lxd/facts.ts';
 import { changeFacts, changeTargets } from '../changed-facts.ts';
 import { isRunning } from '../cluster-view.ts';
-import { instanceName, instancesByName } from '../index-of-instances.ts';
+import { instanceName, instancesByName, instancesByUuid } from '../index-of-instances.ts';
 import { expectsRunning } from '../instances.ts';
 import type { Message } from './event.ts';
 
@@ -31,7 +31,7 @@ export function trackFailedStarts(
   messages: readonly Message[],
   { facts, nowMs }: { readonly facts: FactsView; readonly nowMs: number },
 ): readonly FailedStart[] {
-  const starts = new Map(known.map((start) => [start.instance, start]));
+  const starts = new Map(known.map((start) => followRename(start, facts)).map((start) => [start.instance, start]));
   for (const { atMs, failedStart, name, thing } of messages.toSorted((a, b) => a.atMs - b.atMs)) {
     if (!failedStart || thing.kind !== 'instance') continue;
     const { neverStarted, uuid } = instancesByName(facts).get(name) ?? {};
@@ -47,6 +47,11 @@ export function trackFailedStarts(
   }
   const open = [...starts.values()].filter((start) => !hasEnded(start, facts, nowMs)).slice(-MAX_FAILED_STARTS);
   return open.length === known.length && open.every((start, index) => start === known[index]) ? known : open;
+}
+
+function followRename(start: FailedStart, facts: FactsView): FailedStart {
+  const renamed = !instancesByName(facts).has(start.instance) && instancesByUuid(facts).get(start.uuid ?? '');
+  return renamed ? { ...start, instance: instanceName(renamed) } : start;
 }
 
 function hasEnded(start: FailedStart, facts: FactsView, nowMs: number): boolean {

@@ -6,9 +6,11 @@ import type { Message, SystemEvent } from './event.ts';
 export const MAX_EVENT_AGE_MS = 30 * 86_400_000;
 /** For each source and level, so that a flood of warnings displaces no error. */
 const MAX_EVENTS = 100;
+const MAX_EVENTS_OF_THING = 20;
 
-/** Times, random ids, and numbers that are no part of a name such as `osd.3`, `web-1` or an IP address. */
-const variable = /\d{4}-\d\d-\d\dT\S+|\b[\da-f][\da-f-]{11,}\b|(?<![\w.-])\d+(\.\d{3,})?(?![\w.])/g;
+/** Times, durations, random ids, and numbers that are no part of a name such as `osd.3`, `web-1` or an IP address. */
+const variable =
+  /\d{4}-\d\d-\d\dT\S+|osd_op\(.*\)|(?<![\w.-])\d+(\.\d+)?m?s\b|(?<![\w.-])\d+(\.\d{3,})?(?![\w.])|[\da-f][\da-f-]{7,}/g;
 
 /** The same for repetitions. In the log of a BMC, a number names a part. */
 const keyOf = ({ source, text, thing }: Pick<Message, 'source' | 'text' | 'thing'>): string =>
@@ -36,10 +38,15 @@ export function mergeMessages(known: readonly SystemEvent[], messages: readonly 
     events.set(key, { ...fields, ...times, count, isExplained: false });
     added.push(last);
   }
-  const groups = groupBy([...events.values()].filter(isRecent), ({ level, source }) => `${source} ${level}`);
+  const ofThings = newest([...events.values()].filter(isRecent), MAX_EVENTS_OF_THING, ({ thing }) => thing.id);
+  return { events: newest(ofThings, MAX_EVENTS, ({ source }) => source), added };
+}
+
+/** The newest events of each group and level, the newest first. */
+function newest(events: readonly SystemEvent[], max: number, groupOf: (event: SystemEvent) => string) {
   const newestFirst = (a: SystemEvent, b: SystemEvent) => b.atMs - a.atMs;
-  const kept = [...groups.values()].flatMap((group) => group.sort(newestFirst).slice(0, MAX_EVENTS));
-  return { events: kept.sort(newestFirst), added };
+  const groups = groupBy(events, (event) => `${event.level} ${groupOf(event)}`);
+  return [...groups.values()].flatMap((group) => group.sort(newestFirst).slice(0, max)).sort(newestFirst);
 }
 
 /** Prefers the id to the time, because clocks are set back. */

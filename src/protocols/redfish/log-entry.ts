@@ -1,6 +1,6 @@
 import { pathOf, type Resource, textOf } from './resource.ts';
 
-/** An entry with the severity `warning` or `critical`. */
+/** An entry with the severity `warning` or `critical`, or a reset by the watchdog. */
 export interface RedfishEntry {
   /** Identifies the entry. Some BMCs renumber their entries when they drop the oldest one. */
   readonly key: string;
@@ -20,12 +20,15 @@ export interface EntrySummary {
   readonly entry?: RedfishEntry;
 }
 
+/** Some BMCs log it with the severity OK. */
+const watchdogAction = /watchdog.{0,60}(hard reset|reset the system|power cycle)/i;
+
 /** Drops the texts of harmless entries. They include the logins of rackwatch and of other users. */
 export function summarizeEntry(resource: Resource): EntrySummary {
   const severity = textOf(resource, 'Severity', 'MessageSeverity')?.toLowerCase() ?? '';
-  if (severity !== 'critical' && severity !== 'warning') return { severity };
   const created = textOf(resource, 'Created', 'EventTimestamp');
   const message = textOf(resource, 'Message', 'MessageId') ?? 'an entry without a message';
+  if (severity !== 'critical' && severity !== 'warning' && !watchdogAction.test(message)) return { severity };
   const key = `${created ?? textOf(resource, 'Id') ?? pathOf(resource)} ${message}`;
   const code = textOf(resource, 'EntryCode') ?? '';
   return { severity, entry: { key, severity, message, code, createdMs: Date.parse(created ?? '') } };

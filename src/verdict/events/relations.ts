@@ -9,11 +9,15 @@ const NEARBY_MS = 10 * 60_000;
 const SAME_TIME_MS = 6 * 60_000;
 
 /** Whether the event is about the faulty thing or its absent server, or about the same part when the fault began. */
-function concerns({ atMs, member, part, thing }: SystemEvent, finding: DatedFinding): boolean {
+function concerns({ atMs, member, part, text, thing }: SystemEvent, finding: DatedFinding): boolean {
   if (atMs < finding.sinceMs - NEARBY_MS || finding.part === 'watching') return false;
   if (finding.thing === thing.id) return true;
   if (finding.subject.kind === 'server' && finding.isOutOfService) return (member ?? finding.member) === finding.member;
-  const isOfSamePart = finding.part === part && (finding.member ?? member) === member && thing.kind !== 'instance';
+  // Ceph ends the line about a health check with its name.
+  if (finding.subject.kind === 'ceph' && text.endsWith(`(${finding.subject.keys.at(-1)})`)) return true;
+  const isOfCluster = finding.state === 'broken' || finding.check === 'CephHealthError';
+  const isOfSamePlace = finding.member === undefined ? isOfCluster : finding.member === member;
+  const isOfSamePart = finding.part === part && isOfSamePlace && thing.kind !== 'instance';
   return isOfSamePart && Math.abs(atMs - finding.sinceMs) < SAME_TIME_MS;
 }
 

@@ -21,11 +21,12 @@ describe('a failed start', () => {
     expect(read(web(), 40 * 24 * 60)).toMatchObject({ findings: down, events: [] });
   });
 
-  test('is not ended by a list from before it, or by a list that lacks a project', () => {
+  test('is not ended by a list from before it, by a list that lacks a project, or by a new name', () => {
     const { read } = observe();
     read(web({ state: 'running' }, failedStart));
     read(lxd({ instancesPartial: true }));
     expect(read(web()).findings).toMatchObject(down);
+    expect(read(web({ name: 'renamed' })).findings).toMatchObject(down);
   });
 
   test.each([

@@ -39,10 +39,28 @@ test('an error from a clock that is a year ahead counts once, and for a day', ()
   });
 });
 
+test.each([
+  ['no device veth0a3f91c2', 'no device veth7b11e0d4'],
+  ['open lxd_backup_81234567: full', 'open lxd_backup_190348812: full'],
+  ['clock skew 0.081234s > max 0.05s', 'clock skew 1.2s > max 0.05s'],
+])('"%s" and "%s" are one event', (first, second) => {
+  expect(observe().read(withFailures(backup(first), backup(second))).events).toMatchObject([{ count: 2 }]);
+});
+
+test('a warning about the whole of Ceph does not explain the error of an OSD', () => {
+  const log = [{ id: '1', atMs: START_MS, daemon: 'osd.1', level: 'error', text: '2.1 deep-scrub 1 errors' }];
+  const [{ read }, cluster] = [observe(), ceph([], ['MON_DISK_BIG'], { log })];
+  read(cluster);
+  expect(read(cluster, 15)).toMatchObject({
+    verdict: { state: 'degraded' },
+    unexplainedErrors: 1,
+  });
+});
+
 test('a flood has a limit, and displaces no error', () => {
   const flood = Array.from({ length: 400 }, (_, n) => failure('Executing command', `e${n}`, { at: START_MS + n }));
   const { events, unexplainedErrors } = observe().read(withFailures(backup('x'.repeat(4000)), ...flood));
-  expect([events.length, unexplainedErrors]).toEqual([101, 1]);
+  expect([events.length, unexplainedErrors]).toEqual([21, 1]);
   expect(Math.max(...events.map(({ text }) => text.length))).toBe(500);
 });
 

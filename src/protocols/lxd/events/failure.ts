@@ -21,6 +21,12 @@ const needless = /^The (instance|container) is already (running|stopped|frozen)$
 /** Before LXD 6, `start --all` is one operation, whose error has a line for each instance. */
 const errorOfInstance = /^ - Instance: ([^:\s]+): (.*)$/gm;
 
+/** Keeps the end, where a chain of errors has its cause. */
+const shorten = (error: string): string =>
+  error.length <= MAX_ERROR_LENGTH
+    ? error
+    : `${error.slice(0, MAX_ERROR_LENGTH / 2)} ${error.slice(1 - MAX_ERROR_LENGTH / 2)}`;
+
 /** @param project that of the event */
 export function failuresOf(operation: Operation, at: number, project?: string): readonly Failure[] {
   const { description, err, id = at, location, metadata, resources, status } = operation;
@@ -36,7 +42,7 @@ export function failuresOf(operation: Operation, at: number, project?: string): 
       id: `${String(id).slice(0, 64)} ${index}`,
       at,
       description,
-      error: failure.error.slice(0, MAX_ERROR_LENGTH),
+      error: shorten(failure.error),
       location: typeof location === 'string' ? location : undefined,
       entity: failure.entity,
     }));

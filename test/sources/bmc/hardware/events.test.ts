@@ -51,6 +51,9 @@ test.each([
   ['critical', 'CPU 1 has a thermal trip (over-temperature) event.', 'overheating'],
   ['critical', 'The power input for power supply 1 is lost.', 'critical'],
   ['critical', 'Power Supply Failure detected - Deassertion', undefined],
+  ['critical', 'Drive Present', undefined],
+  ['critical', 'Bus Correctable Error', undefined],
+  ['warning', 'Correctable memory error rate exceeded', 'memory'],
   ['warning', 'Fan 1 is slow', undefined],
 ])('the %s entry "%s" of Redfish is the fault %s', (severity, message, fault) => {
   expect(judgeRedfishEntry({ severity, message, key: '', code: '', createdMs: 0 }).fault).toBe(fault);
