@@ -49,7 +49,7 @@ test.each([
 
 test('a warning about the whole of Ceph does not explain the error of an OSD', () => {
   const log = [{ id: '1', atMs: START_MS, daemon: 'osd.1', level: 'error', text: '2.1 deep-scrub 1 errors' }];
-  const [{ read }, cluster] = [observe(), ceph([], ['MON_DISK_BIG'], { log })];
+  const [{ read }, cluster] = [observe(), ceph([], ['MON_DISK_LOW'], { log })];
   read(cluster);
   expect(read(cluster, 15)).toMatchObject({
     verdict: { state: 'degraded' },
