@@ -1,5 +1,5 @@
 import { firstLine } from '../../../config/yaml-file.ts';
-import { describeError } from '../../../engine/errors.ts';
+import { codeOf, describeError } from '../../../engine/errors.ts';
 import { gauge } from '../../../engine/metric.ts';
 import type { Afi } from '../../../protocols/vty/commands.ts';
 import { afis, showForwarding } from '../../../protocols/vty/commands.ts';
@@ -20,6 +20,8 @@ export const forwarding: FrrCollector = {
     if (!(await router.isEnabled('zebra', signal))) return undefined;
     const read = async (afi: Afi): Promise<FrrForwarding> => {
       const text = await router.readText(showForwarding(afi), signal).then(firstLine, async (error: unknown) => {
+        // sshd blocks an address after a few failed logins, so this must not cause another one.
+        if (['auth', 'tls'].includes(codeOf(error))) throw error;
         // A missing zebra or a refused command is no failure while the router answers.
         if (!(await router.isReachable(signal))) throw error;
         return describeError(error);
