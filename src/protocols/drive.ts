@@ -61,7 +61,7 @@ export type Smart = Optional<{
 }>;
 
 export const DAY_MS = 86_400_000;
-export const GROWTH_DAYS = 30;
+const GROWTH_DAYS = 30;
 
 export function sumErrors({ errors = {} }: Smart = {}): number | undefined {
   const counts = Object.values(errors).filter((count) => count !== undefined);

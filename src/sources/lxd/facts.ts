@@ -11,7 +11,6 @@ export {
   DAY_MS,
   type DriveReport,
   errorKinds,
-  GROWTH_DAYS,
   isDrive,
   serialOf,
   sumErrors,
