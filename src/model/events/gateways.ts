@@ -27,7 +27,7 @@ export function gatewayMessages(facts: FactsView, before: readonly GatewayFacts[
         ...{ thing: thingOf('gateway', network), name: networkTitle(facts, network), member: former.member },
         part: 'network',
         level: isFailover ? 'error' : 'info',
-        text: `The gateway has ${move}${isFailover ? `, although ${former.member} is online` : ''}`,
+        text: `The gateway has ${move}${isFailover ? `, while ${former.member} was listed as online` : ''}`,
       },
     ];
   });
@@ -36,5 +36,7 @@ export function gatewayMessages(facts: FactsView, before: readonly GatewayFacts[
 function isInUse(facts: FactsView, name: string): boolean {
   const view = viewCluster(facts);
   const member = view.members?.find((one) => one.name === name);
+  // A dead member is listed as online until it has missed its heartbeats.
+  if (view.reachable.get(name) === false) return false;
   return member?.status === 'online' && !isMemberDown(facts, name) && !reportedPhase(member, view);
 }

@@ -99,7 +99,7 @@ test('a warning has its message, and those about the kernel are no events', () =
 });
 
 test.each([
-  ['online', 'c', ['error The gateway has moved from b to c, although b is online']],
+  ['online', 'c', ['error The gateway has moved from b to c, while b was listed as online']],
   ['online', 'a', ['info The gateway has moved from b to a']],
   ['offline', 'c', []],
   ['evacuated', 'c', []],
