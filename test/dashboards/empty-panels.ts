@@ -24,6 +24,8 @@ export const emptyWhenHealthy: readonly string[] = [
 
 /** Columns without data on a healthy rack, by panel and query. For example, no pool has a quota. */
 export const emptyColumns: readonly string[] = [
+  // Only samples of Ceph and IncusOS have a time, and the demo has neither.
+  'rackwatch / Storage: Physical drives G',
   ...['rackwatch / Storage: Pools F', 'rackwatch / Storage: Pools H'],
   // Only during a fault, with a state file, or with node_exporter.
   ...['B', 'C', 'D', 'E'].map((query) => `rackwatch / Exporter: Errors of the process ${query}`),
