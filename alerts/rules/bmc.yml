@@ -360,7 +360,7 @@ groups:
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       # Around a maintenance, only the finding knows whether a loss of power was a part of it.
-      # The last term is for exporters before 0.5.0, which only count entries. It avoids increase(), which in
+      # The last term is for entries of unknown age, and for exporters before 0.5.0. It avoids increase(), which in
       # VictoriaMetrics counts the first sample of a series, and thus old events. After a reset of the counter, all its
       # events are new. Aggregated over the logs of one BMC, because many write the same event to two logs.
       - alert: BmcLogCritical
@@ -388,7 +388,7 @@ groups:
           verdict: *verdict
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
-      # The second term is for exporters before 0.5.0.
+      # The second term is for entries of unknown age, and for exporters before 0.5.0.
       # Avoids increase(), like BmcLogCritical. All events of the counter are new if it was reset, or if it appeared
       # with the first error and therefore has fewer samples than the counters of other kinds. Aggregated over the
       # kinds, to compare with the oldest series.

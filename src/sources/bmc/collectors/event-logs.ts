@@ -1,4 +1,5 @@
 import { counter, emitKnown, gauge } from '../../../engine/metric.ts';
+import type { EventLog } from '../hardware/hardware.ts';
 import { logFaults } from '../hardware/recent-log.ts';
 import type { BmcCollector } from '../target.ts';
 
@@ -47,8 +48,13 @@ export const eventLogs: BmcCollector = {
       emit(entriesByKind, { member, kind, severity }, count);
     for (const kind of faultKinds) if (log.counts?.has(kind) === false) emit(events, { member, kind }, 0);
     for (const [kind, count] of log.counts ?? []) emit(events, { member, kind }, count);
-    for (const kind of logFaults)
-      emit(recentFaults, { member, kind }, log.recent.filter(({ fault }) => fault === kind).length);
+    for (const [kind, count] of countFaults(log)) emit(recentFaults, { member, kind }, count);
     return { log: log.recent, logsSensorFaults: bmc.protocol === 'redfish' };
   },
 };
+
+/** Omits a zero that is not known. The alerts then compare the numbers of entries, also across a restart. */
+const countFaults = ({ isUncertain, recent }: EventLog) =>
+  logFaults
+    .map((kind) => [kind, recent.filter(({ fault }) => fault === kind).length] as const)
+    .filter(([, count]) => count > 0 || !isUncertain);

@@ -146,6 +146,8 @@ export interface EventLog {
   readonly overwrites?: boolean;
   /** Oldest first. */
   readonly recent: readonly DatedEntry[];
+  /** Set if `recent` may lack a fault from before the first read. */
+  readonly isUncertain?: true;
   /** Events counted by kind, reset when the log is cleared. Missing until the end of the log has been reached once. */
   readonly counts?: ReadonlyMap<string, number>;
   /** Number of entries currently in an IPMI log, by kind and severity. Missing until all entries have been read. */

@@ -145,6 +145,7 @@ export class IpmiBmc implements Bmc {
         entries,
         freeBytes,
         recent: this.#recent.list(),
+        ...((this.#recent.isUncertain || this.#unjudged.length > 0) && { isUncertain: true }),
         ...(overwrites && { overwrites }),
         ...(counts ? { counts } : {}),
         ...(held ? { held } : {}),

@@ -26,12 +26,19 @@ const MAX_ENTRIES = 64;
 export class RecentLog {
   readonly #clock: Clock;
   #entries: readonly { readonly entry: JudgedEntry; readonly at: MonotonicMs }[] = [];
+  #undatedAt = Number.NEGATIVE_INFINITY;
 
   constructor(clock: Clock) {
     this.#clock = clock;
   }
 
+  /** Whether a fault of unknown age may be from the last hour. */
+  get isUncertain(): boolean {
+    return this.#clock.monotonic() - this.#undatedAt < FAULT_MS;
+  }
+
   add(entry: JudgedEntry, ageMs = 0): void {
+    if (entry.fault && Number.isNaN(ageMs)) this.#undatedAt = this.#clock.monotonic();
     // The clocks of BMCs have whole seconds.
     if (!(ageMs > -2000 && ageMs < MAX_AGE_MS)) return;
     const similar = this.#entries.filter(

@@ -147,7 +147,7 @@ export class RedfishBmc implements Bmc {
     const nowMs = Date.parse(textOf(managers[0] ?? {}, 'DateTime') ?? '');
     for (const { entry, isNew } of this.#unjudged.splice(0))
       this.#recent.add(judgeRedfishEntry(entry), isNew ? 0 : nowMs - entry.createdMs);
-    return log && { ...log, recent: this.#recent.list() };
+    return log && { ...log, recent: this.#recent.list(), ...(this.#recent.isUncertain && { isUncertain: true }) };
   }
 
   async components(signal: AbortSignal, reportItemError: ReportItemError = throwItemError): Promise<Component[]> {
