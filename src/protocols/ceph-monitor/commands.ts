@@ -73,3 +73,7 @@ export const encodeCommand = ({ prefix, args }: Command, more?: CommandArguments
 export const requiredCapabilities: string = [...Object.values(readCommands), deviceHealthCommand]
   .map(({ prefix, restriction = '' }: Command) => `allow command "${prefix}" ${restriction}`.trim())
   .join(', ');
+
+/** A session keeps the capabilities of its login, hence the restart. */
+export const remedyForOldKey = (user: string): string =>
+  `run this, and restart rackwatch: ceph auth caps ${user} mon '${requiredCapabilities}'`;

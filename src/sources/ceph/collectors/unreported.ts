@@ -1,6 +1,6 @@
 import type { Cluster } from '../../../protocols/ceph/manager/cluster.ts';
 import type { ReadCommand } from '../../../protocols/ceph-monitor/commands.ts';
-import { readCommands, requiredCapabilities } from '../../../protocols/ceph-monitor/commands.ts';
+import { readCommands, remedyForOldKey, requiredCapabilities } from '../../../protocols/ceph-monitor/commands.ts';
 import type { Reading } from '../client.ts';
 import type { CephSettings } from '../config.ts';
 import type { UnreportedValue } from '../facts.ts';
@@ -75,9 +75,8 @@ const optionalData: readonly OptionalData[] = [
   },
 ];
 
-/** A session keeps the capabilities of its login, hence the restart. */
 function describeRefusal({ optional, prefix }: ReadCommand, { monitor_user: user }: CephSettings) {
-  const remedy = `run this, and restart rackwatch: ceph auth caps ${user} mon '${requiredCapabilities}'`;
+  const remedy = remedyForOldKey(user);
   return optional ? [{ ...optional, reason: `the key does not allow "${prefix}"`, remedy }] : [];
 }
 

@@ -6,7 +6,7 @@ import type { DeviceHealth } from '../../../protocols/ceph-monitor/answers/devic
 import { decodeDeviceHealth } from '../../../protocols/ceph-monitor/answers/device-health.ts';
 import { type Item, textAt } from '../../../protocols/ceph-monitor/answers/json.ts';
 import type { MonitorClient } from '../../../protocols/ceph-monitor/client.ts';
-import { deviceHealthCommand, requiredCapabilities } from '../../../protocols/ceph-monitor/commands.ts';
+import { deviceHealthCommand, remedyForOldKey } from '../../../protocols/ceph-monitor/commands.ts';
 import type { DailyResult } from '../../../protocols/daily-reads.ts';
 import { DailyReads, notReadYet } from '../../../protocols/daily-reads.ts';
 import type { DriveReport, Unread } from '../../../protocols/drive.ts';
@@ -62,7 +62,7 @@ export class DeviceReader {
     if (codeOf(error) === 'forbidden')
       return {
         reason: describeError(error),
-        remedy: `run this, and restart rackwatch: ceph auth caps ${this.#user} mon '${requiredCapabilities}'`,
+        remedy: remedyForOldKey(this.#user),
       };
     if (value && !value.isAssessed) return failedSmartctl;
     if (this.#clock.now() - (value?.smart?.atMs ?? 0) < MAX_SAMPLE_DAYS * DAY_MS) return undefined;
