@@ -3,7 +3,7 @@ import { createSocket } from 'node:dgram';
 import { connect, isIPv6 } from 'node:net';
 import { raceAbort } from '../../engine/abort.ts';
 import { waitAtMost } from '../../engine/clock.ts';
-import { SourceError } from '../../engine/errors.ts';
+import { codeOf, SourceError } from '../../engine/errors.ts';
 import { withTimeout } from '../with-timeout.ts';
 import { type DnsQuestion, type DnsResponse, decodeResponse, encodeQuestion } from './message.ts';
 
@@ -41,14 +41,22 @@ export async function askDns(
   return noEdnsCodes.includes(answer.code) ? ask(server, { ...question, edns: false }, signal) : answer;
 }
 
-/** Uses only TCP, which every server must support. https://www.rfc-editor.org/rfc/rfc7766#section-5 */
+/**
+ * Uses only TCP, which every server must support, and tries a second connection after any failure.
+ * https://www.rfc-editor.org/rfc/rfc7766#section-5
+ */
 export const askDnsByTcp = (server: DnsAddress, question: DnsQuestion, signal: AbortSignal): Promise<TimedAnswer> =>
-  askDns(server, question, signal, askByTcp);
+  askDns(server, question, signal, (...query) => askByTcp(...query).catch(() => askByTcp(...query)));
 
 async function askByUdpFirst(server: DnsAddress, question: DnsQuestion, signal: AbortSignal): Promise<TimedAnswer> {
   const ask = async (variant: DnsQuestion) => {
     const answer = await askByUdp(server, variant, signal);
-    return answer === 'truncated' ? askByTcp(server, variant, signal) : answer;
+    if (answer !== 'truncated') return answer;
+    return askByTcp(server, variant, signal).catch((error: unknown) => {
+      // After a timeout, the whole query is repeated below. A further attempt here would double the wait.
+      if (codeOf(error) === 'timeout') throw error;
+      return askByTcp(server, variant, signal);
+    });
   };
   try {
     return await ask(question);

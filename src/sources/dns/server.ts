@@ -2,6 +2,7 @@ import { randomBytes } from 'node:crypto';
 import type { MonotonicMs } from '../../engine/clock.ts';
 import { askDns, askDnsByTcp, type TimedAnswer } from '../../protocols/dns/ask.ts';
 import type { DnsQuestion, SignatureValidity } from '../../protocols/dns/message.ts';
+import { withTimeout } from '../../protocols/with-timeout.ts';
 import type { AuthoritativeGroup, ResolverGroup } from './config.ts';
 import { newerBy, type ServerFacts, type ServerRole, type ZoneSerial, type ZoneVersion } from './facts.ts';
 
@@ -81,10 +82,12 @@ export class DnsClient {
     return answer;
   }
 
-  /** Tests TCP and recursion. Never rejects. */
-  async testCapabilities(signal: AbortSignal, nowMs: MonotonicMs): Promise<Capabilities> {
+  /** Tests TCP and recursion. Never rejects. @param timeoutMs of the cycle */
+  async testCapabilities(signal: AbortSignal, nowMs: MonotonicMs, timeoutMs: number): Promise<Capabilities> {
     if (this.#lastTest && isFresh(this.#lastTest.testedAtMs, nowMs)) return this.#lastTest.capabilities;
-    const [answersTcp, resolvesUncached] = await Promise.all([this.#testTcp(signal), this.#testRecursion(signal)]);
+    // If both attempts by TCP outlasted a short cycle, the answers by UDP would be lost too.
+    const tcpSignal = withTimeout(signal, 0.9 * timeoutMs);
+    const [answersTcp, resolvesUncached] = await Promise.all([this.#testTcp(tcpSignal), this.#testRecursion(signal)]);
     const capabilities = { answersTcp, ...(resolvesUncached === undefined ? {} : { resolvesUncached }) };
     this.#lastTest = answersTcp && resolvesUncached !== false ? { capabilities, testedAtMs: nowMs } : undefined;
     return capabilities;

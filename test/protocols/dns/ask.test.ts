@@ -28,10 +28,10 @@ const stop = async () => {
 };
 afterEach(stop);
 
-async function ask(handlers: FakeAnswers) {
+async function ask(handlers: FakeAnswers, send: typeof askDnsByTcp = askDns) {
   await stop();
   const { port } = await startFakeDns(handlers).then((started) => (server = started));
-  return withFastTimers(() => askDns({ address, port }, question, new AbortController().signal).catch(codeOf));
+  return withFastTimers(() => send({ address, port }, question, new AbortController().signal).catch(codeOf));
 }
 
 test('returns the response after invalid datagrams', async () => {
@@ -91,6 +91,19 @@ test.each([
   ['sends invalid data', () => Buffer.from([0, 3, 1, 2, 3])],
 ])('a server that %s by TCP causes a protocol error', async (_name, tcp) => {
   expect(await ask({ udp: (query) => [createResponse(query, { truncated: true })], tcp })).toBe('protocol');
+});
+
+test.each([
+  ['gets no response', 'silence'],
+  ['is reset', 'reset'],
+  ['is closed', Buffer.alloc(0)],
+] as const)('a query by TCP gets a second attempt if its connection %s', async (_name, loss) => {
+  const udp = (query: Buffer) => [createResponse(query, { truncated: true })];
+  const tcp = (query: Buffer, count: number) => (count === 1 ? loss : withLength(createResponse(query, { code: 3 })));
+  expect(await ask({ udp, tcp }, askDnsByTcp)).toMatchObject({ code: 3 });
+  expect(await ask({ udp, tcp })).toMatchObject({ code: 3 });
+  expect(await ask({ udp, tcp: () => loss }, askDnsByTcp)).toBeTypeOf('string');
+  expect(server?.queries.tcp).toBe(2);
 });
 
 test('a closed port is detected immediately', async () => {

@@ -14,7 +14,7 @@ export interface FakeAnswers {
   /** Datagrams of the response; empty for no response. `count` is the number of UDP queries including this one. */
   udp(question: Buffer, count: number): readonly Buffer[];
   /** Data that are written before the connection is closed, with a length prefix. `question` has none. */
-  tcp?(question: Buffer): Buffer;
+  tcp?(question: Buffer, count: number): Buffer | 'reset' | 'silence';
 }
 
 /** A DNS server with configurable responses on one port of 127.0.0.1, UDP and TCP. */
@@ -24,7 +24,9 @@ export async function startFakeDns({ tcp = () => Buffer.alloc(0), udp }: FakeAns
     connection.on('error', () => connection.destroy());
     connection.once('data', (question) => {
       queries.tcp++;
-      connection.end(tcp(question.subarray(2)));
+      const answer = tcp(question.subarray(2), queries.tcp);
+      if (answer === 'reset') connection.resetAndDestroy();
+      else if (answer !== 'silence') connection.end(answer);
     });
   });
   const port = await freePort();

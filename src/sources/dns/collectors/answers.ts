@@ -2,7 +2,7 @@ import { type Clock, toWall } from '../../../engine/clock.ts';
 import { codeOf, SourceError } from '../../../engine/errors.ts';
 import { merge } from '../../../engine/merge.ts';
 import { type Emit, emitKnown, gauge, info } from '../../../engine/metric.ts';
-import type { Collector } from '../../../engine/source.ts';
+import type { Collector, TargetSettings } from '../../../engine/source.ts';
 import { findFirstToExpire } from '../../../protocols/dns/message.ts';
 import type { DnsFacts, ZoneSerial } from '../facts.ts';
 import { type DnsClient, isCorrect, type Reply } from '../server.ts';
@@ -41,17 +41,17 @@ const serial = gauge('dns_zone_serial', {
 });
 
 /** A missing response is a result, not an error of the collector. */
-export const answers: Collector<DnsClient, DnsFacts> = {
+export const answers: Collector<DnsClient, DnsFacts, TargetSettings> = {
   name: 'answers',
   scope: 'server',
   help: 'Responses of each server for the configured zones and names.',
   metrics: [up, tcp, recursion, signatureExpiry, serverInfo, responseTime, responseCode, correct, unanswered, serial],
-  async collect({ client, clock, emit, signal }) {
+  async collect({ client, clock, config, emit, signal }) {
     const { address, group, member, name, project, role } = client.server;
     if (address === '') throw new SourceError('not_found', `LXD reports no address for ${name}`);
     const [replies, capabilities, delegations] = await Promise.all([
       client.queryAll(signal),
-      client.testCapabilities(signal, clock.monotonic()),
+      client.testCapabilities(signal, clock.monotonic(), config.timeout),
       client.readDelegations(signal, clock.monotonic()),
     ]);
     const responses = replies.flatMap(({ answer }) => answer ?? []);
