@@ -162,6 +162,42 @@ groups:
           verdict: *verdict
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
+      - alert: ServedCertificateExpiring
+        expr: rackwatch_scrapes:insights_finding{check="ServedCertificateExpiring"} == 1
+        for: 5m # a certificate of twelve hours only has 90 minutes left
+        keep_firing_for: 5m
+        labels: { severity: warning, component: services }
+        annotations:
+          summary: "A certificate expires soon: {{ $labels.name }}"
+          description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='ServedCertificateExpiring', cluster=%q, thing=%q})" $labels.cluster $labels.thing | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
+            Clients will refuse the service when this certificate expires. An automatic renewal should have replaced it by
+            now. Renew it, or reload the service if its file is already new.
+          runbook_url: /runbooks/ServedCertificateExpiring.md
+          dashboard_url: /d/rackwatch-haproxy
+          dashboard_panel: "59633" # Faults
+          verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+
+      - alert: ServedCertificateInvalid
+        expr: rackwatch_scrapes:insights_finding{check="ServedCertificateInvalid"} == 1
+        for: 2m # a service that was stopped renews its certificate when it starts
+        keep_firing_for: 5m
+        labels: { severity: critical, component: services }
+        annotations:
+          summary: "A certificate has expired or is not yet valid: {{ $labels.name }}"
+          description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='ServedCertificateInvalid', cluster=%q, thing=%q})" $labels.cluster $labels.thing | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
+            Clients that get this certificate refuse the service. Renew it and reload the service, or remove it if its name is
+            no longer in use.
+          runbook_url: /runbooks/ServedCertificateInvalid.md
+          dashboard_url: /d/rackwatch-haproxy
+          dashboard_panel: "59633" # Faults
+          verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+
       - alert: LeaderUnstable
         expr: rackwatch_scrapes:insights_finding{check="LeaderUnstable"} == 1
         for: 5m # a restart of all servers causes several elections

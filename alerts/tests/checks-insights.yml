@@ -45,6 +45,48 @@ tests:
         eval_time: 59m # in maintenance
         exp_samples: [{ value: 1, labels: '{check="DriveWornOut", member="abydos", thing="t.1", name="THING", severity="warning", component="hardware"}' }]
 
+  - name: ServedCertificateExpiring
+    interval: 1m
+    input_series:
+      - series: 'rackwatch_finding{check="ServedCertificateExpiring",part="services",member="abydos",thing="t.1",name="THING",state="degraded"}'
+        values: '_x10 1x6 _x15 1x10'
+      - series: 'rackwatch_member_maintenance{member="abydos"}'
+        values: '0x31 1x10'
+    promql_expr_test:
+      - expr: &ServedCertificateExpiring sum without (alertname, alertstate) (ALERTS{alertname="ServedCertificateExpiring", alertstate="firing"})
+        eval_time: 9m # silent
+        exp_samples: []
+      - expr: *ServedCertificateExpiring
+        eval_time: 16m # fires
+        exp_samples: [{ value: 1, labels: '{check="ServedCertificateExpiring", member="abydos", thing="t.1", name="THING", severity="warning", component="services"}' }]
+      - expr: *ServedCertificateExpiring
+        eval_time: 29m # recovers
+        exp_samples: []
+      - expr: *ServedCertificateExpiring
+        eval_time: 39m # in maintenance
+        exp_samples: [{ value: 1, labels: '{check="ServedCertificateExpiring", member="abydos", thing="t.1", name="THING", severity="warning", component="services"}' }]
+
+  - name: ServedCertificateInvalid
+    interval: 1m
+    input_series:
+      - series: 'rackwatch_finding{check="ServedCertificateInvalid",part="services",member="abydos",thing="t.1",name="THING",state="degraded"}'
+        values: '_x10 1x3 _x15 1x7'
+      - series: 'rackwatch_member_maintenance{member="abydos"}'
+        values: '0x28 1x7'
+    promql_expr_test:
+      - expr: &ServedCertificateInvalid sum without (alertname, alertstate) (ALERTS{alertname="ServedCertificateInvalid", alertstate="firing"})
+        eval_time: 9m # silent
+        exp_samples: []
+      - expr: *ServedCertificateInvalid
+        eval_time: 13m # fires
+        exp_samples: [{ value: 1, labels: '{check="ServedCertificateInvalid", member="abydos", thing="t.1", name="THING", severity="critical", component="services"}' }]
+      - expr: *ServedCertificateInvalid
+        eval_time: 26m # recovers
+        exp_samples: []
+      - expr: *ServedCertificateInvalid
+        eval_time: 33m # in maintenance
+        exp_samples: [{ value: 1, labels: '{check="ServedCertificateInvalid", member="abydos", thing="t.1", name="THING", severity="critical", component="services"}' }]
+
   - name: LeaderUnstable
     interval: 1m
     input_series:

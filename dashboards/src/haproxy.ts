@@ -131,10 +131,23 @@ const failedReloads = graph({
   count: true,
 });
 
+const certificates = table({
+  title: 'Certificates',
+  description: 'Time until each loaded certificate expires, on the load balancer that has the oldest one.',
+  queries: [`min by (project, subject, file) (haproxy_certificate_expiry_timestamp_seconds{${job}}) - time()`],
+  columns: [
+    { field: 'subject', title: 'Name', width: 260 },
+    { field: 'project', title: 'Project' },
+    { field: 'file', title: 'File', width: 400 },
+    { field: 'Value', title: 'Expires in', unit: 's', decimals: 0 },
+  ],
+  sortBy: { title: 'Expires in' },
+});
+
 const faults: FaultScope = {
   subjects: 'services',
   part: 'services',
-  checks: { pattern: 'Haproxy.+', isRead: `haproxy_up{${job}}` },
+  checks: { pattern: 'Haproxy.+|ServedCertificate.+', isRead: `haproxy_up{${job}}` },
 };
 
 export const haproxy = defineDashboard({
@@ -147,7 +160,7 @@ export const haproxy = defineDashboard({
       line(7, requests, errors, responseTime),
       line(7, trafficToClients, sessions, connectionErrors),
     ),
-    row('Backends and load balancers', line(7, backends, loadBalancers)),
+    row('Backends and load balancers', line(7, backends, loadBalancers), line(6, certificates)),
     faultRow(faults, line(6, failedReloads)),
   ],
 });

@@ -46,6 +46,7 @@ import { exchangeFaults } from './routing/exchange.ts';
 import { routeFaults } from './routing/routes.ts';
 import { transitFaults } from './routing/transit.ts';
 import { vrrpFaults } from './routing/vrrp.ts';
+import { servedCertificateFaults } from './services/certificates.ts';
 import { dnsServerFaults } from './services/dns-servers.ts';
 import { dnsZoneFaults } from './services/dns-zones.ts';
 import { dnssecFaults } from './services/dnssec.ts';
@@ -130,6 +131,7 @@ export const faults: readonly FaultDefinition[] = [
   ...nsdFaults,
   ...haproxyFaults,
   ...haproxyBackendFaults,
+  ...servedCertificateFaults,
   ...ovnBalancerFaults,
   ...forwardFaults,
   ...expectationFaults,

@@ -183,6 +183,8 @@ export const noFaults = () => ({
   deadBalancers: new Set<string>(),
   /** Number of failed HAProxy reloads, by instance name. */
   failedReloads: new Map<string, number>(),
+  /** Days that are left of a certificate of HAProxy that was not renewed, by domain. */
+  overdueCertificates: new Map<string, number>(),
   /** Web servers that do not respond to HAProxy. */
   deadWebServers: new Set<string>(),
   /** Time at which the last server of an HAProxy backend went down, by backend. */

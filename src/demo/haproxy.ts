@@ -1,3 +1,4 @@
+import { createHash } from 'node:crypto';
 import { startControlSockets } from './control-sockets.ts';
 import { type DemoInstance, instances } from './rack.ts';
 import type { RackState } from './state.ts';
@@ -20,6 +21,11 @@ export async function startHaproxy(state: RackState): Promise<SimulatedSystem> {
       if (state.faults.deadBalancers.has(name)) return undefined;
       if (command.startsWith('show info;show stat;'))
         return `${describeProcess(state)}\n${describeProxies(state, name)}\n`;
+      if (command.startsWith('show ssl cert'))
+        return command
+          .split(';')
+          .map((one) => showCertificate(state, one))
+          .join('');
       const failedReloads = state.faults.failedReloads.get(name) ?? 0;
       return `#<PID> <type> <reloads> <uptime> <version>\n7 master 3 [failed: ${failedReloads}] 0d01h00m00s 2.6.12\n`;
     },
@@ -34,6 +40,37 @@ const uptimeSecondsAt = (ms: number): number => (ms / 1000) % DAY_SECONDS;
 function describeProcess({ clock }: RackState): string {
   const startedAt = Math.floor(clock.now() / 1000 - uptimeSecondsAt(clock.now()));
   return `Name: HAProxy\nVersion: 2.6.12\nStart_time_sec: ${startedAt}\n`;
+}
+
+const domains = Object.keys(serverPatterns).map((site) => `${site}.example.net`);
+const fileOf = (domain: string): string => `/etc/haproxy/certs/${domain}.pem`;
+
+/** Certificates last 90 days, and are renewed after 60. */
+function showCertificate({ clock, faults }: RackState, command: string): string {
+  const domain = domains.find((name) => command.endsWith(fileOf(name)));
+  if (domain === undefined) return `# filename\n${domains.map(fileOf).join('\n')}\n\n`;
+  const today = Math.floor(clock.now() / 1000 / DAY_SECONDS);
+  const overdue = faults.overdueCertificates.get(domain);
+  const lastDay = today + (overdue ?? 89 - ((today + 20 * domains.indexOf(domain)) % 60));
+  // A faulty certificate stays the same one over midnight.
+  const fingerprint = createHash('sha1')
+    .update(`${domain} ${overdue ?? lastDay}`)
+    .digest('hex');
+  const lines = [
+    `Filename: ${fileOf(domain)}`,
+    'Status: Used',
+    `notBefore: ${formatDay(lastDay - 90)}`,
+    `notAfter: ${formatDay(lastDay)}`,
+    `SHA1 FingerPrint: ${fingerprint.toUpperCase()}`,
+    `Subject: /CN=${domain}`,
+  ];
+  return `${lines.join('\n')}\n\n`;
+}
+
+/** As OpenSSL does: `Mar  7 00:00:00 2027 GMT`. */
+function formatDay(daysSinceEpoch: number): string {
+  const [, day = '', month, year, time] = new Date(1000 * DAY_SECONDS * daysSinceEpoch).toUTCString().split(' ');
+  return `${month} ${day.replace(/^0/, ' ')} ${time} ${year} GMT`;
 }
 
 /** One CSV line of `show stat`: its values by column name. */

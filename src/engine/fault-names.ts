@@ -190,6 +190,8 @@ export type FaultName =
   | 'RouteUnexpected'
   | 'RouterNotForwarding'
   | 'RpkiCachesGone'
+  | 'ServedCertificateExpiring'
+  | 'ServedCertificateInvalid'
   | 'ServerWarningActive'
   | 'SeveralMembersInMaintenance'
   | 'SnapshotOverdue'

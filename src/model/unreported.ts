@@ -24,6 +24,11 @@ export const listUnreported = (facts: FactsView): readonly UnreportedOfTarget[] 
     .of(haproxyFacts)
     .filter(({ facts: { frontends = [] } }) => frontends.some(({ isOpen }) => isOpen === undefined))
     .map(({ target }) => ({ source: 'haproxy', target, ...unreportedFrontends })),
+  ...facts
+    .of(haproxyFacts)
+    .flatMap(({ facts: { unreadCertificates: files = [] }, target }) =>
+      files === 'all' || files.length > 0 ? { source: 'haproxy', target, ...unreportedCertificates(files) } : [],
+    ),
 ];
 
 const unreportedSupplies: UnreportedValue = {
@@ -39,3 +44,18 @@ const unreportedFrontends: UnreportedValue = {
   metrics: ['haproxy_frontend_status', 'haproxy_failed_reloads', 'haproxy_old_workers'],
   remedy: 'configure `socket` or `address`, so that rackwatch reads the stats socket instead of the metrics URL',
 };
+
+function unreportedCertificates(files: readonly string[] | 'all'): UnreportedValue {
+  const common = { subject: 'certificates', metrics: ['haproxy_certificate_expiry_timestamp_seconds'] };
+  if (files === 'all')
+    return {
+      ...common,
+      what: 'the expiry of its certificates',
+      remedy: 'let rackwatch read a `stats socket` with `level operator`',
+    };
+  return {
+    ...common,
+    what: `the expiry of the certificate "${files[0]}"${files.length > 1 ? ` and ${files.length - 1} more` : ''}`,
+    remedy: 'see the limits under "Certificates" in the README of the source `haproxy`',
+  };
+}

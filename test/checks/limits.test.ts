@@ -89,6 +89,10 @@ const cases: Readonly<Record<string, readonly [facts: object, limit: number]>> =
     50,
   ],
   LeaderUnstable: [{}, 2],
+  ServedCertificateExpiring: [
+    haproxy({ certificates: [{ subject: 'a', fingerprint: 'ab', validFrom: 0, expiresAt: now + 40 * DAY }] }),
+    50,
+  ],
   HaproxyOldWorkers: [haproxy({ oldWorkers: 3 }), 2],
 };
 

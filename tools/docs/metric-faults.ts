@@ -138,6 +138,7 @@ const metricsByAlert = {
   DnsDelegationBroken: 'dns_zone_ds_matches',
   SwitchStackRingOpen: 'cswSwitchState',
   UnboundServfail: 'unbound_answers_bogus unbound_rrset_bogus_total',
+  ServedCertificateExpiring: 'haproxy_certificate_expiry_timestamp_seconds',
   HaproxyOldWorkers: 'haproxy_old_workers',
   HaproxyFrontendStopped: 'haproxy_frontend_status',
   HaproxyServerDown: 'haproxy_backend_active_servers',

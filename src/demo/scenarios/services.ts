@@ -65,6 +65,20 @@ export const serviceScenarios: readonly Scenario[] = [
     'haproxy1 uses its new configuration',
   ),
   faultScenario(
+    'renewal-fails',
+    'The certificate of a site is not renewed, and expires within days.',
+    setInMap((state) => state.faults.overdueCertificates, 'www.example.net', 6),
+    'the certificate of www.example.net is not renewed',
+    'the certificate of www.example.net is renewed',
+  ),
+  faultScenario(
+    'site-expired',
+    'The load balancers serve an expired certificate.',
+    setInMap((state) => state.faults.overdueCertificates, 'blog.example.net', -1),
+    'the certificate of blog.example.net has expired',
+    'the certificate of blog.example.net is renewed',
+  ),
+  faultScenario(
     'web-server-dies',
     'One of the web servers behind the load balancers fails.',
     addToSet((state) => state.faults.deadWebServers, 'www2'),

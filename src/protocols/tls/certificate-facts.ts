@@ -12,3 +12,15 @@ export interface CertificateFacts {
   /** Time by which the platform renews the certificate by itself. */
   readonly renewalDueAt?: number;
 }
+
+/** A certificate that a service presents to its clients. */
+export interface ServedCertificate {
+  /** The common name, or else the first alternative name. */
+  readonly subject: string;
+  /** SHA-1 in lower-case hex, because HAProxy reports no other digest. */
+  readonly fingerprint: string;
+  /** Seconds since the epoch. */
+  readonly validFrom: number;
+  /** Seconds since the epoch. */
+  readonly expiresAt: number;
+}

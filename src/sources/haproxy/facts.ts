@@ -1,5 +1,6 @@
 import type { DiscoveryFacts, Service } from '../../config/services.ts';
 import { defineFacts } from '../../engine/insight.ts';
+import type { LoadedCertificate } from '../../protocols/control/haproxy-certificates.ts';
 
 export interface HaproxyFacts extends DiscoveryFacts {
   readonly service: Service;
@@ -16,6 +17,10 @@ export interface HaproxyFacts extends DiscoveryFacts {
   readonly failedReloads?: number;
   /** Old workers that are still running after reloads; absent without a master socket. */
   readonly oldWorkers?: number;
+  /** The certificates that are in use. */
+  readonly certificates: readonly LoadedCertificate[];
+  /** The files that HAProxy lists but has not described, or `all` if it does not list them. */
+  readonly unreadCertificates?: readonly string[] | 'all';
 }
 
 export interface Frontend {

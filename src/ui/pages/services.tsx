@@ -1,3 +1,4 @@
+import { listServedCertificates } from '../../model/served-certificates.ts';
 import { Empty, Link } from '../components/basics.tsx';
 import { Chart, Charts } from '../components/chart.tsx';
 import { Faults } from '../components/findings.tsx';
@@ -7,11 +8,13 @@ import type { View } from '../context.ts';
 import {
   backendColumns,
   backendRows,
+  certificateColumns,
   dnsRows,
   programRows,
   requestLines,
   serviceColumns,
   textOfBackend,
+  textOfCertificate,
   textOfService,
 } from '../tables/services.tsx';
 
@@ -44,6 +47,13 @@ export const services: View = (page) => {
         <Table title="Programs" rows={programs} columns={serviceColumns(page)} textOf={textOfService} />
         <Table id="dns" title="DNS queries" rows={dns} columns={serviceColumns(page)} textOf={textOfService} />
       </div>
+      <Table
+        id="certificates"
+        title="Certificates"
+        rows={listServedCertificates(page.facts)}
+        columns={certificateColumns(page)}
+        textOf={textOfCertificate}
+      />
     </>
   );
   return { title: 'Services', section: 'services', body };

@@ -1,6 +1,7 @@
 import type { Service } from '../../config/services.ts';
 import { type Backend, backendsOf } from '../../model/backends.ts';
 import { listPrograms, programNames } from '../../model/programs.ts';
+import { type CertificateInUse, validityOf } from '../../model/served-certificates.ts';
 import { thingOf } from '../../model/things.ts';
 import { dnsThing } from '../../model/things-of-facts.ts';
 import { dnsFacts } from '../../sources/dns/facts.ts';
@@ -13,6 +14,7 @@ import type { Line } from '../components/chart.tsx';
 import { countColumn, graphColumn, type Status, serverColumn, stateColumn } from '../components/columns.tsx';
 import type { Column } from '../components/table.tsx';
 import type { Page } from '../context.ts';
+import { formatDuration } from '../format.ts';
 import { instanceUrl } from '../urls.ts';
 import { listInstances } from './instances.tsx';
 import { snapshotOf } from './sensors.tsx';
@@ -120,4 +122,26 @@ export const backendColumns = ({ states }: Page): readonly Column<Backend>[] => 
   }),
   countColumn('In use', ({ servers }) => [servers.filter(({ isUp }) => isUp).length, servers.length], {}),
   { title: 'Servers', isExtra: true, value: ({ servers }) => servers[0]?.name, cell: listServers },
+];
+
+export const textOfCertificate = ({ certificate, files, servers }: CertificateInUse): string =>
+  [certificate.subject, ...servers, ...files].join(' ');
+
+export const certificateColumns = ({ atMs, states }: Page): readonly Column<CertificateInUse>[] => [
+  { title: 'Name', value: ({ certificate }) => certificate.subject },
+  stateColumn(({ certificate, thing }) => {
+    const [look, validity] = [states.of(thing), validityOf(certificate, atMs)];
+    return { look, word: validity === 'valid' && states.findingsOf(thing).length > 0 ? 'expires soon' : validity };
+  }),
+  {
+    title: 'Expiry',
+    kind: 'number',
+    value: ({ certificate }) => certificate.expiresAt,
+    cell({ certificate }) {
+      const leftMs = 1000 * certificate.expiresAt - atMs;
+      return leftMs < 0 ? `${formatDuration(-leftMs)} ago` : `in ${formatDuration(leftMs)}`;
+    },
+  },
+  { title: 'Served by', kind: 'text', isExtra: true, value: ({ servers }) => servers.join(', ') },
+  { title: 'File', kind: 'text', isExtra: true, value: ({ files }) => files.join(', ') || undefined },
 ];

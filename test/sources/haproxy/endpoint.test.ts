@@ -104,6 +104,7 @@ describe('HAProxy through its own metrics', () => {
     const facts = factsView(views);
     expect(listUnreported(facts).map(({ subject, target }) => [subject, target])).toEqual([
       ['stopped_frontends', 'h1'],
+      ['certificates', 'h1'],
     ]);
     const stopped = haproxyFaults.find(({ name }) => name === 'HaproxyFrontendStopped');
     const findings = stopped?.check?.find({ facts } as CheckContext);

@@ -53,6 +53,7 @@ const binaries = {
   services: `${tree('services13', 'usr/sbin/unbound')} unbound unbound-control-setup nsd nsd-control haproxy dnsperf dig socat openssl gcc`,
   guest: `${tree('guest6', 'usr/libexec/incus/incusd')} qemu-system-x86_64 qemu-img mke2fs tc socat`,
   reboot: 'ethtool rados unbound busybox dig curl jq',
+  haproxy: 'haproxy perl',
   pyghmi: 'fakebmc ipmitool',
   snmp: 'snmpd snmpsimd snmpget snmpwalk',
   'snmp exporter': `snmpsimd ${exporter('snmp')}`,

@@ -133,6 +133,8 @@ export const expectations: Readonly<Record<string, Expectation>> = {
   'resolver-cut-off': ['DnsRecursionFailing', { services: 'degraded' }],
   'balancer-dies': ['HaproxyDown', { services: 'degraded' }],
   'reload-fails': ['HaproxyReloadFailed', { services: 'degraded' }],
+  'renewal-fails': ['ServedCertificateExpiring', { services: 'degraded' }],
+  'site-expired': ['ServedCertificateInvalid', { services: 'broken' }],
   'web-server-dies': ['HaproxyServerDown', { services: 'degraded' }],
   'web-lost': ['HaproxyNoServers', { services: 'broken' }],
   'web-busy': ['HaproxySessionsNearLimit', { services: 'degraded' }],

@@ -3,7 +3,9 @@ import { merge } from '../../../engine/merge.ts';
 import { counter, type Emit, emitKnown, emitState, gauge, info } from '../../../engine/metric.ts';
 import type { Collector } from '../../../engine/source.ts';
 import { normalizeHost } from '../../../protocols/address.ts';
+import { splitReply } from '../../../protocols/control/haproxy-channel.ts';
 import { type HaproxyRow, type HaproxyStatus, readHaproxyStatus } from '../../../protocols/control/haproxy-status.ts';
+import { KnownCertificates } from '../certificates.ts';
 import type { BackendServer, Frontend, HaproxyFacts } from '../facts.ts';
 import { columnFamilies, processFamilies, processGauge, responseCodes } from '../families.ts';
 import { isMetricsText, readMetricsText } from '../metrics-text.ts';
@@ -36,6 +38,12 @@ const backendStatus = statusGauge(
   'State of the backend: 1 for the current state, 0 for the others.',
 );
 const serverStatus = statusGauge('haproxy_backend_agg_server_status', 'Number of backend servers in each state.');
+const certificateExpiry = gauge('haproxy_certificate_expiry_timestamp_seconds', {
+  help: 'Expiry of a certificate that HAProxy uses, in seconds since the epoch.',
+  labels: [...serviceLabels, 'file', 'subject'],
+});
+
+const knownCertificates = new WeakMap<object, KnownCertificates>();
 
 /** If HAProxy does not answer, the collector succeeds and exposes `haproxy_up` 0. */
 const lastServers = new WeakMap<object, readonly BackendServer[]>();
@@ -43,14 +51,14 @@ const lastServers = new WeakMap<object, readonly BackendServer[]>();
 export const proxies: Collector<ServiceClient, HaproxyFacts> = {
   name: 'proxies',
   scope: 'service',
-  help: 'Frontends, backends, and their servers by state: `show stat`.',
+  help: 'Frontends, backends, and their servers by state: `show stat`. Certificates: `show ssl cert`.',
   metrics: [
-    ...[up, buildInfo, startTime, failedReloads, oldWorkers],
+    ...[up, buildInfo, startTime, failedReloads, oldWorkers, certificateExpiry],
     ...[frontendResponses, frontendStatus, backendStatus, serverStatus],
     ...processFamilies.map(({ metric }) => metric),
     ...columnFamilies.map(({ metric }) => metric),
   ],
-  async collect({ client: { channel, service }, emit, log, signal }) {
+  async collect({ client: { channel, service }, clock, emit, log, signal }) {
     const { hasTimedOut, silence, text } = await channel.ask(signal);
     emit(up, service, text === undefined ? 0 : 1);
     if (text === undefined) {
@@ -62,7 +70,13 @@ export const proxies: Collector<ServiceClient, HaproxyFacts> = {
         formerServers: lastServers.get(channel) ?? [],
       };
     }
-    const status = isMetricsText(text) ? await readMetricsText(text) : readHaproxyStatus(text);
+    const reply = splitReply(text);
+    const status = isMetricsText(reply.status) ? await readMetricsText(text) : readHaproxyStatus(reply.status);
+    const known = knownCertificates.get(channel) ?? new KnownCertificates();
+    knownCertificates.set(channel, known);
+    const loaded = known.update(reply.certificates, status, clock.monotonic());
+    for (const { expiresAt, file, subject } of loaded.certificates)
+      emit(certificateExpiry, merge(service, { file, subject }), expiresAt);
     emitProcess(status, service, emit);
     for (const row of status.rows) emitProxy(row, service, emit);
     const servers = status.rows.filter(({ kind }) => kind === 'server');
@@ -76,6 +90,7 @@ export const proxies: Collector<ServiceClient, HaproxyFacts> = {
       answers: true,
       frontends: readFrontends(status),
       servers: usedServers,
+      ...loaded,
       ...(status.failedReloads === undefined ? {} : { failedReloads: status.failedReloads }),
       ...(status.oldWorkers === undefined ? {} : { oldWorkers: status.oldWorkers }),
     };
