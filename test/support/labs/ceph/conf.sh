@@ -56,6 +56,8 @@ mgr_data = $LAB/data/mgr.\$id
 # Disables modules that no test needs. They take 100 MB and several seconds per manager.
 mgr_disabled_modules = dashboard restful influx telegraf zabbix insights test_orchestrator selftest mirroring snap_schedule alerts localpool stats osd_support osd_perf_query iostat diskprediction_local k8sevents nfs rook cephadm
 [mds]
+# Otherwise no client is evicted after a drill has frozen an OSD.
+defer_client_eviction_on_laggy_osds = false
 mds_data = $LAB/data/mds.\$id
 [osd]
 osd_data = $LAB/data/osd.\$id
