@@ -108,3 +108,7 @@ sources: # the systems to read
   nginx: # connections and requests
     servers: # each with a location for stub_status
       - { name: www1, project: web, url: "http://www1.example.net/stub_status" }
+
+  probes: # the services as a client sees them
+    derived: true # the TCP ports of forwards, load balancers and proxy devices
+    targets: ["https://www.example.net/", "tcp://mail.example.net:25"] # what external routes publish

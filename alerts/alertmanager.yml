@@ -96,9 +96,15 @@ inhibit_rules:
   - source_matchers: [alertname="AllSourcesSilent"]
     target_matchers: [alertname=~"ClusterSilent|MemberSilent|CephSilent|OvnSilent|OvnVswitchSilent|FrrAllRoutersSilent|FrrRouterSilent|TargetSilent"]
     equal: [cluster]
+  - source_matchers: [alertname="AllSourcesSilent"]
+    target_matchers: [alertname=~"ProbeFailing|ProbesCutOff"]
+    equal: [cluster]
   - source_matchers: [alertname="ClusterSilent"]
     target_matchers: [alertname="TargetSilent"]
     equal: [cluster, source]
+  - source_matchers: [alertname="ClusterSilent"]
+    target_matchers: [alertname="ProbesCutOff"]
+    equal: [cluster]
   - source_matchers: [alertname="FrrAllRoutersSilent"]
     target_matchers: [alertname="FrrRouterSilent"]
     equal: [cluster]
@@ -162,6 +168,9 @@ inhibit_rules:
   - source_matchers: [alertname="RackwatchDown"]
     target_matchers: [alertname=~"RackwatchReplicaDown|RackwatchScrapesFailing"]
     equal: [cluster]
+  - source_matchers: [alertname="ProbeFailing"]
+    target_matchers: [alertname="ProbeLosingRequests"]
+    equal: [cluster, thing]
 
 receivers:
   - name: nobody

@@ -16,7 +16,7 @@ import { allTargets, type FreshRead, type PoolOptions, type TargetFilter, Target
 import { expose } from './engine/text/exposition.ts';
 import { SampleBuffer } from './engine/text/sample-buffer.ts';
 import type { InsightResult } from './insights/run-insight.ts';
-import { matchMembers } from './model/joins/match-members.ts';
+import { deriveForSources } from './model/derived.ts';
 import type { FailureImpact } from './model/next-failure/next-failure.ts';
 import { createProcessRegistry } from './telemetry/process-metrics.ts';
 import { emitTarget, type ProcessErrors, renderSelfMetrics } from './telemetry/self-metrics.ts';
@@ -274,7 +274,7 @@ export class App {
     const options: PoolOptions = {
       log,
       clock: this.#clock,
-      matchMembers: (views, earlier) => matchMembers(factsView(views), earlier),
+      derive: (views, earlier) => deriveForSources(factsView(views), earlier),
     };
     return new TargetPool(configuredSources(config, this.#options.sources), options, previous);
   }

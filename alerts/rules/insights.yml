@@ -175,7 +175,7 @@ groups:
             Clients will refuse the service when this certificate expires. An automatic renewal should have replaced it by
             now. Renew it, or reload the service if its file is already new.
           runbook_url: /runbooks/ServedCertificateExpiring.md
-          dashboard_url: /d/rackwatch-haproxy
+          dashboard_url: /d/rackwatch-overview
           dashboard_panel: "59633" # Faults
           verdict: *verdict
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
@@ -193,7 +193,7 @@ groups:
             Clients that get this certificate refuse the service. Renew it and reload the service, or remove it if its name is
             no longer in use.
           runbook_url: /runbooks/ServedCertificateInvalid.md
-          dashboard_url: /d/rackwatch-haproxy
+          dashboard_url: /d/rackwatch-overview
           dashboard_panel: "59633" # Faults
           verdict: *verdict
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
@@ -302,5 +302,78 @@ groups:
           runbook_url: /runbooks/RedundancyExhausted.md
           dashboard_url: /d/rackwatch-cluster
           dashboard_panel: "30050" # Redundancy
+          verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+
+      - alert: ProbeFailing
+        expr: rackwatch_scrapes:insights_finding{check="ProbeFailing"} == 1
+        for: 3m # longer than the boot of an instance, and than the other sources need to find a cause
+        keep_firing_for: 7m # longer than ProbeLosingRequests, which it mutes
+        labels: { severity: critical, component: services }
+        annotations:
+          summary: Clients cannot use {{ $labels.name }}
+          description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='ProbeFailing', cluster=%q, thing=%q})" $labels.cluster $labels.thing | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
+            Its probe has failed for three minutes, and no fault on its path explains that. Check the service itself, then the
+            firewall of its server and the MTU. The page Probes shows the path and the step that fails.
+          runbook_url: /runbooks/ProbeFailing.md
+          dashboard_url: /d/rackwatch-probes
+          dashboard_panel: "59633" # Faults
+          verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+
+      # Notifies nobody, because the alert of the cause names the service.
+      - alert: ProbePathCut
+        expr: rackwatch_scrapes:insights_finding{check="ProbePathCut"} == 1
+        for: 3m # same as ProbeFailing
+        keep_firing_for: 5m
+        labels: { severity: none, component: services }
+        annotations:
+          summary: Another fault affects {{ $labels.name }}
+          description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='ProbePathCut', cluster=%q, thing=%q})" $labels.cluster $labels.thing | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
+            The probe of {{ $labels.name }} fails because of a fault on its path, which has an alert of its own. Repair that
+            fault. The page Probes shows the path.
+          runbook_url: /runbooks/ProbePathCut.md
+          dashboard_url: /d/rackwatch-probes
+          dashboard_panel: "59633" # Faults
+          verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+
+      - alert: ProbeLosingRequests
+        expr: rackwatch_scrapes:insights_finding{check="ProbeLosingRequests"} == 1
+        for: 10m # the finding ends after 15 rounds without a loss
+        keep_firing_for: 5m
+        labels: { severity: warning, component: services, maintenance: expected }
+        annotations:
+          summary: "{{ $labels.name }} keeps losing requests"
+          description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='ProbeLosingRequests', cluster=%q, thing=%q})" $labels.cluster $labels.thing | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
+            A part of the requests to {{ $labels.name }} has failed for ten minutes. Clients have to wait or to try again. Look for
+            a backend that is down without a health check, a link with errors, or an overloaded service.
+          runbook_url: /runbooks/ProbeLosingRequests.md
+          dashboard_url: /d/rackwatch-probes
+          dashboard_panel: "59633" # Faults
+          verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+
+      - alert: ProbesCutOff
+        expr: rackwatch_scrapes:insights_finding{check="ProbesCutOff"} == 1
+        for: 5m # longer than the alerts about a silent cluster, which mute it
+        keep_firing_for: 5m
+        labels: { severity: warning, component: rackwatch }
+        annotations:
+          summary: The host of rackwatch cannot send its probes
+          description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='ProbesCutOff', cluster=%q, thing=%q})" $labels.cluster $labels.thing | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
+            The probes fail before they leave the host of rackwatch or its network, so the state of their services is unknown.
+            Check its link, its routes and its resolver.
+          runbook_url: /runbooks/ProbesCutOff.md
+          dashboard_url: /d/rackwatch-self
+          dashboard_panel: "59633" # Faults
           verdict: *verdict
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'

@@ -107,3 +107,87 @@ tests:
       - expr: *LeaderUnstable
         eval_time: 39m # in maintenance
         exp_samples: [{ value: 1, labels: '{check="LeaderUnstable", member="abydos", thing="t.1", name="THING", severity="warning", component="redundancy"}' }]
+
+  - name: ProbeFailing
+    interval: 1m
+    input_series:
+      - series: 'rackwatch_finding{check="ProbeFailing",part="services",member="abydos",thing="t.1",name="THING",state="degraded"}'
+        values: '_x10 1x4 _x15 1x8'
+      - series: 'rackwatch_member_maintenance{member="abydos"}'
+        values: '0x29 1x8'
+    promql_expr_test:
+      - expr: &ProbeFailing sum without (alertname, alertstate) (ALERTS{alertname="ProbeFailing", alertstate="firing"})
+        eval_time: 9m # silent
+        exp_samples: []
+      - expr: *ProbeFailing
+        eval_time: 14m # fires
+        exp_samples: [{ value: 1, labels: '{check="ProbeFailing", member="abydos", thing="t.1", name="THING", severity="critical", component="services"}' }]
+      - expr: *ProbeFailing
+        eval_time: 27m # recovers
+        exp_samples: []
+      - expr: *ProbeFailing
+        eval_time: 35m # in maintenance
+        exp_samples: [{ value: 1, labels: '{check="ProbeFailing", member="abydos", thing="t.1", name="THING", severity="critical", component="services"}' }]
+
+  - name: ProbePathCut
+    interval: 1m
+    input_series:
+      - series: 'rackwatch_finding{check="ProbePathCut",part="services",member="abydos",thing="t.1",name="THING",state="degraded"}'
+        values: '_x10 1x4 _x15 1x8'
+      - series: 'rackwatch_member_maintenance{member="abydos"}'
+        values: '0x29 1x8'
+    promql_expr_test:
+      - expr: &ProbePathCut sum without (alertname, alertstate) (ALERTS{alertname="ProbePathCut", alertstate="firing"})
+        eval_time: 9m # silent
+        exp_samples: []
+      - expr: *ProbePathCut
+        eval_time: 14m # fires
+        exp_samples: [{ value: 1, labels: '{check="ProbePathCut", member="abydos", thing="t.1", name="THING", severity="none", component="services"}' }]
+      - expr: *ProbePathCut
+        eval_time: 27m # recovers
+        exp_samples: []
+      - expr: *ProbePathCut
+        eval_time: 35m # in maintenance
+        exp_samples: [{ value: 1, labels: '{check="ProbePathCut", member="abydos", thing="t.1", name="THING", severity="none", component="services"}' }]
+
+  - name: ProbeLosingRequests
+    interval: 1m
+    input_series:
+      - series: 'rackwatch_finding{check="ProbeLosingRequests",part="services",member="abydos",thing="t.1",name="THING",state="degraded"}'
+        values: '_x10 1x11 _x15 1x15'
+      - series: 'rackwatch_member_maintenance{member="abydos"}'
+        values: '0x36 1x15'
+    promql_expr_test:
+      - expr: &ProbeLosingRequests sum without (alertname, alertstate) (ALERTS{alertname="ProbeLosingRequests", alertstate="firing"})
+        eval_time: 9m # silent
+        exp_samples: []
+      - expr: *ProbeLosingRequests
+        eval_time: 21m # fires
+        exp_samples: [{ value: 1, labels: '{check="ProbeLosingRequests", member="abydos", thing="t.1", name="THING", severity="warning", component="services"}' }]
+      - expr: *ProbeLosingRequests
+        eval_time: 34m # recovers
+        exp_samples: []
+      - expr: *ProbeLosingRequests
+        eval_time: 49m # in maintenance
+        exp_samples: [{ value: 1, labels: '{check="ProbeLosingRequests", member="abydos", thing="t.1", name="THING", severity="warning", component="services"}' }]
+
+  - name: ProbesCutOff
+    interval: 1m
+    input_series:
+      - series: 'rackwatch_finding{check="ProbesCutOff",part="watching",member="abydos",thing="t.1",name="THING",state="degraded"}'
+        values: '_x10 1x6 _x15 1x10'
+      - series: 'rackwatch_member_maintenance{member="abydos"}'
+        values: '0x31 1x10'
+    promql_expr_test:
+      - expr: &ProbesCutOff sum without (alertname, alertstate) (ALERTS{alertname="ProbesCutOff", alertstate="firing"})
+        eval_time: 9m # silent
+        exp_samples: []
+      - expr: *ProbesCutOff
+        eval_time: 16m # fires
+        exp_samples: [{ value: 1, labels: '{check="ProbesCutOff", member="abydos", thing="t.1", name="THING", severity="warning", component="rackwatch"}' }]
+      - expr: *ProbesCutOff
+        eval_time: 29m # recovers
+        exp_samples: []
+      - expr: *ProbesCutOff
+        eval_time: 39m # in maintenance
+        exp_samples: [{ value: 1, labels: '{check="ProbesCutOff", member="abydos", thing="t.1", name="THING", severity="warning", component="rackwatch"}' }]

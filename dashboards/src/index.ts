@@ -9,6 +9,7 @@ import { instances } from './instances.ts';
 import { maintenance } from './maintenance.ts';
 import { network } from './network.ts';
 import { overview } from './overview.ts';
+import { probes } from './probes.ts';
 import { routing } from './routing.ts';
 import { self } from './self.ts';
 import { server } from './server.ts';
@@ -28,6 +29,7 @@ export const dashboards = {
   maintenance,
   network,
   overview,
+  probes,
   routing,
   self,
   server,

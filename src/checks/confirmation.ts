@@ -34,6 +34,18 @@ export function beginWait(finding: Finding, past: Past, settles: readonly Settli
   return wait.includesEffects ? { ...finding, wait } : lower(finding, wait);
 }
 
+/** Ends the wait of a condition that is normal for a while, if it has caused an outage. */
+export function confirmByEffects(findings: readonly Finding[]): readonly Finding[] {
+  const proven = new Set(
+    findings.flatMap(({ confirmsCauses, isUnconfirmed, possibleCauses = [] }) =>
+      confirmsCauses && !isUnconfirmed ? possibleCauses : [],
+    ),
+  );
+  return findings.map((finding) =>
+    finding.isUnconfirmed && proven.has(finding.thing) ? asConfirmed(finding) : finding,
+  );
+}
+
 /** Applies the waits that depend on causes, once all checks have run. */
 export function shareWaits(findings: readonly Finding[], past: Past): readonly Finding[] {
   if (!findings.some(({ wait }) => wait?.includesEffects)) return findings;

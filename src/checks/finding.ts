@@ -70,6 +70,8 @@ export interface Fault {
   readonly timeout?: { readonly ageSeconds?: number | undefined; readonly cachedMs?: number };
   /** The evidence shows that the fault will not pass by itself, so it only waits for a change. */
   readonly isCertain?: boolean;
+  /** Clients notice this fault. Once it is confirmed, its `possibleCauses` only wait for a change. */
+  readonly confirmsCauses?: boolean;
   /** True if the finding only means that the target has not been read yet. */
   readonly isPending?: boolean;
   /** Start of the fault as the system reports it, in milliseconds since the epoch. */

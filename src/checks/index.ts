@@ -1,6 +1,6 @@
 import { merge } from '../engine/merge.ts';
 import { type CheckInput, runCheck } from './check.ts';
-import { beginWait, pastOf, shareWaits } from './confirmation.ts';
+import { beginWait, confirmByEffects, pastOf, shareWaits } from './confirmation.ts';
 import type { FaultDefinition } from './definition.ts';
 import type { Finding } from './finding.ts';
 import { componentFaults } from './hardware/components.ts';
@@ -35,6 +35,7 @@ import { switchCableFaults } from './network/switch-cables.ts';
 import { switchHardwareFaults } from './network/switch-hardware.ts';
 import { switchPortFaults } from './network/switch-ports.ts';
 import { transceiverFaults } from './network/transceivers.ts';
+import { probeFaults } from './probes/definitions.ts';
 import { fromFindings } from './recordings.ts';
 import { electionFaults } from './redundancy/elections.ts';
 import { survivalFaults } from './redundancy/survival.ts';
@@ -72,7 +73,7 @@ import { scrapeFaults } from './watching/scrapes.ts';
 import { silentDeviceFaults } from './watching/silent-devices.ts';
 import { silentSourceFaults } from './watching/silent-sources.ts';
 
-/** All faults, in the order of their checks and of their alerts in a file. The checks of redundancy must come last. */
+/** All faults, in the order of their checks and of their alerts in a file. Redundancy and probes read the other findings. */
 export const faults: readonly FaultDefinition[] = [
   ...silentSourceFaults,
   ...silentDeviceFaults,
@@ -141,6 +142,7 @@ export const faults: readonly FaultDefinition[] = [
   ...electionFaults,
   ...survivalFaults,
   ...redundancyFaults,
+  ...probeFaults,
 ];
 
 /** Faults whose alert fires for the findings of their check. */
@@ -160,5 +162,5 @@ export function findFaults(input: CheckInput): readonly Finding[] {
     for (const finding of check ? runCheck(check, { ...context, check: name }) : [])
       findings.push(beginWait(supersededBy ? { ...finding, supersededBy } : finding, past, settles));
   }
-  return shareWaits(findings, past);
+  return shareWaits(confirmByEffects(findings), past);
 }

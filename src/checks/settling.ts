@@ -29,7 +29,7 @@ export const ifItIsStuck =
     hasPast ? { afterMs: 1000 * seconds, state: 'info', includesEffects: true } : undefined;
 
 /** Distinguishes another read from the same one, whose time is only known within some milliseconds. */
-const NEXT_READ_MS = 200;
+export const NEXT_READ_MS = 200;
 
 /** A finding that rests on a `timeout` is `unknown` until a later read finds it again. */
 export const ifItRepeats: Settling = ({ timeout }) =>

@@ -8,7 +8,7 @@ import { chooseRackSize, type RackSize } from '../demo/size.ts';
 import { type Clock, systemClock } from '../engine/clock.ts';
 import type { TargetView } from '../engine/target.ts';
 import { insights } from '../insights/index.ts';
-import { sources } from '../sources/index.ts';
+import { sources, sourcesOn } from '../sources/index.ts';
 import { createLogger } from '../telemetry/logger.ts';
 import type { CliOptions } from './options.ts';
 import { listenOn, parseListen, serverUrl, stop, waitForStopSignal } from './serve.ts';
@@ -25,7 +25,14 @@ export async function demo(options: CliOptions): Promise<number> {
   );
   try {
     const config = configOf(rack, instances.length);
-    const app = new App({ config, sources, insights, log: createLogger(config.log.level), clock, demo: runner });
+    const app = new App({
+      config,
+      sources: sourcesOn(rack.probes.network),
+      insights,
+      log: createLogger(config.log.level),
+      clock,
+      demo: runner,
+    });
     await readTwice(app, clock);
     const { history, usage } = app.assessment.records;
     const past = simulatePast(rack.state);
@@ -51,7 +58,7 @@ export async function demo(options: CliOptions): Promise<number> {
 function configOf(rack: DemoRack, instanceCount: number) {
   // One process simulates and reads, so a large cluster needs more time.
   const isLarge = instanceCount > 500;
-  const settings = Object.entries(rack.sources).map(([name, keys]) => [
+  const settings = Object.entries({ ...rack.sources, probes: rack.probes.config }).map(([name, keys]) => [
     name,
     { ...keys, ...(isLarge && { timeout: '1m' }) },
   ]);

@@ -67,7 +67,7 @@ export async function setUp(options: CliOptions, prompt: Prompt, probes: Probes)
     ...(await askForNotifications(prompt, probes, folder, old)),
     ...(needsStateFile && { expectations: { state_file: prepareStateFile(folder) } }),
   };
-  const result = await writeConfig(file, copyKeys(discovery, folder), settings, prompt);
+  const result = await writeConfig(file, copyKeys(discovery, folder), settings, prompt, old);
   setPendingKey(folder, undefined);
   const config = loadConfig(file, sources, insights);
   return [
@@ -99,14 +99,28 @@ async function askForNotifications(
   return { ...address, ...(address.listen && (await offerLogin(prompt, folder, old?.web_config_file))), notify };
 }
 
+const offerProbes = (prompt: Prompt): Promise<boolean> =>
+  prompt.offer(
+    'Test the TCP ports of forwards, load balancers and proxy devices from this host, twice a minute?',
+    'Yes: sources.probes is set.',
+  );
+
 /** @returns a sentence about the change */
-async function writeConfig(file: string, discovery: Discovery, settings: Settings, prompt: Prompt): Promise<string> {
-  if (!existsSync(file)) {
+async function writeConfig(
+  file: string,
+  found: Discovery,
+  settings: Settings,
+  prompt: Prompt,
+  old: Config | undefined,
+): Promise<string> {
+  const additions = old ? await offerAdditions(readText(file), found, prompt) : [];
+  // The last question, so that the answers of existing scripts keep their meaning.
+  const discovery = { ...found, wantsProbes: !old?.sources['probes'] && (await offerProbes(prompt)) };
+  if (!old) {
     createSecretsFolder(dirname(file));
     saveConfig(file, renderConfig(discovery, settings));
     return `Written: ${file}.`;
   }
-  const additions = await offerAdditions(readText(file), discovery, prompt);
   const { added, text } = mergeConfig(readText(file), discovery, settings, additions);
   if (added.length === 0) return `${file} already has these sources and was not changed.`;
   saveConfig(file, text);

@@ -15,6 +15,7 @@ const kinds: Readonly<Record<string, FileKind>> = {
   key_file: 'key',
   password_file: 'secret',
   token_file: 'secret',
+  headers_file: 'secret',
   url_file: 'secret',
   routing_key_file: 'secret',
   user_key_file: 'secret',

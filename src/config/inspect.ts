@@ -73,7 +73,8 @@ function inspectFile(key: string, file: string, nowMs: number, report: Report): 
   }
   if (kind === 'certificate' || kind === 'ca') inspectValidity(key, file, text, nowMs, report);
   if (kind !== 'key' && kind !== 'secret' && kind !== 'keyring') return;
-  for (const warning of [checkWorldReadable(file), kind === 'secret' ? findSecretWarning(text) : undefined])
+  const isOneLine = kind === 'secret' && key !== 'headers_file';
+  for (const warning of [checkWorldReadable(file), isOneLine ? findSecretWarning(text) : undefined])
     if (warning !== undefined) report('warnings', key, `${file} ${warning}`);
 }
 

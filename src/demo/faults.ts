@@ -32,6 +32,8 @@ export const noFaults = () => ({
   switchPorts: new Map<string, SwitchPortFault>(),
   /** Possible values: `supply`, `fan`, `temperature`, and `ring` (the cabling of a switch stack). */
   faultySwitchComponents: new Set<string>(),
+  /** Switches that drop large packets of the tunnels. */
+  smallMtus: new Set<string>(),
 
   // Hardware
   /** Each entry names a member and a power supply: `abydos/PS1`. */

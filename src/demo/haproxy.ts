@@ -42,7 +42,8 @@ function describeProcess({ clock }: RackState): string {
   return `Name: HAProxy\nVersion: 2.6.12\nStart_time_sec: ${startedAt}\n`;
 }
 
-const domains = Object.keys(serverPatterns).map((site) => `${site}.example.net`);
+/** Sites without a probe, whose certificates only HAProxy reports. */
+const domains = ['shop.example.net', 'wiki.example.net'];
 const fileOf = (domain: string): string => `/etc/haproxy/certs/${domain}.pem`;
 
 /** Certificates last 90 days, and are renewed after 60. */

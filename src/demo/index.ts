@@ -8,6 +8,7 @@ import { startLxd } from './lxd/index.ts';
 import { startNginx } from './nginx.ts';
 import { startNsd } from './nsd.ts';
 import { startOvn } from './ovn/index.ts';
+import { startProbes } from './probes.ts';
 import { type LxdFlavor, RackState } from './state.ts';
 import { startSwitch } from './switch/index.ts';
 import type { SimulatedSystem } from './system.ts';
@@ -34,6 +35,8 @@ export interface DemoRack {
   readonly sources: Readonly<Record<string, SimulatedSystem['config']>>;
   /** The `insights:` section of the same configuration. */
   readonly insights: Readonly<Record<string, object>>;
+  /** Not among `sources`, because its configuration needs `sourcesOn(network)`. */
+  readonly probes: Awaited<ReturnType<typeof startProbes>>;
   readonly state: RackState;
   /** Stops all servers and removes their files. */
   close(): Promise<void>;
@@ -49,11 +52,12 @@ export async function startDemoRack(
   server: LxdFlavor = 'lxd',
 ): Promise<DemoRack> {
   const state = new RackState(clock, speed, server);
+  const probes = await startProbes(state);
   const results = await Promise.allSettled(
     Object.entries(startFunctions).map(async ([name, start]) => [name, await start(state)] as const),
   );
   const systems = results.flatMap((result) => (result.status === 'fulfilled' ? [result.value] : []));
-  const close = async () => void (await Promise.all(systems.map(([, system]) => system.close())));
+  const close = async () => void (await Promise.all([probes.close(), ...systems.map(([, system]) => system.close())]));
   const failure = results.find((result) => result.status === 'rejected');
   if (failure) {
     await close();
@@ -61,5 +65,5 @@ export async function startDemoRack(
   }
   const sources = Object.fromEntries(systems.map(([name, { config }]) => [name === 'lxd' ? server : name, config]));
   const insights: DemoRack['insights'] = Object.assign({}, ...systems.map(([, system]) => system.insights));
-  return { sources, insights, state, close };
+  return { sources, insights, probes, state, close };
 }

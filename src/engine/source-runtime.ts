@@ -1,6 +1,6 @@
 import { waitAtMost } from './clock.ts';
 import { SourceError } from './errors.ts';
-import type { AnySource, DiscoveredAddress, Io, OpenSource, TargetDescription, TargetSpec } from './source.ts';
+import type { AnySource, Derived, DiscoveredAddress, Io, OpenSource, TargetDescription, TargetSpec } from './source.ts';
 import { Target, type TargetInput } from './target.ts';
 
 export interface DescribedTarget extends TargetDescription {
@@ -37,8 +37,13 @@ export class SourceRuntime {
     return [...this.#targets.values()];
   }
 
-  /** @returns whether a host has another member now, so that the targets have to be read again */
-  addMatches(matches: ReadonlyMap<string, string> = new Map()): boolean {
+  /** @returns whether the targets have to be read again */
+  learn({ members, targets }: Derived = {}): boolean {
+    const hasNewTargets = targets !== undefined && this.#openSource.setTargets?.(targets) === true;
+    return this.#addMatches(members) || hasNewTargets;
+  }
+
+  #addMatches(matches: ReadonlyMap<string, string> = new Map()): boolean {
     const changes = [...matches].filter(([host, member]) => this.matchedMembers.get(host) !== member);
     if (changes.length === 0) return false;
     for (const [host, member] of changes) this.matchedMembers.set(host, member);

@@ -70,6 +70,8 @@ export interface OpenSource<Client> {
    * from before the call. @throws SourceError if the system keeps serving old data
    */
   expireCaches?(): Promise<void>;
+  /** Takes the `targets` of `Derived` after each read. True if the source has to be read again at once. */
+  setTargets?(targets: readonly unknown[]): boolean;
   /** For commands that read once: waits for reads outside of the cycle. True if another cycle would return more. */
   finishReads?(): Promise<boolean>;
   /** Closes all connections and timers. */
@@ -124,6 +126,14 @@ export interface TargetSettings {
 
 /** For each source, the members of its hosts. */
 export type MemberNames = ReadonlyMap<string, ReadonlyMap<string, string>>;
+
+/** What a source learns from the facts of the others. An absent field changes nothing. */
+export interface Derived {
+  /** The members of its hosts. */
+  readonly members?: ReadonlyMap<string, string>;
+  /** What it has to read, in a type of its `facts.ts`. */
+  readonly targets?: readonly unknown[] | undefined;
+}
 
 /** The common settings and the source's own configuration keys. */
 export type SourceSettings = Omit<TargetSettings, 'members'> & Record<string, unknown>;

@@ -1,6 +1,6 @@
 import type { Clock } from './clock.ts';
 import { describeError, SourceError } from './errors.ts';
-import type { AnySource, DiscoveredAddress, Io, MemberNames, SourceSettings } from './source.ts';
+import type { AnySource, Derived, DiscoveredAddress, Io, MemberNames, SourceSettings } from './source.ts';
 import { type DescribedTarget, SourceRuntime } from './source-runtime.ts';
 import type { Target, TargetView } from './target.ts';
 
@@ -30,22 +30,22 @@ export interface FreshRead {
 }
 
 export interface PoolOptions extends Io {
-  /** Matches hosts to members by the facts of several sources. It gets its earlier results. */
-  readonly matchMembers?: (views: readonly TargetView[], earlier: MemberNames) => MemberNames;
+  /** Computes from all facts what each source learns, by its name. It gets the members that were matched earlier. */
+  readonly derive?: (views: readonly TargetView[], earlier: MemberNames) => ReadonlyMap<string, Derived>;
 }
 
 /** The opened sources and their current targets. */
 export class TargetPool {
   readonly #runtimes: SourceRuntime[] = [];
   readonly #clock: Clock;
-  readonly #matchMembers: PoolOptions['matchMembers'];
+  readonly #derive: PoolOptions['derive'];
   readonly #pendingReads = new Set<Promise<unknown>>();
   #isClosed = false;
 
   /** @param previous the pool before a reload; its open sources are reused if their fingerprint is unchanged */
-  constructor(configured: readonly ConfiguredSource[], { matchMembers, ...io }: PoolOptions, previous?: TargetPool) {
+  constructor(configured: readonly ConfiguredSource[], { derive, ...io }: PoolOptions, previous?: TargetPool) {
     this.#clock = io.clock;
-    this.#matchMembers = matchMembers;
+    this.#derive = derive;
     const oldRuntimes = previous ? previous.#runtimes : [];
     try {
       for (const { source, settings, members = new Map<string, string>(), fingerprint } of configured) {
@@ -141,7 +141,7 @@ export class TargetPool {
     await Promise.allSettled(unusedRuntimes.map((runtime) => runtime.close()));
   }
 
-  /** Reads a source once more if hosts of it were matched to members, so that its labels have their names. */
+  /** Reads a source once more if it has learned something, such as the members for its labels. */
   async #readAll(
     deadline: number,
     filter: TargetFilter,
@@ -149,9 +149,9 @@ export class TargetPool {
   ): Promise<readonly TargetView[]> {
     await this.#readTargets(deadline, filter, read);
     const earlier = new Map(this.#runtimes.map(({ matchedMembers, source }) => [source.name, matchedMembers]));
-    const matches = this.#isClosed ? undefined : this.#matchMembers?.(this.views(), earlier);
+    const derived = this.#isClosed ? undefined : this.#derive?.(this.views(), earlier);
     const sources = this.#runtimes
-      .filter((runtime) => runtime.addMatches(matches?.get(runtime.source.name)))
+      .filter((runtime) => runtime.learn(derived?.get(runtime.source.name)))
       .map(({ source }) => source.name)
       .filter((name) => filter.sources.length === 0 || filter.sources.includes(name));
     if (sources.length > 0)

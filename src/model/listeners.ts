@@ -75,8 +75,12 @@ function createInstanceLookup(attachments: readonly Attachment[] = []) {
   ];
 }
 
-export const listListeners = oncePerView((facts): readonly Listener[] =>
-  currentList(facts, lxdFacts, 'networks').flatMap((network) => {
+/** Empty while LXD does not answer. */
+export const listListeners = (facts: FactsView): readonly Listener[] =>
+  currentList(facts, lxdFacts, 'networks').length > 0 ? knownListeners(facts) : [];
+
+export const knownListeners = oncePerView((facts): readonly Listener[] =>
+  (knownList(facts, lxdFacts, 'networks') ?? []).flatMap((network) => {
     const { forwards = [], loadBalancers = [], name, project } = network;
     if (forwards.length + loadBalancers.length === 0) return [];
     const instancesWith = createInstanceLookup(attachmentsByNetwork(facts).get(keyOf(network)));
@@ -98,7 +102,7 @@ export const listListeners = oncePerView((facts): readonly Listener[] =>
 
 const TARGET = 'forward_target';
 const targetName = (network: NetworkFacts, address: string): string => `${keyOf(network)} ${address}`;
-const holderName = (instance: InstanceFacts, target: string): string =>
+export const holderName = (instance: InstanceFacts, target: string): string =>
   `${instance.uuid ?? instanceName(instance)} (${target})`;
 
 /** Remembers which instance had each target last, because a stopped one reports no address. Nothing is ever missing. */
@@ -153,3 +157,9 @@ function mayBeOutside(facts: FactsView, network: NetworkFacts, address: string):
     !contains(parsePrefix(subnet), parsePrefix(address)) || canonicalAddress(subnet.replace(/\/.*/, '')) === address
   );
 }
+
+/** The projects that have an instance with unknown addresses on the network. */
+export const projectsWithoutAddress = (facts: FactsView, { network }: Listener): readonly string[] =>
+  (attachmentsByNetwork(facts).get(keyOf(network)) ?? []).flatMap(({ instance, nic }) =>
+    nic.addresses.length === 0 ? instance.project : [],
+  );

@@ -11,6 +11,7 @@ import {
   targetsNotVerified,
 } from './not-verified/sources.ts';
 import { suppliesNotVerified } from './not-verified/supplies.ts';
+import { probesNotVerified } from './probes/probes.ts';
 
 const listers: readonly ((facts: FactsView, hasSeen: HasSeen) => readonly NotVerified[])[] = [
   hostsNotVerified,
@@ -22,6 +23,7 @@ const listers: readonly ((facts: FactsView, hasSeen: HasSeen) => readonly NotVer
   suppliesNotVerified,
   routersNotVerified,
   targetsNotVerified,
+  probesNotVerified,
 ];
 
 export const listNotVerified = (facts: FactsView, hasSeen: HasSeen = () => false): readonly NotVerified[] =>

@@ -1,7 +1,9 @@
 import type { FactsView } from '../engine/insight.ts';
 import { groupBy } from '../engine/list-at.ts';
-import type { ServedCertificate } from '../protocols/tls/certificate-facts.ts';
 import { haproxyFacts } from '../sources/haproxy/facts.ts';
+import type { ServedCertificate } from '../sources/probes/facts.ts';
+import { probesFacts } from '../sources/probes/facts.ts';
+import { currentList } from './known-list.ts';
 import { oncePerView } from './once-per-view.ts';
 import { type Thing, thingOf } from './things.ts';
 
@@ -11,6 +13,8 @@ interface Use {
   /** Display name of what serves it. */
   readonly server: string;
   readonly file?: string;
+  /** A derived probe sends no name, so clients may get another certificate. */
+  readonly isFallback?: boolean;
 }
 
 export interface CertificateInUse {
@@ -18,6 +22,7 @@ export interface CertificateInUse {
   readonly thing: Thing;
   readonly servers: readonly string[];
   readonly files: readonly string[];
+  readonly isFallback: boolean;
 }
 
 export const servedCertificateThing = ({ fingerprint }: ServedCertificate): Thing =>
@@ -29,6 +34,9 @@ const listUses = (facts: FactsView): readonly Use[] => [
     .flatMap(({ facts: { certificates = [] }, target, up }) =>
       up ? certificates.map((certificate) => ({ certificate, server: target, file: certificate.file })) : [],
     ),
+  ...currentList(facts, probesFacts, 'results').flatMap(({ certificate, name, owner }) =>
+    certificate ? { certificate, server: name, isFallback: Boolean(owner) } : [],
+  ),
 ];
 
 /** Each certificate that clients get, once, in the order of expiry. */
@@ -39,6 +47,7 @@ export const listServedCertificates = oncePerView((facts): readonly CertificateI
       return {
         certificate,
         thing: servedCertificateThing(certificate),
+        isFallback: uses.every(({ isFallback }) => isFallback),
         servers: [...new Set(uses.map(({ server }) => server))],
         files: [...new Set(uses.flatMap(({ file }) => file ?? []))],
       };

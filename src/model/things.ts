@@ -97,6 +97,7 @@ export type ThingKind =
   /** Monitored software in an instance, such as HAProxy. */
   | 'program'
   | 'backend'
+  | 'probe'
   | 'redundancy'
   /** A thing that existed earlier or is configured, and is gone. */
   | 'missing'

@@ -1,4 +1,4 @@
-import type { FactsView } from '../engine/insight.ts';
+import type { FactsView, HasSeen } from '../engine/insight.ts';
 import { bmcFacts } from '../sources/bmc/facts.ts';
 import { cephFacts } from '../sources/ceph/facts.ts';
 import { frrFacts } from '../sources/frr/facts.ts';
@@ -11,6 +11,7 @@ import { dnsServers } from './dns.ts';
 import { instancesByUuid } from './index-of-instances.ts';
 import { isInService } from './instances.ts';
 import { currentList } from './known-list.ts';
+import { listProbes } from './probes/probes.ts';
 
 /** `11 of 12 OSDs are up`, or nothing without items. The predicate is in the plural and in the singular. */
 function count<T>(
@@ -24,7 +25,7 @@ function count<T>(
 }
 
 /** The links of the chains in docs/chains.md for which there are current facts. */
-export function listVerified(facts: FactsView): readonly string[] {
+export function listVerified(facts: FactsView, hasSeen: HasSeen): readonly string[] {
   const instances = currentList(facts, lxdFacts, 'instances').filter(
     (instance) => isRunning(instance) || isInService(instance),
   );
@@ -36,6 +37,9 @@ export function listVerified(facts: FactsView): readonly string[] {
   });
   const sessions = currentList(facts, frrFacts, 'peers').filter(({ adminDown }) => !adminDown);
   const providers = sessions.filter(({ role }) => role === 'transit');
+  const probes = listProbes({ facts, hasSeen }).filter(
+    ({ condition }) => condition === 'passes' || condition === 'fails',
+  );
   return [
     ...count(currentList(facts, lxdFacts, 'members'), ({ status }) => status === 'online', [
       'servers are online',
@@ -75,5 +79,6 @@ export function listVerified(facts: FactsView): readonly string[] {
       'backends have a server',
       'backend has a server',
     ]),
+    ...count(probes, ({ condition }) => condition === 'passes', ['probes pass', 'probe passes']),
   ];
 }

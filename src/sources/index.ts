@@ -1,4 +1,5 @@
 import type { AnySource } from '../engine/source.ts';
+import type { Network } from '../protocols/probe/network.ts';
 import { bmc } from './bmc/index.ts';
 import { ceph } from './ceph/index.ts';
 import { dns } from './dns/index.ts';
@@ -8,6 +9,7 @@ import { incus, lxd } from './lxd/index.ts';
 import { nginx } from './nginx/index.ts';
 import { nsd } from './nsd/index.ts';
 import { ovn } from './ovn/index.ts';
+import { probes, probesOn } from './probes/index.ts';
 import { networkSwitch } from './switch/index.ts';
 import { unbound } from './unbound/index.ts';
 
@@ -24,4 +26,9 @@ export const sources: readonly AnySource[] = [
   nsd,
   haproxy,
   nginx,
+  probes,
 ];
+
+/** The same sources, with probes that use another network than that of this host. */
+export const sourcesOn = (network: Network): readonly AnySource[] =>
+  sources.map((source) => (source.name === probes.name ? probesOn(network) : source));

@@ -4,6 +4,8 @@ import type { App } from '../app.ts';
 import type { DatedFinding } from '../checks/finding.ts';
 import type { FactsView } from '../engine/insight.ts';
 import type { SystemEvent } from '../model/events/event.ts';
+import type { ProbeCondition } from '../model/probes/probes.ts';
+import { listProbes } from '../model/probes/probes.ts';
 import type { FiringAlert } from '../protocols/prometheus/api.ts';
 import type { RangeName } from '../usage/ring.ts';
 import type { Usage } from '../usage/usage.ts';
@@ -56,7 +58,16 @@ export interface Page extends Visit, Cluster {
   readonly isOutdated: boolean;
 }
 
-export const sections = ['overview', 'servers', 'instances', 'storage', 'network', 'services', 'history'] as const;
+export const sections = [
+  'overview',
+  'probes',
+  'servers',
+  'instances',
+  'storage',
+  'network',
+  'services',
+  'history',
+] as const;
 export type Section = (typeof sections)[number];
 
 export interface Content {
@@ -77,13 +88,16 @@ export function clusterOf({ app }: Pick<Visit, 'app'>): Cluster | undefined {
   if (known) return known;
   const { input, verdict } = result;
   const findings = findingsOf(verdict).toSorted(causesFirst);
+  const probes = (...conditions: readonly ProbeCondition[]) =>
+    listProbes(input).flatMap(({ condition, thing }) => (conditions.includes(condition) ? thing : []));
+  const unmeasured = [...listUnmeasuredPools(input.facts, usage), ...probes('fails', 'unreached', 'cutOff')];
   const cluster = {
     result,
     facts: input.facts,
     verdict,
     findings,
     events: result.events ?? [],
-    states: new States(input.facts, findings, listUnmeasuredPools(input.facts, usage)),
+    states: new States(input.facts, findings, unmeasured, probes('idle')),
     usage,
     atMs: input.nowMs,
   };

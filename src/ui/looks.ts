@@ -40,3 +40,6 @@ export const statusOfLook = (look: Look, healthy: string) => ({
   look,
   word: isFine(look) ? healthy : wordOf(look).toLowerCase(),
 });
+
+export const isOfProbes = ({ part, subject: { keys, kind } }: DatedFinding): boolean =>
+  kind === 'probe' || (kind === 'target' && keys[0] === 'probes' && part !== 'watching');

@@ -5,6 +5,7 @@ import { instance, instances } from './pages/instances.tsx';
 import { monitoring } from './pages/monitoring.tsx';
 import { network, networkSwitch, networks, router } from './pages/network.tsx';
 import { overview } from './pages/overview.tsx';
+import { probes } from './pages/probes.tsx';
 import { rack } from './pages/rack.tsx';
 import { search } from './pages/search.tsx';
 import { server, servers } from './pages/servers.tsx';
@@ -14,6 +15,7 @@ import { cephPool, osd, pool, storage } from './pages/storage.tsx';
 export const views = {
   '/': (page) => (page.query.has('part') || page.query.has('without') ? rack : overview)(page),
   '/rack': rack,
+  '/probes': probes,
   '/servers': servers,
   '/servers/:name': server,
   '/instances': instances,

@@ -45,6 +45,8 @@ export function withQuery(path: string, parameters: Parameters, base?: URLSearch
   return query.size === 0 ? path : `${path}?${query}`;
 }
 
+export const probeUrl = (name: string): string => withQuery('probes', { probe: name });
+
 /** The current page with other parameters. */
 export const changeQuery = ({ path, query }: Visit, parameters: Parameters): string =>
   withQuery(path, parameters, query);
@@ -68,6 +70,9 @@ const folders = new Map<ThingKind, Folder>([
   ['cephpool', 'ceph-pools'],
 ]);
 
+const isDrive = (kind: ThingKind, keys: readonly string[]): boolean =>
+  kind === 'drive' || (kind === 'part' && keys[1] === 'drive') || (kind === 'missing' && keys[2] === 'drive');
+
 /** The page that shows a thing, or else the table of its part. */
 export function urlOfThing(
   facts: FactsView,
@@ -77,8 +82,8 @@ export function urlOfThing(
   const ownerAmong = (targets: readonly { readonly target: string }[]) =>
     targets.find(({ target }) => target === first)?.target;
   if (kind === 'instance' || kind === 'nic') return urlOf('instances', ...keys.slice(0, 2));
-  if (kind === 'drive' || (kind === 'part' && keys[1] === 'drive') || (kind === 'missing' && keys[2] === 'drive'))
-    return 'disks';
+  if (isDrive(kind, keys)) return 'disks';
+  if (kind === 'probe') return probeUrl(first);
   const folder = folders.get(kind);
   if (folder) return urlOf(folder, ...keys.slice(-1));
   const network = kind === 'gateway' ? networkNames(facts).get(first) : undefined;

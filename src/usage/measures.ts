@@ -57,6 +57,8 @@ const graphed = {
   portSend: 'traffic',
   // SOURCE/TARGET
   serviceRequests: 'perSecond',
+  // SOURCE/NAME, of a probe or of the target of DNS queries
+  probeLatency: 'seconds',
   // `WHOLE`, or `PARTIAL` while a summand is unknown.
   totalCpu: 'ratio',
   totalMemory: 'bytes',

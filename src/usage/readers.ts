@@ -53,6 +53,14 @@ function readService(snapshot: Snapshot, recording: Recording): void {
   recordCounters(recording, 'serviceRequests', sums);
 }
 
+function readProbes(snapshot: Snapshot, recording: Recording): void {
+  const sums = sumSamples(snapshot, 'rackwatch_probe_duration_seconds', ['probe'], ([name]) => `probes/${name}`);
+  recordGauges(recording, 'probeLatency', sums);
+}
+
+const readDns = (snapshot: Snapshot, recording: Recording): void =>
+  recording.gauge('probeLatency', `dns/${snapshot.target}`, highest(valuesOf(snapshot, 'dns_response_seconds')));
+
 /** Extracts the values for the pages from a snapshot, by source. */
 export const readers: Readonly<Record<string, (snapshot: Snapshot, recording: Recording) => void>> = {
   lxd: readLxd,
@@ -61,5 +69,7 @@ export const readers: Readonly<Record<string, (snapshot: Snapshot, recording: Re
   bmc: readBmc,
   frr: readRouter,
   switch: readSwitch,
+  probes: readProbes,
+  dns: readDns,
   ...Object.fromEntries(serviceSources.map((source) => [source, readService])),
 };

@@ -19,7 +19,7 @@ import { findingsOf } from './verdict.ts';
 export interface Diagnosis extends Pick<AlertSeries, 'alert' | 'labels'> {
   /** `langara is powered off`. Empty if the alert itself reports the cause, or has several. */
   readonly cause: string;
-  /** The first instances that have lost something. */
+  /** The first services that clients have lost, and the first instances that have lost something. */
   readonly affected: string;
   readonly hint: string;
 }
@@ -49,7 +49,9 @@ export function listDiagnoses({ input, verdict }: Evaluation): readonly Diagnosi
     const hasOneCause = others.every((other) => incidentByKey.get(other.key) === incident);
     const texts = {
       cause: incident.cause.check === alert || !hasOneCause ? '' : plainText(describeCause(incident.cause), MAX_LENGTH),
-      affected: isOfInstance ? '' : (affectedBy.get(incident) ?? ''),
+      affected: [listLostServices(incident, finding), isOfInstance ? '' : affectedBy.get(incident)]
+        .filter(Boolean)
+        .join('; '),
       hint: plainText(hintOf(incident, finding) ?? '', MAX_LENGTH),
     };
     return Object.values(texts).some(Boolean) ? [{ alert, labels, ...texts }] : [];
@@ -57,6 +59,11 @@ export function listDiagnoses({ input, verdict }: Evaluation): readonly Diagnosi
 }
 
 const findingsIn = ({ cause, effects }: Incident): readonly DatedFinding[] => [cause, ...effects];
+
+function listLostServices({ effects }: Incident, { thing }: DatedFinding): string {
+  const names = effects.flatMap((one) => (one.subject.kind === 'probe' && one.thing !== thing ? one.name : []));
+  return names.length === 0 ? '' : plainText(`clients of ${enumerate(names)}`, MAX_LENGTH);
+}
 
 /** The log of the BMC tells why a server is absent. The cables of that server are not the problem. */
 export const hintOf = ({ cause, effects }: Incident, finding = cause): string | undefined =>

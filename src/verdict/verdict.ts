@@ -113,7 +113,7 @@ export function computeVerdict(
     atMs: nowMs,
     incidents,
     layers: input.layers,
-    verified: listVerified(input.facts),
+    verified: listVerified(input.facts, input.hasSeen),
     notVerified: listAllNotVerified(input),
     parts,
     unwatched: clusterParts.filter((part) => !monitoredParts.has(part)),

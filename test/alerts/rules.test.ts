@@ -26,6 +26,8 @@ const dashboards = [
     'rackwatch-server',
     'rackwatch-dns',
     'rackwatch-haproxy',
+    'rackwatch-overview',
+    'rackwatch-probes',
     'rackwatch-routing',
     'rackwatch-hardware',
     'rackwatch-maintenance',

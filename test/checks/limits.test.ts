@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { faults } from '../../src/checks/index.ts';
 import { createLimits } from '../../src/checks/limits.ts';
 import type { ObservedCluster } from '../insights/targets.ts';
+import { cluster as probed } from '../verdict/probes/cluster.ts';
 import { findingsOf } from './judging.ts';
 
 const DAY = 86_400;
@@ -93,6 +94,7 @@ const cases: Readonly<Record<string, readonly [facts: object, limit: number]>> =
     haproxy({ certificates: [{ subject: 'a', fingerprint: 'ab', validFrom: 0, expiresAt: now + 40 * DAY }] }),
     50,
   ],
+  ProbeLosingRequests: [probed({ results: [{ lossesAtMs: [1, 2] }] }), 1],
   HaproxyOldWorkers: [haproxy({ oldWorkers: 3 }), 2],
 };
 

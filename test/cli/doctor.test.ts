@@ -85,8 +85,10 @@ test('a healthy cluster', async () => {
     else expect(Math.abs(offset ?? Number.NaN), source).toBeLessThan(30);
   }
   expect(text).toMatch(/^lxd +abydos +yes +5\.21\.4 /m);
-  expect(text).toMatch(/^OK: every configured target was reached and read; 1 item is not verified\.\n/);
-  expect(report.not_configured).toEqual([]);
+  expect(text).toMatch(
+    /^OK: every configured target was reached and read; 1 item is not verified\. Not configured: probes\.\n/,
+  );
+  expect(report.not_configured).toMatchObject([{ source: 'probes' }]);
   // The simulated rack has one switch, no RPKI, and boards that report little.
   expect(report.without_input.alerts).toEqual(['RpkiCachesGone', 'SwitchStackRingOpen']);
   expect(Object.keys(report.without_input.panels)).toEqual(['Hardware', 'Server']);
@@ -176,7 +178,7 @@ test('the keys of --json do not change', async () => {
   const { report } = await doctor(oneBmc({}));
   expect(Object.keys(report)).toEqual([
     ...['version', 'verdict', 'targets', 'missing', 'idle_alerts', 'unmatched', 'limits', 'without_input'],
-    ...['health_checks', 'untold', 'layers', 'not_verified', 'not_configured'],
+    ...['probes', 'health_checks', 'untold', 'layers', 'not_verified', 'not_configured'],
     ...['joins', 'series', 'next_failure', 'ok'],
   ]);
   expect(Object.keys(report.targets[0] ?? {})).toEqual([

@@ -14,7 +14,7 @@ import { type Discovery, renderConfig } from '../../src/cli/init/render.ts';
 import { type DemoRack, startDemoRack } from '../../src/demo/index.ts';
 import { shortRunFlags } from '../support/node-flags.ts';
 import { temporaryFile, temporaryFolder } from '../support/temporary.ts';
-import { runInit } from './init/run-init.ts';
+import { runInit, withoutProbes } from './init/run-init.ts';
 import { configFile, main } from './program.ts';
 import { runCommand } from './run-command.ts';
 
@@ -82,6 +82,7 @@ test('discovers the cluster, the OVN databases and the routers from one endpoint
         ],
       },
       ovn: { northbound },
+      probes: { derived: true },
     },
   });
   expect(text).toMatch(/^ {2}# {5}- member: orilla$/m);
@@ -103,7 +104,10 @@ test('discovers the cluster, the OVN databases and the routers from one endpoint
   const copy = temporaryFolder();
   cpSync(folder, copy, { recursive: true });
   const copiedConfig = join(copy, 'rackwatch.yaml');
-  writeFileSync(copiedConfig, `scrape_timeout: 5m\n${text.replaceAll(/^ {2}(lxd|ovn):$/gm, '$&\n    timeout: 5m')}`);
+  writeFileSync(
+    copiedConfig,
+    `scrape_timeout: 5m\n${withoutProbes(text).replaceAll(/^ {2}(lxd|ovn):$/gm, '$&\n    timeout: 5m')}`,
+  );
   rmSync(folder, { recursive: true });
   const dump = await runCommand('dump', '--config', copiedConfig);
   expect([dump.code, dump.stderr]).toEqual([0, '']);
@@ -114,7 +118,7 @@ test('keeps existing entries and adds new ones', async () => {
     '# Mine.\nlisten: "[::1]:0" # and why\nsources:\n  ovn: { northbound: ["tcp:192.0.2.1:6641"] } # only this\n';
   const file = configFile(existing);
   const first = await runInit({ ...access, config: file });
-  expect(first.output).toContain(`Added to ${file}: lxd, frr (commented out).\n`);
+  expect(first.output).toContain(`Added to ${file}: lxd, probes, frr (commented out).\n`);
   const text = readFileSync(file, 'utf8');
   for (const line of existing.trimEnd().split('\n'))
     expect(text.replaceAll(/[ "]/g, '')).toContain(line.replaceAll(/[ "]/g, ''));
@@ -130,7 +134,7 @@ test('keeps existing entries and adds new ones', async () => {
 test('extends a configuration with keys of an earlier release', async () => {
   const routers = 'routers: [{ name: r1, lxd: { project: infra, instance: r1 } }]';
   const file = configFile(`sources:\n  frr: { lxd: { socket: /run/lxd/unix.socket }, ${routers} }\n`);
-  expect((await runInit({ ...access, config: file })).output).toContain(`Added to ${file}: lxd, ovn.\n`);
+  expect((await runInit({ ...access, config: file })).output).toContain(`Added to ${file}: lxd, ovn, probes.\n`);
 });
 
 test.each([

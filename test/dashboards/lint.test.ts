@@ -50,7 +50,7 @@ test('the committed files equal the generated ones', () => {
 });
 
 test('every dashboard has a unique uid and title', () => {
-  expect(uids.length).toBe(16);
+  expect(uids.length).toBe(17);
   expect(new Set(uids).size).toBe(uids.length);
   expect(new Set(built.map(([, { title }]) => title)).size).toBe(uids.length);
   for (const [name, { uid }] of built) expect(uid).toBe(`rackwatch-${name}`);
@@ -78,6 +78,8 @@ test('links set every variable', () => {
     /match "\^\(([\w|]+)\)\$" \.Name/.exec(readShipped('templates/links.tmpl'))?.[1]?.split('|') ?? [];
   const variables = built.flatMap(([, { templating }]) => templating.list.filter(({ type }) => type === 'query'));
   const names = new Set(variables.map(({ name }) => name).filter((name) => name !== 'job'));
+  // No alert has this label.
+  names.delete('probe');
   expect(linkedVariables.toSorted()).toEqual([...names].toSorted());
 });
 

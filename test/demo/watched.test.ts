@@ -7,7 +7,7 @@ import { scrapeWithoutFailures, watch } from './watch.ts';
 test('the rack has simulated targets for every source', async () => {
   const rack = await startDemoRack();
   await rack.close();
-  expect(Object.keys(rack.sources).sort(), 'add the target to src/demo/index.ts').toEqual(
+  expect(Object.keys({ ...rack.sources, probes: rack.probes }).sort(), 'add the target to src/demo/index.ts').toEqual(
     // Incus has the same rack with other names.
     sources
       .map(({ name }) => name)

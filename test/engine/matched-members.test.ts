@@ -28,7 +28,7 @@ test('a source is read again at once with matched hosts, keeps them, and prefers
   const pool = new TargetPool([{ source, settings, members: new Map([['y', 'm3']]) }], {
     log: pino({ level: 'silent' }),
     clock: systemClock,
-    matchMembers: () => new Map([['fake', new Map(Object.entries(matches))]]),
+    derive: () => new Map([['fake', { members: new Map(Object.entries(matches)) }]]),
   });
   const read = () => pool.read(performance.now() + 60_000);
   await read();

@@ -14,7 +14,9 @@ const renderWith = (settings: LimitSettings) => renderRules({ limits: createLimi
 const find = (rules: readonly Rule[], name: string) => rules.find(({ alert }) => alert === name);
 const textsOf = (rule?: Rule) => `${rule?.annotations?.['summary']} ${rule?.annotations?.['description']}`;
 
-const inPromql = [...limitsByKey.keys()].filter((key) => !faultsWithoutPromql.some(({ name }) => name === key));
+const inPromql = [...limitsByKey.keys()].filter(
+  (key) => !faultsWithoutPromql.some(({ name }) => name === key.split('.')[0]),
+);
 
 test.each(inPromql)('%s changes its own alert and no other rule', (key) => {
   const changed = renderWith({ [key]: 0.4321 }).filter(({ expr }, index) => expr !== shipped[index]?.expr);

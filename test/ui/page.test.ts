@@ -7,7 +7,7 @@ import { configSchema } from '../../src/config/schema.ts';
 import { type DemoRack, startDemoRack } from '../../src/demo/index.ts';
 import { buildServer } from '../../src/http/server.ts';
 import { insights } from '../../src/insights/index.ts';
-import { sources } from '../../src/sources/index.ts';
+import { sources, sourcesOn } from '../../src/sources/index.ts';
 import { createLogger } from '../../src/telemetry/logger.ts';
 import { allItems, itemKinds } from '../../src/ui/rack/item.ts';
 import { renderLive } from '../../src/ui/render.tsx';
@@ -35,7 +35,10 @@ let statusServer: ReturnType<typeof buildServer>;
 beforeAll(async () => {
   rack = await startDemoRack();
   // Sufficient on a busy machine.
-  const settings = Object.entries(rack.sources).map(([name, source]) => [name, { ...source, timeout: '5m' }]);
+  const settings = Object.entries({ ...rack.sources, probes: rack.probes.config }).map(([name, source]) => [
+    name,
+    { ...source, timeout: '5m' },
+  ]);
   const text = stringify({
     sources: Object.fromEntries(settings),
     insights: rack.insights,
@@ -43,7 +46,7 @@ beforeAll(async () => {
     scrape_timeout: '5m',
   });
   const config = parseConfig(configSchema(sources, insights), text, 'demo');
-  app = new App({ config, sources, insights, log: createLogger('silent') });
+  app = new App({ config, sources: sourcesOn(rack.probes.network), insights, log: createLogger('silent') });
   statusServer = buildServer(app);
   // Sessions with databases are opened in parallel to the first scrape.
   await eventually(async () => {

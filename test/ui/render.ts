@@ -43,7 +43,7 @@ export function renderAt(url: string, observed: ObservedCluster, given: Given = 
   records.add({ input, verdict, views: targets, events: given.events ?? [] }, undefined);
   const app = {
     assessment: { records, serverMembers: {}, failureImpact: () => impact },
-    config: { links: {}, expectations: {} },
+    config: { sources: {}, links: {}, expectations: {} },
     dashboards: {},
     views: () => targets,
   } as unknown as Visit['app'];

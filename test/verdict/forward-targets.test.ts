@@ -1,47 +1,12 @@
 import { expect, test } from 'vitest';
-import type { Instance } from '../../src/protocols/lxd/api.ts';
-import type { ListedNetwork } from '../../src/protocols/lxd/network-list.ts';
-import { readInstanceFacts } from '../../src/sources/lxd/collectors/instance-facts.ts';
-import { readNetworkFacts } from '../../src/sources/lxd/collectors/network-facts.ts';
 import { findingsOf, type Verdict } from '../../src/verdict/verdict.ts';
 import { temporaryFile } from '../support/temporary.ts';
 import { start, watch } from './assessing.ts';
+import { guest, link, network } from './guests.ts';
 import { lxd } from './small-cluster.ts';
 
 const [OLD, NEW] = ['10.94.0.2', '10.94.0.77'];
-const link = (address: string, hwaddr: string) => ({ hwaddr, addresses: [{ address, scope: 'global' }] });
 
-/** Stopped without an address. */
-const guest = (name: string, address?: string, device = {}, more = {}) =>
-  readInstanceFacts(
-    {
-      ...{
-        name,
-        project: 'p',
-        type: 'container',
-        location: 'a',
-        status: address ? 'Running' : 'Stopped',
-        expanded_config: {},
-      },
-      expanded_devices: { eth0: { type: 'nic', network: 'n', hwaddr: name, ...device } },
-      state: address && { processes: 1, network: { eth0: link(address, name) } },
-      ...more,
-    } as unknown as Instance,
-    '',
-    () => undefined,
-    'incus',
-  );
-
-const network = (listeners: object, config = {}) =>
-  readNetworkFacts({
-    project: 'default',
-    network: {
-      name: 'n',
-      type: 'bridge',
-      config: { 'ipv4.address': '10.94.0.1/24', 'ipv6.address': 'fd00::1/64', ...config },
-    },
-    ...listeners,
-  } as unknown as ListedNetwork);
 const forwardTo = (target_address: string, config = {}) =>
   network({ forwards: [{ listen_address: '203.0.113.20', config: { target_address } }] }, config);
 const balancerOf = (...target_backend: string[]) =>

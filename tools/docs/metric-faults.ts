@@ -78,6 +78,8 @@ const informativeMetrics = `
   nginx_connections_active nginx_connections_accepted nginx_connections_handled nginx_http_requests_total
   nginx_connections_reading nginx_connections_writing nginx_connections_waiting
 
+  rackwatch_probe_duration_seconds rackwatch_probe_phase_duration_seconds rackwatch_probe_requests_total
+
   rackwatch_member_maintenance_phase rackwatch_member_maintenance_start_timestamp_seconds rackwatch_route_expected
   rackwatch_untold rackwatch_collector_duration_seconds rackwatch_snapshot_series rackwatch_insight_duration_seconds
   rackwatch_verdict rackwatch_finding_since_timestamp_seconds rackwatch_preflight_ready rackwatch_expected_things
@@ -92,6 +94,8 @@ const metricsByAlert = {
     rackwatch_survives_switch_loss rackwatch_route_origins ovn_northd_status`,
   ExpectedMissing: `
     rackwatch_ceph_exporter_up rackwatch_expected_missing_timestamp_seconds frr_ospf_neighbors frr_ospf_neighbor_adjacencies`,
+  ProbeFailing: 'rackwatch_probe_success rackwatch_probe_failed_step rackwatch_probe_http_status_code',
+  ProbeLosingRequests: 'rackwatch_probe_failed_requests_total',
   CephMonitorDown: 'rackwatch_ceph_mon_address_reachable rackwatch_ceph_mons_in_quorum',
   CephHealthWarning: `
     rackwatch_ceph_mon_clock_offset_seconds rackwatch_ceph_health_check_count rackwatch_ceph_crashes_new
@@ -138,7 +142,8 @@ const metricsByAlert = {
   DnsDelegationBroken: 'dns_zone_ds_matches',
   SwitchStackRingOpen: 'cswSwitchState',
   UnboundServfail: 'unbound_answers_bogus unbound_rrset_bogus_total',
-  ServedCertificateExpiring: 'haproxy_certificate_expiry_timestamp_seconds',
+  ServedCertificateExpiring:
+    'haproxy_certificate_expiry_timestamp_seconds rackwatch_probe_chain_expiry_timestamp_seconds',
   HaproxyOldWorkers: 'haproxy_old_workers',
   HaproxyFrontendStopped: 'haproxy_frontend_status',
   HaproxyServerDown: 'haproxy_backend_active_servers',

@@ -10,6 +10,7 @@ const WIDTH = 1360;
 const pictures = {
   page: '/',
   rack: '/rack',
+  probes: '/probes',
   instance: '/instances/web/www1',
 };
 

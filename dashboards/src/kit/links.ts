@@ -15,6 +15,7 @@ export const titles = {
   routing: 'Routing',
   dns: 'DNS',
   haproxy: 'HAProxy',
+  probes: 'Probes',
   maintenance: 'Maintenance',
   fleet: 'Fleet',
   self: 'Exporter',

@@ -10,6 +10,8 @@ const hasRateOf = (families: string, queries: string): boolean =>
  * long. A minimum step would hide longer scrape intervals from Grafana, and leave the graph empty.
  */
 export function minIntervalOf(queries: string): string | undefined {
+  // Probes run at most every 30 s.
+  if (hasRateOf('rackwatch_probe_', queries)) return '3m';
   // Ceph's manager caches its page for 15 s, and the others are read at most every 15 s.
   if (hasRateOf('rackwatch_ceph_|unbound_|haproxy_|nginx_', queries)) return '90s';
   // LXD and Incus cache their metrics for 8 s, and Open vSwitch updates its statistics every 5 s.

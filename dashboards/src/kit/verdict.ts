@@ -9,7 +9,7 @@ export const parts: readonly { part: string; title: string; dashboards: readonly
   { part: 'network', title: 'Network', dashboards: ['network'] },
   { part: 'routing', title: 'Routing', dashboards: ['routing'] },
   { part: 'instances', title: 'Instances', dashboards: ['instances'] },
-  { part: 'services', title: 'Services', dashboards: ['dns', 'haproxy'] },
+  { part: 'services', title: 'Services', dashboards: ['dns', 'haproxy', 'probes'] },
   { part: 'watching', title: 'Monitoring', dashboards: ['self'] },
 ];
 

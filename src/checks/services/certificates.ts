@@ -33,9 +33,9 @@ function timeInWords(ms: number): string {
 const commonOfAlerts = {
   file: 'insights',
   component: 'services',
-  sources: ['haproxy'],
+  sources: ['haproxy', 'probes'],
   expr: fromFindings,
-  dashboard: ['rackwatch-haproxy', 'Faults'],
+  dashboard: ['rackwatch-overview', 'Faults'],
 } as const;
 
 const servedCertificateExpiring = defineFault({
@@ -49,9 +49,9 @@ const servedCertificateExpiring = defineFault({
         const { expiresAt, validFrom } = served.certificate;
         const [leftMs, lifetimeMs] = [1000 * expiresAt - nowMs, 1000 * (expiresAt - validFrom)];
         const warningMs = Math.min(limits.of(maxWarningDays) * DAY_MS, limits.of(minLifetimeLeft) * lifetimeMs);
-        if (leftMs >= warningMs || validityOf(served.certificate, nowMs) !== 'valid') return [];
+        if (leftMs >= warningMs || (validityOf(served.certificate, nowMs) !== 'valid' && !served.isFallback)) return [];
         return {
-          ...describe(served, `expires in ${timeInWords(leftMs)}`),
+          ...describe(served, leftMs < 0 ? 'has expired' : `expires in ${timeInWords(leftMs)}`),
           state: 'degraded',
           plural: 'certificates expire soon',
           isEarlyWarning: true,
@@ -77,7 +77,7 @@ const servedCertificateInvalid = defineFault({
     find: ({ facts, nowMs }) =>
       listServedCertificates(facts).flatMap((served): Fault | [] => {
         const validity = validityOf(served.certificate, nowMs);
-        if (validity === 'valid') return [];
+        if (validity === 'valid' || served.isFallback) return [];
         return {
           ...describe(served, validity === 'expired' ? 'has expired' : 'is not yet valid'),
           state: 'broken',

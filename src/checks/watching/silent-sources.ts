@@ -36,6 +36,7 @@ const allSourcesSilent = defineFault({
         'TargetSilent',
       ],
     },
+    { faults: ['ProbeFailing', 'ProbesCutOff'] },
   ],
   limit: oneSource,
   alert: {
@@ -96,7 +97,7 @@ const targetSilent = defineFault({
 const clusterSilent = defineFault({
   name: 'ClusterSilent',
   settles: [ifItRepeats],
-  mutes: [{ faults: ['TargetSilent'], equal: ['source'] }],
+  mutes: [{ faults: ['TargetSilent'], equal: ['source'] }, { faults: ['ProbesCutOff'] }],
   check: {
     part: 'members',
     find: findUnreachableTargets,

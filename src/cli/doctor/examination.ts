@@ -20,6 +20,7 @@ import { alertsUsing } from '../alerts/switched-off.ts';
 import { fullReadTimeoutMs } from '../open-app.ts';
 import { listAlertsThatCannotFire } from './cannot-fire.ts';
 import type { DoctorInput } from './input.ts';
+import { reportProbes } from './probes.ts';
 import {
   type HealthCheck,
   isOk,
@@ -46,6 +47,7 @@ export async function examine(
   const descriptions = await app.describe();
   const views = app.views();
   const facts = factsView(views);
+  const { hasSeen = () => false } = app.assessment.records.latest?.input ?? {};
   const insightResults = await app.deriveInsights();
   const alerts = readShippedAlerts();
   const panels = readShippedPanels();
@@ -67,6 +69,7 @@ export async function examine(
     unmatched: listUnmatched(input),
     limits: await compareLimits(config),
     without_input: listWithoutInput(input, insightResults, panels, listedAlerts),
+    probes: config.sources['probes'] ? reportProbes({ facts, hasSeen }) : [],
     health_checks: listHealthChecks(facts),
     untold: unreported,
     layers: layers.map(({ coverage, evidence, layer, source = null, title }) => ({
@@ -76,7 +79,7 @@ export async function examine(
       coverage,
       source,
     })),
-    not_verified: listNotVerified(facts).map(reportNotVerified),
+    not_verified: listNotVerified(facts, hasSeen).map(reportNotVerified),
     not_configured: listUnconfiguredSources(config, sources, alerts, panels),
     joins: measureJoins(facts).map(({ join, missed, names, total }) => ({ join, total, missed, names })),
     series: countAllSeries(config, views, usedMetrics),

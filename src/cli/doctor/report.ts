@@ -4,6 +4,7 @@ import type { JoinName } from '../../model/joins/misses.ts';
 import type { Layer } from '../../model/layers.ts';
 import type { NextFailure } from '../../model/next-failure/next-failure.ts';
 import type { UnconfiguredSource } from '../alerts/not-configured.ts';
+import type { ProbeReport } from './probes.ts';
 import type { LimitDifference } from './rule-limits.ts';
 import type { SeriesReport } from './series.ts';
 import type { UnmatchedLine } from './unmatched/line.ts';
@@ -27,6 +28,8 @@ export interface Report {
   readonly layers: readonly (Omit<Layer, 'source'> & { readonly source: string | null })[];
   /** What rackwatch cannot check on this cluster; informational. */
   readonly not_verified: readonly NotVerifiedReport[];
+  /** The probes, and what the cluster publishes without one; informational. Empty without the source `probes`. */
+  readonly probes: readonly ProbeReport[];
   /** Active health checks of Ceph; informational. */
   readonly health_checks: readonly HealthCheck[];
   readonly idle_alerts: readonly AlertsThatCannotFire[];

@@ -3,6 +3,7 @@ import { type JoinName, joinDescriptions } from '../../model/joins/misses.ts';
 import type { NextFailure } from '../../model/next-failure/next-failure.ts';
 import { describeMemberLoss, describeOsdLoss, describeRedundancy } from '../../model/next-failure/next-failure-text.ts';
 import type { UnconfiguredSource } from '../alerts/not-configured.ts';
+import { cellsOfProbe } from './probes.ts';
 import type {
   AlertsThatCannotFire,
   HealthCheck,
@@ -38,6 +39,7 @@ export function renderReport(report: Report, { colour: hasColour }: { readonly c
   const sections = [
     [summarize(report), describeVerdict(report)],
     describeTargets(report.targets),
+    section('Probes', describeProbes(report.probes)),
     section('Layers in use that rackwatch does not read', report.layers.flatMap(describeLayer)),
     section('Not configured', report.not_configured.map(describeNotConfigured)),
     section('Lines of the configuration that match nothing', report.unmatched.flatMap(describeUnmatchedLine)),
@@ -156,6 +158,9 @@ function describeTargets(targets: readonly TargetReport[]): readonly Line[] {
     ...describeVersionMismatches(targets),
   ];
 }
+
+const describeProbes = (probes: Report['probes']): readonly Line[] =>
+  alignColumns(probes.map(cellsOfProbe)).map((row, index) => (probes[index]?.result === 'fails' ? red(row) : row));
 
 /** Offsets up to this value can result from rounding: the protocols have a resolution of one second. */
 const MAX_CLOCK_OFFSET_SECONDS = 2;

@@ -27,6 +27,8 @@ export interface Discovery {
   readonly missed: ReadonlyMap<Subject, string>;
   /** Absent if the user did not allow vtysh. */
   readonly roles?: FoundRoles;
+  /** The user has allowed derived probes. */
+  readonly wantsProbes?: boolean;
 }
 
 const schemaFile = fileURLToPath(new URL('../../../src/config/rackwatch.schema.json', import.meta.url));
@@ -43,7 +45,9 @@ export interface Settings {
 
 /** Renders a valid configuration with comments on what to check or add. */
 export function renderConfig(discovery: Discovery, { listen, ...settings }: Settings = {}): string {
-  const sections = [renderLxd, renderCeph, renderOvn, renderFrr, renderBmc].map((render) => render(discovery));
+  const sections = [renderLxd, renderCeph, renderOvn, renderProbes, renderFrr, renderBmc].map((render) =>
+    render(discovery),
+  );
   return [
     // Some rackwatch packages do not include the schema file.
     ...(existsSync(schemaFile) ? [`# yaml-language-server: $schema=${schemaFile}`] : []),
@@ -101,6 +105,16 @@ function renderCeph({ ceph: { managers, monitors }, lxd }: Discovery): string[] 
   return lxd.cephPools.length > 0
     ? [...comments, '# No manager of Ceph answered. Running init again prints what to do.']
     : [];
+}
+
+function renderProbes({ wantsProbes }: Discovery): string[] {
+  if (!wantsProbes) return [];
+  return [
+    '',
+    '# Tests the TCP ports of forwards, load balancers and proxy devices from this host, as a client would.',
+    ...yamlLines({ probes: { derived: true } }),
+    '  # Add your sites as well: targets: [https://www.example.net/]',
+  ];
 }
 
 function renderOvn({ ovn }: Discovery): string[] {

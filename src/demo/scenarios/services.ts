@@ -67,16 +67,16 @@ export const serviceScenarios: readonly Scenario[] = [
   faultScenario(
     'renewal-fails',
     'The certificate of a site is not renewed, and expires within days.',
-    setInMap((state) => state.faults.overdueCertificates, 'www.example.net', 6),
-    'the certificate of www.example.net is not renewed',
-    'the certificate of www.example.net is renewed',
+    setInMap((state) => state.faults.overdueCertificates, 'shop.example.net', 6),
+    'the certificate of shop.example.net is not renewed',
+    'the certificate of shop.example.net is renewed',
   ),
   faultScenario(
     'site-expired',
     'The load balancers serve an expired certificate.',
-    setInMap((state) => state.faults.overdueCertificates, 'blog.example.net', -1),
-    'the certificate of blog.example.net has expired',
-    'the certificate of blog.example.net is renewed',
+    setInMap((state) => state.faults.overdueCertificates, 'wiki.example.net', -1),
+    'the certificate of wiki.example.net has expired',
+    'the certificate of wiki.example.net is renewed',
   ),
   faultScenario(
     'web-server-dies',
@@ -107,5 +107,12 @@ export const serviceScenarios: readonly Scenario[] = [
     addToSet((state) => state.faults.busyBackends, 'www'),
     'requests to www wait in a queue',
     'requests to www no longer wait',
+  ),
+  faultScenario(
+    'large-packets-lost',
+    'The MTU of the switch is too small for the tunnels, which only a probe shows.',
+    addToSet((state) => state.faults.smallMtus, 'sw01'),
+    'sw01 drops large packets, and all daemons are healthy',
+    'sw01 has the right MTU again',
   ),
 ];

@@ -11,6 +11,7 @@ import { isPrefixDeleted } from '../routes/owners.ts';
 import { ADVERTISED_PREFIX, splitPrefixName } from './advertised-things.ts';
 import { ADDRESS, isAddressRemoved } from './connectivity-things.ts';
 import { isDriveReplaced } from './drive-things.ts';
+import { ANSWERED_PORT } from './probe-things.ts';
 import type { KnownThing } from './things.ts';
 
 /** Whether a missing thing is gone because a user has deleted or stopped it, or its owner, in LXD or Incus. */
@@ -18,6 +19,7 @@ export function isDeleted(thing: KnownThing, facts: FactsView): boolean {
   const { kind, name, of: owner } = thing;
   // The server lists pools from its database, also those that do not work.
   if (kind === 'storage_pool') return true;
+  if (kind === ANSWERED_PORT) return true;
   if (kind === 'drive') return isDriveReplaced(thing, facts);
   if (kind === ADDRESS) return isAddressRemoved(thing, facts);
   if (kind === ADVERTISED_PREFIX) return owner?.name === 'lxd' && isPrefixDeleted(facts, splitPrefixName(name).prefix);

@@ -9,6 +9,7 @@ import { cephThings } from './ceph-things.ts';
 import { listAddresses } from './connectivity-things.ts';
 import { hostDriveThings } from './drive-things.ts';
 import { frrThings } from './frr-things.ts';
+import { probeThings } from './probe-things.ts';
 import { switchThings } from './switch-things.ts';
 import { createLister, type ListedThing, type Lister } from './things.ts';
 
@@ -50,5 +51,5 @@ const nsdThings = createLister(nsdFacts, ({ zones }) => [
 
 /** Functions that list the expected things of each source. Sources and targets themselves are always expected. */
 export const listers: readonly Lister[] = [
-  ...[lxdThings, hostDriveThings, cephThings, ovnThings, frrThings, bmcThings, switchThings, nsdThings],
+  ...[lxdThings, hostDriveThings, cephThings, ovnThings, frrThings, bmcThings, switchThings, nsdThings, probeThings],
 ];

@@ -5,6 +5,9 @@ import { isMemberDown, membersByName, powerByMember } from '../index-of-members.
 export type StepState = 'up' | 'degraded' | 'down' | 'idle' | 'unknown';
 
 export type StepKind =
+  | 'address'
+  | 'instance'
+  | 'backend'
   | 'server'
   | 'port'
   | 'network'

@@ -21,7 +21,7 @@ function destinationsIn(facts: FactsView, text: string): readonly Destination[] 
   return planOf(facts).destinations.filter(({ prefix }) => contains(outer, prefix));
 }
 
-const knowsNetworks = oncePerView((facts): boolean =>
+export const knowsNetworks = oncePerView((facts): boolean =>
   facts
     .of(lxdFacts)
     .some(

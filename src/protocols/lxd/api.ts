@@ -24,6 +24,8 @@ export interface ServerInfo {
     /** PEM certificate of the cluster or of the standalone server. Absent for untrusted clients. */
     readonly certificate?: string;
     readonly certificate_fingerprint?: string;
+    /** `HOST:PORT` for each address of the API. */
+    readonly addresses?: readonly string[] | null;
     readonly storage_supported_drivers?: readonly { readonly Name: string; readonly Remote: boolean }[];
   };
 }

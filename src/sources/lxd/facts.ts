@@ -5,7 +5,7 @@ import type { Maintenance } from '../../protocols/lxd/maintenance.ts';
 import type { HostDriveFacts } from './drive-facts.ts';
 import type { LimitFacts } from './limit-facts.ts';
 import type { HostNetworkFacts } from './link-facts.ts';
-import type { NetworkFacts, NetworkPeerFacts } from './network-facts.ts';
+import type { NetworkFacts, NetworkPeerFacts, ProxyFacts } from './network-facts.ts';
 
 export {
   DAY_MS,
@@ -32,12 +32,15 @@ export type {
   ListenerTargetFacts,
   NetworkFacts,
   NetworkFamilyFacts,
+  PortRange,
 } from './network-facts.ts';
 
 /** Facts of LXD or Incus; "LXD" stands for both. Sizes are in bytes, and times in seconds since the epoch. */
 export interface LxdFacts extends LimitFacts, HostDriveFacts, HostNetworkFacts {
   readonly clustered: boolean;
   readonly serverVersion: string;
+  /** The addresses at which the API of a standalone server listens, without the port. */
+  readonly apiAddresses: readonly string[];
   /** SHA-256 of the certificate of the cluster or of the standalone server. */
   readonly certificateFingerprint: string;
   /** Name of the release, such as `Incus 6.0.4`, if it never refreshes `/1.0/resources`. */
@@ -203,7 +206,7 @@ export interface InstanceFacts {
   /** Set if LXD returned the instance without its configuration, because the instance's member does not answer. */
   readonly configUnknown?: true;
   /**
-   * With `configUnknown`: the state when its member last answered. `nics`, `pools` and `uuid` are then from that time.
+   * With `configUnknown`: the state when its member last answered. Its devices and `uuid` are then from that time.
    * Absent if the member has not answered since rackwatch started.
    */
   readonly lastKnownState?: string;
@@ -240,6 +243,7 @@ export interface InstanceFacts {
   /** Set if the addresses in `nics` come from the instance itself: a container, or a virtual machine with an agent. */
   readonly reportsAddresses?: true;
   readonly nics: readonly NicFacts[];
+  readonly proxies?: readonly ProxyFacts[];
   /** Global addresses of its other interfaces, such as a bridge or the virtual address of keepalived. */
   readonly innerAddresses?: readonly string[];
   /** Pools of its disks, starting with that of the root disk. */

@@ -67,3 +67,15 @@ export interface ListenerTargetFacts {
     readonly target: readonly PortRange[];
   };
 }
+
+/** A proxy device that listens on TCP ports of the host. */
+export interface ProxyFacts {
+  readonly device: string;
+  /** `0.0.0.0` and `::` stand for all addresses of the host. */
+  readonly address: string;
+  readonly listen: readonly PortRange[];
+  /** Empty for a unix socket. */
+  readonly target: readonly PortRange[];
+  /** The kernel forwards the packets, instead of a process. */
+  readonly isNat: boolean;
+}

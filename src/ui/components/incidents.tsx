@@ -44,6 +44,9 @@ function IncidentCard({ group }: { readonly group: readonly Incident[] }) {
             {worstEffect && ` · ${worstEffect}`}
           </p>
           {group.length === 1 && <Details finding={first.cause} hint={hintOf(first)} />}
+          {group.length > 1 && first.cause.hint && causes.every(({ hint }) => hint === first.cause.hint) && (
+            <p>{first.cause.hint}.</p>
+          )}
         </div>
         <div class="actions">
           <RunbookLink check={first.cause.check} />

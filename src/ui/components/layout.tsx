@@ -5,7 +5,7 @@ import type { KindWithPaths } from '../../verdict/states/parts.ts';
 import { version } from '../../version.ts';
 import { type Content, type Page, type Section, sections, useVisit } from '../context.ts';
 import { formatDuration } from '../format.ts';
-import { wordOf } from '../looks.ts';
+import { isOfProbes, wordOf } from '../looks.ts';
 import { changeQuery, relativeTo, sectionOfPart } from '../urls.ts';
 import { joined, Link, Mark } from './basics.tsx';
 import { DemoBanner } from './demo-banner.tsx';
@@ -22,6 +22,7 @@ const kindsOfSections: Partial<Record<Section, KindWithPaths>> = {
 };
 
 function lookOfSection(page: Page | undefined, section: Section): Look {
+  if (section === 'probes') return worstLook(page?.findings.filter(isOfProbes).map(lookOf) ?? []);
   const parts = page?.verdict.parts.filter(({ part }) => sectionOfPart[part] === section) ?? [];
   const kind = kindsOfSections[section];
   return kind && page?.states.hasCut(kind) ? 'broken' : worstLook(parts.map(lookOf));

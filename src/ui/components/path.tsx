@@ -6,6 +6,9 @@ import { urlOf } from '../urls.ts';
 import { Card, Link, Mark, State } from './basics.tsx';
 
 const kinds: Readonly<Record<StepKind, readonly [title: string, page: (keys: readonly string[]) => string]>> = {
+  address: ['address', () => ''],
+  instance: ['instance', (keys) => urlOf('instances', ...keys)],
+  backend: ['backend', () => 'services#backends'],
   server: ['server', (keys) => urlOf('servers', ...keys)],
   port: ['port', () => ''],
   network: ['network', (keys) => urlOf('networks', ...keys)],
@@ -42,7 +45,9 @@ function StepBox({
   const { states } = usePage();
   const [title, pageOf] = kinds[step.kind];
   const url = pageOf(step.keys ?? []);
-  const isPlanned = step.kind === 'server' && states.of(thingOf('server', step.name)) === 'maintenance';
+  const isPlanned =
+    (step.kind === 'server' || step.kind === 'instance') &&
+    states.of(thingOf(step.kind, ...(step.keys ?? []))) === 'maintenance';
   const look = isPlanned ? 'maintenance' : stepLooks[step.state];
   const content = (
     <>
@@ -80,20 +85,24 @@ function summarize(path: Path) {
   );
 }
 
+export function Steps({ steps }: Pick<Path, 'steps'>) {
+  const cutIndex = steps.findIndex(({ state }) => state === 'down');
+  return (
+    <ol class="path">
+      {steps.map((step, index) => (
+        <StepBox step={step} isCut={index === cutIndex} isBeyondCut={cutIndex >= 0 && index > cutIndex} />
+      ))}
+    </ol>
+  );
+}
+
 /** A card for each path, link by link, with the place at which it is cut. */
 export const Paths = ({ paths, title }: { readonly title: string; readonly paths: readonly Path[] }) => (
   <>
-    {paths.map((path) => {
-      const cutIndex = path.steps.findIndex(({ state }) => state === 'down');
-      return (
-        <Card title={paths.length > 1 ? `${title}: ${path.name}` : title} aside={summarize(path)}>
-          <ol class="path">
-            {path.steps.map((step, index) => (
-              <StepBox step={step} isCut={index === cutIndex} isBeyondCut={cutIndex >= 0 && index > cutIndex} />
-            ))}
-          </ol>
-        </Card>
-      );
-    })}
+    {paths.map((path) => (
+      <Card title={paths.length > 1 ? `${title}: ${path.name}` : title} aside={summarize(path)}>
+        <Steps steps={path.steps} />
+      </Card>
+    ))}
   </>
 );

@@ -18,6 +18,7 @@ import { portRows, routerRows, sessionRows, switchRows } from '../tables/devices
 import { driveRows, driveUrl } from '../tables/drives.tsx';
 import { addressesOfInstance, hasWords, instanceStatus, listInstances } from '../tables/instances.tsx';
 import { linkRows, networkRows, textOfNetwork } from '../tables/network.tsx';
+import { probeRows } from '../tables/probes.tsx';
 import { addressesOf, serverRows } from '../tables/servers.tsx';
 import { backendRows, dnsRows, programRows } from '../tables/services.tsx';
 import { cephPoolRows, osdRows, poolRows } from '../tables/storage.tsx';
@@ -137,6 +138,13 @@ const listRest = (page: Page): readonly Match[] => [
     kind: 'service',
     name: `${kind} ${name}`,
     url: withQuery('services', { q: name }),
+    status,
+  })),
+  ...probeRows(page).map(({ name, probe, status, url }) => ({
+    kind: 'probe',
+    name,
+    url,
+    aliases: [probe?.address ?? ''],
     status,
   })),
   ...backendRows(page).map(({ name }) => ({

@@ -27,6 +27,7 @@ export const itemKinds = [
   'name-server',
   'balancer',
   'backend',
+  'probe',
   'finding',
 ] as const;
 export type ItemKind = (typeof itemKinds)[number];

@@ -1,9 +1,13 @@
 import type { FactsView, TargetFacts } from '../../engine/insight.ts';
 import { type Backend, backendsOf } from '../../model/backends.ts';
+import { currentList } from '../../model/known-list.ts';
+import { probeThing, reasonOf } from '../../model/probes/probes.ts';
 import { listPrograms, programNames } from '../../model/programs.ts';
 import { thingOf } from '../../model/things.ts';
 import { dnsThing } from '../../model/things-of-facts.ts';
 import { type DnsFacts, dnsFacts } from '../../sources/dns/facts.ts';
+import type { ProbeResult } from '../../sources/probes/facts.ts';
+import { probesFacts } from '../../sources/probes/facts.ts';
 import { worstLook } from '../../verdict/states/looks.ts';
 import type { States } from '../../verdict/states/states.ts';
 import type { Card, ItemKind, StatelessItem } from './item.ts';
@@ -15,6 +19,7 @@ export function serviceCards(facts: FactsView, states: States): readonly Card[] 
     { title: 'DNS programs', items: programItems(facts, ['unbound', 'nsd'], 'name-server') },
     { title: 'load balancers', items: programItems(facts, ['haproxy'], 'balancer') },
     { title: 'backends', items: backendsOf(facts).map(backendItem) },
+    { title: 'probes', items: currentList(facts, probesFacts, 'results').map(probeItem) },
   ]
     .filter(({ items }) => items.length > 0)
     .map(({ items, title }) => ({ title, items: items.map((item) => withState(states, item)) }));
@@ -78,3 +83,13 @@ function backendItem({ name, proxy, servers }: Backend): StatelessItem {
     ],
   };
 }
+
+const probeItem = (result: ProbeResult): StatelessItem => ({
+  thing: probeThing(result.name),
+  kind: 'probe',
+  label: result.name,
+  name: `probe of ${result.name}`,
+  status: result.failure ? reasonOf(result) : 'answers',
+  details: [['Address', result.address]],
+  variables: {},
+});

@@ -1,5 +1,6 @@
 import type { DatedFinding } from '../../checks/finding.ts';
 import { indexByThing } from '../../checks/finding.ts';
+import { faultsForPaths } from '../../checks/path-faults.ts';
 import type { FactsView } from '../../engine/insight.ts';
 import { hasKnownState, isRunning, viewCluster } from '../../model/cluster-view.ts';
 import { instancesByName } from '../../model/index-of-instances.ts';
@@ -13,7 +14,6 @@ import type { Look } from './looks.ts';
 import { lookOf, worstLook } from './looks.ts';
 import type { KindWithPaths } from './parts.ts';
 import { listThings, partsOfThing, pathsOfThing } from './parts.ts';
-import { faultsForPaths } from './path-faults.ts';
 import { listIdle, listUnread, readServer } from './readings.ts';
 /** The state of each thing after one run of the checks. All pages take it from here. */
 export class States {
@@ -26,13 +26,18 @@ export class States {
   readonly #looks = new Map<string, Look>();
   readonly #kindsWithCut = new Map<ThingKind, boolean>();
 
-  /** @param unmeasured further things without current data */
-  constructor(facts: FactsView, findings: readonly DatedFinding[], unmeasured: readonly Thing[] = []) {
+  /** @param unmeasured further things without current data. @param idle further things that are not in operation */
+  constructor(
+    facts: FactsView,
+    findings: readonly DatedFinding[],
+    unmeasured: readonly Thing[] = [],
+    idle: readonly Thing[] = [],
+  ) {
     this.#facts = facts;
     this.#findings = findings.filter(({ state }) => state !== 'info');
     this.#about = indexByThing(findings);
     this.#unread = new Set([...listUnread(facts), ...unmeasured].map(({ id }) => id));
-    this.#idle = new Set(listIdle(facts).map(({ id }) => id));
+    this.#idle = new Set([...listIdle(facts), ...idle].map(({ id }) => id));
     this.pathFaults = faultsForPaths(findings, this.#about);
   }
 

@@ -25,6 +25,10 @@ async function expectAgreement({ name, steps }: Scenario): Promise<void> {
   );
   expect(outcomes.plain.alerts.map(({ alertname }) => alertname)).toContain(expectations[name]?.[0]);
   expect({ unintended, unusedRows }).toEqual({ unintended: [], unusedRows: [] });
+  // Each other scenario has a fault that explains its failed probes.
+  expect(outcomes.plain.alerts.some(({ alertname }) => alertname === 'ProbeFailing')).toBe(
+    name === 'large-packets-lost',
+  );
   const alert = outcomes.plain.alerts.find(({ alertname }) => alertname === expectations[name]?.[0]) ?? {};
   const message = expectedMessages[name];
   if (message) expect(renderDescription(alert, outcomes.recording)).toMatch(message);

@@ -101,6 +101,7 @@ test('shows version and clock of a working target', async () => {
     limits: [],
     idle_alerts: [],
     unmatched: [],
+    probes: [],
     health_checks: [],
     untold: [],
     layers: [],

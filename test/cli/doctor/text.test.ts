@@ -26,6 +26,7 @@ const dead: TargetReport = {
 };
 
 const healthy: Report = {
+  probes: [],
   version: '1.2.3',
   ok: true,
   verdict: { state: 'ok', sentence: 'All is well.' },

@@ -93,3 +93,11 @@ test('asks the questions that the lab of the first steps answers, and no others'
   expect(questions).toEqual(dialogue.map(([question]) => expect.stringContaining(question)));
   expect(output).toContain(`Then open ${config.links.rackwatch}/\n`);
 });
+
+test.each([
+  [['y'], { derived: true }],
+  [[''], undefined],
+  [[], undefined],
+])('the last question offers probes: %j', async (answer, probes) => {
+  expect((await initWith('', ...answer)).config.sources.probes).toEqual(probes);
+});

@@ -1,7 +1,7 @@
 export const PASSWORD = 'hunter2';
 export const TOPIC = 'http://127.0.0.1:2586/hunter2';
 
-/** The questions of `init` about notifications, and the answers of the lab of the first steps. */
+/** The questions of `init` about notifications and probes, and the answers of the lab of the first steps. */
 export const firstDialogue = (mailServer: string, webhook: string) =>
   [
     ['Notify by', 'mail'],
@@ -18,6 +18,7 @@ export const firstDialogue = (mailServer: string, webhook: string) =>
     ['Also notify by', ''],
     ['Address at which you open rackwatch', ''],
     ['Require a login', ''],
+    ['Test the TCP ports', 'y'],
   ] as const;
 
 /** `USER:PASSWORD` from the output of `init`. */

@@ -37,7 +37,7 @@ describe('MicroCloud', () => {
 
   test('ticks nothing that it has not configured, and prints the commands of the snaps', async () => {
     const { config, output, text } = await initOn(microcloud, { databases: databasesOn(apiHosts) });
-    expect(Object.keys(config.sources)).toEqual(['lxd']);
+    expect(Object.keys(config.sources)).toEqual(['lxd', 'probes']);
     expect(output.match(/^[✓!] \w+/gm)).toEqual(['✓ lxd', '! ceph', '! ovn']);
     expect(output).toContain('used by the storage pools remote and remote-fs, but no manager answers');
     expect(output).toContain('  sudo microceph.ceph mgr module enable prometheus\n');

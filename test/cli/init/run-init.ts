@@ -76,3 +76,6 @@ async function converse<T>(answers: readonly string[] | undefined, run: (prompt:
     prompt.close();
   }
 }
+
+/** For a written file that a test runs outside of a network namespace: the simulated clusters publish outside addresses. */
+export const withoutProbes = (text: string): string => text.replace(/^ {2}probes:\n.*\n/m, '');

@@ -9,7 +9,7 @@ import { ScenarioRunner } from '../../../src/demo/scenario-runner.ts';
 import { systemClock } from '../../../src/engine/clock.ts';
 import { buildServer } from '../../../src/http/server.ts';
 import { insights } from '../../../src/insights/index.ts';
-import { sources } from '../../../src/sources/index.ts';
+import { sources, sourcesOn } from '../../../src/sources/index.ts';
 import { createLogger } from '../../../src/telemetry/logger.ts';
 import { runFirst } from './priority.ts';
 import { type Prometheus, startPrometheus } from './prometheus.ts';
@@ -37,9 +37,9 @@ export async function startDemoPrometheus(
 ): Promise<DemoPrometheus> {
   runFirst();
   const rack = await startDemoRack(systemClock, speed);
-  const text = stringify({ sources: rack.sources, insights: rack.insights });
+  const text = stringify({ sources: { ...rack.sources, probes: rack.probes.config }, insights: rack.insights });
   const config = parseConfig(configSchema(sources, insights), text, 'demo');
-  const app = new App({ config, sources, insights, log: createLogger('silent') });
+  const app = new App({ config, sources: sourcesOn(rack.probes.network), insights, log: createLogger('silent') });
   const server = buildServer(app);
   await server.listen({ host: '0.0.0.0', port: 0 });
   const { port } = server.server.address() as AddressInfo;

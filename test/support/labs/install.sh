@@ -37,6 +37,7 @@ newer_releases_of() {
     lxd) echo incus6 ;;
     ovn) echo ovn25 trixie incus6 incus7 ;;
     packaging) echo minimal12 minimal13 systemd13 monitor13 incus6 trixie ;;
+    probes) echo ovn25 incus6 incus7 ;;
     services) echo services13 ;;
     # Only these parts of `.ci/run explore` use sid and experimental.
     bench) echo frr103 services13 sid ;;

@@ -59,6 +59,7 @@ const binaries = {
   'snmp exporter': `snmpsimd ${exporter('snmp')}`,
   bmc: 'ipmi_sim socat ipmitool ipmi-sensors',
   'ipmi exporter': exporter('ipmi'),
+  'blackbox exporter': `openssl ${exporter('blackbox')}`,
   'frr exporter': exporter('frr'),
   'key tools': 'openssl ssh-keygen',
   promtool: 'promtool',
@@ -104,6 +105,7 @@ export const unstableLabs: readonly LabName[] = [
   'snmp exporter',
   'ipmi exporter',
   'frr exporter',
+  'blackbox exporter',
 ];
 
 /** Prometheus and Alertmanager of Debian 12, or the newest ones of the tier. */

@@ -10,8 +10,8 @@ newest=${TMPDIR:-/tmp}/rackwatch-lab/$suite
 packages=(prometheus promtool prometheus-alertmanager ntfy docker-compose ovn-central)
 programs=(usr/bin/{prometheus,promtool,prometheus-alertmanager,amtool,ntfy} usr/libexec/docker/cli-plugins/docker-compose)
 if [ "$suite" = sid ]; then
-  packages+=(prometheus-{frr,ipmi,snmp}-exporter)
-  programs+=(usr/bin/prometheus-{frr,ipmi,snmp}-exporter)
+  packages+=(prometheus-{blackbox,frr,ipmi,snmp}-exporter)
+  programs+=(usr/bin/prometheus-{blackbox,frr,ipmi,snmp}-exporter)
 fi
 
 if (cd "$newest/bin" && ls "${programs[@]##*/}") &>/dev/null; then

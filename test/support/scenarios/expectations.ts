@@ -138,4 +138,5 @@ export const expectations: Readonly<Record<string, Expectation>> = {
   'web-server-dies': ['HaproxyServerDown', { services: 'degraded' }],
   'web-lost': ['HaproxyNoServers', { services: 'broken' }],
   'web-busy': ['HaproxySessionsNearLimit', { services: 'degraded' }],
+  'large-packets-lost': ['ProbeFailing', { services: 'broken' }],
 };

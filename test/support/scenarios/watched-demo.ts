@@ -6,7 +6,7 @@ import { configSchema } from '../../../src/config/schema.ts';
 import { startDemoRack } from '../../../src/demo/index.ts';
 import type { RackState } from '../../../src/demo/state.ts';
 import { insights } from '../../../src/insights/index.ts';
-import { sources } from '../../../src/sources/index.ts';
+import { sources, sourcesOn } from '../../../src/sources/index.ts';
 import { createLogger } from '../../../src/telemetry/logger.ts';
 import { appendAcceptances } from '../../../src/verdict/acceptances/files.ts';
 import { temporaryFile } from '../temporary.ts';
@@ -32,13 +32,16 @@ export async function watchDemo(): Promise<WatchedDemo> {
   const stateFile = temporaryFile('state');
   const text = JSON.stringify({
     sources: Object.fromEntries(
-      Object.entries(rack.sources).map(([name, keys]) => [name, { ...keys, min_age: MIN_AGE }]),
+      Object.entries({ ...rack.sources, probes: rack.probes.config }).map(([name, keys]) => [
+        name,
+        { ...keys, min_age: MIN_AGE },
+      ]),
     ),
     insights: rack.insights,
     expectations: { state_file: stateFile },
   });
   const config = parseConfig(configSchema(sources, insights), text, 'demo');
-  const app = new App({ config, sources, insights, log: createLogger('silent') });
+  const app = new App({ config, sources: sourcesOn(rack.probes.network), insights, log: createLogger('silent') });
   const render = async () => Buffer.concat(await finish(app.scrape(app.deadline()))).toString('utf8');
   return {
     app,

@@ -7,7 +7,7 @@ import { findAccessibilityFaults, findOverflows, startDemoInBrowser } from './in
 const paths = [
   ...['', 'servers', 'servers/abydos', 'rack?part=osd.3&without=orilla', 'instances', 'instances/web/blog', 'storage'],
   ...['pools/local', 'ceph-pools/lxd-ssd', 'osds/5?range=day', 'network', 'networks/web/web', 'routers/frr1'],
-  ...['switches/sw01', 'services', 'disks', 'history', 'monitoring', 'search?q=web', 'runbooks/InstanceDown'],
+  ...['switches/sw01', 'services', 'probes', 'disks', 'history', 'monitoring', 'search?q=web', 'runbooks/InstanceDown'],
 ];
 const pathsWithFaults = ['', 'servers/orilla', 'instances/web/www2', 'rack', 'services', 'history'];
 

@@ -301,9 +301,11 @@ function describeRelease(release: Release, showsMaintenance: boolean): void {
           'storage bucket create default photos --target m2',
           ...members.map((member) => `storage create fast btrfs size=256MiB --target ${member}`),
           'storage create fast btrfs',
-          'storage volume create fast data size=50MiB --target m3',
         ])
           await lab.incus('m1', ...line.split(' '));
+        // For a while after its restart, m1 lists m3 as online, but forwards no request to it.
+        const volume = 'storage volume create fast data size=50MiB --target m3'.split(' ');
+        await until(() => lab.incus('m1', ...volume).then(() => true), { what: 'm3 is available' });
         for (const [address, status] of backends) await lab.addBackend(subnet, address, 443, status);
         await lab.incus(
           'm1',

@@ -3,6 +3,7 @@ import { unmatchedFamilies } from './families.ts';
 import { unmatchedExpectations, unmatchedIgnoredRoutes, unmatchedRedundancyEntries } from './insights.ts';
 import type { UnmatchedLine } from './line.ts';
 import { unmatchedMembers } from './members.ts';
+import { unmatchedProbes } from './probes.ts';
 import { unmatchedServices } from './services.ts';
 import { unmatchedLinks, unmatchedPools, unmatchedPortRoles, unmatchedPrefixes } from './sources.ts';
 
@@ -14,6 +15,7 @@ const finders = [
   unmatchedPrefixes,
   unmatchedPortRoles,
   unmatchedServices,
+  unmatchedProbes,
   unmatchedExpectations,
   unmatchedRedundancyEntries,
   unmatchedIgnoredRoutes,

@@ -2,6 +2,7 @@ import { isIP } from 'node:net';
 import type { Instance, ServerName } from '../../../protocols/lxd/api.ts';
 import { parseBoolean, parseBytes, parseCpus, parseTimestamp } from '../../../protocols/lxd/limits.ts';
 import { type InstanceFacts, knownFacts, type NicFacts } from '../facts.ts';
+import { readProxies } from './network-facts.ts';
 
 /** Default CPU and memory limits of virtual machines. Containers have no limits by default. */
 const vmDefaults = ['1', '1GiB'] as const;
@@ -40,6 +41,7 @@ export function readInstanceFacts(
       lastUsedAt: parseTimestamp(instance.last_used_at),
       reportsAddresses: reportsAddresses(instance),
       innerAddresses: readInnerAddresses(instance, nics),
+      proxies: unlessEmpty(readProxies(instance)),
       neverStarted: isNeverStarted(instance) || undefined,
       startProtected: isEnabled('security.protection.start'),
       architecture: instance.architecture || undefined,
@@ -94,7 +96,7 @@ function readNics({ expanded_config: config, expanded_devices: devices, state }:
 const splitLists = (...lists: readonly (string | undefined)[]): string[] =>
   lists.flatMap((list) => list?.split(',') ?? []).map((item) => item.trim());
 
-const unlessEmpty = (list: readonly string[]) => (list.length > 0 ? list : undefined);
+const unlessEmpty = <T>(list: readonly T[]) => (list.length > 0 ? list : undefined);
 
 const readInnerAddresses = ({ state }: Instance, nics: readonly NicFacts[]) =>
   unlessEmpty(
@@ -137,6 +139,6 @@ function preventsMigration(device: Readonly<Record<string, string>>, server: Ser
 export function withLastKnownDevices(instance: InstanceFacts, previous: InstanceFacts | undefined): InstanceFacts {
   const lastKnownState = previous?.configUnknown ? previous.lastKnownState : previous?.state;
   if (!instance.configUnknown || !previous || lastKnownState === undefined) return instance;
-  const { nics, pools, uuid } = previous;
-  return { ...instance, nics, pools, lastKnownState, ...knownFacts({ uuid }) };
+  const { nics, pools, proxies, uuid } = previous;
+  return { ...instance, nics, pools, lastKnownState, ...knownFacts({ proxies, uuid }) };
 }

@@ -57,6 +57,9 @@ export const members: ClusterCollector = {
       ...knownFacts({
         frozenRelease: client.frozenRelease,
         certificateFingerprint: environment?.certificate_fingerprint,
+        apiAddresses: topology.clustered
+          ? undefined
+          : environment?.addresses?.map((text) => text.replace(/^\[|\]?:\d+$/g, '')),
       }),
       members: facts,
       statesShowMaintenance,

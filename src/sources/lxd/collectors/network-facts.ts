@@ -1,9 +1,10 @@
 import { isIPv4 } from 'node:net';
+import type { Instance } from '../../../protocols/lxd/api.ts';
 import { parseBoolean } from '../../../protocols/lxd/limits.ts';
 import { hasBgpPeers, type Network, type NetworkListener } from '../../../protocols/lxd/network-api.ts';
 import { isIncomplete, type ListedNetwork } from '../../../protocols/lxd/network-list.ts';
 import { knownFacts, type ListenerFacts, type NetworkFacts, type NetworkFamilyFacts } from '../facts.ts';
-import type { ListenerTargetFacts, PortRange } from '../network-facts.ts';
+import type { ListenerTargetFacts, PortRange, ProxyFacts } from '../network-facts.ts';
 
 /** https://documentation.ubuntu.com/lxd/latest/reference/networks/ lists the keys of each network type. */
 export function readNetworkFacts({ failure, forwards, loadBalancers, network, project }: ListedNetwork): NetworkFacts {
@@ -90,3 +91,13 @@ function readTargets({ backends, config, ports }: NetworkListener): readonly Lis
 
 const readPorts = (list = ''): readonly PortRange[] =>
   Array.from(list.matchAll(/(\d+)(?:-(\d+))?/g), ([, first, last = first]) => [Number(first), Number(last)]);
+
+/** https://documentation.ubuntu.com/lxd/latest/reference/devices_proxy/ */
+export const readProxies = ({ expanded_devices: devices }: Instance): readonly ProxyFacts[] =>
+  Object.entries(devices ?? {}).flatMap(([device, { bind, connect = '', listen = '', nat, type }]) => {
+    if (type !== 'proxy' || (bind || 'host') !== 'host' || connect.startsWith('udp:')) return [];
+    const [from, to] = [listen, connect].map((text) => /^tcp:\[?([^\]]*)\]?:([^:]+)$/.exec(text));
+    if (!from) return [];
+    const isNat = parseBoolean(nat) ?? false;
+    return { device, address: from[1] || '0.0.0.0', listen: readPorts(from[2]), target: readPorts(to?.[2]), isNat };
+  });

@@ -6,6 +6,8 @@ const aboutMonitoring = 'is about the monitoring itself';
 export const rackwatchFaults: FaultTable = {
   recorded: [],
   unrecorded: {
+    ProbeFailing: 'no daemon reports it; test/system/probes/outages.test.ts causes it in a real cluster',
+    ServedCertificateInvalid: 'rests on the date in a certificate',
     RackwatchDown: aboutMonitoring,
     AlertmanagerNotificationsFailing: aboutMonitoring,
     AllSourcesSilent: noAnswer,

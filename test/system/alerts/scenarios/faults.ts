@@ -212,8 +212,6 @@ const services: readonly Row[] = [
   ['HaproxyServerDown', 'web-server-dies', { proxy: 'www' }],
   ['HaproxyQueue', 'web-busy', { proxy: 'www' }],
   ['HaproxySessionsNearLimit', 'web-busy', { proxy: 'www' }],
-  ['ServedCertificateExpiring', 'renewal-fails', { name: 'www.example.net' }],
-  ['ServedCertificateInvalid', 'site-expired', { name: 'blog.example.net' }],
   ['HaproxyDown', 'balancer-dies', { name: 'haproxy3' }],
   ['HaproxyReloadFailed', 'reload-fails', { name: 'haproxy1' }],
 ];

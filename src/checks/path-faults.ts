@@ -1,8 +1,8 @@
-import type { Finding } from '../../checks/finding.ts';
-import type { PathFaults, StepKind } from '../../model/paths/path.ts';
-import { contains, parsePrefix } from '../../model/routes/prefix.ts';
-import type { Thing, ThingKind } from '../../model/things.ts';
-import { thingId, thingOf } from '../../model/things.ts';
+import type { PathFaults, StepKind } from '../model/paths/path.ts';
+import { contains, parsePrefix } from '../model/routes/prefix.ts';
+import type { Thing, ThingKind } from '../model/things.ts';
+import { thingId, thingOf } from '../model/things.ts';
+import type { Finding } from './finding.ts';
 
 type Outage = Parameters<PathFaults['outage']>[0];
 
@@ -34,7 +34,7 @@ const outages: Readonly<Record<Outage, (finding: Finding, scope: string | undefi
 };
 
 /** The kinds of things whose findings report that a step is down. */
-const thingsOfSteps: Partial<Record<StepKind, readonly ThingKind[]>> = {
+export const thingsOfSteps: Partial<Record<StepKind, readonly ThingKind[]>> = {
   port: ['nic'],
   network: ['network'],
   tunnel: ['tunnel'],

@@ -1,0 +1,86 @@
+import { probesFacts } from '../../sources/probes/facts.ts';
+import type { FaultDefinition } from '../definition.ts';
+import { defineFault, mutedInMaintenance } from '../definition.ts';
+import { fromFindings } from '../recordings.ts';
+import { ifItRepeats } from '../settling.ts';
+import { delay, template } from '../template.ts';
+import { findCutOffProbes, findProbeFaults, inALaterRound, maxLosses } from './faults.ts';
+
+const alert = { file: 'insights', component: 'services', sources: ['probes'], expr: fromFindings } as const;
+const check = { part: 'services', find: findProbeFaults } as const;
+
+const probeFailing = defineFault({
+  name: 'ProbeFailing',
+  settles: [inALaterRound],
+  explains: 'ProbeLosingRequests',
+  mutes: [{ faults: ['ProbeLosingRequests'], equal: ['thing'] }],
+  check: { ...check, needs: { source: probesFacts, collectors: ['results'], subject: 'the result of the probes' } },
+  alert: {
+    ...alert,
+    severity: 'critical',
+    for: ['3m', 'longer than the boot of an instance, and than the other sources need to find a cause'],
+    keepFiringFor: ['7m', 'longer than ProbeLosingRequests, which it mutes'],
+    summary: 'Clients cannot use {{ $labels.name }}',
+    description: template`
+      Its probe has failed for ${delay}, and no fault on its path explains that. Check the service itself, then the
+      firewall of its server and the MTU. The page Probes shows the path and the step that fails.
+    `,
+    dashboard: ['rackwatch-probes', 'Faults'],
+  },
+});
+
+const probePathCut = defineFault({
+  name: 'ProbePathCut',
+  settles: [inALaterRound],
+  check,
+  alert: {
+    ...alert,
+    severity: 'none',
+    comment: ['Notifies nobody, because the alert of the cause names the service.'],
+    for: ['3m', 'same as ProbeFailing'],
+    summary: 'Another fault affects {{ $labels.name }}',
+    description: template`
+      The probe of {{ $labels.name }} fails because of a fault on its path, which has an alert of its own. Repair that
+      fault. The page Probes shows the path.
+    `,
+    dashboard: ['rackwatch-probes', 'Faults'],
+  },
+});
+
+const probeLosingRequests = defineFault({
+  name: 'ProbeLosingRequests',
+  limit: maxLosses,
+  check,
+  alert: {
+    ...alert,
+    severity: 'warning',
+    for: ['10m', 'the finding ends after 15 rounds without a loss'],
+    labels: mutedInMaintenance,
+    summary: '{{ $labels.name }} keeps losing requests',
+    description: template`
+      A part of the requests to {{ $labels.name }} has failed for ${delay}. Clients have to wait or to try again. Look for
+      a backend that is down without a health check, a link with errors, or an overloaded service.
+    `,
+    dashboard: ['rackwatch-probes', 'Faults'],
+  },
+});
+
+const probesCutOff = defineFault({
+  name: 'ProbesCutOff',
+  settles: [ifItRepeats],
+  check: { part: 'watching', find: findCutOffProbes },
+  alert: {
+    ...alert,
+    component: 'rackwatch',
+    severity: 'warning',
+    for: ['5m', 'longer than the alerts about a silent cluster, which mute it'],
+    summary: 'The host of rackwatch cannot send its probes',
+    description: template`
+      The probes fail before they leave the host of rackwatch or its network, so the state of their services is unknown.
+      Check its link, its routes and its resolver.
+    `,
+    dashboard: ['rackwatch-self', 'Faults'],
+  },
+});
+
+export const probeFaults: readonly FaultDefinition[] = [probeFailing, probePathCut, probeLosingRequests, probesCutOff];

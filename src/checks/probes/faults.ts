@@ -1,0 +1,153 @@
+import { instanceName } from '../../model/index-of-instances.ts';
+import type { PlacedProbe } from '../../model/probes/probes.ts';
+import { listProbes, reasonOf } from '../../model/probes/probes.ts';
+import { partOf, thingId, thingOf } from '../../model/things.ts';
+import { instanceThing } from '../../model/things-of-facts.ts';
+import type { CheckContext, Find } from '../check.ts';
+import { enumerate, type Fault, type Finding, type NamedFault, plural } from '../finding.ts';
+import { countLimit } from '../limit.ts';
+import type { Settling } from '../settling.ts';
+import { NEXT_READ_MS } from '../settling.ts';
+import { prepareCauses } from './causes.ts';
+
+export const maxLosses = countLimit(3, 'Maximum number of separate losses of a probe within 40 rounds.');
+
+/** Time from the start of an instance until its services answer. */
+const BOOT_MS = 120_000;
+
+const bootEndOf = ({ instances }: PlacedProbe): number =>
+  Math.max(0, ...instances.map(({ lastUsedAt }) => (lastUsedAt === undefined ? 0 : 1000 * lastUsedAt + BOOT_MS)));
+
+/** A round that starts later confirms a failure. The last one may be from before a repair, or an instance may boot. */
+export const inALaterRound: Settling = ({ thing }, circumstances) => {
+  const { hasPast, nowMs, previous } = circumstances;
+  const probe = listProbes(circumstances).find((one) => one.thing.id === thing);
+  if (!probe || !(hasPast || previous)) return undefined;
+  const { ageSeconds, passedAtMs = 0 } = probe;
+  const isBooting = bootEndOf(probe) > Math.max(nowMs - 1000 * ageSeconds, passedAtMs + BOOT_MS);
+  return { afterMs: isBooting ? BOOT_MS : NEXT_READ_MS, ageSeconds, state: 'info' };
+};
+
+/** An address alone does not tell which service it is. */
+const titleOf = ({ instances, name, owner }: PlacedProbe): string =>
+  owner && instances.length > 0 ? `${name} of ${enumerate(instances.map(instanceName), 2)}` : name;
+
+const fieldsOf = ({ instances, name, thing }: PlacedProbe) => ({
+  thing,
+  name,
+  affects: instances.slice(0, 50).map((one) => ({ thing: instanceThing(one).id, name: instanceName(one) })),
+});
+
+/** Reports the probes that fail or lose requests, each in the check that fits its cause. */
+export const findProbeFaults: Find = (context) => {
+  const countLosses = (probe: PlacedProbe) => probe.lossesAtMs.filter((atMs) => atMs > bootEndOf(probe)).length;
+  const isLossy = (probe: PlacedProbe) => countLosses(probe) > context.limits.of(maxLosses);
+  const faulty = listProbes(context).filter(
+    (probe) => probe.condition === 'fails' || (probe.condition === 'passes' && isLossy(probe)),
+  );
+  if (faulty.length === 0) return [];
+  const causesOf = prepareCauses(context);
+  const causes = new Map(faulty.map((probe) => [probe, causesOf(probe)]));
+  const unexplained = faulty.filter((probe) => causes.get(probe)?.length === 0);
+  const faults: readonly NamedFault[] = [
+    ...[...causes].flatMap(([probe, own]) => (own.length > 0 ? describeEffect(probe, own, context) : [])),
+    ...describeOutages(unexplained.filter(({ failure }) => failure)),
+    ...unexplained.filter(isLossy).map((probe) => ({
+      check: 'ProbeLosingRequests' as const,
+      ...describeLosses(probe),
+      details: [`It has failed and answered again ${plural(countLosses(probe), 'time')} in its last 40 rounds.`],
+    })),
+  ];
+  return faults.filter(({ check }) => check === context.check);
+};
+
+const describeLosses = (probe: PlacedProbe): Fault => ({
+  ...fieldsOf(probe),
+  state: 'degraded',
+  text: `${titleOf(probe)} keeps losing requests`,
+  plural: 'services keep losing requests',
+});
+
+function describeEffect(probe: PlacedProbe, causes: readonly Finding[], { findings }: CheckContext): NamedFault {
+  const possibleCauses = causes.map(({ thing }) => thing);
+  const isCertain = findings.some(
+    ({ state, thing }) => state !== 'info' && state !== 'unknown' && possibleCauses.includes(thing),
+  );
+  const effect = { check: 'ProbePathCut', possibleCauses, isCertain } as const;
+  if (!probe.failure) return { ...describeLosses(probe), ...effect };
+  const isPlanned = ({ check, planned, state }: Finding) =>
+    planned || (check === 'InstanceDown' && state === 'degraded');
+  const isMaintenance = causes.some(isPlanned) && causes.every(({ state }) => state !== 'broken');
+  return {
+    ...fieldsOf(probe),
+    ...effect,
+    state: isMaintenance ? 'degraded' : 'broken',
+    confirmsCauses: !isCertain,
+    text: `clients cannot use ${probe.name}`,
+    plural: 'services are unavailable to clients',
+    details: [`It ${reasonOf(probe)}.`],
+  };
+}
+
+function describeOutages(probes: readonly PlacedProbe[]): readonly NamedFault[] {
+  const place = describePlace(probes);
+  const isOfSize = probes.every(({ onlyLargeFail }) => onlyLargeFail);
+  return probes.map((probe) => ({
+    check: 'ProbeFailing',
+    ...fieldsOf(probe),
+    state: 'broken',
+    text: `${titleOf(probe)} ${reasonOf(probe)}`,
+    plural: isOfSize
+      ? 'services answer small requests, but no large ones'
+      : `services${place && ` ${place}`} fail their probes`,
+    hint: [
+      probe.onlyLargeFail ? 'Only large requests fail, as with a wrong MTU' : `The service ${reasonOf(probe)}`,
+      ...(place ? [probes.length > 1 ? `All that fail are ${place}` : `It is ${place}`] : []),
+    ].join('. '),
+  }));
+}
+
+/** What all these probes lead to: `on abydos, in the network web`. */
+function describePlace(probes: readonly PlacedProbe[]): string {
+  const shared = (prefix: string, valuesOf: (probe: PlacedProbe) => readonly (string | undefined)[]) => {
+    const [value, ...others] = new Set(
+      probes.flatMap((probe) => (valuesOf(probe).length > 0 ? valuesOf(probe) : [undefined])),
+    );
+    return value !== undefined && others.length === 0 ? [`${prefix} ${value}`] : [];
+  };
+  const networksOf = ({ instances, publication }: PlacedProbe) =>
+    publication?.listener
+      ? [publication.listener.network.name]
+      : instances.flatMap(({ nics }) => (publication?.isProxied ? [] : nics.map(({ network }) => network)));
+  const place = [
+    ...shared('on', ({ instances }) => instances.map(({ member }) => member)),
+    ...shared('in the network', networksOf),
+  ];
+  return (place.length > 0 ? place : shared('at', ({ address }) => [address])).join(' ');
+}
+
+/** One finding for the monitoring, and one that makes the services unknown. */
+export const findCutOffProbes: Find = (context) => {
+  const probes = listProbes(context).filter(({ condition }) => condition === 'cutOff');
+  const [first] = probes;
+  if (!first) return [];
+  const problem = !first.failure?.isLocal
+    ? 'reaches nothing'
+    : first.failure.step === 'resolve'
+      ? 'gets no answer from its resolver'
+      : 'has no route or link';
+  const silent = context.targets.flatMap(({ source, target, up }) =>
+    up || target !== 'cluster' ? [] : thingId('target', source, target),
+  );
+  const thing = thingOf('target', 'probes', 'network');
+  const fault = {
+    name: 'the network of rackwatch',
+    text: `the host of rackwatch ${problem}, and cannot probe ${enumerate(probes.map(({ name }) => name))}`,
+    hint: `It ${problem}`,
+    timeout: { ageSeconds: first.ageSeconds },
+  };
+  return [
+    { ...fault, state: 'degraded', thing, dependsOn: silent },
+    { ...fault, state: 'unknown', part: 'services', thing: partOf(thing, 'services'), possibleCauses: [thing.id] },
+  ];
+};

@@ -1,0 +1,87 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import type { RequestListener } from 'node:http';
+import { createServer as createHttpsServer } from 'node:https';
+import { connect, createServer, Socket } from 'node:net';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { createIdentity } from '../self-signed.ts';
+import { type DemoInstance, forwards, instances, loadBalancers, networks } from './rack.ts';
+import { listen } from './server.ts';
+import type { RackState } from './state.ts';
+
+const addresses: Readonly<Record<string, string>> = {
+  'www.example.net': '203.0.113.80',
+  'blog.example.net': '203.0.113.80',
+  'mail.example.net': '203.0.113.25',
+};
+
+const MTU = 1400;
+
+/**
+ * Simulates the services of the cluster as a client in the LAN sees them. `config` has their public addresses, so it must
+ * only be used with `network`, which leads all connections to loopback.
+ */
+export async function startProbes(state: RackState) {
+  const hosts = Object.keys(addresses);
+  const { certificate: cert, key } = createIdentity({
+    commonName: 'example.net',
+    usage: 'server',
+    hosts,
+    ageDays: 29,
+    validDays: 61,
+  });
+  const web = await listen(createHttpsServer({ cert, key }, answerFor(state)));
+  const other = await listen(createServer((connection) => connection.on('error', () => undefined).resume()));
+  const folder = mkdtempSync(join(tmpdir(), 'rackwatch-demo-'));
+  const ca_file = join(folder, 'ca.crt');
+  writeFileSync(ca_file, cert);
+  const targets = [
+    { url: 'https://www.example.net/', ca_file, text: 'Welcome' },
+    { url: 'https://blog.example.net/', ca_file },
+    'tcp://mail.example.net:25',
+  ];
+  return {
+    config: { derived: true, targets, min_age: '10s' },
+    network: {
+      resolve: async (host: string) => [addresses[host] ?? ''],
+      // A socket that never connects stands for lost packets.
+      connect: (address: string, port: number) =>
+        isServed(state, address)
+          ? connect({ host: '127.0.0.1', port: (port === 443 ? web : other).port, noDelay: true })
+          : new Socket(),
+      canSendTo: async () => true,
+    },
+    async close() {
+      await Promise.all([web.close(), other.close()]);
+      rmSync(folder, { recursive: true, force: true });
+    },
+  };
+}
+
+function isServed(state: RackState, address: string): boolean {
+  const { deadBalancers, downPorts, unboundPorts, withdrawnPrefixes } = state.faults;
+  const { backends = [] } =
+    [...forwards, ...loadBalancers].find(({ listenAddress }) => listenAddress === address) ?? {};
+  const works = (instance: DemoInstance) =>
+    state.isRunning(instance) &&
+    !(downPorts.has(instance.key) || unboundPorts.has(instance.key) || deadBalancers.has(instance.name)) &&
+    networks.some((network) => network.name === instance.network && state.gatewayOf(network));
+  const prefix = `${address}/32`;
+  return (
+    !withdrawnPrefixes.has(prefix) &&
+    instances.some(
+      (instance) => (backends.includes(instance.name) || instance.externalRoute === prefix) && works(instance),
+    )
+  );
+}
+
+const answerFor =
+  (state: RackState): RequestListener =>
+  ({ headers: { host = '' }, rawHeaders }, response) => {
+    if (state.faults.smallMtus.size > 0 && rawHeaders.join().length > MTU) return;
+    const [site = ''] = host.split('.');
+    const servers = instances.filter(({ name, project }) => project === 'web' && name.startsWith(site));
+    const isDown = (server: DemoInstance) => !state.isRunning(server) || state.faults.deadWebServers.has(server.name);
+    if (servers.length > 0 && servers.every(isDown)) response.writeHead(503).end('No server is available.\n');
+    else response.end('Welcome\n');
+  };

@@ -1,0 +1,166 @@
+import type { FactsView, HasSeen } from '../../engine/insight.ts';
+import { groupBy } from '../../engine/list-at.ts';
+import { cephFacts } from '../../sources/ceph/facts.ts';
+import { dnsFacts } from '../../sources/dns/facts.ts';
+import { frrFacts } from '../../sources/frr/facts.ts';
+import { type InstanceFacts, lxdFacts } from '../../sources/lxd/facts.ts';
+import { ovnFacts } from '../../sources/ovn/facts.ts';
+import { type ProbeResult, probesFacts } from '../../sources/probes/facts.ts';
+import { type Backend, backendsOf } from '../backends.ts';
+import { viewCluster } from '../cluster-view.ts';
+import { instanceName } from '../index-of-instances.ts';
+import { isStoppedOnPurpose } from '../instances.ts';
+import { holdersOf, mustAnswer } from '../inventories/probe-things.ts';
+import { currentList } from '../known-list.ts';
+import { formerHolders } from '../listeners.ts';
+import type { NotVerified } from '../not-verified/item.ts';
+import { oncePerView } from '../once-per-view.ts';
+import { canonicalAddress, contains, parsePrefix } from '../routes/prefix.ts';
+import type { Thing } from '../things.ts';
+import { thingOf } from '../things.ts';
+import type { Publication } from './published.ts';
+import { hostInUrl, isRoutable, listPublications, mappingsOf } from './published.ts';
+import { type Candidate, listCandidates, probeTargets } from './targets.ts';
+
+/**
+ * `unreached`: a derived probe that has never been answered. `idle`: a user has stopped its instances. `cutOff`: the
+ * network or the resolver of rackwatch has failed.
+ */
+export type ProbeCondition = 'passes' | 'fails' | 'unreached' | 'idle' | 'cutOff';
+
+/** A probe with its place in the cluster. */
+export interface PlacedProbe extends ProbeResult {
+  readonly thing: Thing;
+  readonly condition: ProbeCondition;
+  /** Time since the start of its last round. */
+  readonly ageSeconds: number;
+  readonly publication: Publication | undefined;
+  /** The instances that get its connections. */
+  readonly instances: readonly InstanceFacts[];
+  /** The backends of HAProxy to which they may pass its requests. */
+  readonly backends: readonly Backend[];
+}
+
+export const probeThing = (name: string): Thing => thingOf('probe', name);
+
+const publicationsByAddress = oncePerView((facts) =>
+  groupBy(listPublications(facts), ({ address }) => (address.includes('/') ? 'prefixes' : address)),
+);
+
+function locate(
+  facts: FactsView,
+  result: ProbeResult,
+  hasSeen: HasSeen,
+): Pick<PlacedProbe, 'instances' | 'publication'> {
+  const address = canonicalAddress(result.address ?? '') ?? '';
+  const publication = [address, 'prefixes']
+    .flatMap((key) => publicationsByAddress(facts).get(key) ?? [])
+    .find((one) => contains(parsePrefix(one.address), parsePrefix(address)) && mappingsOf(one, result.port).length > 0);
+  if (!publication) return { publication, instances: holdersOf(facts, address, result.failure && hasSeen) };
+  const { listener } = publication;
+  const instances = mappingsOf(publication, result.port).flatMap(({ address: target = '', instances: holders }) => {
+    if (holders.length > 0 || !listener) return holders;
+    // A stopped instance reports no address.
+    return formerHolders(facts, listener, target, hasSeen)?.map(({ instance }) => instance) ?? [];
+  });
+  return { publication, instances: [...new Set(instances)] };
+}
+
+/** HAProxy does not report its rules. A backend that is named like the site is taken to serve it. */
+function backendsBehind(facts: FactsView, host: string, instances: readonly InstanceFacts[]): readonly Backend[] {
+  const names = instances.map(instanceName);
+  const backends = backendsOf(facts).filter(({ balancers }) =>
+    balancers.some((one) => names.includes(instanceName(one))),
+  );
+  const named = backends.filter(({ proxy }) => proxy === host || proxy === host.split('.')[0]);
+  return named.length > 0 ? named : backends;
+}
+
+const isSilent = ({ failure }: ProbeResult): boolean =>
+  failure?.step === 'resolve' || (failure?.step === 'connect' && !failure.isRefused);
+
+/** Returns a test for failures that say nothing about the service. */
+function findOwnFailures(facts: FactsView): (result: ProbeResult) => boolean {
+  const results = currentList(facts, probesFacts, 'results');
+  const daemons = [lxdFacts, cephFacts, ovnFacts, frrFacts].flatMap((source) => facts.reachability(source));
+  const reachesNothing = daemons.length > 0 && !daemons.some(({ up }) => up) && results.every(isSilent);
+  const resolves = results.some(({ seconds }) => seconds.resolve !== undefined);
+  return ({ failure }) => reachesNothing || (failure?.isLocal === true && !(failure.step === 'resolve' && resolves));
+}
+
+function placeProbes(facts: FactsView, hasSeen: HasSeen): readonly PlacedProbe[] {
+  const targets = probeTargets(facts);
+  const published = targets && new Set(targets.map(({ name }) => name));
+  const isOwnFailure = findOwnFailures(facts);
+  const conditionOf = (result: ProbeResult, instances: readonly InstanceFacts[]): ProbeCondition => {
+    if (!result.failure) return 'passes';
+    if (instances.length > 0 && instances.every((one) => isStoppedOnPurpose(one, viewCluster(facts)))) return 'idle';
+    if (!mustAnswer(result, hasSeen)) return 'unreached';
+    return isOwnFailure(result) ? 'cutOff' : 'fails';
+  };
+  return facts.of(probesFacts).flatMap(({ ageSeconds, facts: { results = [], roundSeconds = 0 }, up }) =>
+    results
+      .filter(({ name, owner }) => up && (!owner || published?.has(name) !== false))
+      .map((result) => {
+        const place = locate(facts, result, hasSeen);
+        return {
+          thing: probeThing(result.name),
+          condition: conditionOf(result, place.instances),
+          ageSeconds: ageSeconds + roundSeconds,
+          backends: backendsBehind(facts, result.host, place.instances),
+          ...place,
+          ...result,
+        };
+      }),
+  );
+}
+
+const placed = new WeakMap<FactsView, readonly PlacedProbe[]>();
+
+export interface ProbeInput {
+  readonly facts: FactsView;
+  readonly hasSeen: HasSeen;
+}
+
+export function listProbes({ facts, hasSeen }: ProbeInput): readonly PlacedProbe[] {
+  const probes = placed.get(facts) ?? placeProbes(facts, hasSeen);
+  placed.set(facts, probes);
+  return probes;
+}
+
+/** Completes a sentence about a probe that has failed: `refuses connections`. */
+export const reasonOf = ({ failure, onlyLargeFail }: ProbeResult): string =>
+  onlyLargeFail ? 'answers small requests, but no large ones' : (failure?.reason ?? '');
+
+export interface Unprobed extends Candidate {
+  /** The entry of `targets` that would test it. */
+  readonly line: string | undefined;
+}
+
+/** What the cluster publishes, and neither a probe nor a DNS query tests. */
+export function listUnprobed(input: ProbeInput): readonly Unprobed[] {
+  const probed = new Set([
+    ...listProbes(input).flatMap(({ port, publication: one }) =>
+      one ? [one.address, `${hostInUrl(one.address)}:${port}`] : [],
+    ),
+    ...input.facts.of(dnsFacts).map(({ facts: { server } }) => canonicalAddress(server?.name ?? '')),
+  ]);
+  return listCandidates(input.facts)
+    .filter(({ name, obstacle }) => obstacle && !probed.has(name))
+    .map((candidate) => {
+      const { needsProbe, publication, target } = candidate;
+      const host = isRoutable(publication.address) ? hostInUrl(publication.address) : 'ADDRESS';
+      return { ...candidate, line: needsProbe ? `- tcp://${host}:${target?.port ?? 'PORT'}` : undefined };
+    });
+}
+
+export function probesNotVerified(facts: FactsView, hasSeen: HasSeen): readonly NotVerified[] {
+  const unreached = listProbes({ facts, hasSeen }).filter(({ condition }) => condition === 'unreached');
+  return [...groupBy(unreached, reasonOf)].map(([reason, [first, ...others]]) => ({
+    source: probesFacts.source,
+    subject: `the service at ${first?.name}${others.length > 0 ? `, and ${others.length} more` : ''}`,
+    reason: `it is not reachable from here, and ${reason}`,
+    remedy: 'give the host of rackwatch a route and access to it, or add it to `exclude_targets`',
+    alerts: ['ProbeFailing'],
+  }));
+}

@@ -1,0 +1,140 @@
+import { BlockList, isIP, isIPv6 } from 'node:net';
+import type { FactsView } from '../../engine/insight.ts';
+import { listAt } from '../../engine/list-at.ts';
+import { type InstanceFacts, lxdFacts, type PortRange } from '../../sources/lxd/facts.ts';
+import { isRunning } from '../cluster-view.ts';
+import { knownInstances } from '../index-of-instances.ts';
+import { apiHostOf, membersByName } from '../index-of-members.ts';
+import { knownList } from '../known-list.ts';
+import { currentLinks } from '../links.ts';
+import { knownListeners, type Listener } from '../listeners.ts';
+import { oncePerView } from '../once-per-view.ts';
+import { canonicalAddress, familyOf, parsePrefix } from '../routes/prefix.ts';
+import { partOf, thingId } from '../things.ts';
+import { instanceThing } from '../things-of-facts.ts';
+
+/** Ports of an address that lead to the same place. */
+export interface PortMapping {
+  /** Absent for all other ports, which keep their numbers. */
+  readonly ports?: { readonly listen: readonly PortRange[]; readonly target: readonly PortRange[] } | undefined;
+  readonly instances: readonly InstanceFacts[];
+  /** The target of a forward or load balancer. */
+  readonly address?: string;
+}
+
+/** An address at which the cluster offers something by TCP. */
+export interface Publication {
+  readonly kind: Listener['kind'] | 'proxy device' | 'external route';
+  /** Id of the object. */
+  readonly id: string;
+  /** A prefix for an external route of several addresses. */
+  readonly address: string;
+  readonly projects: readonly string[];
+  readonly mappings: readonly PortMapping[];
+  readonly listener?: Listener;
+  readonly isProxied?: boolean;
+}
+
+const unroutable = new BlockList();
+for (const prefix of ['0.0.0.0/8', '127.0.0.0/8', '169.254.0.0/16', '224.0.0.0/3', '::/96', 'fe80::/10', 'ff00::/8']) {
+  const [address = '', length] = prefix.split('/');
+  unroutable.addSubnet(address, Number(length), familyOf(address));
+}
+
+/** False for names, and for loopback, link-local, multicast and unspecified addresses, also as IPv4 in IPv6. */
+export const isRoutable = (address: string): boolean =>
+  isIP(address) !== 0 && !address.includes('%') && !unroutable.check(address, familyOf(address));
+
+export const hostInUrl = (address: string): string => (isIPv6(address) ? `[${address}]` : address);
+
+function ofListener(listener: Listener): readonly Publication[] {
+  const { address, hasNoPorts, kind, network, targets, thing } = listener;
+  // The pools of LXD name no targets.
+  const usesPool = kind === 'load balancer' && !hasNoPorts && targets.length === 0;
+  const mappings = usesPool ? [{ instances: [] }] : targets.filter(({ ports }) => !ports || ports.protocol === 'tcp');
+  const projects = [network.project, ...targets.flatMap(({ instances }) => instances.map(({ project }) => project))];
+  if (mappings.length === 0) return [];
+  return [{ kind, id: thing.id, address: canonicalAddress(address) ?? address, projects, mappings, listener }];
+}
+
+/** For a device that listens on all addresses of a server: that of its API, or else another one. */
+function addressOfServer(facts: FactsView, name: string, wildcard: string): string | undefined {
+  const member = membersByName(facts).get(name);
+  const ofLinks = currentLinks(facts).flatMap((link) => (link.member === name ? (link.addresses ?? []) : []));
+  const addresses = [member ? apiHostOf(member) : '', ...(knownList(facts, lxdFacts, 'apiAddresses') ?? []), ...ofLinks]
+    .map((address) => canonicalAddress(address.replace(/\/.*/, '')) ?? '')
+    .filter(isRoutable);
+  // The proxy accepts both families at either wildcard.
+  return addresses.find((address) => familyOf(address) === familyOf(wildcard)) ?? addresses[0];
+}
+
+const ofProxies = (facts: FactsView, instance: InstanceFacts): readonly Publication[] =>
+  (instance.proxies ?? []).map(({ address: text, device, isNat, ...ports }) => {
+    const address = canonicalAddress(text) ?? text;
+    const isWildcard = address === '0.0.0.0' || address === '::';
+    return {
+      kind: 'proxy device',
+      id: partOf(instanceThing(instance), device).id,
+      address: (isWildcard && addressOfServer(facts, instance.member, address)) || address,
+      projects: [instance.project],
+      mappings: [{ ports, instances: [instance] }],
+      isProxied: !isNat,
+    };
+  });
+
+/** Includes stopped instances, which announce nothing. */
+function instancesByRoute(facts: FactsView): ReadonlyMap<string, readonly InstanceFacts[]> {
+  const byRoute = new Map<string, InstanceFacts[]>();
+  for (const instance of knownInstances(facts) ?? [])
+    for (const { externalRoutes } of instance.nics)
+      for (const prefix of externalRoutes.flatMap((route) => parsePrefix(route) ?? []))
+        listAt(byRoute, prefix.text).push(instance);
+  return byRoute;
+}
+
+const ofRoute = ([prefix, instances]: readonly [string, readonly InstanceFacts[]]): Publication => ({
+  kind: 'external route',
+  id: thingId('prefix', prefix),
+  address: prefix.replace(familyOf(prefix) === 'ipv4' ? /\/32$/ : /\/128$/, ''),
+  projects: instances.map(({ project }) => project),
+  mappings: [{ instances }],
+});
+
+export const listPublications = oncePerView((facts): readonly Publication[] => {
+  // A copy of an instance has the same devices. The one that runs has the port.
+  const withProxies = (knownInstances(facts) ?? [])
+    .filter(({ proxies }) => proxies)
+    .toSorted((a, b) => Number(isRunning(b)) - Number(isRunning(a)));
+  return [
+    ...knownListeners(facts).flatMap(ofListener),
+    ...withProxies.flatMap((instance) => ofProxies(facts, instance)),
+    ...[...instancesByRoute(facts)].map(ofRoute),
+  ];
+});
+
+/** Position of a port in a list of ranges, or -1. */
+function indexOfPort(ranges: readonly PortRange[], port: number): number {
+  let skipped = 0;
+  for (const [first, last] of ranges) {
+    if (port >= first && port <= last) return skipped + port - first;
+    skipped += last - first + 1;
+  }
+  return -1;
+}
+
+/** The mappings that get the connections to a port. */
+export function mappingsOf({ mappings }: Publication, port: number): readonly PortMapping[] {
+  const own = mappings.filter(({ ports }) => ports && indexOfPort(ports.listen, port) >= 0);
+  return own.length > 0 ? own : mappings.filter(({ ports }) => !ports);
+}
+
+/** The port in the instance, or 0 for a unix socket. */
+export function targetPortOf({ ports }: PortMapping, port: number): number {
+  if (!ports) return port;
+  let index = indexOfPort(ports.listen, port);
+  for (const [first, last] of ports.target) {
+    if (first + index <= last) return first + index;
+    index -= last - first + 1;
+  }
+  return ports.target[0]?.[0] ?? 0;
+}

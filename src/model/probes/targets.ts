@@ -1,0 +1,157 @@
+import type { FactsView } from '../../engine/insight.ts';
+import { groupBy, listAt } from '../../engine/list-at.ts';
+import { type InstanceFacts, lxdFacts, type PortRange } from '../../sources/lxd/facts.ts';
+import {
+  MAX_PROBES,
+  matchesWildcard,
+  type ProbeSelection,
+  type ProbeTarget,
+  type Protocol,
+  probesFacts,
+} from '../../sources/probes/facts.ts';
+import { knownInstances } from '../index-of-instances.ts';
+import { isInService } from '../instances.ts';
+import { knownList } from '../known-list.ts';
+import { projectsWithoutAddress } from '../listeners.ts';
+import { oncePerView } from '../once-per-view.ts';
+import { canonicalAddress, contains, parsePrefix } from '../routes/prefix.ts';
+import type { PortMapping, Publication } from './published.ts';
+import { hostInUrl, isRoutable, listPublications, mappingsOf, targetPortOf } from './published.ts';
+
+const protocols: Readonly<Record<number, Protocol>> = { 80: 'http', 8080: 'http', 443: 'https', 8443: 'https' };
+
+/** These servers block a client that connects and leaves, or stall while they wait for it. */
+const sensitiveServices: readonly (readonly [name: string, ...PortRange])[] = [
+  ['ssh', 22, 22],
+  ['ssh', 2222, 2222],
+  ['BGP', 179, 179],
+  ['MySQL', 3306, 3307],
+  ['MySQL', 33060, 33062],
+  ['VNC', 5900, 5909],
+  ['the control port of NSD or unbound', 8952, 8953],
+];
+
+const MAX_PORTS_OF_RANGE = 10;
+
+/** A published port, or an address whose ports are unknown. */
+export interface Candidate {
+  readonly publication: Publication;
+  readonly name: string;
+  readonly target?: ProbeTarget;
+  /** Why it gets no derived probe. */
+  readonly obstacle?: string | undefined;
+  /** A configured probe would be useful. */
+  readonly needsProbe?: boolean;
+}
+
+const firstPorts = (ranges: readonly PortRange[]): readonly number[] =>
+  ranges
+    .slice(0, MAX_PROBES)
+    .flatMap(([first, last]) =>
+      Array.from({ length: Math.min(MAX_PORTS_OF_RANGE, last - first + 1) }, (_, index) => first + index),
+    )
+    .filter((port) => port > 0 && port <= 65_535);
+
+/** The ports on which instances listen, according to the objects that lead to them. */
+const servedPorts = oncePerView((facts) => {
+  const served = new Map<InstanceFacts, number[]>();
+  for (const { instances, ports } of listPublications(facts).flatMap(({ mappings }) => mappings))
+    for (const instance of instances) listAt(served, instance).push(...firstPorts(ports?.target ?? []));
+  return served;
+});
+
+const lastResults = oncePerView((facts) =>
+  groupBy(knownList(facts, probesFacts, 'results') ?? [], ({ owner }) => owner),
+);
+
+/** A default target gets all ports. It keeps its probes while its instance is stopped or has another address. */
+function portsOf(facts: FactsView, { id, kind, mappings }: Publication): readonly number[] {
+  const ofMapping = ({ instances, ports }: PortMapping) => {
+    if (ports || kind !== 'forward') return firstPorts(ports?.listen ?? []);
+    if (instances.length === 0)
+      return (
+        lastResults(facts)
+          .get(id)
+          ?.map(({ port }) => port) ?? []
+      );
+    return instances.flatMap((instance) => servedPorts(facts).get(instance) ?? []);
+  };
+  return [...new Set(mappings.flatMap(ofMapping))].slice(0, MAX_PROBES + 1);
+}
+
+function describePort(publication: Publication, port: number): Candidate {
+  const { address: host, id: owner, isProxied = false, kind } = publication;
+  const mappings = mappingsOf(publication, port);
+  const targetPorts = mappings.map((mapping) => targetPortOf(mapping, port));
+  const [protocol = 'tcp', other] = new Set(targetPorts.map((one) => protocols[one] ?? 'tcp'));
+  const name = `${hostInUrl(host)}:${port}`;
+  const candidate = {
+    publication,
+    name,
+    target: { name, protocol: other ? 'tcp' : protocol, host, port, owner, isProxied },
+  } as const;
+  const [service] =
+    sensitiveServices.find(([, first, last]) => [port, ...targetPorts].some((one) => one >= first && one <= last)) ??
+    [];
+  if (service) return { ...candidate, obstacle: `${service} does not tolerate empty connections` };
+  if (host === '0.0.0.0' || host === '::')
+    return { ...candidate, obstacle: 'the address of its server is unknown', needsProbe: true };
+  if (!isRoutable(host)) return { ...candidate, obstacle: 'it is a local address' };
+  const isStopped = (one: InstanceFacts) => (one.lastKnownState ?? one.state) === 'stopped' && !isInService(one);
+  const isClosed = kind === 'proxy device' && mappings.every(({ instances }) => instances.every(isStopped));
+  return isClosed ? { ...candidate, obstacle: 'its instance is stopped' } : candidate;
+}
+
+/** @param pattern an entry of `exclude_targets` */
+export function matchesTarget(pattern: string, { name, publication: { address } }: Candidate): boolean {
+  const text = pattern
+    .toLowerCase()
+    .replace(/^\[(.+)\]/, (_, inner: string) => `[${canonicalAddress(inner) ?? inner}]`);
+  // An IPv6 address can end like a port.
+  const spellings = text.startsWith('*:') ? [name] : [name, address, hostInUrl(address)];
+  return spellings.some((one) => matchesWildcard(text, one)) || contains(parsePrefix(text), parsePrefix(address));
+}
+
+/** A stopped instance has no address, so a target without an instance may belong to any stopped one of its network. */
+function isOfProject(facts: FactsView, pattern: string, { id, listener, mappings, projects }: Publication): boolean {
+  const isInDoubt = listener && !lastResults(facts).has(id) && mappings.some(({ instances }) => instances.length === 0);
+  const others = isInDoubt ? projectsWithoutAddress(facts, listener) : [];
+  return [...projects, ...others].some((project) => matchesWildcard(pattern, project));
+}
+
+const noSelection: ProbeSelection = { derived: false, exclude_projects: [], exclude_targets: [] };
+export const selectionOf = (facts: FactsView): ProbeSelection =>
+  facts.of(probesFacts).find((target) => target.facts.selection)?.facts.selection ?? noSelection;
+
+/** All that the cluster publishes. The objects take turns, so that one with many ports does not use up the limit. */
+export const listCandidates = oncePerView((facts): readonly Candidate[] => {
+  const { derived, exclude_projects, exclude_targets } = selectionOf(facts);
+  const ranked = listPublications(facts).flatMap((publication) => {
+    const ports = portsOf(facts, publication).map((port) => describePort(publication, port));
+    const unknown = { publication, name: publication.address, obstacle: 'its ports are unknown', needsProbe: true };
+    const isExcluded = exclude_projects.some((pattern) => isOfProject(facts, pattern, publication));
+    return (ports.length > 0 ? ports : [unknown]).map((candidate: Candidate, rank) => ({
+      candidate,
+      isExcluded,
+      rank,
+    }));
+  });
+  const unique = [...groupBy(ranked, ({ candidate }) => candidate.name).values()].flatMap((same) => same.slice(0, 1));
+  let count = 0;
+  return unique
+    .toSorted((a, b) => a.rank - b.rank)
+    .map(({ candidate, isExcluded }) => {
+      if (isExcluded || exclude_targets.some((pattern) => matchesTarget(pattern, candidate)))
+        return { ...candidate, obstacle: 'it is excluded', needsProbe: false };
+      if (candidate.obstacle || (derived && ++count <= MAX_PROBES)) return candidate;
+      const obstacle = derived ? `the limit of ${MAX_PROBES} derived probes is reached` : 'derived probes are off';
+      return { ...candidate, obstacle, needsProbe: true };
+    });
+});
+
+/** Undefined while LXD does not answer. The probes then go on, and show whether clients notice. */
+export function probeTargets(facts: FactsView): readonly ProbeTarget[] | undefined {
+  if (!selectionOf(facts).derived || !knownInstances(facts) || !knownList(facts, lxdFacts, 'networks'))
+    return undefined;
+  return listCandidates(facts).flatMap(({ obstacle, target }) => (!obstacle && target) || []);
+}

@@ -1,0 +1,53 @@
+import { createSocket } from 'node:dgram';
+import { lookup } from 'node:dns/promises';
+import { once } from 'node:events';
+import { connect, isIPv6, type Socket } from 'node:net';
+import { networkInterfaces } from 'node:os';
+
+/** All that a probe does on the network. */
+export interface Network {
+  /** @param family 0 for both. @returns the preferred address first */
+  resolve(host: string, family: 0 | 4 | 6): Promise<readonly string[]>;
+  connect(address: string, port: number): Socket;
+  /** Whether this host has a route to the address, by a link with a carrier. Sends nothing. */
+  canSendTo(address: string): Promise<boolean>;
+}
+
+/** getaddrinfo cannot be cancelled. Without this, lookups would pile up while the resolver is down. */
+const pendingLookups = new Map<string, Promise<readonly string[]>>();
+
+export const systemNetwork: Network = {
+  resolve(host, family) {
+    const key = `${family} ${host}`;
+    const addresses =
+      pendingLookups.get(key) ??
+      lookup(host, { family, all: true })
+        .then((results) => results.map(({ address }) => address))
+        .finally(() => pendingLookups.delete(key));
+    pendingLookups.set(key, addresses);
+    return addresses;
+  },
+  connect: (host, port) => connect({ host, port, noDelay: true }),
+  async canSendTo(address) {
+    // To connect a UDP socket only selects the route and the source address.
+    const socket = createSocket(isIPv6(address) ? 'udp6' : 'udp4');
+    try {
+      socket.connect(9, address);
+      await once(socket, 'connect');
+      return hasCarrier(socket.address().address);
+    } catch {
+      return false;
+    } finally {
+      socket.close();
+    }
+  },
+};
+
+/** Node only lists running interfaces. A sandbox without netlink allows no list. */
+function hasCarrier(ownAddress: string): boolean {
+  try {
+    return Object.values(networkInterfaces()).some((list) => list?.some(({ address }) => address === ownAddress));
+  } catch {
+    return true;
+  }
+}

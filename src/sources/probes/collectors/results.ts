@@ -1,0 +1,90 @@
+import { counter, type Emit, emitKnown, gauge, info } from '../../../engine/metric.ts';
+import type { Collector, TargetSettings } from '../../../engine/source.ts';
+import type { ProbesConfig } from '../config.ts';
+import { MAX_PROBES, type ProbeResult, type ProbesFacts, phases, totalSeconds } from '../facts.ts';
+import type { Probe, Send } from '../probe.ts';
+
+export interface ProbeGroup {
+  probes: readonly Probe[];
+  readonly send: Send;
+}
+
+/** A cycle has two shares of its timeout for the starts, one for each of the three requests of a probe, and one in reserve. */
+export const shareOf = (timeoutMs: number): number => timeoutMs / 6;
+
+const labels = ['probe'] as const;
+const metrics = {
+  info: info('rackwatch_probe_info', {
+    help: 'Protocol of the probe, and whether it is configured or derived.',
+    labels: [...labels, 'protocol', 'origin'],
+  }),
+  success: gauge('rackwatch_probe_success', {
+    help: '1 if the probe has passed, at the first or the second attempt.',
+    labels,
+  }),
+  failedStep: gauge('rackwatch_probe_failed_step', {
+    help: '1 for the step at which the probe has failed.',
+    labels: [...labels, 'step'],
+  }),
+  duration: gauge('rackwatch_probe_duration_seconds', { help: 'Duration of the attempt that has passed.', labels }),
+  phase: gauge('rackwatch_probe_phase_duration_seconds', {
+    help: 'Duration of each completed phase: resolve, connect, tls, processing, transfer.',
+    labels: [...labels, 'phase'],
+  }),
+  status: gauge('rackwatch_probe_http_status_code', { help: 'Status of the HTTP response.', labels }),
+  expiry: gauge('rackwatch_probe_chain_expiry_timestamp_seconds', {
+    help: 'Earliest expiry in the certificate chain, in seconds since the epoch.',
+    labels,
+  }),
+  requests: counter('rackwatch_probe_requests_total', { help: 'Attempts of the probe.', labels }),
+  failedRequests: counter('rackwatch_probe_failed_requests_total', { help: 'Attempts that have failed.', labels }),
+};
+
+/** A failed probe is a result, not an error of the collector. */
+export const results: Collector<ProbeGroup, ProbesFacts, ProbesConfig & TargetSettings> = {
+  name: 'results',
+  help: 'Result, phases and certificate of each probe.',
+  metrics: Object.values(metrics),
+  async collect({ client: { probes, send }, clock, config, emit, reportItemError }) {
+    // The scrape that starts a round keeps this process busy, which would count as latency. It waits for the first round.
+    if (probes.some(({ last }) => last)) await pause(Math.min(config.min_age / 10, shareOf(config.timeout)));
+    const startedAt = clock.monotonic();
+    const spacingMs = Math.min(20, shareOf(config.timeout) / MAX_PROBES);
+    // Node resolves two names at a time, so those that hang must not be first.
+    const hangs = ({ last }: Probe) => Number(last?.failure?.step === 'resolve');
+    const order = probes.toSorted((a, b) => hangs(a) - hangs(b));
+    const run = async (probe: Probe) => {
+      if (probe !== order[0]) await pause(spacingMs * order.indexOf(probe));
+      const result = await probe.run(send, clock);
+      emitResult(emit, result, probe.requests);
+      return result;
+    };
+    const all = await Promise.all(
+      probes.map((probe) => run(probe).catch((error: unknown) => reportItemError(probe.plan.target.name, error))),
+    );
+    const { derived, exclude_projects, exclude_targets } = config;
+    return {
+      results: all.flatMap((result) => result ?? []),
+      roundSeconds: (clock.monotonic() - startedAt) / 1000,
+      selection: { derived, exclude_projects, exclude_targets },
+    };
+  },
+};
+
+/** Unlike `delay`, it keeps a command such as `doctor` alive while no connection is open. */
+const pause = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
+
+function emitResult(emit: Emit, result: ProbeResult, requests: Probe['requests']): void {
+  const { certificate, failure, hasAnswered, name: probe, owner, protocol, seconds, status } = result;
+  emit(metrics.info, { probe, protocol, origin: owner ? 'derived' : 'configured' }, 1);
+  if (failure) emit(metrics.failedStep, { probe, step: failure.step }, 1);
+  // The port may be closed on purpose.
+  if (owner && !hasAnswered) return;
+  emit(metrics.success, { probe }, failure ? 0 : 1);
+  if (!failure) emit(metrics.duration, { probe }, totalSeconds(result));
+  for (const phase of phases) emitKnown(emit, metrics.phase, { probe, phase }, seconds[phase]);
+  emitKnown(emit, metrics.status, { probe }, status);
+  emitKnown(emit, metrics.expiry, { probe }, certificate?.expiresAt);
+  emit(metrics.requests, { probe }, requests.sent);
+  emit(metrics.failedRequests, { probe }, requests.failed);
+}

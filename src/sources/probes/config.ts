@@ -1,0 +1,126 @@
+import { isIP } from 'node:net';
+import { z } from 'zod';
+import { checkAccess, passwordKeys, serverTrustKeys, tokenKeys } from '../../config/http-access.ts';
+import { secretFile } from '../../config/secret.ts';
+import { normalizeHost } from '../../protocols/address.ts';
+import { describeInvalidUrl, WebUrl } from '../../protocols/http/web-url.ts';
+import { MAX_PROBES, type Protocol } from './facts.ts';
+
+const isSocketUrl = (text: string): boolean => /^(tcp|tls):\/\/[^/?#@]+:[1-9]\d*\/?$/i.test(text) && URL.canParse(text);
+
+const url = z
+  .string()
+  .trim()
+  .refine((text) => WebUrl.canParse(text) || isSocketUrl(text), {
+    abort: true,
+    error: ({ input }) =>
+      describeInvalidUrl(String(input), 'https://www.example.net/, tcp://HOST:PORT or tls://HOST:PORT'),
+  })
+  .transform((text) => (isSocketUrl(text) ? text : new WebUrl(text)));
+
+const status = z.int().min(200).max(599);
+
+const httpKeys = {
+  status: z
+    .union([status, z.array(status).min(1)], { error: 'expected a status from 200 to 599, or a list of them' })
+    .optional()
+    .describe('Expected status, or a list. Default: 200 to 399.'),
+  text: z.string().min(1).max(1000).optional().describe('Text that the first MiB of the response must contain.'),
+  headers_file: secretFile().optional().describe('File with headers of the request, one `Name: value` per line.'),
+  ...passwordKeys,
+  ...tokenKeys,
+};
+
+const probe = z.strictObject({
+  url: url.describe('`https://…`, `http://…`, `tcp://HOST:PORT` or `tls://HOST:PORT`.'),
+  name: z
+    .string()
+    .trim()
+    .regex(/^\P{C}{1,100}$/u, 'expected one line of at most 100 characters')
+    .optional()
+    .describe('Value of the label `probe`. Default: from the URL.'),
+  address: z
+    .union([z.ipv4(), z.ipv6()], { error: 'not an IP address' })
+    .optional()
+    .describe('Address to connect to, instead of that of the name in the URL.'),
+  family: z.enum(['ipv4', 'ipv6']).optional().describe('Only use this IP family. By default, either one is enough.'),
+  ca_file: serverTrustKeys.ca_file,
+  ...httpKeys,
+});
+export type ProbeConfig = z.output<typeof probe>;
+
+export function partsOfUrl(config: ProbeConfig) {
+  const { hostname, port, protocol: scheme } = new URL(String(config.url));
+  const protocol = scheme.slice(0, -1) as Protocol;
+  return { protocol, host: normalizeHost(hostname), port: Number(port || (protocol === 'https' ? 443 : 80)) };
+}
+
+/** `www.example.net/health` for HTTPS. Other names keep their scheme, which tells them from those of derived probes. */
+export function nameOfProbe({ address, family, name, url: text }: ProbeConfig): string {
+  const { host, pathname, port, protocol } = new URL(String(text));
+  const scheme = protocol === 'https:' && port === '' ? '' : `${protocol}//`;
+  const suffix = address ? ` at ${normalizeHost(address)}` : family ? ` by ${family.replace('ip', 'IP')}` : '';
+  return name ?? `${scheme}${host.toLowerCase()}${pathname === '/' ? '' : pathname}${suffix}`;
+}
+
+/** Rejects keys that would have no effect. */
+function checkProbe(config: ProbeConfig, context: z.core.$RefinementCtx): void {
+  const report = (key: string, message: string) => context.addIssue({ code: 'custom', path: [key], message });
+  const { host, protocol } = partsOfUrl(config);
+  for (const key of Object.keys(httpKeys))
+    if (key in config && !protocol.startsWith('http')) report(key, 'needs a URL with http:// or https://');
+  if (config.ca_file && (protocol === 'http' || protocol === 'tcp'))
+    report('ca_file', 'needs a URL with https:// or tls://');
+  const version = isIP(config.address ?? host);
+  if (config.family && version !== 0 && config.family !== `ipv${version}`)
+    report('family', `the address is one of IPv${version}`);
+}
+
+function checkNames(configs: readonly ProbeConfig[], context: z.core.$RefinementCtx): void {
+  const names = configs.map(nameOfProbe);
+  for (const [index, name] of names.entries())
+    if (names.indexOf(name) < index)
+      context.addIssue({
+        code: 'custom',
+        path: [index],
+        message: `two probes are called ${name}: give one of them a name`,
+      });
+}
+
+const ifValid = { when: ({ issues }: z.core.ParsePayload) => issues.length === 0 };
+
+const patterns = z.array(z.string().trim().min(1)).default([]);
+
+export const probesConfig = z
+  .strictObject({
+    targets: z
+      .array(
+        z.union(
+          [
+            url.transform((text): ProbeConfig => ({ url: text })),
+            probe.superRefine(checkAccess).superRefine(checkProbe, ifValid),
+          ],
+          { error: 'expected a URL, or a mapping with the key url' },
+        ),
+      )
+      .max(MAX_PROBES, `more than ${MAX_PROBES} probes`)
+      .superRefine(checkNames, ifValid)
+      .default([])
+      .describe('Services to test: a URL, or a mapping with `url`.'),
+    derived: z
+      .boolean()
+      .default(false)
+      .describe('Also test the TCP ports of the forwards, load balancers and proxy devices of LXD or Incus.'),
+    exclude_projects: patterns.describe(
+      'Projects whose published addresses get no derived probe. `*` matches any text.',
+    ),
+    exclude_targets: patterns.describe(
+      'Published addresses without a derived probe: `203.0.113.66`, `203.0.113.64/28`, `203.0.113.66:6697`, `"*:25"`.',
+    ),
+  })
+  .refine(({ derived, targets }) => derived || targets.length > 0, {
+    message: 'list a URL, or set derived: true',
+    path: ['targets'],
+  })
+  .describe('Probes: tests of services by HTTP, TCP and TLS, as a client sees them.');
+export type ProbesConfig = z.output<typeof probesConfig>;

@@ -1,0 +1,53 @@
+import { defineFacts } from '../../engine/insight.ts';
+import type { Attempt } from '../../protocols/probe/result.ts';
+
+export { type Phase, type ProbeFailure, phases } from '../../protocols/probe/result.ts';
+export type { ServedCertificate } from '../../protocols/tls/certificate-facts.ts';
+export { matchesWildcard } from '../../protocols/wildcard.ts';
+
+/** The limit applies to the configured and to the derived probes separately. */
+export const MAX_PROBES = 250;
+
+export type Protocol = 'http' | 'https' | 'tcp' | 'tls';
+
+/** The keys of the configuration that select the derived probes. */
+export interface ProbeSelection {
+  readonly derived: boolean;
+  readonly exclude_projects: readonly string[];
+  readonly exclude_targets: readonly string[];
+}
+
+export interface ProbeTarget {
+  readonly name: string;
+  readonly protocol: Protocol;
+  /** Name or address in the URL. */
+  readonly host: string;
+  readonly port: number;
+  /** Only for a derived probe: the id of the forward, load balancer or proxy device that it tests. */
+  readonly owner?: string;
+  /** A process on the server accepts the connections, and not the instance. */
+  readonly isProxied?: boolean;
+}
+
+/** The last round of a probe. It only has a `failure` if a second attempt has failed as well. */
+export interface ProbeResult extends ProbeTarget, Readonly<Attempt> {
+  /** A small request was answered, and the large ones were not. */
+  readonly onlyLargeFail: boolean;
+  /** Whether the service has answered this process. */
+  readonly hasAnswered: boolean;
+  readonly passedAtMs: number | undefined;
+  /** When it answered again after each of its recent losses. Failed requests in a row are one loss. */
+  readonly lossesAtMs: readonly number[];
+}
+
+export interface ProbesFacts {
+  readonly results: readonly ProbeResult[];
+  /** How much older than the facts their first request is. */
+  readonly roundSeconds: number;
+  readonly selection: ProbeSelection;
+}
+
+export const probesFacts = defineFacts<ProbesFacts>('probes');
+
+export const totalSeconds = ({ seconds }: Pick<Attempt, 'seconds'>): number =>
+  Object.values(seconds).reduce((sum, part) => sum + part, 0);

@@ -1,0 +1,68 @@
+import { type Clock, type MonotonicMs, toWall } from '../../engine/clock.ts';
+import type { ProbeRequest } from '../../protocols/probe/attempt.ts';
+import type { Attempt } from '../../protocols/probe/result.ts';
+import type { ProbeResult } from './facts.ts';
+import type { ProbePlan } from './requests.ts';
+
+export type Send = (request: ProbeRequest) => Promise<Attempt>;
+
+/** A loss counts for `kept` rounds, and all are forgotten after `clean` rounds without one. */
+const LOSS_ROUNDS = { kept: 40, clean: 15 };
+
+/** One probe with its recent past. */
+export class Probe {
+  readonly plan: ProbePlan;
+  last: ProbeResult | undefined;
+  readonly requests = { sent: 0, failed: 0 };
+  #round = 0;
+  #isLosing = false;
+  #losses: readonly { readonly round: number; readonly atMs: MonotonicMs }[] = [];
+  #passedAtMs: MonotonicMs | undefined;
+
+  constructor(plan: ProbePlan) {
+    this.plan = plan;
+  }
+
+  /** Sends a request, and repeats it once if it fails. @throws if a secret cannot be read */
+  async run(send: Send, clock: Clock): Promise<ProbeResult> {
+    const { attempts, onlyLargeFail } = await this.#ask(send);
+    this.#remember(attempts, clock.monotonic());
+    const attempt = attempts.at(-1) as Attempt;
+    this.last = {
+      ...this.plan.target,
+      ...attempt,
+      // One failed round does not end the warning about a certificate.
+      certificate: attempt.certificate ?? (attempt.failure && !this.last?.failure ? this.last?.certificate : undefined),
+      onlyLargeFail,
+      hasAnswered: !attempt.failure || onlyLargeFail || this.last?.hasAnswered === true,
+      passedAtMs: this.#passedAtMs === undefined ? undefined : toWall(clock, this.#passedAtMs),
+      lossesAtMs: this.#losses.map(({ atMs }) => toWall(clock, atMs)),
+    };
+    return this.last;
+  }
+
+  async #ask(send: Send): Promise<{ attempts: readonly Attempt[]; onlyLargeFail: boolean }> {
+    const [request, { smallRequest }] = [this.plan.request(), this.plan];
+    const first = await send(request);
+    if (!first.failure) return { attempts: [first], onlyLargeFail: false };
+    const second = await send(request);
+    const small = smallRequest && second.failure?.step === 'processing' ? await send(smallRequest) : undefined;
+    if (!small || small.failure) return { attempts: [first, second], onlyLargeFail: false };
+    if (second.failure?.isTimeout) return { attempts: [first, second], onlyLargeFail: true };
+    // A server that closes the connection after a large request has received it.
+    return { attempts: [small], onlyLargeFail: false };
+  }
+
+  #remember(attempts: readonly Attempt[], atMs: MonotonicMs): void {
+    const round = ++this.#round;
+    for (const { failure } of attempts) {
+      this.requests.sent++;
+      if (failure) this.requests.failed++;
+      else this.#passedAtMs = atMs;
+      if (!failure && this.#isLosing) this.#losses = [...this.#losses, { round, atMs }];
+      this.#isLosing = failure !== undefined && !failure.isLocal;
+    }
+    const isClean = round - (this.#losses.at(-1)?.round ?? 0) >= LOSS_ROUNDS.clean;
+    this.#losses = this.#losses.filter((loss) => !isClean && round - loss.round < LOSS_ROUNDS.kept);
+  }
+}

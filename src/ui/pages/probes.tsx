@@ -1,0 +1,94 @@
+import { enumerate } from '../../checks/finding.ts';
+import type { SourceSettings } from '../../engine/source.ts';
+import type { ProbeCondition } from '../../model/probes/probes.ts';
+import { listUnprobed } from '../../model/probes/probes.ts';
+import { servedCertificateThing } from '../../model/served-certificates.ts';
+import { rankOfLook, worstLook } from '../../verdict/states/looks.ts';
+import { Empty, More } from '../components/basics.tsx';
+import { Chart, Charts } from '../components/chart.tsx';
+import { Faults } from '../components/findings.tsx';
+import { Filter, Heading, Ranges } from '../components/heading.tsx';
+import { ProbeCard } from '../components/probe-card.tsx';
+import { Table } from '../components/table.tsx';
+import type { Page, View } from '../context.ts';
+import { formatDuration } from '../format.ts';
+import { isOfProbes } from '../looks.ts';
+import type { ProbeRow } from '../tables/probes.tsx';
+import { describePublication, probeColumns, probeRows, queryRows, unprobedColumns } from '../tables/probes.tsx';
+
+const MAX_CARDS = 4;
+
+function summarize({ app }: Page, rows: readonly ProbeRow[]) {
+  const withCondition = (...conditions: readonly ProbeCondition[]) =>
+    rows.filter(({ probe }) => probe && conditions.includes(probe.condition));
+  const [counted, unreached] = [withCondition('passes', 'fails', 'cutOff'), withCondition('unreached')];
+  const lost = rows.flatMap(({ name, status }) => (status.look === 'broken' ? name : []));
+  const settings = app.config.sources['probes'] as SourceSettings | undefined;
+  return {
+    ...(counted.length > 0 && { look: worstLook(counted.map(({ status }) => status.look)) }),
+    title: lost.length > 0 ? `Clients cannot use ${enumerate(lost, 2)}` : 'Probes',
+    facts: [
+      counted.length > 0 &&
+        `${withCondition('passes').length} of ${counted.length} ${counted.length === 1 ? 'probe passes' : 'probes pass'}`,
+      unreached.length > 0 && `${unreached.length} not reachable from here`,
+      settings && `at most every ${formatDuration(settings.min_age)}, from the host of rackwatch`,
+    ],
+  };
+}
+
+const EXAMPLE = 'probes: { derived: true, targets: ["https://www.example.net/"] }';
+
+export const probes: View = (page) => {
+  const rows = probeRows(page).toSorted((a, b) => rankOfLook(a.status.look) - rankOfLook(b.status.look));
+  const selected = rows.find(({ name }) => name === page.query.get('probe'));
+  const faulty = rows.filter(({ probe }) => probe && page.states.findingsOf(probe.thing).length > 0);
+  const certificates = new Set(
+    rows.flatMap(({ probe }) => (probe?.certificate ? servedCertificateThing(probe.certificate).id : [])),
+  );
+  const body = (
+    <>
+      <Heading {...summarize(page, rows)}>
+        <Filter hint="Name or address" />
+        {selected && <Ranges dashboard={{ kind: 'probe' }} />}
+      </Heading>
+      {(selected ? [selected] : faulty.slice(0, MAX_CARDS)).map((row) => (
+        <ProbeCard row={row} />
+      ))}
+      {selected && (
+        <Charts>
+          <Chart title="Latency" lines={[['probeLatency', selected.id, selected.name]]} />
+        </Charts>
+      )}
+      <Faults
+        of={(finding) => certificates.has(finding.thing) || (isOfProbes(finding) && finding.subject.kind !== 'probe')}
+      />
+      {!page.app.config.sources['probes'] && (
+        <Empty>
+          No probe tests the services as a client would. To start some, add this to <code>sources</code>:{' '}
+          <code>{EXAMPLE}</code>
+        </Empty>
+      )}
+      <Table
+        title="Probes and DNS queries"
+        rows={[...rows, ...queryRows(page)]}
+        columns={probeColumns(page)}
+        textOf={({ name, probe, test }) => `${name} ${test} ${probe?.address ?? ''}`}
+        aside={<More to="history">Earlier failures</More>}
+      />
+      <Table
+        id="unprobed"
+        title="Published without a probe"
+        rows={listUnprobed(page.result.input)}
+        columns={unprobedColumns}
+        textOf={(row) => `${row.name} ${describePublication(row)}`}
+        pageSize={15}
+        aside={
+          <span>
+            Add the line, or the URL of the site, to <code>sources.probes.targets</code>
+          </span>
+        }
+      />
+    </>
+  );
+  return { title: 'Probes', section: 'probes', body };
+};

@@ -1,0 +1,97 @@
+import { enumerate } from '../../checks/finding.ts';
+import { instanceName } from '../../model/index-of-instances.ts';
+import type { PlacedProbe, ProbeCondition, Unprobed } from '../../model/probes/probes.ts';
+import { listProbes, reasonOf } from '../../model/probes/probes.ts';
+import { mappingsOf } from '../../model/probes/published.ts';
+import { servedCertificateThing } from '../../model/served-certificates.ts';
+import type { Look } from '../../verdict/states/looks.ts';
+import { isFine } from '../../verdict/states/looks.ts';
+import { State } from '../components/basics.tsx';
+import type { Status } from '../components/columns.tsx';
+import { graphColumn, nameColumn, stateColumn } from '../components/columns.tsx';
+import type { Column } from '../components/table.tsx';
+import type { Page } from '../context.ts';
+import { formatDuration } from '../format.ts';
+import { probeUrl, withQuery } from '../urls.ts';
+import { dnsRows } from './services.tsx';
+
+/** A probe, or the queries to one DNS server. */
+export interface ProbeRow {
+  /** `SOURCE/NAME` */
+  readonly id: string;
+  readonly name: string;
+  readonly url: string;
+  readonly test: string;
+  readonly status: Status;
+  readonly probe?: PlacedProbe;
+}
+
+function wordOfProbe(probe: PlacedProbe, look: Look): string {
+  const words: Readonly<Record<ProbeCondition, string>> = {
+    passes: isFine(look) ? 'up' : 'loses requests',
+    fails: reasonOf(probe),
+    unreached: `not reachable from here: ${reasonOf(probe)}`,
+    idle: 'stopped',
+    cutOff: reasonOf(probe),
+  };
+  return words[probe.condition];
+}
+
+const namesOf = (instances: PlacedProbe['instances']): string => enumerate([...new Set(instances)].map(instanceName));
+
+export const probeRows = ({ result, states }: Page): readonly ProbeRow[] =>
+  listProbes(result.input).map((probe) => {
+    const { instances, name, protocol, thing } = probe;
+    const look = states.of(thing);
+    return {
+      id: `probes/${name}`,
+      name,
+      url: probeUrl(name),
+      test: [protocol.toUpperCase(), namesOf(instances)].filter(Boolean).join(' · '),
+      status: { look, word: wordOfProbe(probe, look) },
+      probe,
+    };
+  });
+
+export const queryRows = (page: Page): readonly ProbeRow[] =>
+  dnsRows(page).map(({ id, kind, service: { name }, status }) => ({
+    id,
+    name,
+    url: withQuery('services', { q: name }),
+    test: `DNS · ${kind}`,
+    status,
+  }));
+
+function showCertificate({ nowMs, states }: Page, { certificate }: PlacedProbe) {
+  if (!certificate) return undefined;
+  const [look, leftMs] = [states.of(servedCertificateThing(certificate)), 1000 * certificate.expiresAt - nowMs];
+  const text = leftMs < 0 ? 'expired' : formatDuration(leftMs);
+  return <span title={certificate.subject}>{isFine(look) ? text : <State look={look}>{text}</State>}</span>;
+}
+
+export const probeColumns = (page: Page): readonly Column<ProbeRow>[] => [
+  nameColumn(({ name, url }) => ({ name, url })),
+  { ...stateColumn<ProbeRow>(({ status }) => status), kind: 'prose' },
+  { title: 'Test', isExtra: true, value: ({ test }) => test, cell: ({ test }) => <span class="soft">{test}</span> },
+  graphColumn(page, 'Latency', 'probeLatency'),
+  {
+    title: 'Certificate',
+    kind: 'number',
+    isExtra: true,
+    help: 'Time until the first certificate of the chain expires',
+    value: ({ probe }) => probe?.certificate?.expiresAt,
+    cell: ({ probe }) => probe && showCertificate(page, probe),
+  },
+];
+
+export function describePublication({ publication, target }: Unprobed): string {
+  const names = namesOf(mappingsOf(publication, target?.port ?? 0).flatMap(({ instances }) => instances));
+  return names === '' ? publication.kind : `${publication.kind} to ${names}`;
+}
+
+export const unprobedColumns: readonly Column<Unprobed>[] = [
+  { title: 'Address', value: ({ name }) => name },
+  { title: 'Published by', isExtra: true, value: describePublication },
+  { title: 'Reason', kind: 'prose', value: ({ obstacle }) => obstacle },
+  { title: 'Line to add', value: ({ line }) => line, cell: ({ line }) => (line ? <code>{line}</code> : '') },
+];

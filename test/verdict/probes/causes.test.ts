@@ -1,0 +1,165 @@
+import { expect, test } from 'vitest';
+import { listDiagnoses } from '../../../src/verdict/diagnoses.ts';
+import { textOf } from '../../ui/render.ts';
+import { observe, START_MS } from '../events/observing.ts';
+import { guest } from '../guests.ts';
+import { cluster, forward, INNER, PUBLIC, type Setup, web } from './cluster.ts';
+
+const WELL = 'All is well.';
+const NAME = `${PUBLIC}:80`;
+const timeout = { failure: { step: 'connect', reason: 'times out', isTimeout: true } } as const;
+const site = { name: 'site.example', owner: '' };
+const down = { ...guest('web'), autostart: true };
+
+/** Starts with the healthy cluster. */
+function begin(first: Setup = {}) {
+  const observer = observe();
+  observer.read(cluster(first));
+  const read = (setup: Setup = {}) => observer.read(cluster({ results: [timeout], ...setup }));
+  const hold = (setup?: Setup) => read(setup) && read(setup);
+  return { ...observer, readCluster: observer.read, read, hold };
+}
+
+test('the second failed round is an outage of its own', () => {
+  const { read } = begin();
+  expect(read().verdict.sentence).toBe(WELL);
+  expect(read().verdict.sentence).toBe(`Broken: ${NAME} of p/web times out.`);
+  expect(listDiagnoses(read())).toMatchObject([
+    { alert: 'ProbeFailing', hint: 'The service times out. It is on a in the network n' },
+  ]);
+  expect(read({ results: [{}] }).verdict.verified).toContain('1 of 1 probe passes');
+});
+
+test.each([
+  [{}, 'a', '2 services on a in the network n fail their probes'],
+  [{}, 'b', '2 services in the network n fail their probes'],
+  [{ onlyLargeFail: true }, 'b', '2 services answer small requests, but no large ones'],
+])('failing probes name what they have in common: %j on %s', (result, member, text) => {
+  const { verdict } = begin().hold({
+    instances: [web, { ...guest('db', '10.94.0.3'), member }],
+    results: [
+      { ...timeout, ...result },
+      { ...timeout, ...result, ...site, address: '10.94.0.3' },
+    ],
+  });
+  expect(verdict.headline).toContain(text);
+});
+
+test('a fault on the path is one incident, whose notification names the service', () => {
+  const { hold, read } = begin();
+  const result = hold({ instances: [down] });
+  expect(result.verdict.incidents.map(({ title }) => title)).toEqual([`p/web is down, and clients cannot use ${NAME}`]);
+  expect(result.findings.map(({ check }) => check)).toEqual(['InstanceDown', 'ProbePathCut']);
+  expect(listDiagnoses(result)).toContainEqual(
+    expect.objectContaining({ alert: 'InstanceDown', affected: `clients of ${NAME}` }),
+  );
+  expect(textOf(result.page('/probes'))).toMatch(/times out, because\s+p\/web is down/);
+  // The instance boots, but its service does not start.
+  const instances = [{ ...web, lastUsedAt: result.input.nowMs / 1000 + 50 }];
+  expect([1, 2, 3].map(() => read({ instances }).verdict.state)).toEqual(['ok', 'ok', 'broken']);
+});
+
+test('a failed probe confirms that a forward has an old address', () => {
+  const { verdict } = begin().hold({ instances: [guest('web', '10.94.0.77')] });
+  expect(verdict.incidents).toMatchObject([{ cause: { check: 'ForwardTargetMissing' }, effects: [{ name: NAME }] }]);
+});
+
+test('a fault beside the path explains nothing', () => {
+  const { verdict } = begin().hold({ instances: [web, { ...guest('db'), autostart: true }] });
+  expect(verdict.incidents.map(({ cause }) => cause.check)).toEqual(['InstanceDown', 'ProbeFailing']);
+});
+
+test.each([{}, site, { ...site, address: INNER }])(
+  'an instance that a user has stopped is no fault for %j',
+  (result) => {
+    const { findings, page } = begin({ results: [result] }).hold({
+      instances: [guest('web')],
+      results: [{ ...result, ...timeout }],
+    });
+    expect(findings).toEqual([]);
+    expect(page('/probes')).toContain('class="state off">stopped');
+  },
+);
+
+test('an instance that stops for a maintenance is maintenance, but a failed takeover is an outage', () => {
+  const anycast = { 'ipv4.routes.external': `${PUBLIC}/32` };
+  const stopped = { ...guest('web', undefined, anycast), lastPowerRunning: true, evacuate: 'stop' };
+  const setup = { forwards: [], results: [{ ...site, ...timeout }], statuses: { a: 'evacuated' } };
+  expect(begin().hold({ ...setup, instances: [stopped] }).verdict).toMatchObject({
+    state: 'degraded',
+    isMaintenance: true,
+  });
+  const { verdict } = begin().hold({
+    ...setup,
+    instances: [stopped, { ...guest('web2', INNER, anycast), member: 'b' }],
+  });
+  expect(verdict.incidents[0]?.cause).toMatchObject({ check: 'ProbeFailing', state: 'broken' });
+});
+
+test('the old loss of one of two instances does not hide a new outage', () => {
+  const anycast = { 'ipv4.routes.external': `${PUBLIC}/32` };
+  const setup = {
+    forwards: [],
+    instances: [{ ...guest('web', undefined, anycast), autostart: true }, guest('web2', INNER, anycast)],
+  };
+  const { hold } = begin({ ...setup, results: [site] });
+  const passedAtMs = hold({ ...setup, results: [site] }).input.nowMs;
+  const { findings } = hold({ ...setup, results: [{ ...site, ...timeout, passedAtMs }] });
+  expect(findings.map(({ check }) => check)).toContain('ProbeFailing');
+});
+
+test('a port must answer once it has, also after a restart, until its forward is deleted', async () => {
+  const silent = { results: [{ ...timeout, hasAnswered: false }] };
+  const { hold, read, restart } = begin(silent);
+  const { page, verdict } = hold(silent);
+  expect(verdict).toMatchObject({
+    state: 'ok',
+    notVerified: expect.arrayContaining([expect.objectContaining({ source: 'probes' })]),
+  });
+  expect(page('/probes')).toContain('not reachable from here: times out');
+  read({ results: [{}] });
+  await restart();
+  expect(hold(silent).verdict.state).toBe('broken');
+  expect(read({ ...silent, forwards: [] }).findings).toEqual([]);
+  expect(hold({ ...silent, forwards: [forward('80')] }).findings).toEqual([]);
+});
+
+test.each([
+  [3, {}, WELL],
+  [4, {}, `Degraded: ${NAME} of p/web keeps losing requests.`],
+  [4, { lastUsedAt: START_MS / 1000 - 60 }, WELL],
+])('%i losses with %j', (count, change, sentence) => {
+  const results = [{ lossesAtMs: Array<number>(count).fill(START_MS) }];
+  expect(begin().hold({ instances: [{ ...web, ...change }], results }).verdict.sentence).toBe(sentence);
+});
+
+const noResolver = { ...site, failure: { step: 'resolve', reason: 'r', isLocal: true } } as const;
+
+test.each([
+  ['no link', [{ failure: { ...timeout.failure, isLocal: true } }], true, 'unknown'],
+  ['no resolver', [noResolver, {}], true, 'unknown'],
+  ['a resolver for other names', [noResolver, { seconds: { resolve: 0.1 } }], true, 'broken'],
+  ['no answer from anything', [timeout], false, 'unknown'],
+  ['an answer from another service', [timeout, site], false, 'broken'],
+])('the host of rackwatch has %s', (_, results, reachesLxd, state) => {
+  const { readCluster } = begin();
+  const observed = {
+    ...cluster({ results }),
+    ...(!reachesLxd && { lxd: [{ target: 'cluster', up: false, facts: {} }] }),
+  };
+  readCluster(observed);
+  expect(readCluster(observed).verdict.state).toBe(state);
+});
+
+test.each([
+  [site, 20, []],
+  [site, 5, ['ServedCertificateExpiring degraded']],
+  [{ ...site, failure: { step: 'certificate', reason: 'r' } } as const, -1, ['ServedCertificateInvalid broken']],
+  [{}, 5, ['ServedCertificateExpiring degraded']],
+  [{}, -1, ['ServedCertificateExpiring degraded']],
+])('the certificate of %j with %i of 90 days left', (result, days, incidents) => {
+  const expiresAt = START_MS / 1000 + days * 86_400;
+  const certificate = { subject: 'site', fingerprint: 'ab', expiresAt, validFrom: expiresAt - 90 * 86_400 };
+  const { verdict } = begin().hold({ results: [{ ...result, certificate }] });
+  expect(verdict.incidents.map(({ cause, state }) => `${cause.check} ${state}`)).toEqual(incidents);
+});
