@@ -19,6 +19,10 @@ export function stepsFromClient(
         : [...addresses, ...externalRoutes].some((own) => contains(parsePrefix(own), parsePrefix(address))),
     ) ?? {};
   const path = pathsToInternet(facts, instance, faults).find(({ name }) => name === device);
-  // That route is the one to the subnet, and not to a published address.
-  return path?.steps.filter(({ kind }) => kind !== 'route').toReversed() ?? [serverStep(facts, instance.member)];
+  if (!path) return [serverStep(facts, instance.member)];
+  // Its route is the one to the subnet, and not to a published address.
+  return path.steps
+    .filter(({ kind }) => kind !== 'route')
+    .map((step) => (step.kind === 'tunnel' ? { ...step, name: `to ${instance.member}` } : step))
+    .toReversed();
 }

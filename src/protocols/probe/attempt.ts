@@ -24,6 +24,9 @@ export interface ProbeRequest {
 /** Time in which a proxy on the server of an instance notices that the port of the instance is closed. */
 const PROXY_DELAY_MS = 500;
 
+/** Ends the pending waits of a connection. It is shared, because Node formats the stack trace of each new one. */
+const closed = new Error('closed');
+
 const failWith = (code: string): Promise<never> => Promise.reject(Object.assign(new Error(code), { code }));
 
 /** Tests a target with one new connection. Never rejects. */
@@ -62,7 +65,7 @@ class Connection {
   async run(): Promise<ProbeFailure | undefined> {
     const { acceptsAnyAnswer, family = 0, host, http, isProxied, tls } = this.#request;
     const addresses = isIP(host) ? [host] : await this.#wait(this.#network.resolve(host, family));
-    this.#begin('connect');
+    if (this.#phase === 'resolve') this.#begin('connect');
     let socket = await this.#connect(addresses);
     if (tls) {
       this.#begin('tls');
@@ -90,7 +93,7 @@ class Connection {
 
   close(): void {
     this.#isClosed = true;
-    for (const socket of this.#sockets.toReversed()) socket.destroy(new Error('closed'));
+    for (const socket of this.#sockets.toReversed()) socket.destroy(closed);
   }
 
   /** Like a client, falls back to a second address, preferably of the other family. Reports the error of the first. */

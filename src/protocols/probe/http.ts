@@ -11,6 +11,9 @@ export interface HttpQuestion {
   readonly text?: string | undefined;
 }
 
+/** Spares undici a new error for each request. */
+const finished = new errors.ClientDestroyedError();
+
 /** Sends one request on an open connection, and follows no redirect. @returns whether the body has the text */
 export function askHttp(socket: Socket, question: HttpQuestion, onStatus: (status: number) => void): Promise<boolean> {
   const { headers, maxBodyBytes, method, origin, path, text = '' } = question;
@@ -45,5 +48,5 @@ export function askHttp(socket: Socket, question: HttpQuestion, onStatus: (statu
         onResponseError: (_, error) => reject(error),
       },
     );
-  }).finally(() => void client.destroy());
+  }).finally(() => void client.destroy(finished));
 }

@@ -9,11 +9,13 @@ import { toSeries } from './series.ts';
 /** The start of the description of the expected alert, by scenario. */
 export const expectedMessages: Readonly<Record<string, RegExp>> = {
   'member-dies':
-    /^Cause: langara is powered off\. Affected: \S+, \S+, \S+ and \d+ more\. langara has not .* switch it on\.$/,
+    /^Cause: langara is powered off\. Affected: clients of \S+; \S+, \S+, \S+ and \d+ more\. langara has not .* switch it on\.$/,
   'link-lost': /^Check the cable from enp3s0f0 of abydos to langara\./,
   'transit-lost': /Affected: \w+\/\w+/,
-  'gateway-lost': /^Affected: \w+\/\w+/,
-  'instance-down': /^mail of project/,
+  'gateway-lost': /^Affected: (clients of [^;]+; )?\w+\/\w+/,
+  'instance-down': /^Affected: clients of tcp:\/\/mail\.example\.net:25\. mail of project/,
+  'web-lost': /^Affected: clients of blog\.example\.net\. /,
+  'large-packets-lost': /^Only large requests fail, as with a wrong MTU\. /,
 };
 
 /** Lets promtool render the shipped description of an alert with these labels, on the last scrape. */

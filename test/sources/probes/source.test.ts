@@ -237,6 +237,10 @@ describe('a derived probe', () => {
     });
   });
 
+  test('has no time for a phase that has failed', async () => {
+    expect((await derive({ ...(await status(200)()), connect: () => new Socket() }, 'tcp')).seconds).toEqual({});
+  });
+
   test('sends one request, and follows no redirect', async () => {
     const paths: unknown[] = [];
     await derive(await web(({ url }, out) => out.writeHead(302, { location: `/${paths.push(url)}` }).end()), 'http');
