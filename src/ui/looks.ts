@@ -42,4 +42,4 @@ export const statusOfLook = (look: Look, healthy: string) => ({
 });
 
 export const isOfProbes = ({ part, subject: { keys, kind } }: DatedFinding): boolean =>
-  kind === 'probe' || (kind === 'target' && keys[0] === 'probes' && part !== 'watching');
+  kind === 'probe' || (keys[0] === 'probes' && kind === (part === 'watching' ? 'collector' : 'target'));

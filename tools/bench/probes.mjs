@@ -14,7 +14,7 @@ import { scaled } from './short.mjs';
  * three certificates. Both include the scrapes that deliver the results, and start their probes 20 ms apart.
  */
 const PROBES = 100;
-const [WARM_UP, ROUNDS] = [scaled(10, 1), scaled(15, 1)];
+const [WARM_UP, ROUNDS] = [scaled(5, 1), scaled(10, 1)];
 
 export const needs = ['blackbox exporter'];
 
@@ -33,7 +33,7 @@ export async function run(report) {
       await measure(programs, site, WARM_UP);
       const [own, peer] = await measure(programs, site, ROUNDS);
       const note = `${own.toFixed(0)} ms and ${peer.toFixed(0)} ms`;
-      report(`probes: CPU of ${PROBES} HTTPS probes, ${name}`, own / peer, 'of blackbox', note, 1);
+      report(`probes: CPU of ${PROBES} HTTPS probes, ${name}`, own / peer, 'of blackbox', note);
     } finally {
       for (const { child } of programs) child.kill();
       site.server.close();

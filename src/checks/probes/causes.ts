@@ -1,10 +1,10 @@
 import type { FactsView } from '../../engine/insight.ts';
-import { isRunning, viewCluster } from '../../model/cluster-view.ts';
-import { isStoppedOnPurpose } from '../../model/instances.ts';
+import { isRunning } from '../../model/cluster-view.ts';
 import { stepsFromClient } from '../../model/paths/from-client.ts';
 import type { PathFaults, Step } from '../../model/paths/path.ts';
 import { pathsToDisks } from '../../model/paths/to-disks.ts';
 import type { PlacedProbe } from '../../model/probes/probes.ts';
+import { isIdle } from '../../model/probes/probes.ts';
 import { hostInUrl, mappingsOf } from '../../model/probes/published.ts';
 import { contains, parsePrefix } from '../../model/routes/prefix.ts';
 import { servedCertificateThing } from '../../model/served-certificates.ts';
@@ -39,7 +39,7 @@ export function prepareCauses(context: CheckContext): (probe: PlacedProbe) => re
   const previous = new Map(previousFindings.map((finding) => [finding.key, finding]));
   return (probe) => {
     const { failure, instances, passedAtMs = 0 } = probe;
-    const inUse = instances.filter((instance) => !isStoppedOnPurpose(instance, viewCluster(facts)));
+    const inUse = instances.filter((instance) => !isIdle(facts, instance));
     const byInstance = inUse.map((instance) => faultsOfInstance(evidence, probe, instance));
     const ofAddress = faultsOfAddress(evidence, probe);
     if (!failure) return [...byInstance.flat(), ...ofAddress];

@@ -1,8 +1,9 @@
-import { instanceName } from '../../model/index-of-instances.ts';
+import { instanceName, knownInstances } from '../../model/index-of-instances.ts';
 import type { PlacedProbe } from '../../model/probes/probes.ts';
 import { listProbes, reasonOf } from '../../model/probes/probes.ts';
 import { partOf, thingId, thingOf } from '../../model/things.ts';
 import { instanceThing } from '../../model/things-of-facts.ts';
+import { lxdFacts } from '../../sources/lxd/facts.ts';
 import type { CheckContext, Find } from '../check.ts';
 import { enumerate, type Fault, type Finding, type NamedFault, plural } from '../finding.ts';
 import { countLimit } from '../limit.ts';
@@ -51,7 +52,7 @@ export const findProbeFaults: Find = (context) => {
   const unexplained = faulty.filter((probe) => causes.get(probe)?.length === 0);
   const faults: readonly NamedFault[] = [
     ...[...causes].flatMap(([probe, own]) => (own.length > 0 ? describeEffect(probe, own, context) : [])),
-    ...describeOutages(unexplained.filter(({ failure }) => failure)),
+    ...describeOutages(unexplained.filter((probe) => probe.failure && !mayHaveUnreadCause(probe, context))),
     ...unexplained.filter(isLossy).map((probe) => ({
       check: 'ProbeLosingRequests' as const,
       ...describeLosses(probe),
@@ -60,6 +61,18 @@ export const findProbeFaults: Find = (context) => {
   ];
   return faults.filter(({ check }) => check === context.check);
 };
+
+/** The default of `stale_after`, for which the last list of instances is known. */
+const RECENT_MS = 180_000;
+
+/** No outage begins before the first read of all sources, nor for an old failure while the instances are unknown. */
+function mayHaveUnreadCause({ owner, passedAtMs, thing }: PlacedProbe, context: CheckContext): boolean {
+  const { facts, nowMs, previousFindings = [], targets } = context;
+  if (previousFindings.some((one) => one.check === 'ProbeFailing' && one.thing === thing.id)) return false;
+  if (targets.some(({ isOutdated, isPending }) => isPending && !isOutdated)) return true;
+  const isOld = passedAtMs === undefined ? Boolean(owner) : nowMs - passedAtMs > RECENT_MS;
+  return isOld && facts.reachability(lxdFacts).length > 0 && !knownInstances(facts);
+}
 
 const describeLosses = (probe: PlacedProbe): Fault => ({
   ...fieldsOf(probe),
@@ -120,6 +133,7 @@ function describePlace(probes: readonly PlacedProbe[]): string {
       ? [publication.listener.network.name]
       : instances.flatMap(({ nics }) => (publication?.isProxied ? [] : nics.map(({ network }) => network)));
   const place = [
+    ...(probes.length > 1 ? shared('in', ({ instances }) => instances.map(instanceName)) : []),
     ...shared('on', ({ instances }) => instances.map(({ member }) => member)),
     ...shared('in the network', networksOf),
   ];

@@ -40,9 +40,9 @@ export function mergeConfig(
   return { text: added.length > 0 ? renderEdited(document, oldText) : oldText, added };
 }
 
-/** Restores the indentation of comments. The library would move a commented source into the one above it. */
+/** Restores the space before comments. The library would move a commented source into the one above it. */
 export function renderEdited(document: Document, oldText: string): string {
-  const commentLines = /^ *#.*$/gm;
+  const commentLines = /(?<![^\n])\n? *#.*$/gm;
   const oldLines = groupBy([...(oldText.match(commentLines) ?? [])], (line) => line.trim());
   const unused = new Map([...oldLines].map(([comment, lines]) => [comment, [...lines]]));
   return document.toString({ lineWidth: 0 }).replace(commentLines, (line) => unused.get(line.trim())?.shift() ?? line);

@@ -112,8 +112,8 @@ function renderProbes({ wantsProbes }: Discovery): string[] {
   return [
     '',
     '# Tests the TCP ports of forwards, load balancers and proxy devices from this host, as a client would.',
+    '# Add your sites as well: targets: [https://www.example.net/]',
     ...yamlLines({ probes: { derived: true } }),
-    '  # Add your sites as well: targets: [https://www.example.net/]',
   ];
 }
 

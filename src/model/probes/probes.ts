@@ -88,13 +88,17 @@ function findOwnFailures(facts: FactsView): (result: ProbeResult) => boolean {
   return ({ failure }) => reachesNothing || (failure?.isLocal === true && !(failure.step === 'resolve' && resolves));
 }
 
+/** An instance stays stopped while its member does not answer. */
+export const isIdle = (facts: FactsView, instance: InstanceFacts): boolean =>
+  instance.lastKnownState === 'stopped' || isStoppedOnPurpose(instance, viewCluster(facts));
+
 function placeProbes(facts: FactsView, hasSeen: HasSeen): readonly PlacedProbe[] {
   const targets = probeTargets(facts);
   const published = targets && new Set(targets.map(({ name }) => name));
   const isOwnFailure = findOwnFailures(facts);
   const conditionOf = (result: ProbeResult, instances: readonly InstanceFacts[]): ProbeCondition => {
     if (!result.failure) return 'passes';
-    if (instances.length > 0 && instances.every((one) => isStoppedOnPurpose(one, viewCluster(facts)))) return 'idle';
+    if (instances.length > 0 && instances.every((one) => isIdle(facts, one))) return 'idle';
     if (!mustAnswer(result, hasSeen)) return 'unreached';
     return isOwnFailure(result) ? 'cutOff' : 'fails';
   };
@@ -160,7 +164,7 @@ export function probesNotVerified(facts: FactsView, hasSeen: HasSeen): readonly 
     source: probesFacts.source,
     subject: `the service at ${first?.name}${others.length > 0 ? `, and ${others.length} more` : ''}`,
     reason: `it is not reachable from here, and ${reason}`,
-    remedy: 'give the host of rackwatch a route and access to it, or add it to `exclude_targets`',
+    remedy: 'check that its instance listens and that this host has a route to it, or add it to `exclude_targets`',
     alerts: ['ProbeFailing'],
   }));
 }

@@ -95,7 +95,7 @@ function describePort(publication: Publication, port: number): Candidate {
     [];
   if (service) return { ...candidate, obstacle: `${service} does not tolerate empty connections` };
   if (host === '0.0.0.0' || host === '::')
-    return { ...candidate, obstacle: 'the address of its server is unknown', needsProbe: true };
+    return { ...candidate, obstacle: 'its server reports no address: set core.https_address', needsProbe: true };
   if (!isRoutable(host)) return { ...candidate, obstacle: 'it is a local address' };
   const isStopped = (one: InstanceFacts) => (one.lastKnownState ?? one.state) === 'stopped' && !isInService(one);
   const isClosed = kind === 'proxy device' && mappings.every(({ instances }) => instances.every(isStopped));

@@ -4,7 +4,15 @@ import type { SecureContext } from 'node:tls';
 import { waitAtMost } from '../../engine/clock.ts';
 import { askHttp, type HttpQuestion } from './http.ts';
 import type { Network } from './network.ts';
-import { type Attempt, describeFailure, errorCode, isAnswer, type Phase, type ProbeFailure } from './result.ts';
+import {
+  type Attempt,
+  describeFailure,
+  errorCode,
+  failWith,
+  isAnswer,
+  type Phase,
+  type ProbeFailure,
+} from './result.ts';
 import { startTls } from './tls.ts';
 
 export interface ProbeRequest {
@@ -26,8 +34,6 @@ const PROXY_DELAY_MS = 500;
 
 /** Ends the pending waits of a connection. It is shared, because Node formats the stack trace of each new one. */
 const closed = new Error('closed');
-
-const failWith = (code: string): Promise<never> => Promise.reject(Object.assign(new Error(code), { code }));
 
 /** Tests a target with one new connection. Never rejects. */
 export async function attempt(

@@ -1,8 +1,8 @@
 import { createSocket } from 'node:dgram';
-import { lookup } from 'node:dns/promises';
 import { once } from 'node:events';
 import { connect, isIPv6, type Socket } from 'node:net';
 import { networkInterfaces } from 'node:os';
+import { createResolver } from './resolver.ts';
 
 /** All that a probe does on the network. */
 export interface Network {
@@ -13,20 +13,8 @@ export interface Network {
   canSendTo(address: string): Promise<boolean>;
 }
 
-/** getaddrinfo cannot be cancelled. Without this, lookups would pile up while the resolver is down. */
-const pendingLookups = new Map<string, Promise<readonly string[]>>();
-
 export const systemNetwork: Network = {
-  resolve(host, family) {
-    const key = `${family} ${host}`;
-    const addresses =
-      pendingLookups.get(key) ??
-      lookup(host, { family, all: true })
-        .then((results) => results.map(({ address }) => address))
-        .finally(() => pendingLookups.delete(key));
-    pendingLookups.set(key, addresses);
-    return addresses;
-  },
+  resolve: createResolver(),
   connect: (host, port) => connect({ host, port, noDelay: true }),
   async canSendTo(address) {
     // To connect a UDP socket only selects the route and the source address.

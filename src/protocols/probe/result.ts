@@ -31,8 +31,10 @@ export interface Attempt {
 export const errorCode = (error: unknown): string =>
   error instanceof Error ? String(('code' in error && error.code) || error.name) : String(error);
 
+export const failWith = (code: string): Promise<never> => Promise.reject(Object.assign(new Error(code), { code }));
+
 const timeouts: Readonly<Record<Phase, string>> = {
-  resolve: 'gets no answer from the resolver',
+  resolve: 'has a name for which the resolver gives no answer',
   connect: 'times out at the connection',
   tls: 'times out in the TLS handshake',
   processing: 'accepts connections, but does not answer',
@@ -41,6 +43,7 @@ const timeouts: Readonly<Record<Phase, string>> = {
 
 const reasons: readonly (readonly [code: RegExp, reason: string])[] = [
   [/^(ENOTFOUND|ENODATA)$/, 'has no address in DNS'],
+  [/^ESERVFAIL$/, 'has a name whose DNS servers fail'],
   [/^EAI_/, timeouts.resolve],
   [/^ECONNREFUSED$/, 'refuses connections'],
   [/^E(HOST|NET)(UNREACH|DOWN)$/, 'has no route'],

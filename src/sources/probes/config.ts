@@ -11,7 +11,7 @@ const isSocketUrl = (text: string): boolean => /^(tcp|tls):\/\/[^/?#@]+:[1-9]\d*
 const url = z
   .string()
   .trim()
-  .refine((text) => WebUrl.canParse(text) || isSocketUrl(text), {
+  .refine((text) => (WebUrl.canParse(text) && new URL(text).port !== '0') || isSocketUrl(text), {
     abort: true,
     error: ({ input }) =>
       describeInvalidUrl(String(input), 'https://www.example.net/, tcp://HOST:PORT or tls://HOST:PORT'),
@@ -89,7 +89,13 @@ function checkNames(configs: readonly ProbeConfig[], context: z.core.$Refinement
 
 const ifValid = { when: ({ issues }: z.core.ParsePayload) => issues.length === 0 };
 
-const patterns = z.array(z.string().trim().min(1)).default([]);
+const pattern = z.string().trim().min(1);
+
+const isTargetPattern = (text: string): boolean =>
+  isIP(text) !== 0 ||
+  isIP(text.replace(/^\[|\]?(:\d+)?$/g, '')) !== 0 ||
+  (text.includes('*') && /^[\da-f.:[\]*]+$/i.test(text)) ||
+  z.union([z.cidrv4(), z.cidrv6()]).safeParse(text).success;
 
 export const probesConfig = z
   .strictObject({
@@ -111,12 +117,16 @@ export const probesConfig = z
       .boolean()
       .default(false)
       .describe('Also test the TCP ports of the forwards, load balancers and proxy devices of LXD or Incus.'),
-    exclude_projects: patterns.describe(
-      'Projects whose published addresses get no derived probe. `*` matches any text.',
-    ),
-    exclude_targets: patterns.describe(
-      'Published addresses without a derived probe: `203.0.113.66`, `203.0.113.64/28`, `203.0.113.66:6697`, `"*:25"`.',
-    ),
+    exclude_projects: z
+      .array(pattern)
+      .default([])
+      .describe('Projects whose published addresses get no derived probe. `*` matches any text.'),
+    exclude_targets: z
+      .array(pattern.refine(isTargetPattern, 'not an address, ADDRESS:PORT or a prefix'))
+      .default([])
+      .describe(
+        'Published addresses without a derived probe: `203.0.113.66`, `203.0.113.64/28`, `203.0.113.66:6697`, `"*:25"`.',
+      ),
   })
   .refine(({ derived, targets }) => derived || targets.length > 0, {
     message: 'list a URL, or set derived: true',

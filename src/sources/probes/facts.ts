@@ -1,7 +1,7 @@
 import { defineFacts } from '../../engine/insight.ts';
 import type { Attempt } from '../../protocols/probe/result.ts';
 
-export { type Phase, type ProbeFailure, phases } from '../../protocols/probe/result.ts';
+export { type Phase, phases } from '../../protocols/probe/result.ts';
 export type { ServedCertificate } from '../../protocols/tls/certificate-facts.ts';
 export { matchesWildcard } from '../../protocols/wildcard.ts';
 

@@ -124,7 +124,7 @@ describe('a configured probe', () => {
 
   test.each([
     ['has no address in DNS', false, { resolve: () => Promise.reject(failing('ENOTFOUND')) }],
-    ['gets no answer from the resolver', true, { resolve: () => new Promise<never>(() => undefined) }],
+    ['has a name for which the resolver gives no answer', true, { resolve: () => new Promise<never>(() => undefined) }],
     ['times out at the connection', false, { connect: () => new Socket() }],
     ['has no route', false, { connect: () => new Socket().destroy(failing('ENETUNREACH')) }],
     ['has no route from this host', true, { connect: () => new Socket(), canSendTo: async () => false }],
@@ -252,6 +252,7 @@ test.each([
   [[], 'list a URL, or set derived: true'],
   [['www.example.net'], 'targets.0: not a URL such as https://'],
   [['tcp://host'], 'not a URL'],
+  [['http://host:0'], 'not a URL'],
   [[{ url: 'ftp://host' }], 'targets.0.url: not a URL'],
   [[{ url: URL, stauts: 200 }], 'did you mean status?'],
   [[{ url: 'tcp://host:25', text: 'x' }], 'text: needs a URL with http://'],
@@ -261,4 +262,14 @@ test.each([
   [Array.from({ length: 251 }, (_, index) => URL + index), 'more than 250 probes'],
 ])('the configuration %# is refused', (targets, message) => {
   expect(() => parseProbes({ targets })).toThrow(message);
+});
+
+test('an exclusion that can match nothing is refused', () => {
+  const parse =
+    (...exclude_targets: string[]) =>
+    () =>
+      parseProbes({ derived: true, exclude_targets });
+  for (const text of ['192.0.2.0/99', 'tcp://192.0.2.1:80', 'www.example.net', '192.0.2.1:80-81'])
+    expect(parse(text)).toThrow('not an address');
+  expect(parse('192.0.2.1', '192.0.2.*:80', '*:25', '[2001:DB8::1]:80', '2001:db8::/64')).not.toThrow();
 });

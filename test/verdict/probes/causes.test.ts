@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { listDiagnoses } from '../../../src/verdict/diagnoses.ts';
 import { textOf } from '../../ui/render.ts';
+import { start, viewsOf } from '../assessing.ts';
 import { observe, START_MS } from '../events/observing.ts';
 import { guest } from '../guests.ts';
 import { cluster, forward, INNER, PUBLIC, type Setup, web } from './cluster.ts';
@@ -45,6 +46,12 @@ test.each([
   expect(verdict.headline).toContain(text);
 });
 
+test('the services of one instance name it, and do not wait for a boot that is over', () => {
+  const instances = [{ ...web, lastUsedAt: START_MS / 1000 + 90 }];
+  const results = [{}, site].map((result) => ({ ...result, ...timeout, passedAtMs: START_MS + 100_000 }));
+  expect(begin().hold({ instances, results }).verdict.headline).toContain('2 services in p/web on a ');
+});
+
 test('a fault on the path is one incident, whose notification names the service', () => {
   const { hold, read } = begin();
   const result = hold({ instances: [down] });
@@ -80,6 +87,13 @@ test.each([{}, site, { ...site, address: INNER }])(
     expect(page('/probes')).toContain('class="state off">stopped');
   },
 );
+
+test('a stopped instance is no outage while its member is silent, or before it is read', () => {
+  const instances = [{ ...guest('web'), state: 'error', configUnknown: true, lastKnownState: 'stopped' }];
+  expect(begin().hold({ instances }).verdict.state).toBe('unknown');
+  const { probes, ...others } = cluster({ results: [{ ...site, ...timeout }] });
+  expect(start().update([...viewsOf(others, true), ...viewsOf({ probes })], START_MS).verdict.state).toBe('unknown');
+});
 
 test('an instance that stops for a maintenance is maintenance, but a failed takeover is an outage', () => {
   const anycast = { 'ipv4.routes.external': `${PUBLIC}/32` };
@@ -140,7 +154,8 @@ test.each([
   ['no resolver', [noResolver, {}], true, 'unknown'],
   ['a resolver for other names', [noResolver, { seconds: { resolve: 0.1 } }], true, 'broken'],
   ['no answer from anything', [timeout], false, 'unknown'],
-  ['an answer from another service', [timeout, site], false, 'broken'],
+  ['an answer from another service', [{ ...timeout, passedAtMs: START_MS }, site], false, 'broken'],
+  ['no list of instances for an old failure', [{ ...timeout, passedAtMs: 1 }, site], false, 'unknown'],
 ])('the host of rackwatch has %s', (_, results, reachesLxd, state) => {
   const { readCluster } = begin();
   const observed = {

@@ -50,17 +50,16 @@ export const results: Collector<ProbeGroup, ProbesFacts, ProbesConfig & TargetSe
     if (probes.some(({ last }) => last)) await pause(Math.min(config.min_age / 10, shareOf(config.timeout)));
     const startedAt = clock.monotonic();
     const spacingMs = Math.min(20, shareOf(config.timeout) / MAX_PROBES);
-    // Node resolves two names at a time, so those that hang must not be first.
-    const hangs = ({ last }: Probe) => Number(last?.failure?.step === 'resolve');
-    const order = probes.toSorted((a, b) => hangs(a) - hangs(b));
-    const run = async (probe: Probe) => {
-      if (probe !== order[0]) await pause(spacingMs * order.indexOf(probe));
+    const run = async (probe: Probe, index: number) => {
+      if (index > 0) await pause(spacingMs * index);
       const result = await probe.run(send, clock);
       emitResult(emit, result, probe.requests);
       return result;
     };
     const all = await Promise.all(
-      probes.map((probe) => run(probe).catch((error: unknown) => reportItemError(probe.plan.target.name, error))),
+      probes.map((probe, index) =>
+        run(probe, index).catch((error: unknown) => reportItemError(probe.plan.target.name, error)),
+      ),
     );
     const { derived, exclude_projects, exclude_targets } = config;
     return {
