@@ -1,7 +1,7 @@
 # Generated from src/checks and src/rules by `npm run rules`.
 #
 # Alerts that combine several sources: missing routes, exhausted redundancy, and failures that the cluster would
-# not survive.
+# not survive. Also probes, and the certificates of services.
 groups:
   - name: insights
     rules:

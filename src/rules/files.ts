@@ -41,7 +41,7 @@ export const alertFiles: Readonly<Record<RuleFileName, readonly string[]>> = {
   ],
   insights: [
     'Alerts that combine several sources: missing routes, exhausted redundancy, and failures that the cluster would',
-    'not survive.',
+    'not survive. Also probes, and the certificates of services.',
   ],
   lxd: [
     'LXD and Incus: the cluster, its instances and storage, and the links of its hosts. The inhibition rules in',

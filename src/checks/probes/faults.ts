@@ -120,7 +120,7 @@ function describeOutages(probes: readonly PlacedProbe[]): readonly NamedFault[] 
   }));
 }
 
-/** What all these probes lead to: `on abydos, in the network web`. */
+/** What all these probes lead to: `on abydos in the network web`. */
 function describePlace(probes: readonly PlacedProbe[]): string {
   const shared = (prefix: string, valuesOf: (probe: PlacedProbe) => readonly (string | undefined)[]) => {
     const [value, ...others] = new Set(

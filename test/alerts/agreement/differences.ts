@@ -31,6 +31,11 @@ export const intendedDifferences: readonly Row[] = [
     'The page lists the instances of a member that does not answer. Only the alert of the member notifies.',
   ],
   [
+    /^only finding ProbesCutOff \S+ \(unknown, caused by ClusterSilent\)/,
+    'all-dark',
+    'It makes the services unknown. ClusterSilent notifies, and mutes this alert.',
+  ],
+  [
     /^only finding TargetSilent target\.(lxd|ceph|ovn|frr|bmc)\.(?!instances )/,
     'bmc-silent',
     'This finding degrades the part `watching`. These sources have alerts of their own, such as BmcSilent.',
