@@ -163,13 +163,13 @@ tests:
         exp_samples: []
       - expr: *ProbeLosingRequests
         eval_time: 21m # fires
-        exp_samples: [{ value: 1, labels: '{check="ProbeLosingRequests", member="abydos", thing="t.1", name="THING", severity="warning", component="services"}' }]
+        exp_samples: [{ value: 1, labels: '{check="ProbeLosingRequests", member="abydos", thing="t.1", name="THING", severity="warning", component="services", maintenance="expected"}' }]
       - expr: *ProbeLosingRequests
         eval_time: 34m # recovers
         exp_samples: []
       - expr: *ProbeLosingRequests
         eval_time: 49m # in maintenance
-        exp_samples: [{ value: 1, labels: '{check="ProbeLosingRequests", member="abydos", thing="t.1", name="THING", severity="warning", component="services"}' }]
+        exp_samples: [{ value: 1, labels: '{check="ProbeLosingRequests", member="abydos", thing="t.1", name="THING", severity="warning", component="services", maintenance="expected"}' }]
 
   - name: ProbesCutOff
     interval: 1m

@@ -26,7 +26,9 @@ function testOf({ alert, check, name }: FaultDefinition): string {
   const faultEnd = 10 + waitMinutes + 2;
   const secondFault = faultEnd + RESOLVE_MINUTES + 5;
   const finding = `check="${name}", member="abydos", thing="t.1", name="THING"`;
-  const muting = alert.labels?.absent ? ', absent="abydos", scope="member"' : '';
+  const muting = Object.entries(alert.labels ?? {})
+    .map(([label, value]) => `, ${label}="${label === 'absent' ? 'abydos' : value}"`)
+    .join('');
   const labels = `${finding}, severity="${alert.severity}", component="${alert.component}"${muting}`;
   const firing = `[{ value: 1, labels: '{${labels}}' }]`;
   return `  - name: ${name}
