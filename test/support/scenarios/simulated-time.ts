@@ -6,8 +6,8 @@ import { vi } from 'vitest';
 const WEEK_MS = 7 * 86_400_000;
 const FIRST_STEP_MS = 50;
 const MAX_WAIT_MS = 300_000;
-/** Shorter than the silence after which rackwatch drops the event stream of LXD. */
-const MAX_STEP_MS = 20_000;
+/** rackwatch drops the event stream of LXD after 25 s of silence, and its last ping can be 10 s old. */
+const MAX_STEP_MS = 15_000;
 /** Time in which rackwatch restores the connections that it drops after a longer step. */
 const RECONNECT_MS = 60_000;
 
