@@ -56,8 +56,8 @@ const losses = graph({
 
 const certificates = table({
   title: 'Certificates',
-  description: 'When the first certificate of each chain expires.',
-  queries: [`1000 * min by (probe) (rackwatch_probe_chain_expiry_timestamp_seconds{${selected}})`],
+  description: 'When the first certificate of each chain expires, for all probes with TLS.',
+  queries: [`1000 * min by (probe) (rackwatch_probe_chain_expiry_timestamp_seconds{${job}})`],
   columns: [
     { field: 'probe', title: 'Probe', width: 320 },
     { field: 'Value', title: 'Expires', unit: 'dateTimeFromNow' },
