@@ -12,7 +12,13 @@ const maintenanceOf = (member: string): LabelSet => absenceAlert('MemberInMainte
 /** Alerts that the absence of any member explains, anywhere in the cluster. */
 const ofCluster = [
   ...['CephFlagLeftSet', 'CephHealthWarning', 'JoinIncomplete', 'LinkBusy', 'MemberLossNotSurvivable'],
-  ...['NetworkUnavailable', 'OsdLossNotSurvivable', 'RackwatchCollectorFailing', 'RackwatchReplicaDown'],
+  ...[
+    'NetworkUnavailable',
+    'OsdLossNotSurvivable',
+    'ProbeLosingRequests',
+    'RackwatchCollectorFailing',
+    'RackwatchReplicaDown',
+  ],
   ...['RedundancyExhausted', 'ServerWarningActive'],
 ];
 
