@@ -1,4 +1,3 @@
-import { isIPv6 } from 'node:net';
 import type { Service } from '../config/services.ts';
 import type { FactsView } from '../engine/insight.ts';
 import { groupBy } from '../engine/list-at.ts';
@@ -7,6 +6,7 @@ import type { InstanceFacts } from '../sources/lxd/facts.ts';
 import { homeMemberOf, instanceName, instancesByAddress, instancesByName } from './index-of-instances.ts';
 import { seemsToRun } from './index-of-members.ts';
 import { oncePerView } from './once-per-view.ts';
+import { hostInUrl } from './routes/prefix.ts';
 
 /** A backend of one load balancer, or of several that share its servers. */
 export interface Backend {
@@ -115,7 +115,7 @@ function groupServers(servers: readonly BackendServer[]): ReadonlyMap<string, re
 
 const nameOf = ({ name }: BackendServer): string => name;
 const addressOf = ({ address, port }: BackendServer): string =>
-  (isIPv6(address) ? `[${address}]` : address) + (port === undefined ? '' : `:${port}`);
+  hostInUrl(address) + (port === undefined ? '' : `:${port}`);
 
 /** Whether servers with the same key have different values. */
 const hasConflicts = (

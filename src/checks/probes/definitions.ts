@@ -1,4 +1,4 @@
-import { probesFacts } from '../../sources/probes/facts.ts';
+import { LOSS_ROUNDS, probesFacts } from '../../sources/probes/facts.ts';
 import type { FaultDefinition } from '../definition.ts';
 import { defineFault, mutedInMaintenance } from '../definition.ts';
 import { fromFindings } from '../recordings.ts';
@@ -54,7 +54,7 @@ const probeLosingRequests = defineFault({
   alert: {
     ...alert,
     severity: 'warning',
-    for: ['10m', 'the finding ends after 15 rounds without a loss'],
+    for: ['10m', `the finding ends after ${LOSS_ROUNDS.clean} rounds without a loss`],
     labels: mutedInMaintenance,
     summary: '{{ $labels.name }} keeps losing requests',
     description: template`

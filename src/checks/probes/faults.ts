@@ -4,6 +4,7 @@ import { listProbes, reasonOf } from '../../model/probes/probes.ts';
 import { partOf, thingId, thingOf } from '../../model/things.ts';
 import { instanceThing } from '../../model/things-of-facts.ts';
 import { lxdFacts } from '../../sources/lxd/facts.ts';
+import { LOSS_ROUNDS } from '../../sources/probes/facts.ts';
 import type { CheckContext, Find } from '../check.ts';
 import { enumerate, type Fault, type Finding, type NamedFault, plural } from '../finding.ts';
 import { countLimit } from '../limit.ts';
@@ -11,7 +12,10 @@ import type { Settling } from '../settling.ts';
 import { NEXT_READ_MS } from '../settling.ts';
 import { prepareCauses } from './causes.ts';
 
-export const maxLosses = countLimit(3, 'Maximum number of separate losses of a probe within 40 rounds.');
+export const maxLosses = countLimit(
+  3,
+  `Maximum number of separate losses of a probe within ${LOSS_ROUNDS.kept} rounds.`,
+);
 
 /** Time from the start of an instance until its services answer. */
 const BOOT_MS = 120_000;
@@ -56,7 +60,9 @@ export const findProbeFaults: Find = (context) => {
     ...unexplained.filter(isLossy).map((probe) => ({
       check: 'ProbeLosingRequests' as const,
       ...describeLosses(probe),
-      details: [`It has failed and answered again ${plural(countLosses(probe), 'time')} in its last 40 rounds.`],
+      details: [
+        `It has failed and answered again ${plural(countLosses(probe), 'time')} in its last ${LOSS_ROUNDS.kept} rounds.`,
+      ],
     })),
   ];
   return faults.filter(({ check }) => check === context.check);

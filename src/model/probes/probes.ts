@@ -15,11 +15,11 @@ import { currentList } from '../known-list.ts';
 import { formerHolders } from '../listeners.ts';
 import type { NotVerified } from '../not-verified/item.ts';
 import { oncePerView } from '../once-per-view.ts';
-import { canonicalAddress, contains, parsePrefix } from '../routes/prefix.ts';
+import { canonicalAddress, contains, hostInUrl, parsePrefix } from '../routes/prefix.ts';
 import type { Thing } from '../things.ts';
 import { thingOf } from '../things.ts';
 import type { Publication } from './published.ts';
-import { hostInUrl, isRoutable, listPublications, mappingsOf } from './published.ts';
+import { isRoutable, listPublications, mappingsOf } from './published.ts';
 import { type Candidate, listCandidates, probeTargets } from './targets.ts';
 
 /**

@@ -1,4 +1,4 @@
-import { BlockList, isIP, isIPv6 } from 'node:net';
+import { BlockList, isIP } from 'node:net';
 import type { FactsView } from '../../engine/insight.ts';
 import { listAt } from '../../engine/list-at.ts';
 import { type InstanceFacts, lxdFacts, type PortRange } from '../../sources/lxd/facts.ts';
@@ -44,8 +44,6 @@ for (const prefix of ['0.0.0.0/8', '127.0.0.0/8', '169.254.0.0/16', '224.0.0.0/3
 /** False for names, and for loopback, link-local, multicast and unspecified addresses, also as IPv4 in IPv6. */
 export const isRoutable = (address: string): boolean =>
   isIP(address) !== 0 && !address.includes('%') && !unroutable.check(address, familyOf(address));
-
-export const hostInUrl = (address: string): string => (isIPv6(address) ? `[${address}]` : address);
 
 function ofListener(listener: Listener): readonly Publication[] {
   const { address, hasNoPorts, kind, network, targets, thing } = listener;

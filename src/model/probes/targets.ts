@@ -14,9 +14,9 @@ import { isInService } from '../instances.ts';
 import { knownList } from '../known-list.ts';
 import { projectsWithoutAddress } from '../listeners.ts';
 import { oncePerView } from '../once-per-view.ts';
-import { canonicalAddress, contains, parsePrefix } from '../routes/prefix.ts';
+import { canonicalAddress, contains, hostInUrl, parsePrefix } from '../routes/prefix.ts';
 import type { PortMapping, Publication } from './published.ts';
-import { hostInUrl, isRoutable, listPublications, mappingsOf, targetPortOf } from './published.ts';
+import { isRoutable, listPublications, mappingsOf, targetPortOf } from './published.ts';
 
 const protocols: Readonly<Record<number, Protocol>> = { 80: 'http', 8080: 'http', 443: 'https', 8443: 'https' };
 

@@ -8,6 +8,9 @@ export { matchesWildcard } from '../../protocols/wildcard.ts';
 /** The limit applies to the configured and to the derived probes separately. */
 export const MAX_PROBES = 250;
 
+/** A loss counts for `kept` rounds, and all are forgotten after `clean` rounds without one. */
+export const LOSS_ROUNDS = { kept: 40, clean: 15 };
+
 export type Protocol = 'http' | 'https' | 'tcp' | 'tls';
 
 /** The keys of the configuration that select the derived probes. */

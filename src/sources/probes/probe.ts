@@ -2,12 +2,10 @@ import { type Clock, type MonotonicMs, toWall } from '../../engine/clock.ts';
 import type { ProbeRequest } from '../../protocols/probe/attempt.ts';
 import type { Attempt } from '../../protocols/probe/result.ts';
 import type { ProbeResult } from './facts.ts';
+import { LOSS_ROUNDS } from './facts.ts';
 import type { ProbePlan } from './requests.ts';
 
 export type Send = (request: ProbeRequest) => Promise<Attempt>;
-
-/** A loss counts for `kept` rounds, and all are forgotten after `clean` rounds without one. */
-const LOSS_ROUNDS = { kept: 40, clean: 15 };
 
 /** One probe with its recent past. */
 export class Probe {
