@@ -1,0 +1,28 @@
+import { addDays, type Period, startOfDay } from '../archive/calendar.ts';
+
+/** A week of ISO 8601, from Monday to Sunday in the time zone of the process. */
+export interface Week extends Period {
+  /** `2026-W52`. Ids sort by time. */
+  readonly id: string;
+  readonly number: number;
+}
+
+export function weekAt(atMs: number): Week {
+  const fromMs = addDays(startOfDay(atMs), -((new Date(atMs).getDay() + 6) % 7));
+  // A week belongs to the year of its Thursday.
+  const thursday = new Date(addDays(fromMs, 3));
+  const year = thursday.getFullYear();
+  const daysBefore = (Date.UTC(year, thursday.getMonth(), thursday.getDate()) - Date.UTC(year, 0, 1)) / 86_400_000;
+  const number = 1 + Math.floor(daysBefore / 7);
+  return { id: `${year}-W${String(number).padStart(2, '0')}`, number, fromMs, toMs: addDays(fromMs, 7) };
+}
+
+export const weekBefore = ({ fromMs }: Period): Week => weekAt(fromMs - 1);
+
+/** Undefined if there is no such week. */
+export function parseWeek(id: string): Week | undefined {
+  const [, year, number] = /^(2\d{3})-W(\d\d)$/i.exec(id) ?? [];
+  // The first week is that of 4 January.
+  const week = year ? weekAt(new Date(Number(year), 0, 4 + 7 * (Number(number) - 1)).getTime()) : undefined;
+  return week?.id === id.toUpperCase() ? week : undefined;
+}
