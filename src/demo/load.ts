@@ -59,6 +59,8 @@ function createProfile(instance: DemoInstance): LoadProfile {
     phase: valueBetween(`${property} phase`, 0, 1),
   });
   const diskSizeBytes = Math.round(valueBetween('disk', 1, 5)) * 10 * GIB;
+  // One disk is full enough for a forecast, but not for an alert.
+  const diskUsedRatio = instance.key === 'infra/mail' ? 0.78 : intensity * valueBetween('disk used', 0.15, 0.6);
   return {
     cpu: createWave('cpu', 0.02 * instance.cpus, (lightServices.test(instance.name) ? 0.04 : 0.45) * instance.cpus),
     receive: createWave('receive', 2e3, 2e6),
@@ -68,7 +70,7 @@ function createProfile(instance: DemoInstance): LoadProfile {
     memoryShare: intensity * valueBetween('memory', 0.2, 0.75),
     processes: Math.round(valueBetween('processes', 12, 140)),
     diskSizeBytes,
-    diskUsedBytes: intensity * diskSizeBytes * valueBetween('disk used', 0.15, 0.6),
+    diskUsedBytes: diskSizeBytes * diskUsedRatio,
     diskGrowthPerDay: valueBetween('disk growth', 1, 60) * MIB,
   };
 }

@@ -3,6 +3,7 @@ import { instanceName } from '../../model/index-of-instances.ts';
 import { instanceDisks } from '../../model/instance-disks.ts';
 import { thingOf } from '../../model/things.ts';
 import { instanceThing } from '../../model/things-of-facts.ts';
+import { overdueSnapshots } from '../../model/upkeep.ts';
 import { lxdFacts } from '../../sources/lxd/facts.ts';
 import { type CheckInput, forEachTarget } from '../check.ts';
 import { defineFault, type FaultDefinition } from '../definition.ts';
@@ -103,23 +104,18 @@ const snapshotOverdue = defineFault({
   name: 'SnapshotOverdue',
   check: {
     part: 'instances',
-    find: forEachTarget(lxdFacts, ({ snapshotDeadlines = [] }, { nowMs }) =>
-      snapshotDeadlines
-        .filter(({ deadline }) => nowMs > deadline * 1000)
-        .map(({ deadline, member, name, pool, project }) => ({
-          thing:
-            pool === undefined
-              ? instanceThing({ name, project })
-              : thingOf('volume', member ?? '', pool, project, name),
-          state: 'degraded',
-          name: `${project}/${name}`,
-          labels: pool === undefined ? { project, name } : { project, pool, volume: name },
-          plural: 'snapshots are overdue',
-          ...ofMember(member),
-          text: `the snapshots of ${project}/${name} are overdue`,
-          sinceMs: deadline * 1000,
-        })),
-    ),
+    find: ({ facts, nowMs }) =>
+      overdueSnapshots(facts, nowMs).map(({ deadline, member, name, pool, project }) => ({
+        thing:
+          pool === undefined ? instanceThing({ name, project }) : thingOf('volume', member ?? '', pool, project, name),
+        state: 'degraded',
+        name: `${project}/${name}`,
+        labels: pool === undefined ? { project, name } : { project, pool, volume: name },
+        plural: 'snapshots are overdue',
+        ...ofMember(member),
+        text: `the snapshots of ${project}/${name} are overdue`,
+        sinceMs: deadline * 1000,
+      })),
   },
   alert: {
     file: 'lxd',

@@ -2,6 +2,7 @@ import { type InstanceLoad, loadOf } from '../load.ts';
 import type { DemoInstance } from '../rack.ts';
 import type { RackState } from '../state.ts';
 import { fractionOf } from '../wave.ts';
+import { volumeOf } from './volumes.ts';
 
 /** Name of the host-side interface of the instance's NIC. */
 export const hostInterfaceOf = ({ kind, mac }: DemoInstance): string =>
@@ -21,10 +22,11 @@ const stoppedState = {
 export function instanceState(instance: DemoInstance, state: RackState) {
   if (!state.isRunning(instance)) return stoppedState;
   const load = loadOf(instance, state);
+  const data = volumeOf(instance);
   return {
     status: 'Running',
     status_code: 103,
-    disk: { root: { usage: load.diskUsedBytes, total: load.diskSizeBytes } },
+    disk: { ...(data && { data }), root: { usage: load.diskUsedBytes, total: load.diskSizeBytes } },
     memory: {
       usage: load.memoryBytes,
       usage_peak: load.memoryBytes + load.cachedBytes,

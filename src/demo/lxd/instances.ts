@@ -7,7 +7,7 @@ import { hostInterfaceOf, instanceState } from './instance-state.ts';
 import { allProjects } from './projects.ts';
 import { ApiError, type ApiRequest, formatTime, isForAllProjects, projectOf, urlOf } from './request.ts';
 import { poolOf } from './storage.ts';
-import { instancesWithVolume, snapshotSchedule, snapshotTimes } from './volumes.ts';
+import { snapshotSchedule, snapshotTimes, volumeOf } from './volumes.ts';
 
 const DAY_MS = 86_400_000;
 const BASE_IMAGE_FINGERPRINT = '4b8d7e1f0c2a96535e1d8f7a6b3c9024d5e6f7081928374655647382910abcde';
@@ -41,7 +41,11 @@ function describeInstance(instance: DemoInstance, state: RackState, withState: b
   return {
     ...describeReachable(instance, state),
     ...(withState
-      ? { backups: null, state: instanceState(instance, state), snapshots: snapshotsOf(instance, state) }
+      ? {
+          backups: backupsOf(instance, state),
+          state: instanceState(instance, state),
+          snapshots: snapshotsOf(instance, state),
+        }
       : {}),
   };
 }
@@ -115,7 +119,7 @@ function configOf(instance: DemoInstance, { origin, running }: Placement): Recor
     'volatile.cloud-init.instance-id': uuid,
     'volatile.eth0.host_name': hostInterfaceOf(instance),
     'volatile.eth0.hwaddr': instance.mac,
-    ...(instance.project === 'db' ? { 'snapshots.schedule': snapshotSchedule } : {}),
+    ...(hasSchedule(instance) ? { 'snapshots.schedule': snapshotSchedule } : {}),
     ...(origin ? { 'volatile.evacuate.origin': origin } : {}),
     'volatile.last_state.power': wasRunning ? 'RUNNING' : 'STOPPED',
     'volatile.uuid': uuid,
@@ -131,18 +135,41 @@ const devicesOf = (instance: DemoInstance) => ({
     'ipv4.address': instance.ipv4,
     ...(instance.externalRoute ? { 'ipv4.routes.external': instance.externalRoute } : {}),
   },
-  ...(instancesWithVolume.includes(instance.name)
-    ? { data: { path: '/srv', pool: 'hdd', source: `${instance.name}-data`, type: 'disk' } }
-    : {}),
+  ...(volumeOf(instance) ? { data: { path: '/srv', pool: 'hdd', source: `${instance.name}-data`, type: 'disk' } } : {}),
 });
 
-/** Databases have a snapshot every night at 03:00; the last two are kept. */
+/** Instances without a schedule, with the ages of their manual snapshots in days. */
+const manualSnapshots = new Map<string, readonly number[]>([
+  ['infra/vault', []],
+  ['lab/sandbox', []],
+  ['home/photos', [41]],
+]);
+
+const hasSchedule = ({ key, stopped }: DemoInstance): boolean => !stopped && !manualSnapshots.has(key);
+
+/** Most instances have a snapshot every night at 03:00. Databases keep the last two, and others one. */
+function snapshotTimesOf(instance: DemoInstance, state: RackState): readonly number[] {
+  const nightly = snapshotTimes(instance.key, state);
+  if (hasSchedule(instance)) return instance.project === 'db' ? nightly : [nightly[1]];
+  return (manualSnapshots.get(instance.key) ?? []).map((days) => nightly[1] - days * DAY_MS);
+}
+
+/** Databases and the mail server have a backup of last Sunday. */
+function backupsOf({ key, project }: DemoInstance, state: RackState) {
+  if (project !== 'db' && key !== 'infra/mail') return null;
+  const now = state.clock.now();
+  const time = (Math.floor(now / DAY_MS) - new Date(now).getUTCDay()) * DAY_MS;
+  const options = { container_only: true, instance_only: true, optimized_storage: false };
+  return [{ name: 'weekly', created_at: formatTime(time), expires_at: formatTime(time + 7 * DAY_MS), ...options }];
+}
+
 function snapshotsOf(instance: DemoInstance, state: RackState) {
-  if (instance.project !== 'db') return null;
+  const times = snapshotTimesOf(instance, state);
+  if (times.length === 0) return null;
   const { architecture, config, devices, ephemeral, expanded_config, expanded_devices, profiles, stateful } =
     describeReachable(instance, state);
-  return snapshotTimes(instance.key, state).map((time) => ({
-    expires_at: formatTime(time + 2 * DAY_MS),
+  return times.map((time) => ({
+    expires_at: hasSchedule(instance) ? formatTime(time + times.length * DAY_MS) : ZERO_TIME,
     architecture,
     config,
     created_at: formatTime(time),

@@ -1,4 +1,4 @@
-import { instances } from '../rack.ts';
+import { type DemoInstance, instances } from '../rack.ts';
 import type { RackState } from '../state.ts';
 import { ApiError, type ApiRequest, formatTime, urlOf } from './request.ts';
 import { storagePools } from './storage.ts';
@@ -15,35 +15,40 @@ export function snapshotTimes(instanceOrVolume: string, state: RackState): reado
   return [lastAt - DAY_MS, lastAt];
 }
 
-/** Instances with a custom volume in addition to their root disk. */
-export const instancesWithVolume: readonly string[] = ['nas', 'media', 'photos', 'backup', 'mariadb'];
+const GIB = 2 ** 30;
+const VOLUME_GIB = 500;
+const usedGibByInstance = new Map(Object.entries({ nas: 312, media: 268, photos: 141, backup: 96, mariadb: 37 }));
+
+/** The custom volume that some instances have in addition to their root disk, in bytes. */
+export function volumeOf({ name }: DemoInstance): { readonly usage: number; readonly total: number } | undefined {
+  const usedGib = usedGibByInstance.get(name);
+  return usedGib === undefined ? undefined : { usage: usedGib * GIB, total: VOLUME_GIB * GIB };
+}
 
 /** `GET /1.0/storage-pools/NAME/volumes/custom?recursion=1&all-projects=true`: each volume, then its snapshots. */
 export const listVolumes = ({ path: [pool], state }: ApiRequest) =>
   pool !== 'hdd'
     ? []
-    : instances
-        .filter((instance) => instancesWithVolume.includes(instance.name))
-        .flatMap((instance) => {
-          const { project } = instance;
-          const name = `${instance.name}-data`;
-          const common = { description: '', type: 'custom', location: '', content_type: 'filesystem', project };
-          const volume = {
-            ...common,
-            config: { size: '500GiB', 'snapshots.schedule': snapshotSchedule },
-            name,
-            used_by: [urlOf('instances', instance.name, project)],
-            created_at: formatTime(Date.UTC(2024, 5, 1)),
-          };
-          const snapshots = snapshotTimes(`${project}/${name}`, state).map((time, index) => ({
-            ...common,
-            config: {},
-            name: `${name}/snap${index}`,
-            used_by: [],
-            created_at: formatTime(time),
-          }));
-          return [volume, ...snapshots];
-        });
+    : instances.filter(volumeOf).flatMap((instance) => {
+        const { project } = instance;
+        const name = `${instance.name}-data`;
+        const common = { description: '', type: 'custom', location: '', content_type: 'filesystem', project };
+        const volume = {
+          ...common,
+          config: { size: `${VOLUME_GIB}GiB`, 'snapshots.schedule': snapshotSchedule },
+          name,
+          used_by: [urlOf('instances', instance.name, project)],
+          created_at: formatTime(Date.UTC(2024, 5, 1)),
+        };
+        const snapshots = snapshotTimes(`${project}/${name}`, state).map((time, index) => ({
+          ...common,
+          config: {},
+          name: `${name}/snap${index}`,
+          used_by: [],
+          created_at: formatTime(time),
+        }));
+        return [volume, ...snapshots];
+      });
 
 /** `GET /1.0/storage-pools/NAME/buckets?recursion=1&all-projects=true` */
 export function listBuckets({ path: [name] }: ApiRequest) {

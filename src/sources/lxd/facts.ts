@@ -6,6 +6,7 @@ import type { HostDriveFacts } from './drive-facts.ts';
 import type { LimitFacts } from './limit-facts.ts';
 import type { HostNetworkFacts } from './link-facts.ts';
 import type { NetworkFacts, NetworkPeerFacts, ProxyFacts } from './network-facts.ts';
+import type { UpkeepFacts } from './upkeep-facts.ts';
 
 export {
   DAY_MS,
@@ -36,7 +37,7 @@ export type {
 } from './network-facts.ts';
 
 /** Facts of LXD or Incus; "LXD" stands for both. Sizes are in bytes, and times in seconds since the epoch. */
-export interface LxdFacts extends LimitFacts, HostDriveFacts, HostNetworkFacts {
+export interface LxdFacts extends LimitFacts, HostDriveFacts, HostNetworkFacts, UpkeepFacts {
   readonly clustered: boolean;
   readonly serverVersion: string;
   /** The addresses at which the API of a standalone server listens, without the port. */

@@ -69,6 +69,8 @@ export interface DiskFacts {
   readonly sizeBytes?: number;
   /** Set for the device of a virtual machine: deleted data still counts as used, and snapshots may count as well. */
   readonly isUpperBound?: true;
+  /** Set for a file system of ZFS. */
+  readonly isDataset?: true;
 }
 
 export interface HostStorageFacts {

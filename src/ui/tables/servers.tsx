@@ -8,6 +8,7 @@ import { knownList } from '../../model/known-list.ts';
 import { currentLinks } from '../../model/links.ts';
 import { oncePerView } from '../../model/once-per-view.ts';
 import { thingOf } from '../../model/things.ts';
+import { listRebootNeeds } from '../../model/upkeep.ts';
 import { bmcFacts } from '../../sources/bmc/facts.ts';
 import { cephFacts } from '../../sources/ceph/facts.ts';
 import type { HostFacts } from '../../sources/lxd/facts.ts';
@@ -86,6 +87,20 @@ export const rebootLooks: Readonly<Record<Preflight['answer'], Look>> = {
   unknown: 'unknown',
 };
 
+function rebootNeedColumn({ facts }: Page): Column<ServerRow> {
+  const reasons = new Map(listRebootNeeds(facts).map(({ member, reason }) => [member, reason]));
+  return {
+    title: 'Updates',
+    value: ({ id }) => reasons.get(id),
+    cell: ({ id }) =>
+      reasons.has(id) ? (
+        <Link to={`${urlOf('servers', id)}#reboot`} title={reasons.get(id)}>
+          <State look="info">needs a reboot</State>
+        </Link>
+      ) : undefined,
+  };
+}
+
 const rebootColumn = ({ reboots }: Page): Column<ServerRow> => ({
   title: 'Reboot now?',
   isExtra: true,
@@ -138,6 +153,7 @@ export function serverColumns(page: Page): readonly Column<ServerRow>[] {
     usageColumn(page, 'Hottest', ['serverTemperature'], extra),
     usageColumn(page, 'Fans', ['serverFans'], { ...extra, help: 'The fastest fan' }),
     usageColumn(page, 'Power', ['serverPower'], extra),
+    rebootNeedColumn(page),
     rebootColumn(page),
   ];
 }

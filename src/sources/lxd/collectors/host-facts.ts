@@ -18,3 +18,6 @@ export function readHostStorage(text: Buffer, member: string): HostStorageFacts 
     ),
   };
 }
+
+/** `node_reboot_required` comes from a textfile collector, and has no labels. */
+export const readRebootRequired = (text: Buffer): boolean => text.includes('\nnode_reboot_required 1\n');

@@ -8,8 +8,10 @@ import { parseBoolean, parseBytes, parseTimestamp } from '../../../protocols/lxd
 import { newestCreatedAt, snapshotDeadline } from '../../../protocols/lxd/snapshot-schedule.ts';
 import { type InstanceFacts, knownFacts } from '../facts.ts';
 import type { DiskFacts, SnapshotDeadlineFacts } from '../limit-facts.ts';
+import type { AttachmentFacts, CopyFacts } from '../upkeep-facts.ts';
 import { type ClusterCollector, itemTimeoutMs } from './collector.ts';
 import { readInstanceFacts, withLastKnownDevices } from './instance-facts.ts';
+import { readAttachments, readCopies } from './upkeep-facts.ts';
 
 const labels = ['project', 'name'] as const;
 const states = ['running', 'stopped', 'frozen', 'error'] as const;
@@ -75,6 +77,8 @@ export const instances: ClusterCollector = {
     const facts: InstanceFacts[] = [];
     const memoryUsedBytes: (number | undefined)[] = [];
     const snapshotDeadlines: SnapshotDeadlineFacts[] = [];
+    const copies: (CopyFacts | undefined)[] = [];
+    const attachments: AttachmentFacts[] = [];
     const response: unknown = await client.projects(signal).catch(() => undefined);
     const projects = Array.isArray(response) ? (response as readonly Project[]) : undefined;
     const standbyProjects = new Set(
@@ -114,6 +118,8 @@ export const instances: ClusterCollector = {
         const hasSnapshots = (instance.snapshots ?? []).length > 0;
         const deadline = emitSnapshots(emit, instance, schedules.validSince(keyOf(instance), hasSnapshots));
         if (deadline !== undefined) snapshotDeadlines.push({ project, name, member, deadline });
+        copies.push(readCopies(instance));
+        attachments.push(...readAttachments(instance, projects));
         facts.push(instanceFacts);
         memoryUsedBytes.push(instance.state?.memory?.usage || undefined);
       } catch (error) {
@@ -126,6 +132,8 @@ export const instances: ClusterCollector = {
       instances: facts,
       memoryUsedBytes,
       snapshotDeadlines,
+      copies: copies.filter((known) => known !== undefined),
+      attachments,
       disks: listedInstances.flatMap(readDisks),
       ...(isPartial ? { instancesPartial: true } : {}),
     };

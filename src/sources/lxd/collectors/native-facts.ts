@@ -43,7 +43,8 @@ export function readInstanceFilesystems(text: Buffer, metricPrefix: string): Dis
     if (free === undefined || sizeBytes === 0 || isIgnored) return [];
     const mountOrDevice = labels.get('mountpoint') ?? '';
     const usedBytes = Math.max(0, sizeBytes - free);
-    return [{ project, name, mountOrDevice, isRoot: mountOrDevice === '/', usedBytes, sizeBytes }];
+    const disk: DiskFacts = { project, name, mountOrDevice, isRoot: mountOrDevice === '/', usedBytes, sizeBytes };
+    return labels.get('fstype') === 'zfs' ? { ...disk, isDataset: true } : disk;
   });
 }
 

@@ -10,7 +10,7 @@ import type { LxdConfig } from '../config.ts';
 import type { MemoryFacts } from '../facts.ts';
 import type { DiskFacts, HostStorageFacts } from '../limit-facts.ts';
 import { itemTimeoutMs, type MemberCollector } from './collector.ts';
-import { readHostStorage } from './host-facts.ts';
+import { readHostStorage, readRebootRequired } from './host-facts.ts';
 import { readCarriers, readInstanceFilesystems, readInstanceMemory, readInstanceReads } from './native-facts.ts';
 import { allowedLabelsOf, type FamilyScope, type NativeRules, scopeOfFamily } from './native-families.ts';
 import { ReadRates } from './read-rates.ts';
@@ -54,11 +54,12 @@ export const native: MemberCollector = {
     emit(refusedSamples, labels, relay.refused);
     emit(trimmedSamples, labels, relay.trimmed);
     client.sampleFaults = { refused: relay.refused, trimmed: relay.trimmed, impossible: relay.impossible };
-    const { carriers, filesystems, hostStorage } = relay;
+    const { carriers, filesystems, hostStorage, packagesNeedReboot } = relay;
     return {
       filesystems,
       memoryWithoutCache: withReadRates(input, relay),
       ...(hostStorage && { hostStorage }),
+      ...(packagesNeedReboot && { packagesNeedReboot }),
       ...(carriers.size > 0 && { relayedCarriers: carriers }),
     };
   },
@@ -106,6 +107,7 @@ class NativeRelay {
   refused = 0;
   trimmed = 0;
   hasInstances = false;
+  packagesNeedReboot = false;
   readonly memory: MemoryFacts[] = [];
   readonly reads = new Map<string, number>();
   readonly filesystems: DiskFacts[] = [];
@@ -151,6 +153,7 @@ class NativeRelay {
       await this.#emit(text, { ...memberOptions, keep: isHostFamily });
       this.carriers = readCarriers(text);
       this.hostStorage = readHostStorage(text, member);
+      this.packagesNeedReboot = readRebootRequired(text);
     }
     // Only samples of instances have another label before `project`.
     this.hasInstances ||= text.includes('",project="');

@@ -19,6 +19,7 @@ import type { LxdConfig } from '../config.ts';
 import type { FailedPoolFacts, LxdFacts } from '../facts.ts';
 import { knownFacts } from '../facts.ts';
 import type { PoolUseFacts } from '../limit-facts.ts';
+import type { VolumeUseFacts } from '../upkeep-facts.ts';
 import { type ClusterCollector, itemTimeoutMs, type MemberCollector } from './collector.ts';
 
 const labels = ['pool', 'driver', 'member'] as const;
@@ -133,9 +134,9 @@ interface PoolOptions {
   readonly listVolumes: (pool: string, signal: AbortSignal) => Promise<readonly FullStorageVolume[]>;
 }
 
-async function emitPools(input: Input, options: PoolOptions): Promise<Pick<LxdFacts, 'failedPools' | 'poolUse'>> {
-  const [usage] = await Promise.all([emitUsage(input, options), emitVolumes(input, options)]);
-  return usage;
+async function emitPools(input: Input, options: PoolOptions): Promise<Partial<LxdFacts>> {
+  const [usage, volumeUse] = await Promise.all([emitUsage(input, options), emitVolumes(input, options)]);
+  return { ...usage, ...(volumeUse.length > 0 && { volumeUse }) };
 }
 
 async function emitUsage(
@@ -204,8 +205,9 @@ function emitPool(
 async function emitVolumes(
   { config, emit, reportItemError, signal }: Input,
   { cluster, listVolumes, member, pools }: PoolOptions,
-): Promise<void> {
-  if (!cluster.hasExtension(fullVolumeExtension)) return;
+): Promise<readonly VolumeUseFacts[]> {
+  if (!cluster.hasExtension(fullVolumeExtension)) return [];
+  const volumeUse: VolumeUseFacts[] = [];
   // On a standalone server, the label `member` is empty, as in the metrics of the collector `volumes`.
   const memberLabel = cluster.isClustered ? member : '';
   await readEach({
@@ -220,11 +222,15 @@ async function emitVolumes(
       for (const { backups, name: volume, project = 'default', state } of await listVolumes(pool, itemSignal)) {
         const volumeLabels = { project, pool, volume, member: memberLabel };
         // The server omits unknown values and reports 0 for volumes without a size.
-        if (hasUsage && state?.usage?.used) emit(volumeUsed, volumeLabels, state.usage.used);
-        if (state?.usage?.total) emit(volumeSize, volumeLabels, state.usage.total);
+        const usedBytes = (hasUsage && state?.usage?.used) || undefined;
+        const sizeBytes = state?.usage?.total || undefined;
+        emitKnown(emit, volumeUsed, volumeLabels, usedBytes);
+        emitKnown(emit, volumeSize, volumeLabels, sizeBytes);
+        if (usedBytes) volumeUse.push({ project, pool, name: volume, member: memberLabel, usedBytes, sizeBytes });
         emitKnown(emit, newestVolumeBackup, volumeLabels, newestCreatedAt(backups ?? []));
       }
     },
     onFailure: ({ name }, error) => reportItemError(`volumes of storage pool ${name}`, error),
   });
+  return volumeUse;
 }

@@ -1,0 +1,45 @@
+/** Times are in seconds since the epoch. */
+export interface UpkeepFacts {
+  /** Only instances whose snapshots could be read. */
+  readonly copies: readonly CopyFacts[];
+  /** Custom volumes whose usage is in the list of their pool. */
+  readonly volumeUse: readonly VolumeUseFacts[];
+  readonly attachments: readonly AttachmentFacts[];
+  /** `needs_reboot` of IncusOS. Only on member targets. */
+  readonly osNeedsReboot: true;
+  /** `node_reboot_required`, if the member relays it. Only on member targets. */
+  readonly packagesNeedReboot: true;
+}
+
+export interface CopyFacts {
+  readonly project: string;
+  readonly name: string;
+  /** `snapshots.schedule` */
+  readonly schedule: string | undefined;
+  readonly snapshotAt: number | undefined;
+  readonly backupAt: number | undefined;
+}
+
+interface VolumeKey {
+  readonly project: string;
+  readonly pool: string;
+  readonly name: string;
+  /** Empty on a standalone server, and for a shared pool. */
+  readonly member: string;
+}
+
+export interface VolumeUseFacts extends VolumeKey {
+  readonly usedBytes: number;
+  readonly sizeBytes: number | undefined;
+}
+
+/** A disk device with a custom volume. */
+export interface AttachmentFacts {
+  /** `PROJECT/NAME` */
+  readonly instance: string;
+  readonly device: string;
+  /** Undefined for a block volume. */
+  readonly path: string | undefined;
+  /** `member` is that of the instance, also for a shared pool. */
+  readonly volume: VolumeKey;
+}
