@@ -81,7 +81,7 @@ const layers: Readonly<Record<string, readonly string[] | 'all earlier'>> = {
   checks: ['engine', 'config', FACTS, 'model'],
   rules: ['checks'],
   usage: ['engine', FACTS, 'model'],
-  archive: ['engine', 'usage'],
+  archive: ['engine', 'checks/units.ts', 'usage'],
   verdict: ['engine', 'config', FACTS, 'model', 'insights', 'checks', 'usage', 'archive'],
   report: ['engine', FACTS, 'model', 'checks', 'usage', 'archive', 'verdict'],
   telemetry: ['version.ts', 'engine', 'insights', 'checks', 'verdict'],
@@ -101,7 +101,7 @@ const layers: Readonly<Record<string, readonly string[] | 'all earlier'>> = {
     'app.ts',
   ],
   browser: ['usage/measures.ts', 'ui/format.ts'],
-  http: ['engine', 'protocols', 'config', 'checks', 'verdict', 'report', 'app.ts', 'ui'],
+  http: ['engine', 'protocols', 'config', 'checks', 'archive', 'verdict', 'report', 'app.ts', 'ui'],
   cli: 'all earlier',
   'main.ts': ['cli'],
   'healthy.ts': [],
@@ -109,9 +109,14 @@ const layers: Readonly<Record<string, readonly string[] | 'all earlier'>> = {
   reboot: ['engine/clock.ts', 'engine/plain-text.ts', 'model/things.ts', 'http/responses/preflight.ts'],
 };
 
-/** The only imports against this order: the keys of `limits:` are the names of the faults. */
-const isAboutLimits = (file: string, path: string): boolean =>
-  file === 'src/config/limits.ts' && path.startsWith('src/checks/');
+/**
+ * The keys of `limits:` are the names of the faults. The past of the demo simulates rackwatch, and no monitored system.
+ * The report writes numbers as the pages do.
+ */
+const isAgainstOrder = (file: string, path: string): boolean =>
+  (file === 'src/config/limits.ts' && path.startsWith('src/checks/')) ||
+  file.startsWith('src/demo/past/') ||
+  (file.startsWith('src/report/') && path === 'src/ui/format.ts');
 
 /** Protocols that others are built on. */
 const baseProtocols = ['protocols/*.ts', 'protocols/http', 'protocols/tls', 'protocols/websocket'];
@@ -146,7 +151,7 @@ describe('layers', () => {
       .flatMap((file) =>
         [...(imports.get(file) ?? []), ...(dynamic.get(file) ?? [])]
           .filter(
-            (path) => !isAboutLimits(file, path) && !allowedImportsOf(file).some((allowed) => isIn(path, allowed)),
+            (path) => !isAgainstOrder(file, path) && !allowedImportsOf(file).some((allowed) => isIn(path, allowed)),
           )
           .map((path) => `${file}: ${path}`),
       );
@@ -161,7 +166,7 @@ describe('layers', () => {
           .split('\n')
           .flatMap((line) => (pattern.test(line) ? `${file}: ${line}` : [])),
       );
-  const pure = ['model', 'insights', 'checks', 'rules'];
+  const pure = ['model', 'insights', 'checks', 'rules', 'report'];
 
   // A WeakMap is allowed, because it can only memoize a result for one view of the facts.
   test.each([

@@ -13,3 +13,22 @@ export function addDays(atMs: number, count: number): number {
 }
 
 export const startOfDay = (atMs: number): number => addDays(atMs, 0);
+
+export const overlapMs = (a: Period, b: Period): number =>
+  Math.max(0, Math.min(a.toMs, b.toMs) - Math.max(a.fromMs, b.fromMs));
+
+/** Whole days, of which the last is that of `nowMs`. */
+export const lastDays = (count: number, nowMs: number): Period => ({
+  fromMs: addDays(nowMs, 1 - count),
+  toMs: addDays(nowMs, 1),
+});
+
+export function daysOf({ fromMs, toMs }: Period): readonly Period[] {
+  const days: Period[] = [];
+  for (let atMs = startOfDay(fromMs); atMs < toMs; atMs = addDays(atMs, 1))
+    days.push({ fromMs: atMs, toMs: addDays(atMs, 1) });
+  return days;
+}
+
+/** For `formatTime`: the minutes by which the time zone of the process is behind UTC. */
+export const localOffset = (atMs: number): number => new Date(atMs).getTimezoneOffset();

@@ -13,7 +13,7 @@ export type Unit =
   | 'rpm'
   | 'number';
 
-/** The values that have a graph, with their units. The comments name the ids of their series. */
+/** The values that have a past, with their units. The comments name the ids of their series. */
 const graphed = {
   // PROJECT/NAME
   instanceCpu: 'cores',
@@ -35,8 +35,12 @@ const graphed = {
   linkSend: 'traffic',
   // POOL, or POOL/MEMBER for a local pool.
   poolUsed: 'bytes',
+  poolSize: 'bytes',
+  // The id of a `Volume`.
+  volumeUsed: 'bytes',
   // The name of the Ceph pool.
   cephPoolStored: 'bytes',
+  cephPoolSize: 'bytes',
   cephPoolRead: 'throughput',
   cephPoolWrite: 'throughput',
   cephPoolOperations: 'perSecond',
@@ -76,7 +80,6 @@ const graphed = {
 const current = {
   instanceDiskUsed: 'bytes',
   instanceDiskSize: 'bytes',
-  poolSize: 'bytes',
   osdSize: 'bytes',
   /** ROUTER/VRF/PEER */
   peerReceived: 'number',
@@ -87,6 +90,8 @@ export const units = { ...graphed, ...current };
 export type Measure = keyof typeof units;
 
 export const hasGraph = (measure: Measure): boolean => measure in graphed;
+
+export const graphedMeasures = Object.keys(graphed) as readonly Measure[];
 
 export const WHOLE = '';
 export const PARTIAL = 'partial';

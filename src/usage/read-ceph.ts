@@ -8,7 +8,11 @@ export function readCeph(snapshot: Snapshot, recording: Recording): void {
   const { pools = [], staleReasons = [] } = snapshot.facts as Partial<CephFacts>;
   // A manager without a quorum repeats its last values.
   if (staleReasons.length > 0) return;
-  for (const { name, storedBytes } of pools) recording.gauge('cephPoolStored', name, storedBytes);
+  for (const { availableBytes, name, storedBytes } of pools) {
+    recording.gauge('cephPoolStored', name, storedBytes);
+    if (storedBytes !== undefined && availableBytes !== undefined)
+      recording.gauge('cephPoolSize', name, storedBytes + availableBytes);
+  }
   const ofPools = (family: string, operation?: string) =>
     sumSamples(snapshot, `rackwatch_ceph_pool_${family}`, ['pool', 'operation'], (labels) =>
       operation === undefined || labels[1] === operation ? labels[0] : undefined,

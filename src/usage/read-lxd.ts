@@ -2,6 +2,7 @@ import type { FactsView } from '../engine/insight.ts';
 import type { Snapshot } from '../engine/snapshot.ts';
 import { instanceName } from '../model/index-of-instances.ts';
 import { instanceDisks } from '../model/instance-disks.ts';
+import { listVolumes } from '../model/volumes.ts';
 import type { LxdFacts } from '../sources/lxd/facts.ts';
 import type { Measure } from './measures.ts';
 import { byFirst, byPair, type Recording, recordCounters, recordGauges } from './recording.ts';
@@ -55,7 +56,8 @@ function readInstances(snapshot: Snapshot, recording: Recording): void {
 }
 
 /** Needs the facts of all targets: the members report file systems, and the list of instances has the devices. */
-export function recordRootDisks(facts: FactsView, recording: Recording): void {
+export function recordVolumes(facts: FactsView, recording: Recording): void {
+  for (const { id, usedBytes } of listVolumes(facts)) recording.gauge('volumeUsed', id, usedBytes);
   for (const disk of instanceDisks(facts)) {
     if (!disk.isRoot) continue;
     recording.gauge('instanceDiskUsed', instanceName(disk), disk.usedBytes);

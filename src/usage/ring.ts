@@ -2,8 +2,16 @@
 export const ranges = {
   hour: { steps: 60, stepMs: 60_000 },
   day: { steps: 144, stepMs: 600_000 },
+  week: { steps: 168, stepMs: 3_600_000 },
+  month: { steps: 180, stepMs: 4 * 3_600_000 },
+  year: { steps: 365, stepMs: 24 * 3_600_000 },
 } as const;
 export type RangeName = keyof typeof ranges;
+
+/** The longer ones come from the archive. */
+export type RangeInMemory = 'hour' | 'day';
+
+export const isInMemory = (range: RangeName): range is RangeInMemory => range === 'hour' || range === 'day';
 
 const { day, hour } = ranges;
 const MINUTES_PER_STEP = day.stepMs / hour.stepMs;
@@ -39,7 +47,7 @@ export class Ring {
   }
 
   /** @param current the value that still applies after the last write; NaN if there is none */
-  read(range: RangeName, nowMs: number, current: number): Trace {
+  read(range: RangeInMemory, nowMs: number, current: number): Trace {
     const { stepMs, steps } = ranges[range];
     const [offset, newest] = range === 'hour' ? [0, this.#minute] : [hour.steps, stepOf(this.#minute)];
     const first = Math.floor(nowMs / stepMs) - steps + 1;

@@ -1,4 +1,4 @@
-import { type RangeName, Ring, type Trace } from './ring.ts';
+import { type RangeInMemory, Ring, type Trace } from './ring.ts';
 
 /** Readings that are further apart than this, and than twice their usual interval, have a gap between them. */
 const MAX_INTERVAL_MS = 200_000;
@@ -6,6 +6,12 @@ const MAX_INTERVAL_MS = 200_000;
 /** LXD and Ceph cache their counters for up to 15 s, so a rate needs a longer window. */
 const MIN_WINDOW_MS = 10_000;
 const WINDOW_MS = 45_000;
+
+/** @param previousMs the interval before this one, or 0 if there was none */
+export function isGap(intervalMs: number, previousMs: number): boolean {
+  const limitMs = previousMs === 0 ? 5 * MAX_INTERVAL_MS : 2 * Math.min(previousMs, 5 * MAX_INTERVAL_MS);
+  return intervalMs < 0 || intervalMs > Math.max(MAX_INTERVAL_MS, limitMs);
+}
 
 export interface CounterReading {
   readonly atMs: number;
@@ -60,7 +66,7 @@ export class Series {
     this.#newer = undefined;
   }
 
-  trace(range: RangeName, nowMs: number): Trace | undefined {
+  trace(range: RangeInMemory, nowMs: number): Trace | undefined {
     return this.#ring?.read(range, nowMs, this.current);
   }
 
@@ -77,11 +83,8 @@ export class Series {
 
   #advance(atMs: number): void {
     const intervalMs = atMs - this.atMs;
-    if (intervalMs < 0 || intervalMs > Math.max(MAX_INTERVAL_MS, 2 * this.#intervalMs)) {
-      const isFirstInterval = this.#intervalMs === 0 && intervalMs > 0 && intervalMs <= 5 * MAX_INTERVAL_MS;
-      if (!isFirstInterval) this.interrupt();
-    }
-    this.#intervalMs = this.atMs === 0 ? 0 : Math.min(intervalMs, 5 * MAX_INTERVAL_MS);
+    if (isGap(intervalMs, this.#intervalMs)) this.interrupt();
+    this.#intervalMs = this.atMs === 0 ? 0 : intervalMs;
     this.atMs = atMs;
   }
 

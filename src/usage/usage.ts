@@ -3,10 +3,10 @@ import type { Snapshot } from '../engine/snapshot.ts';
 import type { TargetView } from '../engine/target.ts';
 import { instanceName, knownInstances } from '../model/index-of-instances.ts';
 import { hasGraph, type Measure } from './measures.ts';
-import { recordRootDisks } from './read-lxd.ts';
+import { recordVolumes } from './read-lxd.ts';
 import { readers } from './readers.ts';
 import type { Recording } from './recording.ts';
-import { type RangeName, ranges, type Trace } from './ring.ts';
+import { type RangeInMemory, ranges, type Trace } from './ring.ts';
 import { Series } from './series.ts';
 import { recordTotals } from './totals.ts';
 
@@ -47,7 +47,7 @@ export class Usage {
     for (const [key, round] of previous) if (key !== TOTALS && this.#rounds.get(key) !== round) interruptRest(round);
     const facts = factsView(views);
     const derived = this.#startRound(TOTALS, nowMs);
-    recordRootDisks(facts, derived);
+    recordVolumes(facts, derived);
     recordTotals(facts, this, derived);
     interruptRest(previous.get(TOTALS));
     if (Math.abs(nowMs - this.#prunedAtMs) >= PRUNE_INTERVAL_MS) this.#prune(facts, nowMs);
@@ -66,7 +66,7 @@ export class Usage {
   }
 
   /** Undefined if the value has not been reported within the last day. */
-  trace(measure: Measure, id: string, range: RangeName, nowMs: number): Trace | undefined {
+  trace(measure: Measure, id: string, range: RangeInMemory, nowMs: number): Trace | undefined {
     return this.#series.get(measure)?.get(id)?.trace(range, nowMs);
   }
 

@@ -99,8 +99,7 @@ export class Assessment {
     this.#previousVerdict &&= shiftVerdict(this.#previousVerdict, stepMs);
     this.#progress = shiftProgress(this.#progress, stepMs);
     this.acceptedAlerts.followClock(stepMs);
-    this.records.history.followClock(stepMs);
-    this.records.usage.interrupt();
+    this.records.followClock(stepMs);
   }
 
   /** The verdict that `update` would reach now. */

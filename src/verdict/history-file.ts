@@ -2,6 +2,7 @@ import type { Logger } from 'pino';
 import { z } from 'zod';
 import { verdictStates } from '../checks/finding.ts';
 import { clusterParts } from '../engine/cluster-part.ts';
+import { losses } from './affected.ts';
 import type { Past } from './history.ts';
 import { MAX_ENTRIES } from './incident-log.ts';
 import { replaceFile } from './line-file.ts';
@@ -11,6 +12,14 @@ import { readOrMoveAside, readVersioned } from './versioned-file.ts';
 /** The times that `Date` can represent. */
 const time = z.number().min(0).max(8.64e15);
 const state = z.enum(verdictStates);
+
+const affectedSchema = z.object({
+  kind: z.enum(['instance', 'probe', 'dns']),
+  names: z.array(z.string()),
+  condition: z.enum(losses),
+  fromMs: time,
+  durationMs: z.number(),
+});
 
 const entrySchema = z.object({
   check: z.string(),
@@ -22,6 +31,8 @@ const entrySchema = z.object({
   size: z.number(),
   fromMs: time,
   toMs: time.optional(),
+  outages: z.array(z.object({ fromMs: time, toMs: time })).optional(),
+  affected: z.array(affectedSchema).optional(),
   causeKeys: z.array(z.string()).optional(),
 });
 const spanSchema = z.object({ state, isMaintenance: z.literal(true).optional(), fromMs: time });
@@ -57,7 +68,7 @@ export class HistoryFile {
   update(stateFile: string, past: Past): void {
     const open = past.entries.filter(({ toMs }) => toMs === undefined);
     const changes = JSON.stringify([
-      open.map(({ fromMs, size, state, thing }) => [thing, fromMs, state, size]),
+      open.map(({ affected, fromMs, size, state, thing }) => [thing, fromMs, state, size, affected?.length]),
       Object.values(past.spans).map((spans) => spans.at(-1)),
     ]);
     if (changes === this.#writtenChanges && Math.abs(past.atMs - this.#writtenAtMs) < WRITE_INTERVAL_MS) return;

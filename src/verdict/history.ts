@@ -2,6 +2,7 @@ import type { VerdictState } from '../checks/finding.ts';
 import type { ClusterPart } from '../engine/cluster-part.ts';
 import { listAt } from '../engine/list-at.ts';
 import { IncidentLog, type LogEntry } from './incident-log.ts';
+import type { Interval } from './intervals.ts';
 import { findingsOf, type Verdict } from './verdict.ts';
 
 /** A period in which a part or the cluster had one state. It ends at the start of the next one. */
@@ -42,14 +43,19 @@ export class VerdictHistory {
     return this.#log.entries;
   }
 
-  add(verdict: Verdict, nowMs: number): void {
+  get ended(): readonly LogEntry[] {
+    return this.#log.ended;
+  }
+
+  add(verdict: Verdict, interval: Interval): void {
+    const nowMs = interval.toMs;
     if (this.#gapFromMs !== undefined && nowMs - this.#gapFromMs > MIN_GAP_MS)
       for (const scope of this.#spans.keys()) this.#addState(scope, { state: 'unknown' }, this.#gapFromMs);
     this.#gapFromMs = undefined;
     const isReading = findingsOf(verdict).some(({ isPending }) => isPending);
     const confirmed = verdict.incidents.filter(({ cause }) => !cause.isUnconfirmed);
     // An incident that is gone after a restart was last seen before it.
-    this.#log.update(confirmed, nowMs, isReading ? undefined : (this.#restoredAtMs ?? nowMs));
+    this.#log.update(confirmed, interval, isReading ? undefined : (this.#restoredAtMs ?? nowMs));
     if (!isReading) this.#restoredAtMs = undefined;
     this.#addState('cluster', verdict, nowMs);
     for (const part of verdict.parts) this.#addState(part.part, part, nowMs);

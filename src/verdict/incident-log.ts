@@ -1,8 +1,12 @@
+import type { Period } from '../archive/calendar.ts';
 import type { Finding } from '../checks/finding.ts';
 import { isWorse, type VerdictState } from '../checks/finding.ts';
 import { DAY_MS } from '../checks/units.ts';
+import type { Affected } from './affected.ts';
+import { addAffected } from './affected.ts';
 import { describeIncident } from './describe.ts';
 import type { Incident } from './incidents.ts';
+import type { Interval } from './intervals.ts';
 
 /** An incident or a maintenance, as it was at its worst. */
 export interface LogEntry {
@@ -18,9 +22,15 @@ export interface LogEntry {
   readonly fromMs: number;
   /** Absent while it lasts. */
   readonly toMs?: number | undefined;
+  /** When clients had lost something. Earlier releases did not record it; see `outagesOf`. */
+  readonly outages?: readonly Period[] | undefined;
+  readonly affected?: readonly Affected[] | undefined;
   /** While it lasts: the keys of its causes, by which a restarted process recognises it. */
   readonly causeKeys?: readonly string[] | undefined;
 }
+
+export const outagesOf = ({ fromMs, outages, state, toMs }: Omit<LogEntry, 'size'>, nowMs: number): readonly Period[] =>
+  outages ?? (state === 'broken' ? [{ fromMs, toMs: toMs ?? nowMs }] : []);
 
 interface OpenEntry {
   entry: LogEntry;
@@ -28,6 +38,8 @@ interface OpenEntry {
   keys: ReadonlySet<string>;
   /** A server was out of service. */
   hasAbsence?: boolean;
+  /** Whether it was an outage at the last update. */
+  wasBroken?: boolean;
   /** Its start is from the clock of an earlier process. */
   readonly isRestored?: true;
 }
@@ -36,6 +48,10 @@ export const MAX_ENTRIES = 500;
 const MAX_AGE_MS = 30 * DAY_MS;
 const MAX_TEXT_LENGTH = 300;
 const MAX_CAUSE_KEYS = 50;
+/** Further outages of one incident extend the last one. */
+const MAX_OUTAGES = 100;
+/** Older entries keep their names only in the archive. */
+const MAX_NAMES = 10_000;
 
 /** Sources notice one event at different times. Faults that start within this time can become one entry. */
 const SAME_EVENT_MS = 180_000;
@@ -57,6 +73,11 @@ export class IncidentLog {
       .slice(0, MAX_ENTRIES);
   }
 
+  /** The same array until an entry ends or continues. */
+  get ended(): readonly LogEntry[] {
+    return this.#ended;
+  }
+
   restore(entries: readonly LogEntry[]): void {
     this.#ended = [...this.#ended, ...entries.filter(({ toMs }) => toMs !== undefined)];
     for (const entry of entries)
@@ -65,27 +86,27 @@ export class IncidentLog {
 
   followClock(stepMs: number): void {
     this.#absences.changedAtMs += stepMs;
-    for (const open of this.#open)
-      if (!open.isRestored) open.entry = { ...open.entry, fromMs: Math.max(0, open.entry.fromMs + stepMs) };
+    for (const open of this.#open) if (!open.isRestored) open.entry = shiftEntry(open.entry, stepMs);
   }
 
   /** @param endMs the end of the incidents that are gone. Undefined while unread targets may still report them. */
-  update(incidents: readonly Incident[], nowMs: number, endMs: number | undefined): void {
+  update(incidents: readonly Incident[], interval: Interval, endMs: number | undefined): void {
     const servers = incidents
       .flatMap(({ cause, key }) => (isAbsence(cause) ? key : []))
       .sort()
       .join();
-    if (servers !== this.#absences.servers) this.#absences = { servers, changedAtMs: nowMs };
+    if (servers !== this.#absences.servers) this.#absences = { servers, changedAtMs: interval.toMs };
     const assigned = this.#assign(incidents.filter(({ cause }) => !cause.isPending));
     const effectOf = new Map(incidents.flatMap((incident) => incident.effects.map(({ key }) => [key, incident])));
+    const observations = interval.observations.filter(({ faults }) => faults?.length);
     this.#open = this.#open.filter((open) => {
       const own = assigned.get(open);
-      if (own) return continueEntry(open, own);
+      if (own) return continueEntry(open, own, { ...interval, observations });
       const { causeKeys = [], fromMs } = open.entry;
       const explaining = causeKeys.map((key) => effectOf.get(key)).find((incident) => incident !== undefined);
       // An effect that was seen before its cause leaves no entry. An older fault keeps its own.
       if (explaining) return !isSameEvent(fromMs, explaining);
-      if (endMs !== undefined && !this.#isRipple(open, endMs)) this.#end(open.entry, endMs);
+      if (endMs !== undefined && !this.#isRipple(open, endMs)) this.#end(open, endMs);
       return endMs === undefined;
     });
   }
@@ -128,9 +149,15 @@ export class IncidentLog {
     return open;
   }
 
-  #end({ causeKeys: _, ...entry }: LogEntry, toMs: number): void {
+  #end(open: OpenEntry, toMs: number): void {
+    const outages = open.wasBroken ? extendOutages(open, toMs) : open.entry.outages;
+    const { causeKeys: _, ...entry } = { ...open.entry, outages };
     const recent = this.#ended.filter((other) => (other.toMs ?? 0) > toMs - MAX_AGE_MS);
-    this.#ended = [{ ...entry, toMs: Math.max(toMs, entry.fromMs) }, ...recent].slice(0, MAX_ENTRIES);
+    let nameCount = 0;
+    this.#ended = [{ ...entry, toMs: Math.max(toMs, entry.fromMs) }, ...recent].slice(0, MAX_ENTRIES).map((one) => {
+      for (const { names } of one.affected ?? []) nameCount += names.length;
+      return one.affected && nameCount > MAX_NAMES && one.toMs !== toMs ? { ...one, affected: undefined } : one;
+    });
   }
 }
 
@@ -147,7 +174,27 @@ function continues(entry: LogEntry, incident: Incident): boolean {
   return isSameFault || effects.some(({ key }) => entry.causeKeys?.includes(key));
 }
 
-function continueEntry(open: OpenEntry, incidents: readonly Incident[]): true {
+function shiftEntry(entry: LogEntry, stepMs: number): LogEntry {
+  const shift = (atMs: number) => Math.max(0, atMs + stepMs);
+  return {
+    ...entry,
+    fromMs: shift(entry.fromMs),
+    outages: entry.outages?.map(({ fromMs, toMs }) => ({ fromMs: shift(fromMs), toMs: shift(toMs) })),
+    affected: entry.affected?.map((one) => ({ ...one, fromMs: shift(one.fromMs) })),
+  };
+}
+
+/** An outage lasts until the first result without it. */
+function extendOutages({ entry, wasBroken = entry.state === 'broken' }: OpenEntry, toMs: number): readonly Period[] {
+  const outages = outagesOf(entry, toMs);
+  const last = outages.at(-1);
+  if (last && (wasBroken || outages.length >= MAX_OUTAGES)) return outages.with(-1, { fromMs: last.fromMs, toMs });
+  // The first effects of an outage are seen before it is confirmed.
+  const isFromStart = !last && !entry.isMaintenance && toMs - entry.fromMs <= SAME_EVENT_MS;
+  return [...outages, { fromMs: isFromStart ? entry.fromMs : toMs, toMs }];
+}
+
+function continueEntry(open: OpenEntry, incidents: readonly Incident[], interval: Interval): true {
   const now = summarize(incidents);
   const { entry } = open;
   // Effects that outlast their cause are fewer than before, and do not replace its text.
@@ -157,9 +204,14 @@ function continueEntry(open: OpenEntry, incidents: readonly Incident[]): true {
   const isPeak = isWorse(now.state, entry.state) || (isLarger && !isRepair);
   const isPlanned = now.isMaintenance && entry.state === 'unknown';
   const causeKeys = incidents.slice(0, MAX_CAUSE_KEYS).map(({ key }) => key);
-  open.entry = { ...(isPeak || isPlanned ? now : entry), fromMs: entry.fromMs, causeKeys };
   open.hasAbsence ||= incidents.some(({ cause }) => isAbsence(cause));
   open.keys = new Set(incidents.flatMap(({ effects, key }) => [key, ...effects.map((effect) => effect.key)]));
+  const observations = interval.observations.filter(({ faults }) => faults?.some(({ key }) => open.keys.has(key)));
+  const affected =
+    observations.length > 0 ? addAffected(entry.affected ?? [], { ...interval, observations }) : entry.affected;
+  const outages = now.state === 'broken' || open.wasBroken ? extendOutages(open, interval.toMs) : entry.outages;
+  open.entry = { ...(isPeak || isPlanned ? now : entry), fromMs: entry.fromMs, causeKeys, outages, affected };
+  open.wasBroken = now.state === 'broken';
   return true;
 }
 

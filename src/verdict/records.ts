@@ -1,12 +1,27 @@
 import type { Logger } from 'pino';
+import type { Period } from '../archive/calendar.ts';
 import type { CheckInput } from '../checks/check.ts';
+import type { DatedFinding } from '../checks/finding.ts';
 import { describeError } from '../engine/errors.ts';
 import type { TargetView } from '../engine/target.ts';
 import type { SystemEvent } from '../model/events/event.ts';
+import type { ProbeCondition } from '../model/probes/probes.ts';
+import { listProbes } from '../model/probes/probes.ts';
+import type { Measure } from '../usage/measures.ts';
+import type { RangeName, Trace } from '../usage/ring.ts';
+import { isInMemory } from '../usage/ring.ts';
 import { Usage } from '../usage/usage.ts';
+import { Archive } from './archive.ts';
 import { VerdictHistory } from './history.ts';
 import { HistoryFile } from './history-file.ts';
+import { mergeEntries } from './incident-archive.ts';
+import type { LogEntry } from './incident-log.ts';
+import { Intervals } from './intervals.ts';
+import { listAvailability } from './states/availability.ts';
+import { listUnmeasuredPools } from './states/readings.ts';
+import { States } from './states/states.ts';
 import type { Verdict } from './verdict.ts';
+import { causesFirst, findingsOf } from './verdict.ts';
 
 /** The input and the result of one run of the checks. */
 export interface Evaluation {
@@ -20,14 +35,23 @@ export interface Result extends Evaluation {
   readonly events?: readonly SystemEvent[];
 }
 
+export interface LatestResult extends Result {
+  /** Causes first. */
+  readonly findings: readonly DatedFinding[];
+  readonly states: States;
+}
+
 /** The last result, and what is kept of the earlier ones. The pages read nothing else. */
 export class Records {
   readonly history = new VerdictHistory();
   readonly usage = new Usage();
   /** Undefined before the first read. */
-  latest: Result | undefined;
+  latest: LatestResult | undefined;
+  /** Undefined without a state file. */
+  archive: Archive | undefined;
   readonly #log: Logger;
   readonly #file: HistoryFile;
+  readonly #intervals = new Intervals();
   #stateFile: string | undefined;
 
   constructor(log: Logger) {
@@ -35,29 +59,82 @@ export class Records {
     this.#file = new HistoryFile(log);
   }
 
-  get failures(): HistoryFile['failures'] {
-    return this.#file.failures;
+  get failures(): Pick<HistoryFile['failures'], 'messages'> {
+    return { messages: [...this.#file.failures.messages, ...(this.archive?.failures.messages ?? [])] };
   }
 
-  /** @param stateFile the history is stored beside it */
+  /** @param stateFile the history and the archive are stored beside it */
   add(result: Result, stateFile: string | undefined): void {
     const { input, verdict, views } = result;
-    const past = stateFile === this.#stateFile || stateFile === undefined ? undefined : this.#file.read(stateFile);
-    if (past && !this.latest) this.history.restore(past);
-    this.latest = result;
-    this.#stateFile = stateFile;
-    this.history.add(verdict, input.nowMs);
-    if (stateFile !== undefined) this.#file.update(stateFile, this.history.toPast(input.nowMs));
-    try {
-      this.usage.record(views, input.nowMs);
-    } catch (error) {
-      // A graph is not worth a failed scrape.
-      this.#log.error({ reason: describeError(error) }, 'cannot record the usage');
-    }
+    const { nowMs } = input;
+    if (stateFile !== this.#stateFile) this.#moveTo(stateFile);
+    this.#attempt('usage', () => {
+      this.archive?.values.advance(nowMs, this.#intervals.isContinuous(nowMs));
+      this.usage.record(views, nowMs);
+    });
+    const { states } = this.#setLatest(result);
+    const availability = this.#attempt('uptime', () => listAvailability(input, verdict, states));
+    const interval = this.#intervals.next(availability ?? [], nowMs);
+    this.history.add(verdict, interval);
+    this.archive?.uptime.add(interval, interval.observations);
+    this.archive?.incidents.add(this.history.ended);
+    if (stateFile !== undefined) this.#file.update(stateFile, this.history.toPast(nowMs));
+  }
+
+  /** Undefined if the value has not been reported recently. */
+  trace(measure: Measure, id: string, range: RangeName, nowMs: number): Trace | undefined {
+    if (this.archive) return this.archive.values.trace(measure, id, range, nowMs);
+    return isInMemory(range) ? this.usage.trace(measure, id, range, nowMs) : undefined;
+  }
+
+  /** The incidents that have lasted within a period, the newest first. */
+  entries(period: Period, isWanted: (entry: LogEntry) => boolean = () => true): readonly LogEntry[] {
+    const isWithin = ({ fromMs, toMs = period.toMs }: LogEntry) => fromMs < period.toMs && toMs >= period.fromMs;
+    return mergeEntries(
+      this.history.entries,
+      this.archive?.incidents.read(period) ?? [],
+      (entry) => isWithin(entry) && isWanted(entry),
+    );
+  }
+
+  followClock(stepMs: number): void {
+    this.archive?.flush();
+    this.#intervals.interrupt();
+    this.history.followClock(stepMs);
+    this.usage.interrupt();
   }
 
   close(): void {
+    this.archive?.flush();
     if (this.latest && this.#stateFile !== undefined)
       this.#file.write(this.#stateFile, this.history.toPast(this.latest.input.nowMs));
+  }
+
+  #moveTo(stateFile: string | undefined): void {
+    const past = stateFile === undefined ? undefined : this.#file.read(stateFile);
+    if (past && !this.latest) this.history.restore(past);
+    this.archive?.flush();
+    this.archive = stateFile === undefined ? undefined : new Archive(stateFile, this.usage, this.#log);
+    this.#stateFile = stateFile;
+  }
+
+  #setLatest(result: Result): LatestResult {
+    const { input, verdict } = result;
+    const findings = findingsOf(verdict).toSorted(causesFirst);
+    const probes = (...conditions: readonly ProbeCondition[]) =>
+      listProbes(input).flatMap(({ condition, thing }) => (conditions.includes(condition) ? thing : []));
+    const unmeasured = [...listUnmeasuredPools(input.facts, this.usage), ...probes('fails', 'unreached', 'cutOff')];
+    this.latest = { ...result, findings, states: new States(input.facts, findings, unmeasured, probes('idle')) };
+    return this.latest;
+  }
+
+  /** A graph is not worth a failed scrape. */
+  #attempt<T>(subject: string, run: () => T): T | undefined {
+    try {
+      return run();
+    } catch (error) {
+      this.#log.error({ reason: describeError(error) }, `cannot record the ${subject}`);
+      return undefined;
+    }
   }
 }

@@ -132,9 +132,10 @@ test('a fault that flaps for days fills neither the memory nor the file', () => 
 
 test('the state between two faults of a part without its own source is unknown', () => {
   const history = new VerdictHistory();
-  history.add(verdict(osd(1, 0)), 10);
-  history.add({ ...verdict(), parts: [], unwatched: ['storage', 'routing'] }, 20);
-  history.add(verdict(osd(1, 0)), 30);
+  const at = (ms: number) => ({ fromMs: ms, toMs: ms, observations: [] });
+  history.add(verdict(osd(1, 0)), at(10));
+  history.add({ ...verdict(), parts: [], unwatched: ['storage', 'routing'] }, at(20));
+  history.add(verdict(osd(1, 0)), at(30));
   expect(history.of('storage')).toEqual([
     { state: 'degraded', fromMs: 10 },
     { state: 'unknown', fromMs: 20 },

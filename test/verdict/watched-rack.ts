@@ -48,8 +48,8 @@ export async function watchRack(...names: readonly string[]) {
 
 /** The name, inode, modification time and content of each file beside the state file. */
 export const listStateFolder = (stateFile: string) =>
-  readdirSync(dirname(stateFile)).map((name) => {
+  readdirSync(dirname(stateFile), { recursive: true, encoding: 'utf8' }).map((name) => {
     const file = join(dirname(stateFile), name);
-    const { ino, mtimeMs } = statSync(file);
-    return { name, ino, mtimeMs, text: readFileSync(file, 'utf8') };
+    const stats = statSync(file);
+    return { name, ino: stats.ino, mtimeMs: stats.mtimeMs, text: stats.isFile() && readFileSync(file, 'utf8') };
   });

@@ -42,7 +42,7 @@ const listCertificates = ({ facts, ownCertificates = [] }: CheckInput) => [
 ];
 
 /** Prepares a fault for every certificate. The expiry of a pinned one has no effect. */
-const describeCertificates = (input: CheckInput) =>
+export const describeCertificates = (input: CheckInput) =>
   listCertificates(input)
     .filter(({ kind }) => kind !== 'pinned')
     .map(({ expiresAt, fingerprint, kind, name, part, renewalDueAt = 0 }) => {

@@ -1,0 +1,94 @@
+import { crc32 } from 'node:zlib';
+import { groupBy } from '../engine/list-at.ts';
+import type { Measure } from '../usage/measures.ts';
+import type { Period } from './calendar.ts';
+import type { Journal } from './journal.ts';
+import { type Grid, type Mean, Means } from './means.ts';
+import { type Rows, Table } from './table.ts';
+
+interface Cells {
+  /** In base64, the upper three bytes of a Float32 for each column. They have four significant digits. */
+  readonly values: string;
+  /** By column. */
+  readonly gaps?: Readonly<Record<number, Mean['gap']>>;
+}
+
+const float = Buffer.alloc(4);
+
+function encode(means: readonly (Mean | undefined)[]): Cells {
+  const bytes = Buffer.alloc(3 * means.length);
+  const gaps: [number, Mean['gap']][] = [];
+  for (const [column, mean] of means.entries()) {
+    float.writeFloatBE(mean?.value ?? Number.NaN);
+    bytes.writeUIntBE((float.readUInt32BE() + 0x80) >>> 8, 3 * column, 3);
+    if (mean?.gap) gaps.push([column, mean.gap]);
+  }
+  return { values: bytes.toString('base64'), ...(gaps.length > 0 && { gaps: Object.fromEntries(gaps) }) };
+}
+
+function valueAt(bytes: Buffer, column: number): number {
+  float.writeUInt32BE(bytes.readUIntBE(3 * column, 3) * 0x100);
+  return float.readFloatBE();
+}
+
+/** Forecasts read these of all things at once, so they share a file. */
+const measuresOfSpace: readonly Measure[] = ['poolUsed', 'poolSize', 'cephPoolStored', 'cephPoolSize', 'volumeUsed'];
+/** The other values of a thing are in one of this many files, so that its page reads only that. */
+const FILES = 16;
+
+export type SeriesId = readonly [measure: Measure, id: string];
+
+export const fileOfSeries = ([measure, id]: SeriesId): string =>
+  measuresOfSpace.includes(measure) ? 'space' : `values-${(crc32(id) % FILES).toString(16)}`;
+
+const nameOf = ([measure, id]: SeriesId): string => `${measure} ${id}`;
+
+function addRows(found: Map<string, Means | undefined>, { names, rows }: Rows<Cells>, grid: Grid): void {
+  const columns = [...names.entries()].filter(([, name]) => found.has(name));
+  for (const row of columns.length > 0 ? rows : []) {
+    const bytes = Buffer.from(row.values, 'base64');
+    for (const [column, name] of columns) {
+      const value = valueAt(bytes, column);
+      if (!Number.isFinite(value)) continue;
+      if (!found.get(name)) found.set(name, new Means(grid));
+      found.get(name)?.add(row, { value, gap: row.gaps?.[column] });
+    }
+  }
+}
+
+/** The means of all values that have a graph. */
+export class ValueFiles {
+  readonly #journal: Journal;
+  readonly #tables = new Map<string, Table<Cells>>();
+
+  constructor(journal: Journal) {
+    this.#journal = journal;
+  }
+
+  /** @param period within one day of UTC. @throws the first error, after it has tried all files */
+  append(period: Period, means: Iterable<readonly [SeriesId, Mean | undefined]>): void {
+    const errors: unknown[] = [];
+    for (const [file, own] of groupBy(means, ([series]) => fileOfSeries(series)))
+      try {
+        this.#table(file).append(period, new Map(own.map(([series, mean]) => [nameOf(series), mean])), encode);
+      } catch (error) {
+        errors.push(error);
+      }
+    if (errors.length > 0) throw errors[0];
+  }
+
+  /** The result has the order of `wanted`. A series without a value in the grid is undefined. */
+  read(wanted: readonly SeriesId[], grid: Grid): readonly (Means | undefined)[] {
+    const found = new Map<string, Means | undefined>(wanted.map((series) => [nameOf(series), undefined]));
+    const period = { fromMs: grid.fromMs, toMs: grid.fromMs + grid.steps * grid.stepMs };
+    for (const file of new Set(wanted.map(fileOfSeries)))
+      for (const group of this.#table(file).read(period)) addRows(found, group, grid);
+    return wanted.map((series) => found.get(nameOf(series)));
+  }
+
+  #table(file: string): Table<Cells> {
+    const table = this.#tables.get(file) ?? new Table<Cells>(this.#journal, file);
+    this.#tables.set(file, table);
+    return table;
+  }
+}

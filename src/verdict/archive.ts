@@ -1,0 +1,44 @@
+import type { Logger } from 'pino';
+import { Journal } from '../archive/journal.ts';
+import { UptimeRecorder } from '../archive/uptime-recorder.ts';
+import { ValueRecorder } from '../archive/value-recorder.ts';
+import type { Usage } from '../usage/usage.ts';
+import { IncidentArchive } from './incident-archive.ts';
+import { FileFailures } from './stored-file.ts';
+
+/** Further damaged files are skipped without a message. */
+const MAX_WARNINGS = 100;
+
+/** The values, uptime and incidents beside one state file. No error of a file is thrown. */
+export class Archive {
+  readonly values: ValueRecorder;
+  readonly uptime: UptimeRecorder;
+  readonly incidents: IncidentArchive;
+  readonly failures: FileFailures;
+  readonly #journal: Journal;
+
+  constructor(stateFile: string, usage: Usage, log: Logger) {
+    const warned = new Set<string>();
+    this.#journal = new Journal(stateFile, (file, reason) => {
+      if (warned.has(file) || warned.size >= MAX_WARNINGS) return;
+      warned.add(file);
+      log.warn({ file, reason }, 'skipping records of the archive');
+    });
+    this.failures = new FileFailures(log);
+    const write = (append: () => void) => void this.failures.attempt('write the archive', append);
+    this.values = new ValueRecorder(this.#journal, usage, write);
+    this.uptime = new UptimeRecorder(this.#journal, write);
+    this.incidents = new IncidentArchive(this.#journal, write);
+  }
+
+  /** No record is older. Undefined before the first one. */
+  get fromMs(): number | undefined {
+    return this.#journal.weeks()[0];
+  }
+
+  /** Writes the hour that has begun. */
+  flush(): void {
+    this.values.flush();
+    this.uptime.flush();
+  }
+}

@@ -1,0 +1,89 @@
+import type { Condition, Subject } from '../../archive/uptime.ts';
+import { MONITORING } from '../../archive/uptime.ts';
+import type { CheckInput } from '../../checks/check.ts';
+import type { DatedFinding } from '../../checks/finding.ts';
+import { hasKnownState, isRunning, viewCluster } from '../../model/cluster-view.ts';
+import { instanceName } from '../../model/index-of-instances.ts';
+import { isInService } from '../../model/instances.ts';
+import type { PlacedProbe } from '../../model/probes/probes.ts';
+import { listProbes } from '../../model/probes/probes.ts';
+import { dnsThing, instanceThing } from '../../model/things-of-facts.ts';
+import { dnsFacts } from '../../sources/dns/facts.ts';
+import type { InstanceFacts } from '../../sources/lxd/facts.ts';
+import type { Verdict } from '../verdict.ts';
+import { findingsOf } from '../verdict.ts';
+import type { States } from './states.ts';
+
+/** Whether clients can use an instance or a service. */
+export interface Availability extends Subject {
+  /** `unconfirmed`: down, if its fault is confirmed. */
+  readonly condition: Condition | 'unknown' | 'unconfirmed';
+  /** The findings because of which it is not up. */
+  readonly faults?: readonly DatedFinding[];
+  /** Its server does not report it, so it is not known whether it should run. */
+  readonly isUnread?: boolean;
+}
+
+type Judgement = Pick<Availability, 'condition' | 'faults'>;
+
+/** For a thing that does not work, or may not. An acceptance changes nothing for its clients. */
+function judgeFailure(faults: readonly DatedFinding[]): Judgement {
+  const confirmed = faults.filter(({ state }) => state === 'broken' || state === 'degraded');
+  const isPlanned = ({ check, isMaintenance, state }: DatedFinding) =>
+    isMaintenance || (state === 'degraded' && (check === 'InstanceDown' || check === 'ProbePathCut'));
+  if (faults.some(isPlanned) && faults.every(({ state }) => state !== 'broken'))
+    return { condition: 'planned', faults };
+  if (confirmed.length > 0) return { condition: 'down', faults: confirmed };
+  const isWaiting = faults.some(({ ifConfirmed, isUnconfirmed }) => isUnconfirmed && ifConfirmed?.state !== 'unknown');
+  return { condition: isWaiting ? 'unconfirmed' : 'unknown', faults };
+}
+
+function judgeInstance(instance: InstanceFacts, states: States, ofAll: readonly DatedFinding[]): Judgement {
+  const thing = instanceThing(instance);
+  const [look, findings] = [states.of(thing), states.findingsOf(thing)];
+  const stops = findings.filter(({ check }) => check === 'InstanceDown' || check === 'InstanceEndedByItself');
+  if (stops.length > 0) return judgeFailure(stops);
+  if (look === 'unknown') return { condition: 'unknown' };
+  if (!isRunning(instance)) return { condition: isInService(instance) ? 'unknown' : 'stopped' };
+  const outages = findings.filter(({ state }) => state === 'broken');
+  if (look !== 'broken' && outages.length === 0)
+    return { condition: findings.some(({ ifConfirmed }) => ifConfirmed?.state === 'broken') ? 'unconfirmed' : 'up' };
+  // A step can be down by its facts alone, such as the providers without a session.
+  const cuts = states.cutsOf(thing).flatMap(({ fault }) => (fault as DatedFinding | undefined) ?? ofAll);
+  return { condition: 'down', faults: [...outages, ...cuts] };
+}
+
+function judgeProbe({ condition, thing }: PlacedProbe, states: States): Judgement {
+  if (condition === 'fails') return judgeFailure(states.findingsOf(thing));
+  return { condition: condition === 'passes' ? 'up' : condition === 'idle' ? 'stopped' : 'unknown' };
+}
+
+/** Of all instances, probes and DNS servers, and of the monitoring itself. */
+export function listAvailability(input: CheckInput, verdict: Verdict, states: States): readonly Availability[] {
+  const { facts, targets } = input;
+  const view = viewCluster(facts);
+  const ofAll = findingsOf(verdict).filter(({ affectsAll }) => affectsAll);
+  const all = [
+    ...(view.instances ?? []).map(
+      (one): Availability => ({
+        kind: 'instance',
+        name: instanceName(one),
+        isUnread: !hasKnownState(one, view),
+        ...judgeInstance(one, states, ofAll),
+      }),
+    ),
+    ...listProbes(input).map((one): Availability => ({ kind: 'probe', name: one.name, ...judgeProbe(one, states) })),
+    ...facts.of(dnsFacts).flatMap(({ facts: { server }, target: name, up }): Availability | [] => {
+      if (!server || !up) return [];
+      return {
+        kind: 'dns',
+        name,
+        ...(server.hasAnswered ? { condition: 'up' } : judgeFailure(states.findingsOf(dnsThing(server)))),
+      };
+    }),
+  ];
+  const isRead =
+    all.some(({ condition }) => condition !== 'unknown') ||
+    (verdict.state !== 'unknown' && targets.some(({ up }) => up));
+  return [...all, { ...MONITORING, condition: isRead ? 'up' : 'unknown' }];
+}
