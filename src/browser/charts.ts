@@ -1,4 +1,4 @@
-import { formatValue } from '../ui/format.ts';
+import { formatTime, formatValue } from '../ui/format.ts';
 import type { Unit } from '../usage/measures.ts';
 import { localTime } from './times.ts';
 
@@ -17,7 +17,8 @@ function point(chart: SVGSVGElement, clientX: number): () => void {
     const value = series[line]?.[index];
     element.replaceChildren(value ? formatValue(unit as Unit, Number(value)) : 'no data');
   }
-  time?.replaceChildren(localTime('moment', Number(from) + index * Number(step)));
+  const atMs = Number(from) + index * Number(step);
+  time?.replaceChildren(Number(step) < 86_400_000 ? localTime('moment', atMs) : formatTime('date', atMs, atMs));
   for (const name of ['x1', 'x2']) pointer?.setAttribute(name, `${(100 * index) / last}%`);
   return () => {
     for (const [line, element] of legend.entries()) element.replaceChildren(...(earlier[line] ?? []));
@@ -30,7 +31,7 @@ export function followPointer(): void {
   let undo: (() => void) | undefined;
   let repeat: (() => void) | undefined;
   document.addEventListener('pointermove', ({ clientX, target }) => {
-    const chart = (target as Element).closest<SVGSVGElement>('.chart');
+    const chart = (target as Element).closest<SVGSVGElement>('.chart[data-unit]');
     undo?.();
     repeat = () => {
       undo = chart ? point(chart, clientX) : undefined;

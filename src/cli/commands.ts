@@ -82,6 +82,13 @@ const definitions = {
     failureCondition: 'the cluster is broken',
     optionNames: ['url', 'config', 'json'],
   },
+  report: {
+    help: 'print the things to do and what happened in a week, according to the running rackwatch',
+    extraHelp: 'WEEK is last, or a week such as 2026-W52. Without it, the report covers the last 7 days.',
+    failureCondition: 'rackwatch does not answer, or there is no such week',
+    optionNames: ['url', 'config', 'json'],
+    argument: { name: 'WEEK', optional: true },
+  },
   accept: {
     help: 'accept a known fault until a date or the absence of missing things, or list both',
     extraHelp:

@@ -1,3 +1,6 @@
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { stringify } from 'yaml';
 import { App } from '../app.ts';
@@ -23,8 +26,10 @@ export async function demo(options: CliOptions): Promise<number> {
   const runner = new ScenarioRunner(rack.state, (line) =>
     process.stdout.write(`${new Date().toISOString()} ${line}\n`),
   );
+  const folder = mkdtempSync(join(tmpdir(), 'rackwatch-demo-'));
+  const stateFile = join(folder, 'state.json');
   try {
-    const config = configOf(rack, instances.length);
+    const config = configOf(rack, instances.length, stateFile);
     const app = new App({
       config,
       sources: sourcesOn(rack.probes.network),
@@ -32,12 +37,10 @@ export async function demo(options: CliOptions): Promise<number> {
       log: createLogger(config.log.level),
       clock,
       demo: runner,
+      writesStateFile: true,
     });
     await readTwice(app, clock);
-    const { history, usage } = app.assessment.records;
-    const past = simulatePast(rack.state);
-    usage.restore(past.valuesOf);
-    history.restore(past.history());
+    simulatePast(rack.state, app.assessment.records, app.facts(), stateFile);
     app.update();
     const server = await listenOn(app, listen === undefined ? config.listen : parseListen(listen), config);
     const membersText = members.length > 3 ? `${members.length} members` : 'abydos, langara and orilla';
@@ -51,11 +54,12 @@ export async function demo(options: CliOptions): Promise<number> {
   } finally {
     runner.close();
     await rack.close();
+    rmSync(folder, { recursive: true, force: true });
   }
   return 0;
 }
 
-function configOf(rack: DemoRack, instanceCount: number) {
+function configOf(rack: DemoRack, instanceCount: number, stateFile: string) {
   // One process simulates and reads, so a large cluster needs more time.
   const isLarge = instanceCount > 500;
   const settings = Object.entries({ ...rack.sources, probes: rack.probes.config }).map(([name, keys]) => [
@@ -68,6 +72,7 @@ function configOf(rack: DemoRack, instanceCount: number) {
     log: { level: 'error' },
     sources: Object.fromEntries(settings),
     insights: rack.insights,
+    expectations: { state_file: stateFile },
   });
   return parseConfig(configSchema(sources, insights), configYaml, 'demo');
 }
@@ -109,7 +114,7 @@ async function readTwice(app: App, clock: ReturnType<typeof createLateClock>): P
 const loadDemo = async () => ({
   ...(await import('../demo/rack.ts')),
   ...(await import('../demo/index.ts')),
-  ...(await import('../demo/past.ts')),
+  ...(await import('../demo/past/index.ts')),
   ...(await import('../demo/scenario-runner.ts')),
   ...(await import('../demo/scenarios/index.ts')),
 });
@@ -137,6 +142,7 @@ rackwatch monitors a simulated cluster: ${inventory}.
 Everything runs in this process and listens on loopback only.
 
   Status page     ${url}/
+  The week        ${url}/week
   Metrics         ${url}/metrics
 
 The banner of the page has a menu of faults to simulate. Press Ctrl+C to stop.

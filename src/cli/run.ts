@@ -26,6 +26,7 @@ const loaders: Readonly<Record<CommandName, () => Promise<CommandHandler>>> = {
   manual: async () => (await import('./manual.ts')).manual,
   preflight: async () => (await import('./preflight.ts')).preflight,
   rehearse: async () => (await import('./rehearse.ts')).rehearse,
+  report: async () => (await import('./report.ts')).report,
   rules: async () => (await import('./rules.ts')).rules,
   status: async () => (await import('./status.ts')).status,
   trust: async () => (await import('./trust.ts')).trust,

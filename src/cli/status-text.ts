@@ -68,7 +68,7 @@ function renderServers(servers: Status['servers']): readonly string[] {
   ];
 }
 
-function renderTable(rows: readonly (readonly string[])[]): readonly string[] {
+export function renderTable(rows: readonly (readonly string[])[]): readonly string[] {
   const widthOf = (column: number) => Math.max(...rows.map((row) => row[column]?.length ?? 0));
   return rows.map((row) =>
     row

@@ -2,10 +2,13 @@ import type { FastifyInstance, FastifyReply } from 'fastify';
 import type { App } from '../app.ts';
 import { codeOf, describeError, type ErrorCode } from '../engine/errors.ts';
 import { shareReads } from '../engine/shared-read.ts';
+import { createReport } from '../report/report.ts';
+import { findWeek, WEEK_HINT } from '../report/weeks.ts';
 import { summariseServers } from '../verdict/servers.ts';
 import { toTargetGroupResponse } from './responses/discovery.ts';
 import { toEventsResponse } from './responses/events.ts';
 import { toPreflightResponse } from './responses/preflight.ts';
+import { toReportResponse } from './responses/report.ts';
 import { toServerResponse } from './responses/servers.ts';
 import { toVerdictResponse } from './responses/verdict.ts';
 import { scrapeTimeoutMs, sendMetrics } from './send-metrics.ts';
@@ -75,6 +78,17 @@ export function eventsRoute(server: FastifyInstance, app: App): void {
   server.get('/api/events', async (_request, reply) =>
     reply.header('cache-control', 'no-store').send(toEventsResponse(app.assessment.records.latest)),
   );
+}
+
+/** `GET /api/report[?week=2026-W52]`: the content of the page Week. */
+export function reportRoute(server: FastifyInstance, { assessment: { records } }: App): void {
+  server.get<{ Querystring: { week?: unknown } }>('/api/report', async ({ query }, reply) => {
+    const { latest } = records;
+    if (!latest) return reply.code(503).send('the cluster has not been read yet\n');
+    const week = findWeek(String(query.week), latest.input.nowMs);
+    if (query.week !== undefined && !week) return reply.code(400).send(`${WEEK_HINT}\n`);
+    return reply.header('cache-control', 'no-store').send(toReportResponse(createReport(records, latest, week)));
+  });
 }
 
 /** Minimum interval of the reads that confirm a yes, which ignore `min_age`. */

@@ -4,7 +4,7 @@ import type { App } from '../app.ts';
 import { describeError } from '../engine/errors.ts';
 import { controlAccess } from './access-control.ts';
 import { adminRoutes } from './admin.ts';
-import { eventsRoute, preflightRoute, probeRoute, serviceDiscoveryRoute, verdictRoute } from './api.ts';
+import { eventsRoute, preflightRoute, probeRoute, reportRoute, serviceDiscoveryRoute, verdictRoute } from './api.ts';
 import { demoRoutes } from './demo-controls.ts';
 import { metricsRoute } from './metrics.ts';
 import { pageRoutes } from './pages.ts';
@@ -36,6 +36,7 @@ export function buildServer(app: App, web?: WebConfig): FastifyInstance {
   adminRoutes(server, app);
   verdictRoute(server, app);
   eventsRoute(server, app);
+  reportRoute(server, app);
   preflightRoute(server, app);
   probeRoute(server, app);
   serviceDiscoveryRoute(server, app);

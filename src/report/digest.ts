@@ -1,3 +1,22 @@
+import { overlapMs } from '../archive/calendar.ts';
+import { uptimePercent } from '../archive/uptime.ts';
+import { capitalized, enumerate, plural } from '../checks/finding.ts';
+import { DAY_MS, HOUR_MS } from '../checks/units.ts';
+import { formatDuration, formatValue } from '../ui/format.ts';
+import type { Records } from '../verdict/records.ts';
+import type { Report, ReportedIncident } from './report.ts';
+import { createReport, hasRecentSnapshot } from './report.ts';
+import { describeSpace } from './spaces.ts';
+import type { Week } from './weeks.ts';
+import {
+  countInWords,
+  describeAffected,
+  formatDate,
+  formatDays,
+  formatMoment,
+  formatTimeLeft,
+  formatUptime,
+} from './words.ts';
 /** One line of a report. All of it is plain text, which can contain words of the monitored systems. */
 export interface Line {
   /** `Enlarge the root disk of infra/mail` */
@@ -10,9 +29,9 @@ export interface Line {
 
 /** The main points of a report, in words. The lists are complete, so a message must shorten them. */
 export interface Digest {
-  /** `Two outages, 15 minutes in all. Five things to do.` */
+  /** `Two outages, 15 min in all. Five things to do.` */
   readonly sentence: string;
-  /** `Week 52, 21 to 27 December` */
+  /** `Week 52, 21 to 27 Dec 2026` */
   readonly period: string;
   /** `monitored for all 168 hours` */
   readonly coverage: string;
@@ -21,4 +40,130 @@ export interface Digest {
   readonly figures: readonly Line[];
   /** The longest first. */
   readonly outages: readonly Line[];
+}
+
+export function digestOf(report: Report): Digest {
+  const { incidents, todo, week } = report;
+  const outages = incidents.filter(({ outageMs }) => outageMs !== undefined);
+  const tasks = todo.length === 0 ? 'nothing' : countInWords(todo.length, 'thing');
+  return {
+    sentence: `${describeOutages(report, outages.length)}. ${capitalized(tasks)} to do.`,
+    period: `${week ? `Week ${week.number}` : 'The last 7 days'}, ${formatDays(report)}`,
+    coverage: describeCoverage(report),
+    todo: todo.map(({ detail, dueMs, text, when }) => ({
+      text,
+      value: dueMs ? `by ${formatDate(dueMs)}` : when,
+      detail,
+    })),
+    figures: listFigures(
+      report,
+      outages.map(({ outageMs = 0 }) => outageMs),
+    ),
+    outages: outages
+      .toSorted((a, b) => (b.outageMs ?? 0) - (a.outageMs ?? 0))
+      .map((one) => lineOfIncident(one, report)),
+  };
+}
+
+/** Undefined until all targets have been read, and for a week before the first one of the archive. */
+export function weeklyDigest(records: Records, week: Week): Digest | undefined {
+  const { archive, latest } = records;
+  const firstMs = archive?.fromMs;
+  if (!latest || latest.findings.some(({ isPending }) => isPending) || firstMs === undefined || firstMs >= week.toMs)
+    return undefined;
+  const report = createReport(records, latest, week);
+  // The weeks of the archive are those of UTC, so its first one can overlap this one by some hours.
+  return report.monitoredMs > 0 || firstMs < week.toMs - DAY_MS ? digestOf(report) : undefined;
+}
+
+/** An outage has its own start and duration, which can be a part of those of its incident. */
+export function lineOfIncident(incident: ReportedIncident, { atMs }: Pick<Report, 'atMs'>): Line {
+  const { affected, cause, outageMs, outages, toMs = atMs, worstEffect } = incident;
+  const { fromMs } = (outageMs !== undefined && outages?.[0]) || incident;
+  return {
+    text: cause,
+    value: formatDuration(outageMs ?? toMs - fromMs),
+    detail: [formatMoment(fromMs), describeAffected(affected) || worstEffect].filter(Boolean).join(' · '),
+  };
+}
+
+const elapsedMs = (report: Report): number => overlapMs(report, { fromMs: 0, toMs: report.atMs });
+
+/** With less, the sentence says for which time it holds. */
+const MOST = 0.95;
+
+function describeOutages(report: Report, count: number): string {
+  const { hasArchive, incidents, monitoredMs, outageMs } = report;
+  if (count === 1) return `One outage of ${formatDuration(outageMs)}`;
+  if (count > 1) return `${capitalized(countInWords(count, 'outage'))}, ${formatDuration(outageMs)} in all`;
+  if (!hasArchive) return 'No outage is on record';
+  if (monitoredMs === 0) return 'Nothing was recorded';
+  // The cluster is not broken while the outage is accepted, or if an instance shuts itself down.
+  const down = report.uptime.flatMap(({ name, times }) => (times.down > 0 ? name : []));
+  if (down.length > 0) return `No new outage, but ${enumerate(down, 2)} had downtime`;
+  if (monitoredMs < MOST * elapsedMs(report)) return `No outage in ${formatDuration(monitoredMs)} of monitoring`;
+  return incidents.some(({ state }) => state === 'unknown') ? 'No outage was seen' : 'No outage';
+}
+
+function describeCoverage(report: Report): string {
+  const { hasArchive, monitoredMs } = report;
+  if (!hasArchive) return 'without expectations.state_file, only the incidents since the start are kept';
+  const [hours, all] = [monitoredMs, elapsedMs(report)].map((ms) => Math.floor(ms / HOUR_MS)) as [number, number];
+  if (hours === 0) return monitoredMs === 0 ? 'not monitored' : `monitored for ${formatDuration(monitoredMs)}`;
+  return `monitored for ${hours === all ? 'all' : `${hours} of`} ${plural(all, 'hour')}`;
+}
+
+/** A figure without a source is left out. */
+function listFigures(report: Report, outagesMs: readonly number[]): readonly Line[] {
+  const {
+    atMs,
+    copies,
+    disks,
+    filling: [first],
+    monitoredMs,
+    energy,
+  } = report;
+  const diskCount = disks.healthy + disks.faulty + disks.unknown;
+  const figures = [
+    uptimeFigure(report, 'probe') ?? uptimeFigure(report, 'instance'),
+    monitoredMs + outagesMs.length > 0 && {
+      text: 'Outages',
+      value: String(outagesMs.length),
+      detail: outagesMs.length > 0 ? `the longest took ${formatDuration(Math.max(...outagesMs))}` : '',
+    },
+    copies.length > 0 && {
+      text: 'With a recent snapshot',
+      value: `${copies.filter((one) => hasRecentSnapshot(one, atMs)).length} of ${copies.length}`,
+      detail: 'running instances',
+    },
+    first?.forecast && {
+      text: 'First to be full',
+      value: formatTimeLeft(first.forecast.fullAtMs - atMs),
+      detail: describeSpace(first),
+    },
+    diskCount > disks.unknown && {
+      text: 'Healthy disks',
+      value: `${disks.healthy} of ${diskCount}`,
+      detail: [disks.faulty > 0 && `${disks.faulty} with a fault`, disks.unknown > 0 && `${disks.unknown} unknown`]
+        .filter(Boolean)
+        .join(', '),
+    },
+    energy &&
+      energy.measuredMs >= HOUR_MS && {
+        text: 'Energy',
+        value: `${formatValue('number', energy.wattHours / 1000)} kWh`,
+        detail: `in ${plural(Math.floor(energy.measuredMs / HOUR_MS), 'measured hour')}`,
+      },
+  ];
+  return figures.flatMap((figure) => figure || []);
+}
+
+function uptimeFigure({ totals, totalsBefore, uptime }: Report, kind: 'probe' | 'instance'): Line | undefined {
+  const [now, before] = [totals, totalsBefore].map((one) => uptimePercent(one[`${kind}s`]));
+  if (now === undefined) return undefined;
+  return {
+    text: `Uptime of ${plural(uptime.filter((one) => one.kind === kind).length, kind)}`,
+    value: formatUptime(now),
+    detail: before === undefined ? '' : `${formatUptime(before)} the week before`,
+  };
 }

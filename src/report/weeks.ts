@@ -26,3 +26,11 @@ export function parseWeek(id: string): Week | undefined {
   const week = year ? weekAt(new Date(Number(year), 0, 4 + 7 * (Number(number) - 1)).getTime()) : undefined;
   return week?.id === id.toUpperCase() ? week : undefined;
 }
+
+/** `last`, or the id of a week that has begun. */
+export function findWeek(name: string, nowMs: number): Week | undefined {
+  const week = name === 'last' ? weekBefore(weekAt(nowMs)) : parseWeek(name);
+  return week && week.fromMs <= nowMs ? week : undefined;
+}
+
+export const WEEK_HINT = 'name a week that has begun, such as 2026-W52, or last';

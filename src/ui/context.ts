@@ -4,17 +4,15 @@ import type { App } from '../app.ts';
 import type { DatedFinding } from '../checks/finding.ts';
 import type { FactsView } from '../engine/insight.ts';
 import type { SystemEvent } from '../model/events/event.ts';
-import type { ProbeCondition } from '../model/probes/probes.ts';
-import { listProbes } from '../model/probes/probes.ts';
 import type { FiringAlert } from '../protocols/prometheus/api.ts';
 import type { RangeName } from '../usage/ring.ts';
+import { isInMemory, ranges } from '../usage/ring.ts';
 import type { Usage } from '../usage/usage.ts';
 import type { HistoryScope, Span } from '../verdict/history.ts';
 import type { AnswersByMember } from '../verdict/reboot-answers.ts';
-import type { Result } from '../verdict/records.ts';
-import { listUnmeasuredPools } from '../verdict/states/readings.ts';
-import { States } from '../verdict/states/states.ts';
-import { causesFirst, findingsOf, type Verdict } from '../verdict/verdict.ts';
+import type { LatestResult, Records } from '../verdict/records.ts';
+import type { States } from '../verdict/states/states.ts';
+import type { Verdict } from '../verdict/verdict.ts';
 
 /** Data from Prometheus and Alertmanager, if their addresses are configured. */
 export interface MonitoringData {
@@ -40,7 +38,7 @@ export interface Visit {
 
 /** The last result, prepared for the pages. */
 export interface Cluster {
-  readonly result: Result;
+  readonly result: LatestResult;
   readonly facts: FactsView;
   readonly verdict: Verdict;
   /** Causes first. */
@@ -49,6 +47,7 @@ export interface Cluster {
   readonly events: readonly SystemEvent[];
   readonly states: States;
   readonly usage: Usage;
+  readonly records: Records;
   /** The time of the result, at which graphs end. */
   readonly atMs: number;
 }
@@ -67,6 +66,7 @@ export const sections = [
   'network',
   'services',
   'history',
+  'week',
 ] as const;
 export type Section = (typeof sections)[number];
 
@@ -79,30 +79,12 @@ export interface Content {
 /** Returns undefined if the thing in the address does not exist. */
 export type View = (page: Page) => Content | undefined;
 
-const clusters = new WeakMap<Result, Cluster>();
-
 export function clusterOf({ app }: Pick<Visit, 'app'>): Cluster | undefined {
-  const { latest: result, usage } = app.assessment.records;
+  const { records } = app.assessment;
+  const { latest: result, usage } = records;
   if (!result) return undefined;
-  const known = clusters.get(result);
-  if (known) return known;
-  const { input, verdict } = result;
-  const findings = findingsOf(verdict).toSorted(causesFirst);
-  const probes = (...conditions: readonly ProbeCondition[]) =>
-    listProbes(input).flatMap(({ condition, thing }) => (conditions.includes(condition) ? thing : []));
-  const unmeasured = [...listUnmeasuredPools(input.facts, usage), ...probes('fails', 'unreached', 'cutOff')];
-  const cluster = {
-    result,
-    facts: input.facts,
-    verdict,
-    findings,
-    events: result.events ?? [],
-    states: new States(input.facts, findings, unmeasured, probes('idle')),
-    usage,
-    atMs: input.nowMs,
-  };
-  clusters.set(result, cluster);
-  return cluster;
+  const { events = [], findings, input, states, verdict } = result;
+  return { result, facts: input.facts, verdict, findings, events, states, usage, records, atMs: input.nowMs };
 }
 
 export const VisitContext = createContext<Visit | Page | undefined>(undefined);
@@ -112,4 +94,8 @@ export const useVisit = (): Visit => useContext(VisitContext) as Visit;
 /** Only below a `View`, which is not rendered before the first result. */
 export const usePage = (): Page => useContext(VisitContext) as Page;
 
-export const rangeOf = ({ query }: Visit): RangeName => (query.get('range') === 'day' ? 'day' : 'hour');
+/** Without an archive, the day stands in for the longer ranges. */
+export function rangeOf({ app, query }: Visit): RangeName {
+  const range = (Object.keys(ranges) as RangeName[]).find((name) => name === query.get('range')) ?? 'hour';
+  return isInMemory(range) || app.assessment.records.archive ? range : 'day';
+}

@@ -69,15 +69,18 @@ export function formatDuration(ms: number): string {
   return hours < 10 && minutes % 60 > 0 ? `${hours} h ${minutes % 60} min` : `${hours} h`;
 }
 
-/** `clock`: `03:12`. `moment`: `03:12`, `yesterday 18:40` or `3 Jan 18:40`. */
-export type TimeStyle = 'clock' | 'moment';
+/** `clock`: `03:12`. `moment`: `03:12`, `yesterday 18:40` or `3 Jan 18:40`. `date`: `3 Jan`. `weekday`: `Sun 3`. */
+export type TimeStyle = 'clock' | 'moment' | 'date' | 'weekday' | 'month';
 
 const DAY_MS = 86_400_000;
 
 /** @param offsetAt the minutes by which the time zone is behind UTC at a time */
 export function formatTime(style: TimeStyle, atMs: number, nowMs: number, offsetAt = (_ms: number) => 0): string {
   const toLocal = (ms: number) => ms - 60_000 * offsetAt(ms);
-  const [, day, month, year, clock] = new Date(toLocal(atMs)).toUTCString().split(' ');
+  const [weekday, day, month = '', year, clock] = new Date(toLocal(atMs)).toUTCString().split(/,? /);
+  if (style === 'month') return month;
+  if (style === 'date') return `${Number(day)} ${month}`;
+  if (style === 'weekday') return `${weekday} ${Number(day)}`;
   const daysAgo = Math.floor(toLocal(nowMs) / DAY_MS) - Math.floor(toLocal(atMs) / DAY_MS);
   const time = clock?.slice(0, 5) ?? '';
   if (style === 'clock' || daysAgo === 0) return time;

@@ -4,12 +4,12 @@ import { Heading } from './components/heading.tsx';
 import { Layout, Live } from './components/layout.tsx';
 import { type Cluster, type Content, clusterOf, type View, type Visit, VisitContext } from './context.ts';
 
-const notFound = ({ params }: Visit): Content => ({
+const notFound = ({ params, path }: Visit): Content => ({
   title: 'Not found',
   body: (
     <Heading
       look="unknown"
-      title={`There is no ${Object.values(params).join('/')}`}
+      title={`There is no ${Object.values(params).join('/') || `such ${path}`}`}
       facts={['It may have been deleted, or its source does not answer.', <Link to="">Overview</Link>]}
     />
   ),

@@ -11,6 +11,7 @@ import { search } from './pages/search.tsx';
 import { server, servers } from './pages/servers.tsx';
 import { services } from './pages/services.tsx';
 import { cephPool, osd, pool, storage } from './pages/storage.tsx';
+import { week } from './pages/week.tsx';
 
 export const views = {
   '/': (page) => (page.query.has('part') || page.query.has('without') ? rack : overview)(page),
@@ -31,6 +32,7 @@ export const views = {
   '/switches/:name': networkSwitch,
   '/services': services,
   '/history': history,
+  '/week': week,
   '/monitoring': monitoring,
   '/search': search,
 } satisfies Record<string, View>;

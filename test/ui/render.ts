@@ -10,6 +10,7 @@ import type { Rack } from '../../src/ui/rack/item.ts';
 import { buildRack } from '../../src/ui/rack/model.ts';
 import { renderLive } from '../../src/ui/render.tsx';
 import { views } from '../../src/ui/routes.ts';
+import type { LatestResult } from '../../src/verdict/records.ts';
 import { Records } from '../../src/verdict/records.ts';
 import { States } from '../../src/verdict/states/states.ts';
 import { computeVerdict, findingsOf, type Verdict } from '../../src/verdict/verdict.ts';
@@ -38,9 +39,15 @@ export function findRoute(path: string): { readonly view: View; readonly params:
 /** The content of a page for a cluster with these facts. */
 export function renderAt(url: string, observed: ObservedCluster, given: Given = {}): string {
   const input = inputOf(observed, given.input);
-  const { impact = { rows: [], losses: [], osds: [] }, monitoring = {}, targets = [] } = given;
   const { records = new Records(createLogger('silent')), verdict = computeVerdict(input) } = given;
-  records.add({ input, verdict, views: targets, events: given.events ?? [] }, undefined);
+  records.add({ input, verdict, views: given.targets ?? [], events: given.events ?? [] }, undefined);
+  return renderRecords(url, records, given);
+}
+
+/** The content of a page at the time of the last result. */
+export function renderRecords(url: string, records: Records, given: Given = {}): string {
+  const { impact = { rows: [], losses: [], osds: [] }, monitoring = {}, targets = [] } = given;
+  const { input } = records.latest as LatestResult;
   const app = {
     assessment: { records, serverMembers: {}, failureImpact: () => impact },
     config: { sources: {}, links: {}, expectations: {} },

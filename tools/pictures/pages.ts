@@ -11,6 +11,7 @@ const pictures = {
   page: '/',
   rack: '/rack',
   probes: '/probes',
+  week: '/week',
   instance: '/instances/web/www1',
 };
 

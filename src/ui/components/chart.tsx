@@ -1,7 +1,10 @@
+import { gridUntil } from '../../archive/means.ts';
+import { HOUR_MS } from '../../checks/units.ts';
 import { type Measure, PARTIAL, type Unit, units, WHOLE } from '../../usage/measures.ts';
 import { type RangeName, ranges, type Trace } from '../../usage/ring.ts';
 import { type Page, rangeOf, usePage } from '../context.ts';
-import { formatTime, formatValue, roundUp } from '../format.ts';
+import { formatTime, roundUp } from '../format.ts';
+import { timeAxis, valueAxis } from './axes.tsx';
 import { Card, type Children, showValue } from './basics.tsx';
 import { HEIGHT, highestOf, shapesOf } from './sparkline.tsx';
 
@@ -19,10 +22,10 @@ interface ChartProps {
 
 /** A value of the whole cluster has a second series for the times at which a summand was unknown. */
 export function readLine(page: Page, [measure, id]: Line, range: RangeName = rangeOf(page)) {
-  const { atMs, usage } = page;
+  const { atMs, records, usage } = page;
   const ids = id === WHOLE ? [WHOLE, PARTIAL] : [id];
   const [whole, partial] = ids.map((one) => usage.now(measure, one));
-  const traces = ids.map((one) => usage.trace(measure, one, range, atMs));
+  const traces = ids.map((one) => records.trace(measure, one, range, atMs));
   return { current: whole ?? partial, isPartial: partial !== undefined, traces };
 }
 
@@ -81,8 +84,12 @@ interface Plot {
 function plot(page: Page, { lines, title, top, unit }: Plot) {
   const range = rangeOf(page);
   const { stepMs, steps } = ranges[range];
-  const { startedAtMs = 0 } = page.usage;
-  const fromMs = (Math.floor(page.atMs / stepMs) - steps + 1) * stepMs;
+  const { fromMs } = gridUntil(ranges[range], page.atMs);
+  const firstSteps = lines.flatMap(({ traces }) =>
+    traces.map((trace) => trace?.values.findIndex(Number.isFinite) ?? -1),
+  );
+  const firstStep = Math.min(...firstSteps.filter((step) => step >= 0));
+  const [startedAtMs, style] = [fromMs + firstStep * stepMs, stepMs > HOUR_MS ? 'date' : 'moment'] as const;
   return (
     <svg
       class="chart"
@@ -92,26 +99,19 @@ function plot(page: Page, { lines, title, top, unit }: Plot) {
       data-from={fromMs}
       data-step={stepMs}
     >
-      {[0, 0.5, 1].map((share) => (
-        <g>
-          <line class="grid" x2="100%" y1={`${100 - 100 * share}%`} y2={`${100 - 100 * share}%`} />
-          <text x="-8" y={`${100 - 100 * share}%`} dy="4" text-anchor="end">
-            {share === 0 ? '0' : formatValue(unit, share * top).replace(/\.0+(?!\d)|(?<=\.\d)0(?!\d)/, '')}
-          </text>
-        </g>
-      ))}
+      {valueAxis(unit, top)}
       {timeAxis(fromMs, (steps - 1) * stepMs)}
-      {startedAtMs > fromMs + 0.6 * steps * stepMs && (
+      {firstStep > 0.6 * steps && firstStep < steps && (
         <text
           x="30%"
           y="75%"
           dy="4"
           text-anchor="middle"
           data-time={startedAtMs}
-          data-style="moment"
+          data-style={style}
           data-prefix="recorded since "
         >
-          recorded since {formatTime('moment', startedAtMs, page.nowMs)} UTC
+          recorded since {formatTime(style, startedAtMs, page.nowMs)} UTC
         </text>
       )}
       <svg viewBox={`0 0 ${steps - 1} ${HEIGHT}`} preserveAspectRatio="none" aria-hidden="true">
@@ -129,23 +129,6 @@ function plot(page: Page, { lines, title, top, unit }: Plot) {
       <line class="pointer" y2="100%" />
     </svg>
   );
-}
-
-/** Four round times below a drawing. */
-export function timeAxis(fromMs: number, lengthMs: number) {
-  const intervalMs = lengthMs > 3_600_000 ? 6 * 3_600_000 : 15 * 60_000;
-  const first = Math.ceil(fromMs / intervalMs) * intervalMs;
-  return [0, 1, 2, 3].map((index) => {
-    const atMs = first + index * intervalMs;
-    const percent = (100 * (atMs - fromMs)) / lengthMs;
-    return (
-      percent <= 98 && (
-        <text x={`${percent.toFixed(1)}%`} y="100%" dy="18" text-anchor="middle" data-time={atMs} data-style="clock">
-          {formatTime('clock', atMs, atMs)}
-        </text>
-      )
-    );
-  });
 }
 
 export const trafficLines = (kind: 'instance' | 'link' | 'network' | 'port' | 'wan', id: string): readonly Line[] => [

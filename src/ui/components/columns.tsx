@@ -87,13 +87,13 @@ export function graphColumn<Row extends Measured>(
   options: Options = {},
 ): Column<Row> {
   const column = usageColumn<Row>(page, title, [measure], options);
-  const { atMs, usage } = page;
+  const { atMs, records, usage } = page;
   // The rows share a scale, so that an idle one looks idle.
   const [busiest = ''] = usage.top(measure, 1);
   const top = usage.now(measure, busiest);
   const cell = (row: Row) => (
     <>
-      {sparkline([halved(usage.trace(measure, row.id, 'hour', atMs))], top)}
+      {sparkline([halved(records.trace(measure, row.id, 'hour', atMs))], top)}
       <span class="value">{column.cell?.(row)}</span>
     </>
   );

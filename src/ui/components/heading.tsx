@@ -1,4 +1,5 @@
 import type { ComponentChildren } from 'preact';
+import { isInMemory } from '../../usage/ring.ts';
 import type { Look } from '../../verdict/states/looks.ts';
 import { rangeOf, useVisit } from '../context.ts';
 import { changeQuery, type Dashboard, dashboardUrl, linksOf, relativeTo } from '../urls.ts';
@@ -27,19 +28,35 @@ export const Heading = ({ children, facts = [], look, note, title }: HeadingProp
   </div>
 );
 
-/** Selects the period of the graphs. Longer ones are in Grafana. */
+const rangeLabels = [
+  ['hour', '1 h'],
+  ['day', '24 h'],
+  ['week', '7 d'],
+  ['month', '30 d'],
+  ['year', '1 y'],
+] as const;
+
+/** Selects the period of the graphs. */
 export function Ranges({ dashboard }: { readonly dashboard: Dashboard }) {
   const visit = useVisit();
   const range = rangeOf(visit);
   const grafana = dashboardUrl(dashboard, linksOf(visit));
   return (
     <div class="choice">
-      <Link to={changeQuery(visit, { range: undefined })} aria-current={range === 'hour' ? 'true' : undefined}>
-        1 h
-      </Link>
-      <Link to={changeQuery(visit, { range: 'day' })} aria-current={range === 'day' ? 'true' : undefined}>
-        24 h
-      </Link>
+      {rangeLabels.map(([name, label]) =>
+        isInMemory(name) || visit.app.assessment.records.archive ? (
+          <Link
+            to={changeQuery(visit, { range: name === 'hour' ? undefined : name })}
+            aria-current={name === range ? 'true' : undefined}
+          >
+            {label}
+          </Link>
+        ) : (
+          <span title="Without expectations.state_file, graphs are only kept for a day, and not across a restart">
+            {label}
+          </span>
+        ),
+      )}
       {grafana && (
         <a href={grafana} rel="noreferrer">
           Grafana ↗
@@ -66,7 +83,7 @@ export function Filter({
 }) {
   const visit = useVisit();
   const { path, query } = visit;
-  const kept = [...query].filter(([name]) => name.endsWith('sort') || name === 'range');
+  const kept = [...query].filter(([name]) => name.endsWith('sort') || name === 'range' || name === 'show');
   return (
     <form class="filter" action={relativeTo(visit, path)} aria-label="Filter" data-filter>
       <input type="search" name="q" id="filter" value={query.get('q') ?? ''} placeholder={hint} aria-label={hint} />

@@ -14,7 +14,7 @@ export interface Column<Row> {
   /** By default, the value. */
   readonly cell?: (row: Row) => ComponentChildren;
   /** `number` is aligned to the right. It and `graph` are first sorted from high to low. `prose` wraps. */
-  readonly kind?: 'number' | 'graph' | 'text' | 'prose';
+  readonly kind?: 'number' | 'graph' | 'text' | 'prose' | 'days';
   /** Only shown on wide screens. */
   readonly isExtra?: boolean;
   readonly help?: string;
@@ -34,6 +34,10 @@ interface TableProps<Row> {
   readonly limit?: number;
   readonly pageSize?: number;
   readonly aside?: ComponentChildren;
+  /** A drawing above the rows. */
+  readonly children?: ComponentChildren;
+  /** A sentence below the rows. It is also shown without any. */
+  readonly note?: string | undefined;
 }
 
 const PAGE_SIZE = 50;
@@ -47,9 +51,25 @@ export function containsAll(text: string, words: readonly string[]): boolean {
 }
 
 /** A card with a table. Its filter, order and page are in the address. Nothing is rendered without rows. */
-export function Table<Row>({ aside, hidesTitle, id = '', limit, textOf, title, ...table }: TableProps<Row>) {
+export function Table<Row>({
+  aside,
+  children,
+  hidesTitle,
+  id = '',
+  limit,
+  note,
+  textOf,
+  title,
+  ...table
+}: TableProps<Row>) {
   const visit = useVisit();
-  if (table.rows.length === 0) return null;
+  const foot = note && <p class="foot">{note}</p>;
+  if (table.rows.length === 0)
+    return foot ? (
+      <Card title={title} id={id || undefined} aside={aside}>
+        {[children, foot]}
+      </Card>
+    ) : null;
   const words = searchWords(visit);
   const matching =
     textOf && words.length > 0 ? table.rows.filter((row) => containsAll(textOf(row), words)) : table.rows;
@@ -59,6 +79,7 @@ export function Table<Row>({ aside, hidesTitle, id = '', limit, textOf, title, .
   const first = limit === undefined ? controls.firstRow(sorted.length) : 0;
   const content = (
     <>
+      {children}
       <div class="scroll">
         <table aria-label={title}>
           <thead>
@@ -69,6 +90,7 @@ export function Table<Row>({ aside, hidesTitle, id = '', limit, textOf, title, .
       </div>
       {sorted.length === 0 && <p class="empty">Nothing matches the filter.</p>}
       {limit === undefined && sorted.length > controls.size && pager(controls, first, sorted.length)}
+      {foot}
     </>
   );
   if (hidesTitle) return <div class="card">{content}</div>;

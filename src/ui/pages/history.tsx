@@ -1,19 +1,21 @@
-import { capitalized, plural } from '../../checks/finding.ts';
+import { KEPT_MS } from '../../archive/journal.ts';
+import type { Subject } from '../../archive/uptime.ts';
+import { capitalized } from '../../checks/finding.ts';
 import { knownList } from '../../model/known-list.ts';
 import { lxdFacts } from '../../sources/lxd/facts.ts';
 import { HISTORY_MS, type HistoryScope, type Span } from '../../verdict/history.ts';
+import { MAX_LISTED } from '../../verdict/incident-archive.ts';
 import type { LogEntry } from '../../verdict/incident-log.ts';
-import { lookOf, rankOfLook } from '../../verdict/states/looks.ts';
-import { Card, Empty, Link, State, Time } from '../components/basics.tsx';
-import { timeAxis } from '../components/chart.tsx';
-import { stateColumn } from '../components/columns.tsx';
+import { lookOf } from '../../verdict/states/looks.ts';
+import { timeAxis } from '../components/axes.tsx';
+import { Card, Empty, State, Time } from '../components/basics.tsx';
 import { Events } from '../components/events.tsx';
 import { Filter, Heading } from '../components/heading.tsx';
-import { type Column, Table } from '../components/table.tsx';
+import { stateBar } from '../components/state-bar.tsx';
+import { containsAll, searchWords, Table } from '../components/table.tsx';
 import type { Page, View } from '../context.ts';
-import { formatDuration, formatTime } from '../format.ts';
 import { partNames, wordOf } from '../looks.ts';
-import { urlOf } from '../urls.ts';
+import { entryColumns } from '../tables/entries.tsx';
 
 interface Period extends Span {
   readonly toMs: number;
@@ -31,37 +33,6 @@ function periodsOf({ app, atMs, monitoring }: Page, scope: HistoryScope): readon
   return [...earlier, ...toPeriods(own, atMs)].filter(({ toMs }) => toMs > atMs - HISTORY_MS);
 }
 
-/** In percent of the bar: a few pixels on a phone. */
-const MIN_WIDTH = 0.5;
-
-/** The worst states are drawn last and with a minimum width, so that the shortest outage is visible. */
-function bar(periods: readonly Period[], nowMs: number) {
-  const percentAt = (atMs: number) => Math.max(0, 100 - (100 * (nowMs - atMs)) / HISTORY_MS);
-  const faulty = periods.filter(({ state }) => state !== 'ok');
-  const words = [...new Set(faulty.map((period) => wordOf(lookOf(period)).toLowerCase()))];
-  const summary = faulty.length === 0 ? 'no fault' : `${plural(faulty.length, 'time')} not ok: ${words.join(', ')}`;
-  const rects = periods
-    .toSorted((a, b) => rankOfLook(lookOf(b)) - rankOfLook(lookOf(a)))
-    .map((period) => {
-      const { fromMs, toMs } = period;
-      const width = Math.max(MIN_WIDTH, percentAt(toMs) - percentAt(fromMs));
-      const x = Math.min(percentAt(fromMs), 100 - width);
-      const text = `${wordOf(lookOf(period))} for ${formatDuration(toMs - fromMs)} from `;
-      return (
-        <rect class={lookOf(period)} x={`${x.toFixed(2)}%`} width={`${width.toFixed(2)}%`} height="100%">
-          <title data-time={Math.round(fromMs)} data-style="moment" data-prefix={text}>
-            {`${text}${formatTime('moment', fromMs, nowMs)} UTC`}
-          </title>
-        </rect>
-      );
-    });
-  return (
-    <svg class="bar" role="img" aria-label={periods.length === 0 ? 'no data' : summary}>
-      {rects}
-    </svg>
-  );
-}
-
 function bars(page: Page) {
   const scopes: readonly HistoryScope[] = ['cluster', ...page.verdict.parts.map(({ part }) => part)];
   const legend = (['ok', 'maintenance', 'degraded', 'broken', 'unknown'] as const).map((look) => <State look={look} />);
@@ -70,7 +41,7 @@ function bars(page: Page) {
       <div class="bars">
         {scopes.map((scope) => [
           <span>{capitalized(scope === 'cluster' ? scope : partNames[scope])}</span>,
-          bar(periodsOf(page, scope), page.atMs),
+          stateBar(periodsOf(page, scope), { fromMs: page.atMs - HISTORY_MS, toMs: page.atMs }, page.atMs),
         ])}
         <svg class="axis" aria-hidden="true">
           {timeAxis(page.atMs - HISTORY_MS, HISTORY_MS)}
@@ -80,46 +51,39 @@ function bars(page: Page) {
   );
 }
 
-const entryColumns = ({ atMs }: Page): readonly Column<LogEntry>[] => [
-  { title: 'Start', value: ({ fromMs }) => fromMs, cell: ({ fromMs }) => <Time atMs={fromMs} /> },
-  {
-    title: 'Duration',
-    value: ({ fromMs, toMs = atMs }) => toMs - fromMs,
-    cell: ({ fromMs, toMs }) =>
-      toMs === undefined ? <b>{formatDuration(atMs - fromMs)} so far</b> : formatDuration(toMs - fromMs),
-  },
-  stateColumn((entry) => ({ look: lookOf(entry), word: wordOf(lookOf(entry)) })),
-  {
-    title: 'Cause and worst effect',
-    kind: 'prose',
-    value: ({ cause }) => cause,
-    cell: ({ cause, worstEffect }) => [<b>{cause}</b>, worstEffect && <span class="soft"> · {worstEffect}</span>],
-  },
-  {
-    title: 'Runbook',
-    kind: 'text',
-    isExtra: true,
-    value: ({ check }) => check,
-    cell: ({ check }) => <Link to={urlOf('runbooks', check)}>{check}</Link>,
-  },
-];
+const textOfEntry = ({ affected = [], ...entry }: LogEntry): string =>
+  [entry.cause, entry.worstEffect, entry.check, wordOf(lookOf(entry)), ...affected.flatMap(({ names }) => names)].join(
+    ' ',
+  );
 
 export const history: View = (page) => {
-  const { entries } = page.app.assessment.records.history;
-  const isStored = page.app.config.expectations.state_file !== undefined;
+  const { atMs, records } = page;
+  const words = searchWords(page);
+  // After a step back of the clock, the latest entries are in the future.
+  const entries = records.entries({ fromMs: atMs - KEPT_MS, toMs: Number.POSITIVE_INFINITY }, (entry) =>
+    containsAll(textOfEntry(entry), words),
+  );
+  const isSought = ({ name }: Subject) => words.some((word) => containsAll(name, [word]));
   const changes = knownList(page.facts, lxdFacts, 'recentEvents') ?? [];
   const body = (
     <>
-      <Heading title="History" facts={[!isStored && 'Set expectations.state_file to keep it across restarts.']}>
+      <Heading
+        title="History"
+        facts={[!records.archive && 'Set expectations.state_file to keep it across restarts, and for 13 months.']}
+      >
         <Filter hint="Name or fault" />
       </Heading>
       {bars(page)}
-      {entries.length === 0 && <Empty>No incident and no maintenance has been seen.</Empty>}
+      {entries.length === 0 && (
+        <Empty>
+          {words.length > 0 ? 'No incident matches the filter.' : 'No incident and no maintenance has been seen.'}
+        </Empty>
+      )}
       <Table
         title="Incidents and maintenance"
         rows={entries}
-        columns={entryColumns(page)}
-        textOf={(entry) => `${entry.cause} ${entry.worstEffect ?? ''} ${entry.check} ${wordOf(lookOf(entry))}`}
+        columns={Object.values(entryColumns(page, isSought))}
+        note={entries.length >= MAX_LISTED ? 'The filter also finds older ones.' : undefined}
       />
       <Events of={() => true} pageSize={25} />
       <Table

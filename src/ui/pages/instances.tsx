@@ -5,6 +5,10 @@ import { instanceName } from '../../model/index-of-instances.ts';
 import { pathsToDisks } from '../../model/paths/to-disks.ts';
 import { pathsToInternet } from '../../model/paths/to-internet.ts';
 import { instanceThing } from '../../model/things-of-facts.ts';
+import { listCopies } from '../../model/upkeep.ts';
+import { listVolumes } from '../../model/volumes.ts';
+import { listOutlooks } from '../../report/spaces.ts';
+import { describeOutlook } from '../../report/words.ts';
 import type { InstanceFacts } from '../../sources/lxd/facts.ts';
 import { Alerts } from '../components/alerts.tsx';
 import { Empty, Link } from '../components/basics.tsx';
@@ -13,9 +17,13 @@ import { Events } from '../components/events.tsx';
 import { Faults } from '../components/findings.tsx';
 import { Filter, Heading, Ranges } from '../components/heading.tsx';
 import { Paths } from '../components/path.tsx';
+import type { Column } from '../components/table.tsx';
 import { searchWords, Table } from '../components/table.tsx';
+import { NO_UPTIME, Uptime, uptimeColumns } from '../components/uptime.tsx';
 import type { Page, View } from '../context.ts';
 import { formatCount, formatDuration, formatValue } from '../format.ts';
+import { copyColumns, describeCopiesOf } from '../tables/copies.tsx';
+import type { InstanceRow } from '../tables/instances.tsx';
 import {
   addressesOfInstance,
   hasWords,
@@ -25,7 +33,15 @@ import {
   listInstances,
 } from '../tables/instances.tsx';
 import { programRows, serviceColumns } from '../tables/services.tsx';
-import { urlOf } from '../urls.ts';
+import { changeQuery, urlOf } from '../urls.ts';
+
+function upkeepColumns(page: Page): readonly Column<InstanceRow>[] {
+  const { name, state } = instanceColumns(page);
+  const copies = new Map(listCopies(page.facts, page.atMs).map((one) => [one.id, one]));
+  const { backup, snapshot } = copyColumns<InstanceRow>(page, ({ id }) => copies.get(id));
+  const { days, percent } = uptimeColumns<InstanceRow>(page, ({ id }) => ({ kind: 'instance', name: id }));
+  return [name, state, { ...days, isExtra: true }, percent, snapshot, { ...backup, isExtra: true }];
+}
 
 export const instances: View = (page) => {
   const all = listInstances(page);
@@ -37,7 +53,7 @@ export const instances: View = (page) => {
     if (isRunning(instance)) running++;
   }
   const [project, member] = [page.query.get('project'), page.query.get('server')];
-  const words = searchWords(page);
+  const [words, showsUptime] = [searchWords(page), page.query.get('show') === 'uptime'];
   const rows = instanceRows(
     page,
     (one) => (!project || one.project === project) && (!member || one.member === member) && hasWords(one, words),
@@ -53,6 +69,14 @@ export const instances: View = (page) => {
         note={all.length === 0 ? undefined : `${formatCount(running)} of ${formatCount(all.length)} running`}
       >
         <Filter hint="Name or address" selections={selections.filter(({ values }) => values.length > 1)} />
+        <div class="choice">
+          <Link to={changeQuery(page, { show: undefined })} aria-current={showsUptime ? undefined : 'true'}>
+            Usage
+          </Link>
+          <Link to={changeQuery(page, { show: 'uptime' })} aria-current={showsUptime ? 'true' : undefined}>
+            Uptime and snapshots
+          </Link>
+        </div>
       </Heading>
       <Faults
         of={({ affectsAll = false, part, subject }) =>
@@ -62,7 +86,13 @@ export const instances: View = (page) => {
       {rows.length === 0 && (
         <Empty>{all.length === 0 ? 'No source reports an instance.' : 'Nothing matches the filter.'}</Empty>
       )}
-      <Table title="Instances" hidesTitle rows={rows} columns={Object.values(instanceColumns(page))} />
+      <Table
+        title="Instances"
+        hidesTitle
+        rows={rows}
+        columns={showsUptime ? upkeepColumns(page) : Object.values(instanceColumns(page))}
+        note={showsUptime && !page.records.archive ? NO_UPTIME : undefined}
+      />
     </>
   );
   return { title: 'Instances', section: 'instances', body };
@@ -72,6 +102,12 @@ function describeInstance(page: Page, instance: InstanceFacts) {
   const { evacuateOrigin, kind, lastUsedAt, member } = instance;
   const id = instanceName(instance);
   const [used, size] = [page.usage.now('instanceDiskUsed', id), page.usage.now('instanceDiskSize', id)];
+  const [outlook] = listOutlooks(
+    page.records.archive,
+    listVolumes(page.facts).filter((one) => one.id === id),
+    page.atMs,
+  );
+  const copies = listCopies(page.facts, page.atMs).find((one) => one.id === id);
   const { word } = instanceStatus(page, instance);
   const uptime = word === 'running' && lastUsedAt ? ` for ${formatDuration(page.atMs - 1000 * lastUsedAt)}` : '';
   return [
@@ -80,11 +116,12 @@ function describeInstance(page: Page, instance: InstanceFacts) {
     evacuateOrigin !== undefined && evacuateOrigin !== member && `evacuated from ${evacuateOrigin}`,
     addressesOfInstance(instance).slice(0, 4).join(', '),
     used !== undefined &&
-      `disk ${formatValue('bytes', used)}${size === undefined ? '' : ` of ${formatValue('bytes', size)}`}`,
+      `disk ${formatValue('bytes', used)}${size === undefined ? '' : ` of ${formatValue('bytes', size)}`}${outlook?.forecast ? `, ${describeOutlook(outlook, page.atMs)}` : ''}`,
+    ...(copies ? describeCopiesOf(copies, page.atMs) : []),
   ];
 }
 
-function instanceCharts(instance: InstanceFacts) {
+function instanceCharts({ usage }: Page, instance: InstanceFacts) {
   const { cpuLimit, memoryLimitBytes } = instance;
   const id = instanceName(instance);
   return (
@@ -110,6 +147,7 @@ function instanceCharts(instance: InstanceFacts) {
         ]}
       />
       <Chart title="Disk latency" lines={[['instanceLatency', id]]} />
+      <Chart title="Root disk" lines={[['volumeUsed', id]]} limit={usage.now('instanceDiskSize', id)} />
     </Charts>
   );
 }
@@ -141,7 +179,8 @@ export const instance: View = (page) => {
       <Events of={instanceThing(found)} />
       <Paths title="Path to the internet" paths={pathsToInternet(facts, found, faults)} />
       <Paths title="Path to the disks" paths={pathsToDisks(facts, found, faults)} />
-      {instanceCharts(found)}
+      {instanceCharts(page, found)}
+      <Uptime of={{ kind: 'instance', name: instanceName(found) }} />
       <Table id="programs" title="Programs" rows={programs} columns={serviceColumns(page)} />
     </>
   );

@@ -1,8 +1,11 @@
+import { lastDays } from '../../archive/calendar.ts';
+import { UPTIME_DAYS } from '../../archive/uptime-recorder.ts';
 import { enumerate } from '../../checks/finding.ts';
 import type { SourceSettings } from '../../engine/source.ts';
 import type { ProbeCondition } from '../../model/probes/probes.ts';
 import { listUnprobed } from '../../model/probes/probes.ts';
 import { servedCertificateThing } from '../../model/served-certificates.ts';
+import type { LogEntry } from '../../verdict/incident-log.ts';
 import { rankOfLook, worstLook } from '../../verdict/states/looks.ts';
 import { Empty, More } from '../components/basics.tsx';
 import { Chart, Charts } from '../components/chart.tsx';
@@ -10,9 +13,11 @@ import { Faults } from '../components/findings.tsx';
 import { Filter, Heading, Ranges } from '../components/heading.tsx';
 import { ProbeCard } from '../components/probe-card.tsx';
 import { Table } from '../components/table.tsx';
+import { NO_UPTIME, Uptime, uptimeLegend } from '../components/uptime.tsx';
 import type { Page, View } from '../context.ts';
 import { formatDuration } from '../format.ts';
 import { isOfProbes } from '../looks.ts';
+import { entryColumns } from '../tables/entries.tsx';
 import type { ProbeRow } from '../tables/probes.tsx';
 import { describePublication, probeColumns, probeRows, queryRows, unprobedColumns } from '../tables/probes.tsx';
 
@@ -36,6 +41,26 @@ function summarize({ app }: Page, rows: readonly ProbeRow[]) {
   };
 }
 
+function earlierFailures(page: Page) {
+  const failuresOf = ({ affected = [] }: LogEntry) =>
+    affected.filter(({ condition, kind }) => kind !== 'instance' && condition === 'down');
+  const rows = page.records
+    .entries(lastDays(UPTIME_DAYS, page.atMs), (entry) => entry.toMs !== undefined && failuresOf(entry).length > 0)
+    .map((entry) => ({ ...entry, affected: failuresOf(entry) }));
+  const { affected, cause, duration, start } = entryColumns(page);
+  return (
+    <Table
+      id="failures"
+      title="Earlier failures"
+      rows={rows}
+      columns={[start, duration, cause, affected]}
+      textOf={(row) => row.affected.flatMap(({ names }) => names).join(' ')}
+      pageSize={8}
+      aside={<More to="history">History</More>}
+    />
+  );
+}
+
 const EXAMPLE = 'probes: { derived: true, targets: ["https://www.example.net/"] }';
 
 export const probes: View = (page) => {
@@ -54,6 +79,7 @@ export const probes: View = (page) => {
       {(selected ? [selected] : faulty.slice(0, MAX_CARDS)).map((row) => (
         <ProbeCard row={row} />
       ))}
+      {selected && <Uptime of={selected.subject} />}
       {selected && (
         <Charts>
           <Chart title="Latency" lines={[['probeLatency', selected.id, selected.name]]} />
@@ -73,8 +99,9 @@ export const probes: View = (page) => {
         rows={[...rows, ...queryRows(page)]}
         columns={probeColumns(page)}
         textOf={({ name, probe, test }) => `${name} ${test} ${probe?.address ?? ''}`}
-        aside={<More to="history">Earlier failures</More>}
+        aside={page.records.archive ? uptimeLegend() : NO_UPTIME}
       />
+      {!selected && earlierFailures(page)}
       <Table
         id="unprobed"
         title="Published without a probe"

@@ -1,19 +1,22 @@
 import { plural } from '../../checks/finding.ts';
 import { mayHoldData } from '../../model/ceph-layout.ts';
 import { thingOf } from '../../model/things.ts';
+import { listOutlooks, listPoolSpaces } from '../../report/spaces.ts';
 import { WHOLE } from '../../usage/measures.ts';
 import { Empty, Link } from '../components/basics.tsx';
 import { Chart, Charts } from '../components/chart.tsx';
 import { Events } from '../components/events.tsx';
 import { Faults } from '../components/findings.tsx';
 import { Filter, Heading, Ranges } from '../components/heading.tsx';
-import { Table } from '../components/table.tsx';
+import { containsAll, searchWords, Table } from '../components/table.tsx';
 import type { View } from '../context.ts';
 import { formatValue } from '../format.ts';
 import { storageItems } from '../rack/storage-items.ts';
 import { DriveTable, driveRows } from '../tables/drives.tsx';
 import { InstancesOf } from '../tables/instances.tsx';
 import { ItemTable } from '../tables/items.tsx';
+import { describeBases, describeForecast, forecastColumn, LargestVolumes } from '../tables/spaces.tsx';
+import type { PoolRow } from '../tables/storage.tsx';
 import {
   cephPoolColumns,
   cephPoolRows,
@@ -31,6 +34,8 @@ const ofBytes = (bytes: number | undefined) => (bytes ? `of ${formatValue('bytes
 export const storage: View = (page) => {
   const [pools, osds] = [poolRows(page), osdRows(page)];
   const size = page.usage.now('osdSize', WHOLE);
+  const outlooks = listOutlooks(page.records.archive, listPoolSpaces(page.usage, 'pool'), page.atMs);
+  const fullIn = forecastColumn(page, ({ ids }: PoolRow) => outlooks.find(({ id }) => ids.includes(id)));
   const body = (
     <>
       <Heading
@@ -46,7 +51,8 @@ export const storage: View = (page) => {
       <Table
         title="Storage pools"
         rows={pools}
-        columns={Object.values(poolColumns(page))}
+        columns={[...Object.values(poolColumns(page)), { ...fullIn, isExtra: true }]}
+        aside={describeBases(outlooks)}
         textOf={({ pool }) => `${pool.name} ${pool.driver}`}
       />
       <Charts>
@@ -54,6 +60,9 @@ export const storage: View = (page) => {
         <Chart title="Ceph operations" lines={[['osdOperations', WHOLE]]} />
         <Chart title="Ceph used" lines={[['osdUsed', WHOLE]]} limit={size} note={ofBytes(size)} />
       </Charts>
+      <LargestVolumes
+        that={({ name, pool, project }) => containsAll(`${project}/${name} ${pool}`, searchWords(page))}
+      />
       <Table
         id="ceph-pools"
         title="Ceph pools"
@@ -104,6 +113,10 @@ export const pool: View = (page) => {
     status.word,
     `${facts.shared ? 'shared' : 'local'} pool with the driver ${facts.driver}`,
     ...inCeph.map(({ id }) => ['Ceph pool ', <Link to={urlOf('ceph-pools', id)}>{id}</Link>]),
+    describeForecast(
+      page,
+      listPoolSpaces(page.usage, 'pool').filter(({ id }) => ids.includes(id)),
+    ),
   ];
   const usedCharts = ids.slice(0, MAX_CHARTS).map((id) => {
     const [size, member] = [page.usage.now('poolSize', id), id.slice(facts.name.length + 1)];
@@ -127,6 +140,7 @@ export const pool: View = (page) => {
         {usedCharts}
         {cephPools.length === 1 && cephPools.map(cephPoolCharts)}
       </Charts>
+      <LargestVolumes that={(volume) => volume.pool === facts.name} />
       <InstancesOf that={({ pools }) => pools.includes(facts.name)} />
     </>
   );
@@ -145,6 +159,10 @@ export const cephPool: View = (page) => {
     facts.pgs !== undefined && plural(facts.pgs, 'placement group'),
     facts.availableBytes !== undefined && `${formatValue('bytes', facts.availableBytes)} free`,
     ...users.map(({ pool: { name } }) => ['storage pool ', <Link to={urlOf('pools', name)}>{name}</Link>]),
+    describeForecast(
+      page,
+      listPoolSpaces(page.usage, 'cephPool').filter((space) => space.id === id),
+    ),
   ];
   const body = (
     <>

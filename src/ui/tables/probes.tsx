@@ -1,3 +1,4 @@
+import type { Subject } from '../../archive/uptime.ts';
 import { enumerate } from '../../checks/finding.ts';
 import { instanceName } from '../../model/index-of-instances.ts';
 import type { PlacedProbe, ProbeCondition, Unprobed } from '../../model/probes/probes.ts';
@@ -6,10 +7,11 @@ import { mappingsOf } from '../../model/probes/published.ts';
 import { servedCertificateThing } from '../../model/served-certificates.ts';
 import type { Look } from '../../verdict/states/looks.ts';
 import { isFine } from '../../verdict/states/looks.ts';
-import { State } from '../components/basics.tsx';
+import { Name, State } from '../components/basics.tsx';
 import type { Status } from '../components/columns.tsx';
-import { graphColumn, nameColumn, stateColumn } from '../components/columns.tsx';
+import { graphColumn, stateColumn } from '../components/columns.tsx';
 import type { Column } from '../components/table.tsx';
+import { uptimeColumns } from '../components/uptime.tsx';
 import type { Page } from '../context.ts';
 import { formatDuration } from '../format.ts';
 import { probeUrl, withQuery } from '../urls.ts';
@@ -23,6 +25,7 @@ export interface ProbeRow {
   readonly url: string;
   readonly test: string;
   readonly status: Status;
+  readonly subject: Subject;
   readonly probe?: PlacedProbe;
 }
 
@@ -46,6 +49,7 @@ export const probeRows = ({ result, states }: Page): readonly ProbeRow[] =>
     return {
       id: `probes/${name}`,
       name,
+      subject: { kind: 'probe', name },
       url: probeUrl(name),
       test: [protocol.toUpperCase(), namesOf(instances)].filter(Boolean).join(' · '),
       status: { look, word: wordOfProbe(probe, look) },
@@ -57,6 +61,7 @@ export const queryRows = (page: Page): readonly ProbeRow[] =>
   dnsRows(page).map(({ id, kind, service: { name }, status }) => ({
     id,
     name,
+    subject: { kind: 'dns', name: id.slice('dns/'.length) },
     url: withQuery('services', { q: name }),
     test: `DNS · ${kind}`,
     status,
@@ -70,9 +75,13 @@ function showCertificate({ nowMs, states }: Page, { certificate }: PlacedProbe) 
 }
 
 export const probeColumns = (page: Page): readonly Column<ProbeRow>[] => [
-  nameColumn(({ name, url }) => ({ name, url })),
+  {
+    title: 'Name',
+    value: ({ name }) => name,
+    cell: ({ name, test, url }) => [<Name to={url}>{name}</Name>, <span class="sub"> {test}</span>],
+  },
   { ...stateColumn<ProbeRow>(({ status }) => status), kind: 'prose' },
-  { title: 'Test', isExtra: true, value: ({ test }) => test, cell: ({ test }) => <span class="soft">{test}</span> },
+  ...Object.values(uptimeColumns<ProbeRow>(page, ({ subject }) => subject)),
   graphColumn(page, 'Latency', 'probeLatency'),
   {
     title: 'Certificate',

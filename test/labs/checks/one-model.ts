@@ -30,8 +30,18 @@ function lookInRack(rack: string, url: string): string | undefined {
   return new RegExp(pattern).exec(rack)?.[1];
 }
 
+/** Expects that the history has the name of each instance that its table shows as broken. */
+function expectOutagesNamed(app: App): void {
+  const named = app.assessment.records.history.entries
+    .flatMap(({ affected = [] }) => affected)
+    .flatMap(({ condition, names }) => (condition === 'down' ? names.map((name) => `instances/${name}`) : []));
+  const rows = listRows(render(app, '/instances'));
+  expect(rows.filter(({ look, url }) => look === 'broken' && !named.includes(url))).toEqual([]);
+}
+
 /** Expects that tables, headings, paths, the picture, the menu and the search agree on each kind and state of objects. */
 export function expectOneState(app: App): void {
+  expectOutagesNamed(app);
   const rack = render(app, '/rack');
   for (const section of ['servers', 'instances', 'storage', 'network']) {
     const html = render(app, `/${section}`);

@@ -1,0 +1,151 @@
+import type { Period } from '../../archive/calendar.ts';
+import type { Subject } from '../../archive/uptime.ts';
+import { DAY_MS, HOUR_MS, MINUTE_MS } from '../../checks/units.ts';
+import type { ClusterPart } from '../../engine/cluster-part.ts';
+import { clusterParts } from '../../engine/cluster-part.ts';
+import type { FaultName } from '../../engine/fault-names.ts';
+import type { Measure } from '../../usage/measures.ts';
+import { addAffected } from '../../verdict/affected.ts';
+import type { Past } from '../../verdict/history.ts';
+import type { LogEntry } from '../../verdict/incident-log.ts';
+import { type DemoInstance, instances, members, osds } from '../rack.ts';
+import type { RackState } from '../state.ts';
+import { fractionOf } from '../wave.ts';
+
+export interface PastIncident extends Period {
+  readonly check: FaultName;
+  readonly thing: string;
+  readonly cause: string;
+  readonly worstEffect?: string;
+  readonly part: ClusterPart;
+  /** The instances that clients could not use. */
+  readonly lost?: readonly DemoInstance[];
+  /** Whether a value was missing meanwhile. */
+  readonly lacks?: (measure: Measure, id: string) => boolean;
+}
+
+const running = instances.filter(({ stopped }) => !stopped);
+
+function withoutServer(name: string, lost: readonly DemoInstance[]) {
+  const ids = new Set([name, ...lost.map(({ key }) => key)]);
+  return { thing: `server.${name}`, part: 'members', lost, lacks: (_: Measure, id: string) => ids.has(id) } as const;
+}
+
+function listFaults(nowMs: number): readonly PastIncident[] {
+  const ago = (hours: number, minutes: number) => {
+    const fromMs = Math.round(nowMs - hours * HOUR_MS);
+    return { fromMs, toMs: fromMs + minutes * MINUTE_MS };
+  };
+  const osd = osds[5] as (typeof osds)[number];
+  const onLangara = running.filter(({ home }) => home === 'langara');
+  return [
+    {
+      check: 'InstanceDown',
+      thing: 'instance.chat.matrix',
+      cause: 'chat/matrix is down',
+      part: 'instances',
+      ...ago(4130.2, 95),
+      lost: running.filter(({ name }) => name === 'matrix'),
+    },
+    {
+      check: 'BgpTransitLost',
+      thing: 'session',
+      cause: 'the cluster has no internet access',
+      part: 'routing',
+      ...ago(989.7, 4),
+      lost: running,
+    },
+    {
+      check: 'InstanceDown',
+      thing: 'instance.infra.mail',
+      cause: 'infra/mail is down',
+      part: 'instances',
+      ...ago(591.4, 38),
+      lost: running.filter(({ name }) => name === 'mail'),
+    },
+    {
+      check: 'BmcPoweredOff',
+      cause: 'langara is powered off',
+      worstEffect: `${onLangara.length} instances are down`,
+      ...ago(119.3, 14),
+      ...withoutServer('langara', onLangara),
+    },
+    {
+      check: 'BgpTransitSessionDown',
+      thing: 'session.frr2.default.192.0.2.1',
+      cause: 'frr2 has no session with core1 IPv4',
+      part: 'routing',
+      ...ago(15.1, 2),
+    },
+    {
+      check: 'CephOsdDown',
+      thing: `osd.${osd.id}`,
+      cause: `osd.${osd.id} of ${osd.member} is down`,
+      part: 'storage',
+      ...ago(7.2, 47),
+      lacks: (measure, id) => measure.startsWith('osd') && id === String(osd.id),
+    },
+    {
+      check: 'OvnGatewayUnbound',
+      thing: 'gateway.lxd-net9',
+      cause: 'games/games has no gateway',
+      part: 'network',
+      ...ago(2.63, 0.75),
+      lost: running.filter(({ project }) => project === 'games'),
+    },
+  ];
+}
+
+const REBOOT_WEEKS = 13;
+
+/** The servers have their uptimes from the last of these rolling reboots. */
+const listReboots = (state: RackState): readonly PastIncident[] =>
+  members.slice(0, 12).flatMap(({ name }) => {
+    const lost = running.filter(({ home, pinned }) => pinned && home === name);
+    return Array.from({ length: REBOOT_WEEKS }, (_, week) => {
+      const bootMs = state.bootedAt(name) - 7 * week * DAY_MS;
+      return {
+        check: 'MemberInMaintenance',
+        cause: `${name} is evacuated`,
+        ...withoutServer(name, lost),
+        fromMs: bootMs - 9 * MINUTE_MS,
+        toMs: bootMs + Math.round(5 + 4 * fractionOf(name + week)) * MINUTE_MS,
+      };
+    });
+  });
+
+/** The oldest first. */
+export const listPastIncidents = (state: RackState): readonly PastIncident[] =>
+  [...listFaults(state.clock.now()), ...listReboots(state)].sort((a, b) => a.fromMs - b.fromMs);
+
+/** What has an uptime, with the instances of which it needs one. */
+export interface Served extends Subject {
+  readonly instances: readonly string[];
+}
+
+export function toEntry(
+  { lacks: _, lost = [], part: __, ...incident }: PastIncident,
+  served: readonly Served[],
+): LogEntry {
+  const { check, fromMs, toMs } = incident;
+  const [isMaintenance, keys] = [check === 'MemberInMaintenance', new Set(lost.map(({ key }) => key))];
+  const observations = served
+    .filter((one) => one.instances.length > 0 && one.instances.every((key) => keys.has(key)))
+    .map((one) => ({ ...one, condition: isMaintenance ? ('planned' as const) : ('down' as const) }));
+  const state = lost.length > 0 && !isMaintenance ? 'broken' : 'degraded';
+  return { ...incident, state, isMaintenance, size: 1, affected: addAffected([], { fromMs, toMs, observations }) };
+}
+
+/** The states of the last day. */
+export function toSpans(incidents: readonly PastIncident[], nowMs: number): Past['spans'] {
+  const spansOf = (scope: string) => [
+    { state: 'ok', fromMs: nowMs - DAY_MS },
+    ...incidents
+      .filter(({ fromMs, part }) => fromMs > nowMs - DAY_MS && (scope === 'cluster' || scope === part))
+      .flatMap((incident) => [
+        { state: toEntry(incident, []).state, fromMs: incident.fromMs },
+        { state: 'ok', fromMs: incident.toMs },
+      ]),
+  ];
+  return Object.fromEntries(['cluster', ...clusterParts].map((scope) => [scope, spansOf(scope)]));
+}

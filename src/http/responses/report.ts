@@ -1,0 +1,74 @@
+import { uptimePercent } from '../../archive/uptime.ts';
+import type { Digest, Line } from '../../report/digest.ts';
+import { digestOf } from '../../report/digest.ts';
+import type { Expiry } from '../../report/expiries.ts';
+import type { Report } from '../../report/report.ts';
+import { type Section, sectionsOf } from '../../report/sections.ts';
+
+interface TaskResponse extends Line {
+  readonly when: 'now' | 'by' | 'later';
+  readonly dueMs: number | undefined;
+  readonly check: string | undefined;
+  readonly thing: string;
+}
+
+interface UptimeResponse {
+  readonly kind: string;
+  readonly name: string;
+  readonly percent: number | undefined;
+  readonly upMs: number;
+  readonly downMs: number;
+  readonly plannedMs: number;
+  readonly stoppedMs: number;
+  readonly outageCount: number;
+}
+
+type Passed =
+  | 'fromMs'
+  | 'toMs'
+  | 'atMs'
+  | 'monitoredMs'
+  | 'outageMs'
+  | 'incidents'
+  | 'filling'
+  | 'largestVolumes'
+  | 'energy'
+  | 'disks';
+
+/** The body of `/api/report`. Times are Unix milliseconds. */
+export interface ReportResponse extends Digest, Pick<Report, Passed> {
+  /** `2026-W52`. Absent for the last seven days. */
+  readonly week: string | undefined;
+  readonly todo: readonly TaskResponse[];
+  readonly uptime: readonly UptimeResponse[];
+  readonly snapshots: Report['copies'];
+  readonly certificates: readonly Omit<Expiry, 'look'>[];
+  /** The rest of the page in words. */
+  readonly sections: readonly Section[];
+}
+
+export function toReportResponse(report: Report): ReportResponse {
+  const { atMs, disks, energy, filling, fromMs, incidents, largestVolumes, monitoredMs, outageMs, toMs } = report;
+  const digest = digestOf(report);
+  return {
+    ...digest,
+    week: report.week?.id,
+    ...{ fromMs, toMs, atMs, monitoredMs, outageMs, incidents, filling, largestVolumes, energy, disks },
+    todo: report.todo.map(({ about, check, dueMs, when }, index) => ({
+      ...(digest.todo[index] as Line),
+      when,
+      dueMs,
+      check,
+      thing: about.subject.id,
+    })),
+    uptime: report.uptime.map(({ kind, name, outageCount, times }) => {
+      const { down: downMs, planned: plannedMs, stopped: stoppedMs, up: upMs } = times;
+      return { kind, name, percent: uptimePercent(times), upMs, downMs, plannedMs, stoppedMs, outageCount };
+    }),
+    snapshots: report.copies,
+    certificates: report.certificates.map(({ expiresAtMs, name, thing }) => ({ thing, name, expiresAtMs })),
+    sections: Object.values(sectionsOf(report)).flatMap(({ lines, note, title }) =>
+      lines.length > 0 || note ? { title, lines, note } : [],
+    ),
+  };
+}

@@ -1,0 +1,29 @@
+import { describeCertificates } from '../checks/members/certificates.ts';
+import { DAY_MS } from '../checks/units.ts';
+import { listServedCertificates } from '../model/served-certificates.ts';
+import type { LatestResult } from '../verdict/records.ts';
+import type { Look } from '../verdict/states/looks.ts';
+export interface Expiry {
+  /** The id of the certificate. */
+  readonly thing: string;
+  readonly name: string;
+  readonly expiresAtMs: number;
+  readonly look: Look;
+}
+
+/** The certificates of the services and of the cluster, the first to expire first. */
+export const listExpiries = ({ input, states }: LatestResult): readonly Expiry[] =>
+  [
+    ...listServedCertificates(input.facts).map(({ certificate, thing }) => ({
+      thing,
+      name: certificate.subject,
+      expiresAtMs: 1000 * certificate.expiresAt,
+    })),
+    ...describeCertificates(input).map(({ daysLeft, fault: { name, thing } }) => ({
+      thing,
+      name,
+      expiresAtMs: Math.round(input.nowMs + daysLeft * DAY_MS),
+    })),
+  ]
+    .map(({ thing, ...expiry }) => ({ thing: thing.id, ...expiry, look: states.of(thing) }))
+    .sort((a, b) => a.expiresAtMs - b.expiresAtMs);

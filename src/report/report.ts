@@ -1,0 +1,174 @@
+import type { Period } from '../archive/calendar.ts';
+import { addDays, lastDays, overlapMs } from '../archive/calendar.ts';
+import type { Subject, Times } from '../archive/uptime.ts';
+import { keyOfSubject, MONITORING, sumTimes, UptimeByDay } from '../archive/uptime.ts';
+import { DAY_MS } from '../checks/units.ts';
+import { groupBy } from '../engine/list-at.ts';
+import { listDrives } from '../model/drives/drives.ts';
+import type { InstanceCopies } from '../model/upkeep.ts';
+import { listCopies } from '../model/upkeep.ts';
+import { listVolumes } from '../model/volumes.ts';
+import { WHOLE } from '../usage/measures.ts';
+import type { Archive } from '../verdict/archive.ts';
+import type { LogEntry } from '../verdict/incident-log.ts';
+import { outagesOf } from '../verdict/incident-log.ts';
+import type { LatestResult, Records } from '../verdict/records.ts';
+import { isFine } from '../verdict/states/looks.ts';
+import type { Expiry } from './expiries.ts';
+import { listExpiries } from './expiries.ts';
+import type { Outlook, Space, WithGrowth } from './spaces.ts';
+import { addGrowth, listOutlooks, listSpaces } from './spaces.ts';
+import type { Task } from './todo.ts';
+import { listTasks } from './todo.ts';
+import type { Week } from './weeks.ts';
+
+export interface ReportedIncident extends Omit<LogEntry, 'causeKeys' | 'size'> {
+  /** How long it was an outage within the period. Absent if it was none. */
+  readonly outageMs: number | undefined;
+}
+
+export interface ReportedUptime extends Subject {
+  readonly times: Times;
+  readonly outageCount: number;
+}
+
+/** What is compared with the week before. */
+interface Totals {
+  readonly instances: Times;
+  readonly probes: Times;
+}
+
+/** What happened in a period, and what is to do at `atMs`. */
+export interface Report extends Period {
+  /** Absent for the last seven days. */
+  readonly week: Week | undefined;
+  readonly atMs: number;
+  readonly hasArchive: boolean;
+  readonly monitored: readonly Period[];
+  readonly monitoredMs: number;
+  /** Time with at least one outage. */
+  readonly outageMs: number;
+  readonly todo: readonly Task[];
+  /** The oldest first. */
+  readonly incidents: readonly ReportedIncident[];
+  readonly totals: Totals;
+  readonly totalsBefore: Totals;
+  /** Of the time in which all servers have reported their power. */
+  readonly energy: { readonly wattHours: number; readonly measuredMs: number } | undefined;
+  /** The worst first. */
+  readonly uptime: readonly ReportedUptime[];
+  /** The first to be full comes first. */
+  readonly filling: readonly WithGrowth<Outlook>[];
+  /** Numbers of the other pools and volumes with a size. */
+  readonly notFilling: { readonly steady: number; readonly tooNew: number };
+  readonly largestVolumes: readonly WithGrowth<Space>[];
+  /** Of the running instances, the most urgent first. */
+  readonly copies: readonly InstanceCopies[];
+  readonly certificates: readonly Expiry[];
+  /** Numbers of physical disks. */
+  readonly disks: { readonly healthy: number; readonly faulty: number; readonly unknown: number };
+}
+
+const MAX_VOLUMES = 8;
+
+type Sources = Pick<Records, 'archive' | 'entries' | 'usage'>;
+
+/** Reads the archive and the result, and nothing else. */
+export function createReport(records: Sources, result: LatestResult, week?: Week): Report {
+  const { archive, usage } = records;
+  const { facts, nowMs } = result.input;
+  const { fromMs, toMs } = week ?? lastDays(7, nowMs);
+  const elapsed = { fromMs, toMs: Math.min(toMs, nowMs + 1) };
+  const outlooks = listOutlooks(archive, listSpaces(facts, usage), nowMs);
+  const others = outlooks.filter(({ forecast }) => !forecast);
+  const tooNew = others.filter(({ hasEnoughHistory }) => !hasEnoughHistory).length;
+  const [copies, certificates] = [listCopies(facts, nowMs), listExpiries(result)];
+  const looks = listDrives(facts).map(({ thing }) => result.states.of(thing));
+  const [healthy, unknown] = [looks.filter(isFine).length, looks.filter((look) => look === 'unknown').length];
+  return {
+    ...{ week, fromMs, toMs, atMs: nowMs, hasArchive: archive !== undefined },
+    todo: listTasks(result, { outlooks, certificates }),
+    ...readPast(records, { fromMs, toMs }, nowMs),
+    filling: addGrowth(
+      archive,
+      outlooks.filter(({ forecast }) => forecast),
+      elapsed,
+    ),
+    notFilling: { steady: others.length - tooNew, tooNew },
+    largestVolumes: addGrowth(archive, listVolumes(facts).slice(0, MAX_VOLUMES), elapsed),
+    copies: copies
+      .filter(({ isOverdue, isRunning }) => isRunning || isOverdue)
+      .sort((a, b) => Number(b.isOverdue) - Number(a.isOverdue) || (a.lastSnapshotMs ?? 0) - (b.lastSnapshotMs ?? 0)),
+    certificates,
+    disks: { healthy, faulty: looks.length - healthy - unknown, unknown },
+  };
+}
+
+export const hasRecentSnapshot = ({ isOverdue, lastSnapshotMs = 0 }: InstanceCopies, nowMs: number): boolean =>
+  !isOverdue && nowMs - lastSnapshotMs <= 7 * DAY_MS;
+
+function readPast(records: Sources, period: Period, nowMs: number) {
+  const { archive } = records;
+  const before = { fromMs: addDays(period.fromMs, -7), toMs: period.fromMs };
+  const uptimeOf = (days: Period) => archive?.uptime.read(days) ?? new UptimeByDay(days);
+  const uptime = uptimeOf(period);
+  const outagesIn = (entry: LogEntry) =>
+    outagesOf(entry, nowMs).filter(({ fromMs, toMs }) => fromMs < period.toMs && toMs >= period.fromMs);
+  const entries = records.entries(period).toReversed();
+  const incidents = entries.map((entry): ReportedIncident => {
+    const [{ causeKeys: _, size: __, ...fields }, outages] = [entry, outagesIn(entry)];
+    return { ...fields, outageMs: outages.length > 0 ? coveredMs(outages, period) : undefined };
+  });
+  return {
+    monitored: uptime.monitored,
+    // After a step back of the clock, some time is recorded twice.
+    monitoredMs: Math.min(
+      uptime.of(MONITORING).up,
+      coveredMs(uptime.monitored, { ...period, toMs: Math.min(period.toMs, nowMs) }),
+    ),
+    outageMs: coveredMs(entries.flatMap(outagesIn), period),
+    incidents,
+    uptime: listUptime(uptime, entries),
+    totals: totalsOf(uptime),
+    totalsBefore: totalsOf(uptimeOf(before)),
+    energy: energyOf(archive, period),
+  };
+}
+
+/** Time that several periods share counts once. */
+function coveredMs(periods: readonly Period[], within: Period): number {
+  let [sum, fromMs] = [0, within.fromMs];
+  for (const period of periods.toSorted((a, b) => a.fromMs - b.fromMs)) {
+    sum += overlapMs(period, { fromMs, toMs: within.toMs });
+    fromMs = Math.max(fromMs, period.toMs);
+  }
+  return sum;
+}
+
+function listUptime(uptime: UptimeByDay, entries: readonly LogEntry[]): readonly ReportedUptime[] {
+  const outages = groupBy(
+    entries
+      .flatMap(({ affected = [] }) => affected)
+      .flatMap(({ condition, kind, names }) => (condition === 'down' ? names.map((name) => ({ kind, name })) : [])),
+    keyOfSubject,
+  );
+  return uptime.subjects
+    .map((subject) => ({
+      ...subject,
+      times: uptime.of(subject),
+      outageCount: outages.get(keyOfSubject(subject))?.length ?? 0,
+    }))
+    .filter(({ kind, times }) => (kind === 'instance' || kind === 'probe') && times.up + times.down > 0)
+    .sort((a, b) => b.times.down - a.times.down || Number(b.kind === 'probe') - Number(a.kind === 'probe'));
+}
+
+function totalsOf(uptime: UptimeByDay): Totals {
+  const of = (kind: Subject['kind']) =>
+    sumTimes(uptime.subjects.flatMap((one) => (one.kind === kind ? uptime.of(one) : [])));
+  return { instances: of('instance'), probes: of('probe') };
+}
+
+function energyOf(archive: Archive | undefined, { fromMs, toMs }: Period): Report['energy'] {
+  const [power] = archive?.values.read([['totalPower', WHOLE]], { fromMs, stepMs: toMs - fromMs, steps: 1 }) ?? [];
+  return power?.knownMs ? { wattHours: Math.round(power.integral), measuredMs: power.knownMs } : undefined;
+}

@@ -1,0 +1,110 @@
+import { uptimePercent } from '../archive/uptime.ts';
+import { capitalized, enumerate, plural } from '../checks/finding.ts';
+import { DAY_MS } from '../checks/units.ts';
+import { groupBy } from '../engine/list-at.ts';
+import { formatDuration } from '../ui/format.ts';
+import { stateWord } from '../verdict/describe.ts';
+import type { Line } from './digest.ts';
+import { lineOfIncident } from './digest.ts';
+import type { Report } from './report.ts';
+import { hasRecentSnapshot } from './report.ts';
+import { describeSpace } from './spaces.ts';
+import { describeOutlook, formatAgo, formatExpiry, formatGrowth, formatUptime, formatUse } from './words.ts';
+
+export interface Section {
+  readonly title: string;
+  readonly lines: readonly Line[];
+  /** A sentence about all that has no line. */
+  readonly note: string;
+}
+
+const section = <Row>(title: string, rows: readonly Row[], note: string | false, toLine: (row: Row) => Line) => ({
+  title,
+  rows,
+  lines: rows.map(toLine),
+  note: note || '',
+});
+
+/** `3 other instances`, or `3 instances` below an empty list. */
+const countOthers = (count: number, shown: readonly unknown[], noun: string): string =>
+  plural(count, shown.length > 0 ? `other ${noun}` : noun);
+
+/** What the page and the command show after the figures. All healthy things of a kind are one sentence. */
+export const sectionsOf = (report: Report) => ({
+  incidents: section(
+    'What happened',
+    report.incidents,
+    report.incidents.length === 0 && 'No incident and no maintenance was seen.',
+    (incident) => {
+      const line = lineOfIncident(incident, report);
+      return { ...line, text: `${stateWord(incident)}: ${line.text}` };
+    },
+  ),
+  filling: section('What fills up', report.filling, describeOtherSpaces(report), (outlook) => ({
+    text: capitalized(describeSpace(outlook)),
+    value: formatUse(outlook),
+    detail: describeOutlook(outlook, report.atMs),
+  })),
+  volumes: section('Largest volumes', report.largestVolumes, '', (volume) => ({
+    text: capitalized(describeSpace(volume)),
+    value: formatUse(volume),
+    detail: volume.growthBytes === undefined ? '' : `${formatGrowth(volume.growthBytes)} in 7 days`,
+  })),
+  uptime: uptimeSection(report),
+  copies: copiesSection(report),
+  certificates: certificateSection(report),
+});
+
+function describeOtherSpaces({ filling, hasArchive, notFilling: { steady, tooNew } }: Report): string {
+  if (!hasArchive) return 'Forecasts need expectations.state_file.';
+  const ofSteady = `No steady growth fills any ${filling.length + tooNew > 0 ? 'other ' : ''}pool or volume within a year.`;
+  const ofNew = `${tooNew === 1 ? '1 pool or volume has' : `${tooNew} pools and volumes have`} too little history for a forecast.`;
+  return [tooNew > 0 && ofNew, steady > 0 && ofSteady].filter(Boolean).join(' ');
+}
+
+function uptimeSection({ hasArchive, uptime }: Report) {
+  const rows = uptime.filter(({ times }) => times.down > 0);
+  const others = [...groupBy(uptime.slice(rows.length), ({ kind }) => kind)].map(([kind, { length }]) =>
+    countOthers(length, rows, kind),
+  );
+  const note = hasArchive
+    ? others.length > 0 && `${enumerate(others)} had 100 %.`
+    : 'Uptime needs expectations.state_file.';
+  return section('Uptime', rows, note, ({ name, times }) => ({
+    text: name,
+    value: formatUptime(uptimePercent(times) ?? 0),
+    detail: `down for ${formatDuration(times.down)}`,
+  }));
+}
+
+function copiesSection({ atMs, copies }: Report) {
+  const rows = copies.filter((one) => !hasRecentSnapshot(one, atMs));
+  const count = copies.length - rows.length;
+  const note =
+    count > 0 && `${countOthers(count, rows, 'instance')} ${count === 1 ? 'has' : 'have'} one of the last 7 days.`;
+  return section(
+    rows.length > 0 ? 'Without a recent snapshot' : 'Snapshots',
+    rows,
+    note,
+    ({ id, lastBackupMs, lastSnapshotMs }) => ({
+      text: id,
+      value: lastSnapshotMs === undefined ? 'none' : formatAgo(lastSnapshotMs, atMs),
+      detail: lastBackupMs === undefined ? '' : `last backup ${formatAgo(lastBackupMs, atMs)}`,
+    }),
+  );
+}
+
+const CERTIFICATE_DAYS = 60;
+
+function certificateSection({ atMs, certificates }: Report) {
+  const rows = certificates.filter(({ expiresAtMs }) => expiresAtMs - atMs < CERTIFICATE_DAYS * DAY_MS);
+  const count = certificates.length - rows.length;
+  const note =
+    count > 0 &&
+    `${countOthers(count, rows, 'certificate')} ${count === 1 ? 'has' : 'have'} more than ${CERTIFICATE_DAYS} days left.`;
+  return section('Certificates', rows, note, ({ expiresAtMs, name }) => ({
+    text: name,
+    value: formatExpiry(expiresAtMs, atMs),
+    detail: '',
+  }));
+}

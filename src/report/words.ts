@@ -1,0 +1,75 @@
+import type { Period } from '../archive/calendar.ts';
+import { localOffset } from '../archive/calendar.ts';
+import type { Subject } from '../archive/uptime.ts';
+import { enumerate, plural } from '../checks/finding.ts';
+import { DAY_MS } from '../checks/units.ts';
+import { formatDuration, formatTime, formatValue } from '../ui/format.ts';
+import type { Affected } from '../verdict/affected.ts';
+import type { Outlook, Space } from './spaces.ts';
+
+// Phrases that the pages, the command and the message share. Dates are in the time zone of the process.
+
+const numbers = ['no', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine'];
+
+/** `two outages`, `14 outages`. */
+export const countInWords = (count: number, noun: string): string =>
+  `${numbers[count] ?? count} ${noun}${count > 1 ? 's' : ''}`;
+
+/** `9 Jan` */
+export const formatDate = (atMs: number): string => formatTime('date', atMs, atMs, localOffset);
+
+/** `Tue 22 Dec 03:12` */
+export const formatMoment = (atMs: number): string =>
+  (['weekday', 'month', 'clock'] as const).map((style) => formatTime(style, atMs, atMs, localOffset)).join(' ');
+
+/** `21 to 27 Dec 2026` */
+export function formatDays({ fromMs, toMs }: Period): string {
+  const [first, last] = [new Date(fromMs), new Date(toMs - 1)];
+  return `${first.getMonth() === last.getMonth() ? first.getDate() : formatDate(fromMs)} to ${formatDate(toMs - 1)} ${last.getFullYear()}`;
+}
+
+/** @param percent from `uptimePercent` */
+export const formatUptime = (percent: number): string => `${percent % 100 === 0 ? percent : percent.toFixed(3)} %`;
+
+/** A forecast is no more exact than this. */
+export function formatTimeLeft(ms: number): string {
+  const days = Math.floor(ms / DAY_MS);
+  if (days < 1) return 'less than a day';
+  return days < 91 ? plural(days, 'day') : plural(Math.floor(days / (91 / 3)), 'month');
+}
+
+export const formatAgo = (atMs: number, nowMs: number): string => `${formatDuration(nowMs - atMs)} ago`;
+
+export const formatExpiry = (atMs: number, nowMs: number): string =>
+  atMs < nowMs ? 'expired' : `${formatDuration(atMs - nowMs)} left`;
+
+export const formatGrowth = (bytes: number): string =>
+  bytes === 0 ? 'no change' : `${bytes > 0 ? '+' : '−'}${formatValue('bytes', Math.abs(bytes))}`;
+
+export const formatUse = ({ sizeBytes, usedBytes }: Space): string =>
+  [usedBytes, ...(sizeBytes ? [sizeBytes] : [])].map((bytes) => formatValue('bytes', bytes)).join(' of ');
+
+export const describeBasis = ({ basisDays }: { readonly basisDays: number }): string =>
+  `at the rate of the last ${plural(basisDays, 'day')}`;
+
+export function describeOutlook({ forecast, hasEnoughHistory }: Outlook, nowMs: number): string {
+  if (forecast) return `full in ${formatTimeLeft(forecast.fullAtMs - nowMs)}, ${describeBasis(forecast)}`;
+  return hasEnoughHistory ? 'no steady growth fills it within a year' : 'too little history for a forecast';
+}
+
+const lossWords = { down: '', planned: 'stopped as planned: ', unknown: 'state unknown: ' };
+
+/**
+ * The names with the worst loss, services first. Empty if there are none.
+ * @param isSought selects names, such as those that a filter has found. It is ignored if it selects none.
+ */
+export function describeAffected(affected: readonly Affected[] = [], isSought = (_: Subject) => false): string {
+  const all = affected.flatMap(({ condition, kind, names }) => names.map((name) => ({ condition, kind, name })));
+  const { condition } = all.find(isSought) ?? all[0] ?? {};
+  const rank = (one: Subject) => (isSought(one) ? 0 : one.kind === 'probe' ? 1 : 2);
+  // A DNS server is one of the instances.
+  const shown = all.filter((one) => one.condition === condition);
+  const others = shown.filter((one) => one.kind !== 'dns' || isSought(one));
+  const names = (others.length > 0 ? others : shown).sort((a, b) => rank(a) - rank(b)).map(({ name }) => name);
+  return condition ? lossWords[condition] + enumerate(names) : '';
+}

@@ -1,0 +1,143 @@
+import { lastDays } from '../../archive/calendar.ts';
+import type { Subject, Times } from '../../archive/uptime.ts';
+import { conditions, noTimes, type UptimeByDay, uptimePercent } from '../../archive/uptime.ts';
+import { UPTIME_DAYS } from '../../archive/uptime-recorder.ts';
+import { plural } from '../../checks/finding.ts';
+import { DAY_MS, MINUTE_MS } from '../../checks/units.ts';
+import { formatDate, formatUptime } from '../../report/words.ts';
+import type { Affected } from '../../verdict/affected.ts';
+import { lossOf } from '../../verdict/affected.ts';
+import type { Look } from '../../verdict/states/looks.ts';
+import type { Page } from '../context.ts';
+import { usePage } from '../context.ts';
+import { formatDuration } from '../format.ts';
+import { entryColumns } from '../tables/entries.tsx';
+import { withQuery } from '../urls.ts';
+import { More } from './basics.tsx';
+import { stateColumn } from './columns.tsx';
+import type { Column } from './table.tsx';
+import { Table } from './table.tsx';
+
+export const NO_UPTIME = 'Uptime is not kept without expectations.state_file.';
+
+const words = { up: 'up', down: 'down', planned: 'maintenance', stopped: 'stopped' } as const;
+
+/** `down 14 min`, and so on. @param elapsedMs what exceeds the times has no data */
+function describeTimes(times: Times, elapsedMs: number): readonly string[] {
+  const unknownMs = conditions.reduce((rest, condition) => rest - times[condition], elapsedMs);
+  return [
+    ...conditions.flatMap((condition) =>
+      times[condition] > 0 ? `${words[condition]} ${formatDuration(times[condition])}` : [],
+    ),
+    ...(unknownMs >= MINUTE_MS ? [`no data ${formatDuration(unknownMs)}`] : []),
+  ];
+}
+
+function lookOfDay({ down, planned, stopped, up }: Times): Look {
+  if (down > 0) return 'broken';
+  if (planned > 0) return 'maintenance';
+  return up > 0 ? 'ok' : stopped > 0 ? 'off' : 'unknown';
+}
+
+/** One bar per day. A day with an outage is taller, so that it does not depend on colour. */
+function dayBars(uptime: UptimeByDay, subject: Subject, nowMs: number) {
+  const days = uptime.days.map((day, index) => ({ ...day, times: uptime.of(subject, index, index) }));
+  const label = `${plural(days.filter(({ times }) => times.down > 0).length, 'day')} with an outage in ${days.length} days`;
+  return (
+    <svg
+      class="uptime"
+      role="img"
+      aria-label={label}
+      viewBox={`0 0 ${4 * days.length - 1} 10`}
+      preserveAspectRatio="none"
+    >
+      {days.map(({ fromMs, times, toMs }, index) => (
+        <path class={lookOfDay(times)} d={`M${4 * index} ${times.down > 0 ? 0 : 3}h3V10h-3`}>
+          <title>{`${formatDate(fromMs)}: ${describeTimes(times, Math.min(toMs, nowMs) - fromMs).join(', ')}`}</title>
+        </path>
+      ))}
+    </svg>
+  );
+}
+
+export const uptimeLegend = () =>
+  Object.entries({ ok: 'Up', maintenance: 'Maintenance', broken: 'Down', off: 'Stopped', unknown: 'No data' }).map(
+    ([look, word]) => <span class={`swatch ${look}`}>{word}</span>,
+  );
+
+/** Both are left out without an archive. */
+export function uptimeColumns<Row>(
+  { atMs, records }: Page,
+  of: (row: Row) => Subject,
+): Record<'days' | 'percent', Column<Row>> {
+  const read = () => records.archive?.uptime.recent(atMs);
+  const timesOf = (row: Row) => read()?.of(of(row));
+  const value = (row: Row) => uptimePercent(timesOf(row) ?? noTimes());
+  return {
+    days: {
+      title: `Last ${UPTIME_DAYS} days`,
+      kind: 'days',
+      value: (row) => timesOf(row)?.down,
+      cell: (row) => dayBars(read() as UptimeByDay, of(row), atMs),
+    },
+    percent: {
+      title: 'Uptime',
+      kind: 'number',
+      help: `In ${UPTIME_DAYS} days, without maintenance and time without data`,
+      value,
+      cell(row) {
+        const percent = value(row);
+        return percent === undefined ? undefined : formatUptime(percent);
+      },
+    },
+  };
+}
+
+const lossStatus = {
+  down: { look: 'broken', word: 'down' },
+  planned: { look: 'maintenance', word: 'maintenance' },
+  unknown: { look: 'unknown', word: 'unknown' },
+} as const;
+
+/** The days of an instance or a probe, and its outages with their causes. */
+export function Uptime({ of: subject }: { readonly of: Subject }) {
+  const page = usePage();
+  const { atMs, records } = page;
+  const [period, uptime] = [lastDays(UPTIME_DAYS, atMs), records.archive?.uptime.recent(atMs)];
+  // Weekly maintenance would hide the outages.
+  const rows = records
+    .entries(period, ({ affected }) => lossOf(affected, subject) !== undefined)
+    .flatMap((entry) => {
+      const loss = lossOf(entry.affected, subject) as Affected;
+      const isOldMaintenance = loss.condition === 'planned' && atMs - loss.fromMs > 7 * DAY_MS;
+      return isOldMaintenance
+        ? []
+        : { ...entry, fromMs: loss.fromMs, toMs: loss.fromMs + loss.durationMs, outages: [], loss };
+    });
+  const times = uptime?.of(subject);
+  const percent = times && uptimePercent(times);
+  const { cause, duration, start } = entryColumns(page);
+  return (
+    <Table
+      id="outages"
+      title="Uptime and outages"
+      aside={[
+        percent !== undefined && <b>{formatUptime(percent)}</b>,
+        <More to={withQuery('history', { q: subject.name })}>History</More>,
+      ]}
+      rows={rows}
+      columns={[start, duration, stateColumn<(typeof rows)[number]>(({ loss }) => lossStatus[loss.condition]), cause]}
+      pageSize={5}
+      note={times ? `In ${UPTIME_DAYS} days: ${describeTimes(times, atMs - period.fromMs).join(', ')}.` : NO_UPTIME}
+    >
+      {uptime && (
+        <div class="calendar">
+          {dayBars(uptime, subject, atMs)}
+          <span>{formatDate(period.fromMs)}</span>
+          <span class="aside extra">{uptimeLegend()}</span>
+          <span>today</span>
+        </div>
+      )}
+    </Table>
+  );
+}

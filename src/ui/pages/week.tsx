@@ -1,0 +1,211 @@
+import { daysOf, localOffset } from '../../archive/calendar.ts';
+import { uptimePercent } from '../../archive/uptime.ts';
+import type { InstanceCopies } from '../../model/upkeep.ts';
+import type { Line } from '../../report/digest.ts';
+import { digestOf } from '../../report/digest.ts';
+import type { Expiry } from '../../report/expiries.ts';
+import type { Report, ReportedUptime } from '../../report/report.ts';
+import { createReport } from '../../report/report.ts';
+import { sectionsOf } from '../../report/sections.ts';
+import type { Outlook } from '../../report/spaces.ts';
+import { findWeek, weekAt, weekBefore } from '../../report/weeks.ts';
+import { formatDate, formatExpiry, formatUptime } from '../../report/words.ts';
+import { outagesOf } from '../../verdict/incident-log.ts';
+import { Card, Link, More, State } from '../components/basics.tsx';
+import type { Named } from '../components/columns.tsx';
+import { nameColumn, stateColumn } from '../components/columns.tsx';
+import { RunbookLink } from '../components/findings.tsx';
+import { ForecastChart } from '../components/forecast.tsx';
+import { Heading } from '../components/heading.tsx';
+import { stateBar } from '../components/state-bar.tsx';
+import type { Column } from '../components/table.tsx';
+import { Table } from '../components/table.tsx';
+import type { Page, View } from '../context.ts';
+import { formatDuration, formatTime } from '../format.ts';
+import { copyColumns } from '../tables/copies.tsx';
+import { entryColumns } from '../tables/entries.tsx';
+import { describeBases, forecastColumn, spaceColumns } from '../tables/spaces.tsx';
+import { instanceUrl, probeUrl, urlOfThing, withQuery } from '../urls.ts';
+
+const ROWS = 8;
+
+function weekChoice(page: Page, { week }: Report) {
+  const { atMs, records } = page;
+  const last = weekBefore(weekAt(atMs));
+  const middle = week ?? last;
+  const firstMs = records.archive?.fromMs ?? atMs;
+  const weeks = [weekBefore(middle), middle, weekAt(middle.toMs)].filter(
+    (one) => one === week || (one.toMs > firstMs && one.id <= last.id),
+  );
+  return (
+    <div class="choice">
+      {[...weeks, undefined].map((one) => (
+        <Link to={withQuery('week', { week: one?.id })} aria-current={one === week ? 'true' : undefined}>
+          {one ? `Week ${one.number}` : 'Last 7 days'}
+        </Link>
+      ))}
+    </div>
+  );
+}
+
+const taskList = ({ facts }: Page, { todo, week }: Report, lines: readonly Line[]) =>
+  todo.length > 0 && (
+    <Card title="What to do" id="todo" aside={`${week ? 'as of today, ' : ''}the most urgent first`}>
+      <ul class="rows todo">
+        {todo.map(({ about, check, detail, look, text }, index) => (
+          <li>
+            <State look={look}>{lines[index]?.value}</State>
+            <div class="text">
+              <Link to={urlOfThing(facts, about)}>
+                <b>{text}</b>
+              </Link>{' '}
+              <span class="soft">{detail}</span>
+            </div>
+            {check && (
+              <div class="extra">
+                <RunbookLink check={check} />
+              </div>
+            )}
+          </li>
+        ))}
+      </ul>
+    </Card>
+  );
+
+function figureTile({ detail, text, value }: Line) {
+  const [, number = value, unit] = /^(\d\S*) (.*)/.exec(value) ?? [];
+  return (
+    <div class="card tile plain">
+      <span class="soft">{text}</span>
+      <strong>
+        {number} <small>{unit}</small>
+      </strong>
+      <span class="soft">{detail}</span>
+    </div>
+  );
+}
+
+function timeline(report: Report) {
+  const { atMs, incidents, monitored } = report;
+  const periods = incidents.flatMap((incident) => {
+    const { fromMs, isMaintenance, state, toMs = atMs } = incident;
+    const outages = outagesOf(incident, atMs).map((outage) => ({ ...outage, state }));
+    return [
+      {
+        fromMs,
+        toMs,
+        state: state === 'broken' ? ('degraded' as const) : state,
+        isMaintenance: isMaintenance || undefined,
+      },
+      ...outages,
+    ];
+  });
+  const read = monitored.map((period) => ({ ...period, state: 'ok' as const }));
+  return (
+    <div class="timeline">
+      {stateBar(
+        [...read, ...periods.filter(({ fromMs, toMs }) => toMs >= report.fromMs && fromMs < report.toMs)],
+        report,
+        atMs,
+      )}
+      {daysOf(report).map(({ fromMs }) => (
+        <span>{formatTime('weekday', fromMs, atMs, localOffset)}</span>
+      ))}
+    </div>
+  );
+}
+
+const nameOfInstance = (id: string): Named => {
+  const [project = '', name = ''] = id.split('/');
+  return { name, note: project, url: instanceUrl({ project, name }) };
+};
+
+const downtimeColumns: readonly Column<ReportedUptime>[] = [
+  nameColumn(({ kind, name }) =>
+    kind === 'instance' ? nameOfInstance(name) : { name, note: kind, url: probeUrl(name) },
+  ),
+  { title: 'Outages', kind: 'number', isExtra: true, value: ({ outageCount }) => outageCount || undefined },
+  { title: 'Down', kind: 'number', value: ({ times }) => times.down, cell: ({ times }) => formatDuration(times.down) },
+  {
+    title: 'Uptime',
+    kind: 'number',
+    value: ({ times }) => uptimePercent(times),
+    cell: ({ times }) => formatUptime(uptimePercent(times) ?? 0),
+  },
+];
+
+const snapshotColumns = (page: Page): readonly Column<InstanceCopies>[] => [
+  nameColumn(({ id }) => nameOfInstance(id)),
+  { title: 'Schedule', kind: 'text', isExtra: true, value: ({ schedule }) => schedule ?? 'none' },
+  ...Object.values(copyColumns<InstanceCopies>(page, (copies) => copies)),
+];
+
+const expiryColumns = ({ atMs }: Page): readonly Column<Expiry>[] => [
+  { title: 'Name', value: ({ name }) => name },
+  stateColumn(({ expiresAtMs, look }) => ({ look, word: formatExpiry(expiresAtMs, atMs) })),
+  {
+    title: 'Expires',
+    kind: 'number',
+    value: ({ expiresAtMs }) => expiresAtMs,
+    cell: ({ expiresAtMs }) => formatDate(expiresAtMs),
+  },
+];
+
+function tables(page: Page, report: Report) {
+  const { certificates, copies, filling, incidents, uptime, volumes } = sectionsOf(report);
+  const { runbook: _, ...ofEntries } = entryColumns(page);
+  const { growth, name, pool, used } = spaceColumns(page);
+  const [first] = filling.rows;
+  return (
+    <>
+      <Table
+        id="incidents"
+        {...incidents}
+        columns={Object.values(ofEntries)}
+        pageSize={20}
+        aside={<More to="history">History</More>}
+      >
+        {timeline(report)}
+      </Table>
+      <div class="columns even">
+        <Table
+          id="filling"
+          {...filling}
+          columns={[name, used, { ...growth, isExtra: true }, forecastColumn(page, (row: Outlook) => row)]}
+          pageSize={ROWS}
+          aside={describeBases(filling.rows)}
+        >
+          {first && <ForecastChart of={first} />}
+        </Table>
+        <Table
+          id="volumes"
+          {...volumes}
+          columns={[name, pool, used, growth]}
+          aside={<More to="storage#volumes">Storage</More>}
+        />
+        <Table id="uptime" {...uptime} columns={downtimeColumns} pageSize={ROWS} />
+        <Table id="snapshots" {...copies} columns={snapshotColumns(page)} pageSize={ROWS} />
+        <Table id="certificates" {...certificates} columns={expiryColumns(page)} pageSize={ROWS} />
+      </div>
+    </>
+  );
+}
+
+export const week: View = (page) => {
+  const { atMs, query, records, result } = page;
+  const wanted = findWeek(query.get('week') ?? '', atMs);
+  if (query.has('week') && !wanted) return undefined;
+  const report = createReport(records, result, wanted);
+  const { coverage, figures, period, sentence, todo } = digestOf(report);
+  const body = (
+    <>
+      <Heading title={sentence} facts={[period, coverage]}>
+        {weekChoice(page, report)}
+      </Heading>
+      {taskList(page, report, todo)}
+      {figures.length > 0 && <div class="tiles">{figures.map(figureTile)}</div>}
+      {tables(page, report)}
+    </>
+  );
+  return { title: 'Week', section: 'week', body };
+};

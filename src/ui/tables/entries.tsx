@@ -1,0 +1,55 @@
+import type { Subject } from '../../archive/uptime.ts';
+import { MINUTE_MS } from '../../checks/units.ts';
+import { describeAffected } from '../../report/words.ts';
+import type { LogEntry } from '../../verdict/incident-log.ts';
+import { lookOf } from '../../verdict/states/looks.ts';
+import { Link, Time } from '../components/basics.tsx';
+import { stateColumn } from '../components/columns.tsx';
+import type { Column } from '../components/table.tsx';
+import type { Page } from '../context.ts';
+import { formatDuration } from '../format.ts';
+import { wordOf } from '../looks.ts';
+import { urlOf } from '../urls.ts';
+
+type Entry = Omit<LogEntry, 'size'>;
+
+function showDuration({ fromMs, outages = [], toMs }: Entry, atMs: number) {
+  const [allMs, outageMs] = [(toMs ?? atMs) - fromMs, outages.reduce((sum, one) => sum + one.toMs - one.fromMs, 0)];
+  return [
+    toMs === undefined ? <b>{formatDuration(allMs)} so far</b> : formatDuration(allMs),
+    outages.length > 0 && allMs - outageMs >= MINUTE_MS && (
+      <span class="soft">, outage {formatDuration(outageMs)}</span>
+    ),
+  ];
+}
+
+/** @param isSought selects the affected names that come first */
+export const entryColumns = ({ atMs }: Page, isSought?: (subject: Subject) => boolean) =>
+  ({
+    start: { title: 'Start', value: ({ fromMs }) => fromMs, cell: ({ fromMs }) => <Time atMs={fromMs} /> },
+    duration: {
+      title: 'Duration',
+      value: ({ fromMs, toMs = atMs }) => toMs - fromMs,
+      cell: (entry) => showDuration(entry, atMs),
+    },
+    state: stateColumn<Entry>((entry) => ({ look: lookOf(entry), word: wordOf(lookOf(entry)) })),
+    cause: {
+      title: 'Cause and worst effect',
+      kind: 'prose',
+      value: ({ cause }) => cause,
+      cell: ({ cause, worstEffect }) => [<b>{cause}</b>, worstEffect && <span class="soft"> · {worstEffect}</span>],
+    },
+    affected: {
+      title: 'Affected',
+      kind: 'prose',
+      value: ({ affected }) => affected?.reduce((count, { names }) => count + names.length, 0),
+      cell: ({ affected }) => <span class="soft">{describeAffected(affected, isSought)}</span>,
+    },
+    runbook: {
+      title: 'Runbook',
+      kind: 'text',
+      isExtra: true,
+      value: ({ check }) => check,
+      cell: ({ check }) => <Link to={urlOf('runbooks', check)}>{check}</Link>,
+    },
+  }) satisfies Record<string, Column<Entry>>;

@@ -1,0 +1,80 @@
+import { listVolumes } from '../../model/volumes.ts';
+import type { Outlook, Space, WithGrowth } from '../../report/spaces.ts';
+import { addGrowth, listOutlooks, thingOfSpace } from '../../report/spaces.ts';
+import { NOTICE_MS } from '../../report/todo.ts';
+import { describeBasis, describeOutlook, formatDate, formatGrowth, formatTimeLeft } from '../../report/words.ts';
+import { State, Unknown } from '../components/basics.tsx';
+import { nameColumn, shareColumn } from '../components/columns.tsx';
+import type { Column } from '../components/table.tsx';
+import { Table } from '../components/table.tsx';
+import type { Page } from '../context.ts';
+import { usePage } from '../context.ts';
+import { urlOfThing } from '../urls.ts';
+
+const kindWords = { pool: 'pool', cephPool: 'Ceph pool', root: 'root disk', custom: 'volume' } as const;
+
+type Row = WithGrowth<Space> & { readonly reason?: undefined };
+
+export const spaceColumns = ({ facts }: Page) =>
+  ({
+    name: nameColumn<Row>((space) => ({
+      name: space.name,
+      note: [space.project ?? space.member, kindWords[space.kind]].filter(Boolean).join(', '),
+      url: urlOfThing(facts, { subject: thingOfSpace(space), part: 'storage' }),
+    })),
+    pool: { title: 'Pool', kind: 'text', isExtra: true, value: ({ pool }) => pool },
+    used: shareColumn<Row>('Used', ({ sizeBytes, usedBytes }) => ({ used: usedBytes, size: sizeBytes }), {
+      showsBytes: true,
+      help: 'The bar is the share of its size',
+    }),
+    growth: {
+      title: 'In 7 days',
+      kind: 'number',
+      value: ({ growthBytes }) => growthBytes,
+      cell: ({ growthBytes }) =>
+        growthBytes === undefined ? <Unknown reason="too little history" /> : formatGrowth(growthBytes),
+    },
+  }) satisfies Record<string, Column<Row>>;
+
+export const forecastColumn = <Of,>({ atMs }: Page, of: (row: Of) => Outlook | undefined): Column<Of> => ({
+  title: 'Full in',
+  kind: 'number',
+  value: (row) => of(row)?.forecast?.fullAtMs,
+  cell(row) {
+    const outlook = of(row);
+    const { forecast } = outlook ?? {};
+    if (!forecast) return <Unknown reason={outlook && describeOutlook(outlook, atMs)} />;
+    const leftMs = forecast.fullAtMs - atMs;
+    return (
+      <span title={`about ${formatDate(forecast.fullAtMs)}, ${describeBasis(forecast)}`}>
+        {leftMs > NOTICE_MS ? formatTimeLeft(leftMs) : <State look="degraded">{formatTimeLeft(leftMs)}</State>}
+      </span>
+    );
+  },
+});
+
+/** Names the period on which the forecasts of a table rest. Undefined without any. */
+export function describeBases(outlooks: readonly Outlook[]): string | undefined {
+  const days = [...new Set(outlooks.flatMap(({ forecast }) => forecast?.basisDays ?? []))].sort((a, b) => a - b);
+  return days.length === 0
+    ? undefined
+    : `forecast at the rate of the last ${[...new Set([days[0], days.at(-1)])].join(' to ')} days`;
+}
+
+/** For a heading: the first of these spaces to be full. */
+export function describeForecast({ atMs, records: { archive } }: Page, spaces: readonly Space[]): string | undefined {
+  const [first] = listOutlooks(archive, spaces, atMs);
+  if (!archive) return first && 'no forecast without expectations.state_file';
+  return first && `${first.forecast && spaces.length > 1 ? `on ${first.member} ` : ''}${describeOutlook(first, atMs)}`;
+}
+
+const MAX_VOLUMES = 100;
+
+export function LargestVolumes({ that }: { readonly that: (volume: Space) => boolean }) {
+  const page = usePage();
+  const volumes = listVolumes(page.facts).filter(that).slice(0, MAX_VOLUMES);
+  const rows = addGrowth(page.records.archive, volumes, { toMs: page.atMs });
+  return (
+    <Table id="volumes" title="Largest volumes" rows={rows} columns={Object.values(spaceColumns(page))} pageSize={8} />
+  );
+}

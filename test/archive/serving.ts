@@ -1,0 +1,98 @@
+import { onTestFinished, vi } from 'vitest';
+import type { Subject } from '../../src/archive/uptime.ts';
+import { noTimes } from '../../src/archive/uptime.ts';
+import { MINUTE_MS } from '../../src/checks/units.ts';
+import { createReport } from '../../src/report/report.ts';
+import { findWeek } from '../../src/report/weeks.ts';
+import type { LatestResult } from '../../src/verdict/records.ts';
+import type { ObservedCluster } from '../insights/targets.ts';
+import { temporaryFile } from '../support/temporary.ts';
+import { renderRecords } from '../ui/render.ts';
+import { start, viewsOf } from '../verdict/assessing.ts';
+import { instance, lxd } from '../verdict/small-cluster.ts';
+
+export function useTimeZone(zone: string): void {
+  vi.stubEnv('TZ', zone);
+  onTestFinished(() => void vi.unstubAllEnvs());
+}
+
+/** The instances p/web and p/old on the member a, of which the second is stopped, and p/db on b. */
+export const clusterWith = (web: object = {}, facts: object = {}, statuses = {}) =>
+  lxd(
+    {
+      instances: [
+        instance('web', 'a', web),
+        instance('old', 'a', { state: 'stopped', lastPowerRunning: false }),
+        instance('db', 'b'),
+      ],
+      ...facts,
+    },
+    statuses,
+  );
+
+export const withMemory = (bytes: number) =>
+  clusterWith({}, { memoryWithoutCache: [{ project: 'p', name: 'web', bytes, totalBytes: 1e12 }] });
+
+/** A `serve` with a clock that the test moves. By default, it starts on Monday of 2026-W52. */
+export class Serving {
+  readonly stateFile = temporaryFile('state.json');
+  assessment = start(this.stateFile);
+  nowMs: number;
+
+  constructor(zone = 'UTC', localTime = '2026-12-21T00:00') {
+    useTimeZone(zone);
+    this.nowMs = Date.parse(localTime);
+    onTestFinished(() => this.assessment.close());
+  }
+
+  get records() {
+    return this.assessment.records;
+  }
+
+  read(observed: ObservedCluster): this {
+    const views = viewsOf(structuredClone(observed)).map((view) => ({
+      ...view,
+      ...(view.snapshot && { snapshot: { ...view.snapshot, source: view.source, texts: [], takenAt: this.nowMs } }),
+    }));
+    this.assessment.update(views, this.nowMs);
+    return this;
+  }
+
+  pass(minutes: number, observed = clusterWith(), step = 1): this {
+    if (!this.records.latest) this.read(observed);
+    for (let passed = 0; passed < minutes; passed += step) {
+      this.nowMs += step * MINUTE_MS;
+      this.read(observed);
+    }
+    return this;
+  }
+
+  restart(minutes: number, signal: 'TERM' | 'KILL' = 'TERM'): this {
+    if (signal === 'TERM') this.records.close();
+    this.assessment = start(this.stateFile);
+    this.nowMs += minutes * MINUTE_MS;
+    return this;
+  }
+
+  stepClock(stepMs: number): this {
+    this.assessment.followClock(stepMs);
+    this.nowMs += stepMs;
+    return this;
+  }
+
+  /** The minutes in each condition that has any. */
+  minutesOf(name: string, kind: Subject['kind'] = 'instance', day?: number) {
+    const times = this.records.archive?.uptime.recent(this.nowMs).of({ kind, name }, day, day) ?? noTimes();
+    return Object.fromEntries(
+      Object.entries(times).flatMap(([condition, ms]) => (ms === 0 ? [] : [[condition, ms / MINUTE_MS]])),
+    );
+  }
+
+  report(week = '') {
+    return createReport(this.records, this.records.latest as LatestResult, findWeek(week, this.nowMs));
+  }
+
+  page(url: string): string {
+    return renderRecords(url, this.records);
+  }
+}

@@ -1,0 +1,153 @@
+import { expect, test } from 'vitest';
+import { Journal } from '../../src/archive/journal.ts';
+import type { SeriesId } from '../../src/archive/values.ts';
+import { ValueFiles } from '../../src/archive/values.ts';
+import { DAY_MS, HOUR_MS, MINUTE_MS } from '../../src/checks/units.ts';
+import { renderReport } from '../../src/cli/report.ts';
+import { toReportResponse } from '../../src/http/responses/report.ts';
+import { digestOf, weeklyDigest } from '../../src/report/digest.ts';
+import { weekAt, weekBefore } from '../../src/report/weeks.ts';
+import { clusterWith, Serving } from '../archive/serving.ts';
+import { runCommand } from '../cli/run-command.ts';
+import { textOf } from '../ui/render.ts';
+import { ceph, instance, lxd } from '../verdict/small-cluster.ts';
+import { listStateFolder, watchRack } from '../verdict/watched-rack.ts';
+
+const GIB = 2 ** 30;
+const down = clusterWith({ state: 'stopped' });
+const sentenceOf = (serving: Serving, week?: string) => digestOf(serving.report(week)).sentence;
+
+test('a quiet week has a report, and the week before the installation has none', () => {
+  const serving = new Serving().pass(168 * 60, clusterWith(), 15);
+  const week = weekBefore(weekAt(serving.nowMs));
+  expect(weeklyDigest(serving.records, week)).toMatchObject({
+    sentence: 'No outage. Nothing to do.',
+    period: 'Week 52, 21 to 27 Dec 2026',
+    coverage: 'monitored for all 168 hours',
+    figures: [
+      { text: 'Uptime of 2 instances', value: '100 %' },
+      { text: 'Outages', value: '0' },
+    ],
+  });
+  expect(weeklyDigest(serving.records, weekBefore(week))).toBeUndefined();
+});
+
+test('claims nothing about time that was not monitored', () => {
+  const serving = new Serving()
+    .pass(30)
+    .pass(30, { lxd: [{ target: 'cluster', up: false, facts: {} }] })
+    .restart(14 * 24 * 60)
+    .pass(1);
+  expect(sentenceOf(serving, '2026-W52')).toBe('No outage in 30 min of monitoring. Nothing to do.');
+  expect(sentenceOf(serving, 'last')).toBe('Nothing was recorded. Nothing to do.');
+});
+
+test('an outage counts in each week with its part, and time that two share counts once', () => {
+  const both = lxd({
+    instances: [instance('web', 'a', { state: 'stopped' }), instance('db', 'b', { state: 'stopped' })],
+  });
+  const serving = new Serving('UTC', '2026-12-27T23:50').pass(3).pass(10, down).pass(5, both).pass(1);
+  expect(sentenceOf(serving, 'last')).toBe('One outage of 6 min. Nothing to do.');
+  expect(sentenceOf(serving, '2026-W53')).toBe('Two outages, 9 min in all. Nothing to do.');
+  expect(serving.report().uptime.map(({ name, times }) => [name, times.down / MINUTE_MS])).toEqual([
+    ['p/web', 15],
+    ['p/db', 5],
+  ]);
+});
+
+test('a maintenance is neither an outage nor a task, and an outage in it has its own duration', () => {
+  const evacuated = (evacuate: string) =>
+    clusterWith(
+      { state: 'stopped', evacuate },
+      { maintenance: [{ member: 'a', phase: 'evacuated' }] },
+      { a: 'evacuated' },
+    );
+  const serving = new Serving().pass(5).pass(20, evacuated('stop'));
+  expect(sentenceOf(serving, '2026-W52')).toBe('No outage. Nothing to do.');
+  expect(sentenceOf(serving.pass(2, evacuated('migrate')).pass(1))).toBe('One outage of 2 min. Nothing to do.');
+});
+
+/** Writes 20 days of hourly values before the start. */
+function writePast({ nowMs, stateFile }: Serving, valuesAt: (daysAgo: number) => readonly [SeriesId, number][]) {
+  const files = new ValueFiles(new Journal(stateFile, () => undefined));
+  for (let fromMs = nowMs - 20 * DAY_MS; fromMs < nowMs; fromMs += HOUR_MS)
+    files.append(
+      { fromMs, toMs: fromMs + HOUR_MS },
+      valuesAt((nowMs - fromMs) / DAY_MS).map(([id, value]) => [id, { value }]),
+    );
+}
+
+function busyCluster(): Serving {
+  const serving = new Serving();
+  // The pool grows by 1 GiB a day, and loses another one to its neighbours.
+  writePast(serving, (days) => [
+    [['cephPoolStored', '<b>rbd'], (75 - days) * GIB],
+    [['cephPoolSize', '<b>rbd'], (100 + days) * GIB],
+  ]);
+  const certificates = [5, 20].map((days) => ({
+    kind: 'client',
+    name: `c${days}`,
+    fingerprint: 'f',
+    expiresAt: (serving.nowMs + (days + 0.5) * DAY_MS) / 1000,
+  }));
+  const observed = {
+    lxd: [
+      ...(clusterWith({ state: 'stopped' }, { certificates }).lxd ?? []),
+      { target: 'b', facts: { osNeedsReboot: true } },
+    ],
+    ...ceph([1], [], { pools: [{ name: '<b>rbd', storedBytes: 75 * GIB, availableBytes: 25 * GIB }] }),
+  };
+  return serving.pass(10, observed);
+}
+
+test('the things to do come from findings, forecasts and sources, the most urgent first', () => {
+  const { todo } = digestOf(busyCluster().report());
+  expect(todo.map(({ text, value }) => `${value}: ${text}`)).toEqual([
+    'now: p/web is down',
+    'now: osd.1 of a is down',
+    'by 26 Dec: the certificate client c5 expires in 5 days',
+    'by 2 Jan: Make room in the Ceph pool <b>rbd',
+    'by 10 Jan: the certificate client c20 expires in 20 days',
+    'later: Reboot b',
+  ]);
+  expect(todo[3]?.detail).toBe('75.0 GiB of 100 GiB, full in 12 days, at the rate of the last 20 days');
+});
+
+test('the page and the command say the same, and change nothing', () => {
+  const serving = busyCluster();
+  const files = listStateFolder(serving.stateFile);
+  const [html, response] = [serving.page('/week'), toReportResponse(serving.report())];
+  const phrases = [
+    response.sentence,
+    response.coverage,
+    ...[...response.todo, ...response.figures].flatMap(({ detail, text, value }) => [text, value, detail]),
+  ];
+  for (const output of [textOf(html), renderReport(response)])
+    for (const phrase of phrases) expect(output).toContain(phrase);
+  expect(html).not.toContain('<b>rbd');
+  expect([toReportResponse(serving.report()), listStateFolder(serving.stateFile)]).toEqual([response, files]);
+});
+
+test('`report` asks the running rackwatch', async () => {
+  const { scrapeUntil, server } = await watchRack('lxd');
+  const url = await server.listen({ host: '127.0.0.1', port: 0 });
+  expect((await server.inject('/api/report')).statusCode).toBe(503);
+  await scrapeUntil((findings) => expect(findings).toEqual([]));
+  const { stdout } = await runCommand('report', 'last', '--url', url, '--json');
+  expect(JSON.parse(stdout)).toMatchObject({
+    week: expect.stringMatching(/-W\d\d$/),
+    snapshots: expect.arrayContaining([expect.objectContaining({ id: 'infra/mail' })]),
+  });
+  expect((await runCommand('report', '--url', url)).stdout).toMatch(
+    /too little history for a forecast.*LARGEST VOLUMES/s,
+  );
+  expect(await runCommand('report', 'next', '--url', url)).toMatchObject({
+    code: 1,
+    stderr: expect.stringContaining('name a week that has begun'),
+  });
+  for (const [path, status] of [
+    ['/api/report', 400],
+    ['/week', 404],
+  ] as const)
+    expect((await server.inject(`${path}?week=2999-W01`)).statusCode).toBe(status);
+});
