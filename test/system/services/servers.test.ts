@@ -197,7 +197,9 @@ describeLab(['services', 'priorities'], () => {
       socket: join(folder, `haproxy${n}.ctl`),
       master_socket: join(folder, `haproxy${n}.master`),
     });
-    await Promise.all([1, 3].map((n) => fetch(`http://127.53.2.${n}:8080/`)));
+    // A connection that stays open could end between the two reads.
+    for (const n of [1, 3])
+      await (await fetch(`http://127.53.2.${n}:8080/`, { headers: { connection: 'close' } })).text();
     const opened = openSource(haproxy, { servers: [1, 3].map((n) => ({ name: `haproxy${n}`, ...sockets(n) })) });
     const { failures, page } = await opened.scrape();
     await opened.close();
