@@ -123,9 +123,10 @@ function listFigures(report: Report, outagesMs: readonly number[]): readonly Lin
     monitoredMs,
     energy,
   } = report;
-  const diskCount = disks.healthy + disks.faulty + disks.unknown;
+  const diskCount = disks.healthy + disks.faulty;
   const figures = [
-    uptimeFigure(report, 'probe') ?? uptimeFigure(report, 'instance'),
+    uptimeFigure(report, 'probe'),
+    uptimeFigure(report, 'instance'),
     monitoredMs + outagesMs.length > 0 && {
       text: 'Outages',
       value: String(outagesMs.length),
@@ -141,12 +142,10 @@ function listFigures(report: Report, outagesMs: readonly number[]): readonly Lin
       value: formatTimeLeft(first.forecast.fullAtMs - atMs),
       detail: describeSpace(first),
     },
-    diskCount > disks.unknown && {
+    diskCount > 0 && {
       text: 'Healthy disks',
       value: `${disks.healthy} of ${diskCount}`,
-      detail: [disks.faulty > 0 && `${disks.faulty} with a fault`, disks.unknown > 0 && `${disks.unknown} unknown`]
-        .filter(Boolean)
-        .join(', '),
+      detail: disks.unknown > 0 ? `and ${disks.unknown} unknown` : '',
     },
     energy &&
       energy.measuredMs >= HOUR_MS && {
@@ -164,6 +163,6 @@ function uptimeFigure({ totals, totalsBefore, uptime }: Report, kind: 'probe' | 
   return {
     text: `Uptime of ${plural(uptime.filter((one) => one.kind === kind).length, kind)}`,
     value: formatUptime(now),
-    detail: before === undefined ? '' : `${formatUptime(before)} the week before`,
+    detail: before === undefined ? '' : `${formatUptime(before)} a week earlier`,
   };
 }

@@ -67,9 +67,12 @@ export function describeAffected(affected: readonly Affected[] = [], isSought = 
   const all = affected.flatMap(({ condition, kind, names }) => names.map((name) => ({ condition, kind, name })));
   const { condition } = all.find(isSought) ?? all[0] ?? {};
   const rank = (one: Subject) => (isSought(one) ? 0 : one.kind === 'probe' ? 1 : 2);
-  // A DNS server is one of the instances.
   const shown = all.filter((one) => one.condition === condition);
+  // A DNS server is one of the instances.
   const others = shown.filter((one) => one.kind !== 'dns' || isSought(one));
   const names = (others.length > 0 ? others : shown).sort((a, b) => rank(a) - rank(b)).map(({ name }) => name);
+  const instanceCount = shown.filter(({ kind }) => kind === 'instance').length;
+  if (condition === 'planned' && instanceCount > 2 && !all.some(isSought))
+    return `${instanceCount} instances stopped as planned`;
   return condition ? lossWords[condition] + enumerate(names) : '';
 }

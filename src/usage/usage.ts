@@ -24,7 +24,7 @@ const TOTALS = 'totals';
 
 /** The current values that the pages show, and their last hour and day. */
 export class Usage {
-  /** The start of the oldest values. */
+  /** Values before this time may be missing. */
   startedAtMs: number | undefined;
   readonly #series = new Map<Measure, Map<string, Series>>();
   /** By source and target. */
@@ -57,6 +57,7 @@ export class Usage {
   interrupt(): void {
     for (const round of this.#rounds.values()) interruptRest(round);
     this.#rounds.clear();
+    this.startedAtMs = undefined;
   }
 
   /** Undefined if the value is not known at present. */

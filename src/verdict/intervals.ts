@@ -1,7 +1,6 @@
 import type { Period } from '../archive/calendar.ts';
 import { keyOfSubject } from '../archive/uptime.ts';
 import type { Observation } from '../archive/uptime-recorder.ts';
-import { MINUTE_MS } from '../checks/units.ts';
 import { isGap } from '../usage/series.ts';
 import type { Availability } from './states/availability.ts';
 /** What clients had since the previous result. The period is empty if that is too long ago. */
@@ -12,14 +11,15 @@ export interface Interval extends Period {
 /** Turns the availability at each result into intervals. */
 export class Intervals {
   #lastMs: number | undefined;
-  #lengthMs = 0;
+  /** Several, because late results come between the scrapes, and would hide their interval. */
+  #lengthsMs: readonly number[] = [];
   /** By subject: how long its fault has waited for its confirmation. */
   #waitingMs = new Map<string, number>();
   /** The instances that were stopped at their last read. A server that fails does not affect them. */
   #stopped = new Set<string>();
 
   isContinuous(nowMs: number): boolean {
-    return this.#lastMs !== undefined && !isGap(nowMs - this.#lastMs, this.#lengthMs);
+    return this.#lastMs !== undefined && !isGap(nowMs - this.#lastMs, Math.max(0, ...this.#lengthsMs));
   }
 
   /** The time until the next result has no data. */
@@ -30,8 +30,7 @@ export class Intervals {
   next(all: readonly Availability[], nowMs: number): Interval {
     const lastMs = this.#lastMs ?? nowMs;
     const [fromMs, toMs] = [Math.round(this.isContinuous(nowMs) ? lastMs : nowMs), Math.round(nowMs)];
-    // Late results come between the scrapes, and must not hide the usual interval.
-    if (nowMs - lastMs > MINUTE_MS / 6) this.#lengthMs = nowMs - lastMs;
+    this.#lengthsMs = [...this.#lengthsMs.slice(-7), nowMs - lastMs];
     this.#lastMs = nowMs;
     const [waitingMs, stopped] = [this.#waitingMs, this.#stopped];
     [this.#waitingMs, this.#stopped] = [new Map(), new Set()];

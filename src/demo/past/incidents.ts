@@ -131,9 +131,19 @@ export function toEntry(
   const [isMaintenance, keys] = [check === 'MemberInMaintenance', new Set(lost.map(({ key }) => key))];
   const observations = served
     .filter((one) => one.instances.length > 0 && one.instances.every((key) => keys.has(key)))
-    .map((one) => ({ ...one, condition: isMaintenance ? ('planned' as const) : ('down' as const) }));
+    .map((one) => ({
+      ...one,
+      earlierMs: toMs - fromMs,
+      condition: isMaintenance ? ('planned' as const) : ('down' as const),
+    }));
   const state = lost.length > 0 && !isMaintenance ? 'broken' : 'degraded';
-  return { ...incident, state, isMaintenance, size: 1, affected: addAffected([], { fromMs, toMs, observations }) };
+  return {
+    ...incident,
+    state,
+    isMaintenance,
+    size: 1,
+    affected: addAffected([], { fromMs: toMs, toMs, observations }),
+  };
 }
 
 /** The states of the last day. */

@@ -26,7 +26,7 @@ function createNoise(): Float32Array {
 }
 
 /** The days in which a pool or a volume would have grown to its present use. */
-const growthDays: Readonly<Record<string, number>> = { 'infra/mail': 75, ssd: 110, 'lxd-ssd': 110, 'home/photos': 130 };
+const growthDays: Readonly<Record<string, number>> = { 'infra/mail': 75, 'local/orilla': 40, 'home/photos': 130 };
 
 /** Returns the mean of a value in a period of the past. */
 export type PastValue = (period: Period) => number;
@@ -44,8 +44,11 @@ export function simulateValues(nowMs: number): (measure: Measure, id: string, cu
     const shape: PastValue = ({ fromMs, toMs }) => {
       const [atMs, lengthMs] = [(fromMs + toMs) / 2, toMs - fromMs];
       // Longer means are smoother.
-      const ripple = noiseAt(atMs / MINUTE_MS) * (lengthMs > MINUTE_MS ? 0.4 : 1);
-      const load = (lengthMs < DAY_MS ? dailyFactor(atMs) : 1 + noiseAt(atMs / DAY_MS)) * (1 + ripple);
+      const ripple = noiseAt(atMs / MINUTE_MS) * Math.max(0.2, MINUTE_MS / lengthMs);
+      const load =
+        (lengthMs < DAY_MS ? dailyFactor(atMs) : 1) *
+        (1 + (lengthMs > MINUTE_MS ? 0.6 * noiseAt(atMs / DAY_MS) : 0)) *
+        (1 + ripple);
       return Math.exp((atMs - nowMs) / growthMs) * (1 + sensitivity * (load - 1));
     };
     const scale = current / shape({ fromMs: nowMs - MINUTE_MS, toMs: nowMs });

@@ -179,8 +179,8 @@ export const instance: View = (page) => {
       <Events of={instanceThing(found)} />
       <Paths title="Path to the internet" paths={pathsToInternet(facts, found, faults)} />
       <Paths title="Path to the disks" paths={pathsToDisks(facts, found, faults)} />
-      {instanceCharts(page, found)}
       <Uptime of={{ kind: 'instance', name: instanceName(found) }} />
+      {instanceCharts(page, found)}
       <Table id="programs" title="Programs" rows={programs} columns={serviceColumns(page)} />
     </>
   );

@@ -125,6 +125,13 @@ const downtimeColumns: readonly Column<ReportedUptime>[] = [
     kind === 'instance' ? nameOfInstance(name) : { name, note: kind, url: probeUrl(name) },
   ),
   { title: 'Outages', kind: 'number', isExtra: true, value: ({ outageCount }) => outageCount || undefined },
+  {
+    title: 'Maintenance',
+    kind: 'number',
+    isExtra: true,
+    value: ({ times }) => times.planned || undefined,
+    cell: ({ times }) => (times.planned > 0 ? formatDuration(times.planned) : ''),
+  },
   { title: 'Down', kind: 'number', value: ({ times }) => times.down, cell: ({ times }) => formatDuration(times.down) },
   {
     title: 'Uptime',
@@ -184,8 +191,10 @@ function tables(page: Page, report: Report) {
           aside={<More to="storage#volumes">Storage</More>}
         />
         <Table id="uptime" {...uptime} columns={downtimeColumns} pageSize={ROWS} />
-        <Table id="snapshots" {...copies} columns={snapshotColumns(page)} pageSize={ROWS} />
-        <Table id="certificates" {...certificates} columns={expiryColumns(page)} pageSize={ROWS} />
+        <div class="stack even">
+          <Table id="snapshots" {...copies} columns={snapshotColumns(page)} pageSize={ROWS} />
+          <Table id="certificates" {...certificates} columns={expiryColumns(page)} pageSize={ROWS} />
+        </div>
       </div>
     </>
   );
