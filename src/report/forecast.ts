@@ -4,9 +4,9 @@ export const FORECAST_DAYS = 28;
 const MIN_DAYS = 14;
 const MAX_DAYS_LEFT = 365;
 const WEEK_HOURS = 7 * 24;
-/** A cleanup of up to two days is part of the weeks that end on so many successive days. */
-const CLEANUP_DAYS = 9;
-/** The growth of a week must be so many times the usual difference between two Mondays, for example. */
+/** A copy or cleanup of up to two days is part of the weeks that end on so many successive days. */
+const EVENT_DAYS = 9;
+/** The growth of a week must be so many times the noise. */
 const MIN_GROWTH_TO_NOISE = 4;
 /** The hours whose median is the present level, so that a nightly job can be late. */
 const LEVEL_HOURS = 5;
@@ -24,6 +24,8 @@ interface Growth {
   readonly daily: readonly number[];
   /** Since the week before. A weekly pattern cancels out too, but a copy changes seven values or more. */
   readonly weekly: readonly number[];
+  /** The usual difference between the growth of a day and that of a week earlier. */
+  readonly noise: number;
   readonly basisDays: number;
 }
 
@@ -55,29 +57,34 @@ function measureGrowth(used: Float32Array): Growth | undefined {
     });
   const [daily, weekly] = [ratesOver(1), ratesOver(7)];
   const isEnough = days >= MIN_DAYS && known(weekly).length >= MIN_DAYS - 7 && known(daily.slice(0, 7)).length > 0;
-  return isEnough ? { daily, weekly, basisDays: Math.round(days) } : undefined;
-}
-
-/** Copies raise the typical week, and a weekly pattern raises the typical day, so the smaller rate is right. */
-function typicalRate({ daily, weekly }: Growth): number {
-  const ofWeek = median(weekly);
-  // Two copies cannot be part of all weeks. Such growth counts even if it comes on one day of the week.
-  return weekly.every((rate) => rate > 0.6 * ofWeek) ? ofWeek : Math.min(ofWeek, median(daily));
-}
-
-function isLasting({ daily, weekly }: Growth, rate: number): boolean {
   const noise = median(daily.slice(7).map((before, age) => Math.abs((daily[age] as number) - before)));
+  return isEnough ? { daily, weekly, noise, basisDays: Math.round(days) } : undefined;
+}
+
+/** The rate of the typical week, unless copies have raised it far above that of the typical day. */
+function typicalRate({ daily, weekly }: Growth): number {
+  const [ofDay, ofWeek] = [median(daily), median(weekly)];
+  const confirms = (rate: number) => rate > 0.6 * ofWeek;
+  // Two copies cannot be part of all weeks. Such growth counts even if it comes on one day of the week.
+  return confirms(ofDay) || weekly.every(confirms) ? ofWeek : Math.min(ofDay, ofWeek);
+}
+
+function isLasting({ daily, noise, weekly }: Growth, rate: number): boolean {
+  if (!(7 * rate > MIN_GROWTH_TO_NOISE * noise)) return false;
   const isSlow = (other: number) => other < rate / 2;
-  const hasOneCleanupAtMost = weekly.findLastIndex(isSlow) - weekly.findIndex(isSlow) < CLEANUP_DAYS;
+  if (!weekly.some(isSlow) && known(weekly).length > EVENT_DAYS) return true;
+  const hasOneCleanupAtMost = weekly.findLastIndex(isSlow) - weekly.findIndex(isSlow) < EVENT_DAYS;
   // A copy on top of a weekly pattern can raise both typical rates, but does not recur on its weekday.
   const recurring = daily.slice(0, 7).reduce((sum, _, age) => sum + lowMedian(onWeekday(daily, age)), 0) / 7;
-  return 7 * rate > MIN_GROWTH_TO_NOISE * noise && hasOneCleanupAtMost && !isSlow(recurring + noise);
+  return rate > 1.5 * noise && hasOneCleanupAtMost && !isSlow(recurring + noise);
 }
 
-/** A cleanup also makes the last week slow, but not most of its days. */
-function hasStopped({ daily, weekly }: Growth, rate: number): boolean {
+/** Whether most days of the last week, or of the last two, have grown much less than earlier days. */
+function hasStopped({ daily, noise, weekly }: Growth, rate: number): boolean {
+  if (median(daily.slice(0, 14)) + noise < median(daily) / 4) return true;
   const shortfalls = daily.slice(0, 7).map((last, age) => median(onWeekday(daily, age + 7)) - last);
-  return (known(weekly)[0] as number) < 0.75 * rate && median(shortfalls) > rate / 2;
+  const isLastWeekSlow = (known(weekly)[0] as number) < 0.75 * rate;
+  return median(shortfalls) > rate / 2 + (isLastWeekSlow ? 0 : noise);
 }
 
 /** The usage if the recurring peak were now. Each of the last weeks gives an estimate, moved to the present level. */
