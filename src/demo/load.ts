@@ -110,6 +110,15 @@ export function usedDiskBytesOf(instance: DemoInstance, state: RackState): numbe
   return roundToPages(Math.min(diskUsedBytes + diskGrowthPerDay * uptimeDays, 0.9 * diskSizeBytes));
 }
 
+export const VOLUME_GIB = 500;
+const usedGibByInstance = new Map(Object.entries({ nas: 312, media: 268, photos: 141, backup: 96, mariadb: 37 }));
+
+/** The custom volume that some instances have in the pool hdd in addition to their root disk, in bytes. */
+export function volumeOf({ name }: DemoInstance): { readonly usage: number; readonly total: number } | undefined {
+  const usedGib = usedGibByInstance.get(name);
+  return usedGib === undefined ? undefined : { usage: usedGib * GIB, total: VOLUME_GIB * GIB };
+}
+
 export interface HostLoad {
   readonly memoryUsedBytes: number;
   readonly load: number;

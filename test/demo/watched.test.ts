@@ -1,5 +1,7 @@
 import { expect, test } from 'vitest';
 import { startDemoRack } from '../../src/demo/index.ts';
+import { factsView } from '../../src/engine/insight.ts';
+import { listCopies, listVolumes } from '../../src/model/upkeep.ts';
 import { sources } from '../../src/sources/index.ts';
 import { alerts, resolveRecordings } from '../alerts/shipped.ts';
 import { scrapeWithoutFailures, watch } from './watch.ts';
@@ -36,6 +38,11 @@ test('every collector of every source succeeds on the rack', async () => {
     expect(outcomes.length).toBeGreaterThan(0);
     expect(outcomes.filter((line) => !line.endsWith(' 1'))).toEqual([]);
     expect(page.match(/^lxd_instance_info\{/gm)).toHaveLength(63);
+    const facts = factsView(app.views());
+    expect(listCopies(facts, Date.now()).filter(({ isOverdue }) => !isOverdue)).toHaveLength(63);
+    expect(listVolumes(facts)[0]?.id).toBe('home/hdd/nas-data');
+    const mail = listVolumes(facts).find(({ id }) => id === 'infra/mail');
+    expect(Number(mail?.usedBytes) / Number(mail?.sizeBytes)).toBeCloseTo(0.78, 1);
     // A counter that appears with its first event has not increased.
     const lines = page.split('\n');
     const isThere = (parts: readonly string[]) => lines.some((line) => parts.every((part) => line.includes(part)));

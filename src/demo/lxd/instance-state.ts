@@ -1,8 +1,7 @@
-import { type InstanceLoad, loadOf } from '../load.ts';
+import { type InstanceLoad, loadOf, volumeOf } from '../load.ts';
 import type { DemoInstance } from '../rack.ts';
 import type { RackState } from '../state.ts';
 import { fractionOf } from '../wave.ts';
-import { volumeOf } from './volumes.ts';
 
 /** Name of the host-side interface of the instance's NIC. */
 export const hostInterfaceOf = ({ kind, mac }: DemoInstance): string =>

@@ -1,4 +1,4 @@
-import { usedDiskBytesOf } from '../load.ts';
+import { usedDiskBytesOf, volumeOf } from '../load.ts';
 import type { Placement } from '../placements.ts';
 import { type DemoInstance, instances } from '../rack.ts';
 import type { RackState } from '../state.ts';
@@ -7,7 +7,7 @@ import { hostInterfaceOf, instanceState } from './instance-state.ts';
 import { allProjects } from './projects.ts';
 import { ApiError, type ApiRequest, formatTime, isForAllProjects, projectOf, urlOf } from './request.ts';
 import { poolOf } from './storage.ts';
-import { snapshotSchedule, snapshotTimes, volumeOf } from './volumes.ts';
+import { snapshotSchedule, snapshotTimes } from './volumes.ts';
 
 const DAY_MS = 86_400_000;
 const BASE_IMAGE_FINGERPRINT = '4b8d7e1f0c2a96535e1d8f7a6b3c9024d5e6f7081928374655647382910abcde';

@@ -1,4 +1,4 @@
-import { usedDiskBytesOf } from '../load.ts';
+import { usedDiskBytesOf, volumeOf } from '../load.ts';
 import { instances, members, osds, projects } from '../rack.ts';
 import type { RackState } from '../state.ts';
 import { sumOf } from '../sum.ts';
@@ -87,9 +87,11 @@ export function resourcesOfPool(name: string, member: string, state: RackState) 
   return { space: { used: files * 900_000, total: total - instanceBytes }, inodes: { used: files, total: files } };
 }
 
-/** Used space of the instances in a pool. */
+const volumeBytes = sumOf(instances, (instance) => volumeOf(instance)?.usage ?? 0);
+
+/** Used space of the instances and custom volumes in a pool. */
 export const usedDiskBytes = (pool: string, state: RackState): number =>
   sumOf(
     instances.filter(({ project }) => poolOf(project) === pool),
     (instance) => usedDiskBytesOf(instance, state),
-  );
+  ) + (pool === 'hdd' ? volumeBytes : 0);

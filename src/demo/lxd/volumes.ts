@@ -1,4 +1,5 @@
-import { type DemoInstance, instances } from '../rack.ts';
+import { VOLUME_GIB, volumeOf } from '../load.ts';
+import { instances } from '../rack.ts';
 import type { RackState } from '../state.ts';
 import { ApiError, type ApiRequest, formatTime, urlOf } from './request.ts';
 import { storagePools } from './storage.ts';
@@ -13,16 +14,6 @@ export function snapshotTimes(instanceOrVolume: string, state: RackState): reado
   const scheduledAt = Math.floor((state.clock.now() - timeOfDayMs) / DAY_MS) * DAY_MS + timeOfDayMs;
   const lastAt = scheduledAt - (state.faults.failedSnapshots.has(instanceOrVolume) ? 3 * DAY_MS : 0);
   return [lastAt - DAY_MS, lastAt];
-}
-
-const GIB = 2 ** 30;
-const VOLUME_GIB = 500;
-const usedGibByInstance = new Map(Object.entries({ nas: 312, media: 268, photos: 141, backup: 96, mariadb: 37 }));
-
-/** The custom volume that some instances have in addition to their root disk, in bytes. */
-export function volumeOf({ name }: DemoInstance): { readonly usage: number; readonly total: number } | undefined {
-  const usedGib = usedGibByInstance.get(name);
-  return usedGib === undefined ? undefined : { usage: usedGib * GIB, total: VOLUME_GIB * GIB };
 }
 
 /** `GET /1.0/storage-pools/NAME/volumes/custom?recursion=1&all-projects=true`: each volume, then its snapshots. */

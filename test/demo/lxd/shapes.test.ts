@@ -36,6 +36,19 @@ interface Case {
   readonly less?: readonly string[];
 }
 
+/** The recorded instances have no backup. Its keys are those of `InstanceBackup` in LXD's shared/api. */
+const moreOfInstance = [
+  '.backups[].container_only: boolean',
+  '.backups[].created_at: string',
+  '.backups[].expires_at: string',
+  '.backups[].instance_only: boolean',
+  '.backups[].name: string',
+  '.backups[].optimized_storage: boolean',
+  '.state.disk.*.total: number',
+  '.state.disk.*.usage: number',
+  '.state.memory.total: number',
+];
+
 const cases: readonly Case[] = [
   { name: 'root', path: '/' },
   {
@@ -56,12 +69,12 @@ const cases: readonly Case[] = [
   {
     name: 'instances-full',
     path: '/1.0/instances?recursion=2&all-projects=true',
-    more: ['[].state.disk.*.total: number', '[].state.disk.*.usage: number', '[].state.memory.total: number'],
+    more: moreOfInstance.map((leaf) => `[]${leaf}`),
   },
   {
     name: 'instance-full',
     path: '/1.0/instances/mariadb?recursion=1&project=db',
-    more: ['.state.disk.*.total: number', '.state.disk.*.usage: number', '.state.memory.total: number'],
+    more: moreOfInstance,
   },
   { name: 'projects', path: '/1.0/projects?recursion=1' },
   { name: 'project-state', path: '/1.0/projects/web/state' },

@@ -1,5 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { factsView } from '../../../src/engine/insight.ts';
+import { listCopies, listVolumes } from '../../../src/model/upkeep.ts';
 import { collectOnce } from './collect.ts';
 import type { Answers } from './fake-cluster.ts';
 
@@ -57,7 +59,7 @@ function readRecording(release: string): Answers {
 }
 
 test.each(['lxd-5.21.7', 'lxd-6.9'])('a recorded cluster of %s is read completely', async (release) => {
-  const { facts, failures, page } = await collectOnce(
+  const { facts, failures, page, views } = await collectOnce(
     readRecording(release),
     '    links: [{ device: eth0, role: uplink }]\n',
   );
@@ -77,4 +79,10 @@ test.each(['lxd-5.21.7', 'lxd-6.9'])('a recorded cluster of %s is read completel
   expect(findValue('lxd_volume_snapshots{project="default",pool="default",volume="v1",member="m2"}')).toBe('2');
   expect(facts['cluster']?.maintenance).toEqual([{ member: 'm3', kind: 'evacuating', startedAt: expect.any(Number) }]);
   expect(facts['instances']?.instances?.every(({ state }) => state === 'running')).toBe(true);
+  const snapshotDays = listCopies(factsView(views), 0).map(
+    ({ lastSnapshotMs: ms }) => ms && new Date(ms).toISOString().slice(0, 10),
+  );
+  expect(snapshotDays.sort()).toEqual(['2026-12-22', ...Array(5).fill(undefined)]);
+  // The driver dir only reports the usage of the whole pool.
+  expect(listVolumes(factsView(views))).toEqual([]);
 });
