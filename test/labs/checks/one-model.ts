@@ -1,5 +1,6 @@
 import { expect } from 'vitest';
 import type { App } from '../../../src/app.ts';
+import { instances } from '../../../src/demo/rack.ts';
 import { serviceLosses } from '../../../src/model/services/losses.ts';
 import { toleratedFailures } from '../../../src/model/services/rows.ts';
 import { renderPage } from '../../../src/ui/render.tsx';
@@ -30,12 +31,13 @@ function lookInRack(rack: string, url: string): string | undefined {
   return new RegExp(pattern).exec(rack)?.[1];
 }
 
-/** Expects that the history has the name of each instance that its table shows as broken. */
+/** Expects that the history has the name of each instance that its table shows as broken, and that was running. */
 function expectOutagesNamed(app: App): void {
   const named = app.assessment.records.history.entries
     .flatMap(({ affected = [] }) => affected)
     .flatMap(({ condition, names }) => (condition === 'down' ? names.map((name) => `instances/${name}`) : []));
-  const rows = listRows(render(app, '/instances'));
+  const stopped = instances.flatMap((one) => (one.stopped ? `instances/${one.key}` : []));
+  const rows = listRows(render(app, '/instances')).filter(({ url }) => !stopped.includes(url));
   expect(rows.filter(({ look, url }) => look === 'broken' && !named.includes(url))).toEqual([]);
 }
 
@@ -45,7 +47,8 @@ export function expectOneState(app: App): void {
   const rack = render(app, '/rack');
   for (const section of ['servers', 'instances', 'storage', 'network']) {
     const html = render(app, `/${section}`);
-    const rows = listRows(html);
+    // Volumes have no state.
+    const rows = listRows(html.replace(/<table aria-label="Largest volumes">.*?<\/table>/s, ''));
     for (const { look, url } of rows) expect(lookInRack(rack, url) ?? look, `${url} in the rack`).toBe(look);
     const samples = new Map(rows.map((row) => [`${row.url.split('/')[0]} ${row.look}`, row]));
     for (const { look = '', url } of samples.values()) {

@@ -1,0 +1,125 @@
+import fs from 'node:fs';
+import { syncBuiltinESMExports } from 'node:module';
+import { join } from 'node:path';
+import { setImmediate } from 'node:timers/promises';
+import { setFlagsFromString } from 'node:v8';
+import { runInNewContext } from 'node:vm';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { Journal } from '../../../src/archive/journal.ts';
+import type { Observation } from '../../../src/archive/uptime-recorder.ts';
+import { ValueFiles } from '../../../src/archive/values.ts';
+import { DAY_MS, HOUR_MS } from '../../../src/checks/units.ts';
+import { graphedMeasures } from '../../../src/usage/measures.ts';
+import { addAffected } from '../../../src/verdict/affected.ts';
+import type { LatestResult, Records } from '../../../src/verdict/records.ts';
+import { listAvailability } from '../../../src/verdict/states/availability.ts';
+import { renderRecords } from '../../ui/render.ts';
+import { watchRack } from '../../verdict/watched-rack.ts';
+
+/** What docs/week.md promises. */
+const clusters = [
+  { times: 1, maxBytes: 60e6 },
+  { times: 10, maxBytes: 450e6 },
+];
+const MAX_MEMORY_BYTES = 10e6;
+
+/** 14 months of the demo's series and their copies, with a daily outage of a third of the instances. */
+async function simulate({ archive, latest, usage }: Records, stateFile: string, times: number): Promise<void> {
+  const { input, states, verdict } = latest as LatestResult;
+  const copiesOf = (name: string) => Array.from({ length: times }, (_, copy) => (copy === 0 ? name : name + copy));
+  const means = graphedMeasures.flatMap((measure) =>
+    [...usage.ids(measure)].flatMap(copiesOf).map((id) => [[measure, id], { value: 1234 }] as const),
+  );
+  const up = listAvailability(input, verdict, states).flatMap((one) =>
+    copiesOf(one.name).map((name) => ({ ...one, name }) as Observation),
+  );
+  const outage = up.map(
+    (one, index): Observation => (index % 3 === 0 && one.kind === 'instance' ? { ...one, condition: 'down' } : one),
+  );
+  expect(means.length).toBeGreaterThan(650 * times);
+  const values = new ValueFiles(new Journal(stateFile, () => undefined));
+  const endMs = Math.floor(input.nowMs / HOUR_MS) * HOUR_MS;
+  for (let fromMs = endMs - 426 * DAY_MS; fromMs < endMs; fromMs += HOUR_MS) {
+    const [hour, isOutage] = [{ fromMs, toMs: fromMs + HOUR_MS }, fromMs % DAY_MS === 0];
+    values.append(hour, means);
+    archive?.uptime.add(hour, isOutage ? outage : up);
+    if (!isOutage) continue;
+    const affected = addAffected([], { ...hour, observations: outage });
+    archive?.incidents.add([
+      {
+        check: 'MemberOffline',
+        thing: 'server.a',
+        cause: 'a is offline',
+        state: 'broken',
+        isMaintenance: false,
+        size: 1,
+        affected,
+        ...hour,
+      },
+    ]);
+    await setImmediate();
+  }
+}
+
+async function usedMemory(): Promise<number> {
+  setFlagsFromString('--expose-gc');
+  for (let round = 0; round < 3; round++) await setImmediate(runInNewContext('gc')());
+  const { arrayBuffers, heapUsed } = process.memoryUsage();
+  return heapUsed + arrayBuffers;
+}
+
+/** The files of the archive that `run` reads. */
+function listReads(run: () => void): readonly string[] {
+  const spy = vi.spyOn(fs, 'readFileSync');
+  syncBuiltinESMExports();
+  run();
+  const files = spy.mock.calls.map(([file]) => String(file).split('.archive/')[1] ?? '');
+  spy.mockRestore();
+  syncBuiltinESMExports();
+  return files;
+}
+
+/** The days that a page needs of each kind of file, and the most files with values that it may read in one week. */
+const pages = [
+  ['/instances', { values: 1 }, 16],
+  ['/?range=week', { values: 7 }, 16],
+  ['/instances/web/blog?range=month', { values: 30, space: 30, uptime: 90, incidents: 90 }, 1],
+  ['/instances/web/blog?range=year', { values: 365, space: 365, incidents: 90 }, 1],
+  ['/week', { values: 7, space: 28, uptime: 14, incidents: 7 }, 1],
+  ['/history', { incidents: 397 }, 0],
+] as const;
+
+test.each(clusters)('13 months at $times times the reference cluster', async ({ maxBytes, times }) => {
+  const { app, scrapeUntil, stateFile } = await watchRack('lxd', 'ceph', 'bmc', 'frr', 'switch', 'dns', 'haproxy');
+  await scrapeUntil(() => expect(app.views().every(({ up }) => up)).toBe(true));
+  const { records } = app.assessment;
+  const before = await usedMemory();
+  await simulate(records, stateFile, times);
+
+  const folder = `${stateFile}.archive`;
+  onTestFinished(() => fs.rmSync(folder, { recursive: true }));
+  const bytes = fs
+    .readdirSync(folder, { recursive: true, encoding: 'utf8' })
+    .reduce((sum, name) => sum + fs.statSync(join(folder, name)).size, 0);
+  const keptDays = (Date.now() - (records.archive?.fromMs ?? 0)) / DAY_MS;
+  expect([keptDays > 397, keptDays < 414]).toEqual([true, true]);
+
+  for (const [url, days, maxFiles] of pages) {
+    const files = listReads(() => renderRecords(url, records));
+    const isNeeded = (file: string) =>
+      Object.entries(days).some(
+        ([kind, count]) => file.includes(kind) && Date.now() - Date.parse(file.slice(0, 10)) < (count + 8) * DAY_MS,
+      );
+    expect(
+      files.filter((file) => !isNeeded(file)),
+      url,
+    ).toEqual([]);
+    expect(new Set(files.flatMap((file) => file.match(/values-./) ?? [])).size, url).toBeLessThanOrEqual(maxFiles);
+    if (url !== '/instances') expect(files, url).not.toEqual([]);
+  }
+  const year = records.trace('instanceMemory', 'web/blog', 'year', Date.now());
+  expect(new Set(year?.values.slice(0, -2))).toEqual(new Set([1234]));
+  const memory = (await usedMemory()) - before;
+  expect(bytes).toBeLessThan(maxBytes);
+  expect(memory).toBeLessThan(MAX_MEMORY_BYTES);
+});
