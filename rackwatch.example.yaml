@@ -18,6 +18,7 @@ notify: # `rackwatch configure` writes the configuration of Alertmanager from th
       server: mail.example.org:587 # outside of the cluster, so that it works during an outage
       user: rackwatch # login at this server
       password_file: secrets/mail.password # its password
+    weekly_report: true # every Monday, also after a week without a fault
   - heartbeat: # an external service that reports when the monitoring itself stops
       url_file: secrets/heartbeat.url # requested every minute
 

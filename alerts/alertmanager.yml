@@ -35,6 +35,11 @@ route:
       # both, it would send Watchdog only every two minutes.
       group_interval: 30s
       repeat_interval: 50s
+    # rackwatch posts this alert itself, if a receiver in its `notify` has `weekly_report`. It has the severity none.
+    - matchers: [alertname="WeeklyReport"]
+      receiver: weekly
+      group_by: [cluster, week]
+      repeat_interval: 5d # never, because the alert ends after four days
     # These alerts only mute others.
     - matchers: [severity="none"]
       receiver: nobody
@@ -276,6 +281,15 @@ receivers:
           subject: '[digest] {{ template "rackwatch.title" . }}'
         html: '{{ template "rackwatch.mail.html" . }}'
         text: '{{ template "rackwatch.mail.text" . }}'
+
+  - name: weekly
+    email_configs:
+      - to: operator@example.net
+        send_resolved: false
+        headers:
+          subject: '{{ template "rackwatch.title" . }}'
+        html: '{{ template "rackwatch.week.html" . }}'
+        text: '{{ template "rackwatch.week.text" . }}'
 
   # An external service that notifies you when it receives no more requests, such as healthchecks.io or Dead Man's
   # Snitch.

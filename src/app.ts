@@ -212,7 +212,7 @@ export class App {
   }
 
   /** What the pages show: the last result, and the past. */
-  get assessment(): Pick<Assessment, 'records' | 'rebootAnswers' | 'failureImpact' | 'serverMembers'> {
+  get assessment(): Pick<Assessment, 'records' | 'weeklyReport' | 'rebootAnswers' | 'failureImpact' | 'serverMembers'> {
     return this.#assessment;
   }
 

@@ -53,6 +53,8 @@ groups:
           unless on (cluster, job, instance) (max_over_time(up[1d]) == 1 unless on (cluster, job, instance) last_over_time(rackwatch_build_info[1d]))
       - record: instance:rackwatch_config_last_reload_successful:newest
         expr: rackwatch_config_last_reload_successful or instance:rackwatch_config_last_reload_successful:newest and on (cluster, instance) max_over_time(up[5m]) > up
+      - record: rackwatch_scrapes:rackwatch_finding
+        expr: max without (instance, replica, job) (max without (part, state) (rackwatch_finding{state!~"unknown|accepted"})) or rackwatch_scrapes:rackwatch_finding and on (cluster) rackwatch:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:rackwatch_finding[5m]) and on (cluster) rackwatch:rackwatch_scrapes:down
       - record: instance:rackwatch_expectations_saved:newest
         expr: rackwatch_expectations_saved or instance:rackwatch_expectations_saved:newest and on (cluster, instance) max_over_time(up[5m]) > up
       - record: instance:alertmanager_notifications_failed:increase15m
@@ -521,6 +523,24 @@ groups:
           runbook_url: /runbooks/RackwatchLogLost.md
           dashboard_url: /d/rackwatch-self
           dashboard_panel: "62497" # Errors of the process
+          verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+
+      - alert: RackwatchReportNotSent
+        expr: rackwatch_scrapes:rackwatch_finding{check="RackwatchReportNotSent"} == 1
+        for: 60m # rackwatch tries again every minute, and a late report does no harm
+        keep_firing_for: 5m
+        labels: { severity: info, component: rackwatch }
+        annotations:
+          summary: rackwatch cannot send the weekly report
+          description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='RackwatchReportNotSent', cluster=%q, thing=%q})" $labels.cluster $labels.thing | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
+            Alertmanager does not answer rackwatch, or has no suitable route for the weekly report. rackwatch doctor shows the
+            reason. The report is sent after the repair.
+          runbook_url: /runbooks/RackwatchReportNotSent.md
+          dashboard_url: /d/rackwatch-cluster
+          dashboard_panel: "59633" # Faults
           verdict: *verdict
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 

@@ -71,6 +71,8 @@ export interface CheckInput {
   readonly hasSeen: HasSeen;
   /** The current errors of rackwatch's accesses to the state folder. */
   readonly stateErrors?: readonly string[];
+  /** Why Alertmanager has not taken the weekly report that is due. */
+  readonly reportError?: string | undefined;
   /** Findings of the previous verdict. Checks use them to keep reporting a fault while a source has no new data. */
   readonly previousFindings?: readonly DatedFinding[];
 }

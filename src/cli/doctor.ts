@@ -2,7 +2,7 @@ import { insights } from '../insights/index.ts';
 import { sources } from '../sources/index.ts';
 import { createLogger } from '../telemetry/logger.ts';
 import { checkConfigFiles } from './check.ts';
-import { findDeliveryGaps } from './doctor/delivery.ts';
+import { findDeliveryGaps, findReportProblems } from './doctor/delivery.ts';
 import { examine } from './doctor/examination.ts';
 import { showProgress } from './doctor/progress.ts';
 import { isOk } from './doctor/report.ts';
@@ -22,7 +22,8 @@ export async function doctor({
   for (const line of problems) process.stderr.write(`${line}\n`);
   for (const line of warnings) process.stderr.write(`${line} (warning)\n`);
   if (problems.length === 0) for (const line of describeOpenPort(config)) process.stderr.write(`${line}\n`);
-  for (const line of await findDeliveryGaps(config)) process.stderr.write(`${line}\n`);
+  const gaps = await Promise.all([findDeliveryGaps(config), findReportProblems(config)]);
+  for (const line of gaps.flat()) process.stderr.write(`${line}\n`);
   const endProgress = showProgress(app, process.stderr);
   try {
     const fullReport = await examine(app, sources, insights).finally(endProgress);

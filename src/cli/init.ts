@@ -13,7 +13,7 @@ import { describeOutcomes } from './configure/written-files.ts';
 import { configOfInit, SERVICE_FOLDER } from './default-config.ts';
 import { chooseAccess } from './init/access.ts';
 import { offerAdditions } from './init/additions.ts';
-import { askForReceivers } from './init/ask-notify.ts';
+import { askForReceivers, offerWeeklyReport } from './init/ask-notify.ts';
 import { discover, offerOvnKeys, offerRoles, preferAuthority } from './init/discover.ts';
 import { expandAddressRange } from './init/discover-bmc.ts';
 import {
@@ -105,17 +105,31 @@ const offerProbes = (prompt: Prompt): Promise<boolean> =>
     'Yes: sources.probes is set.',
   );
 
+async function withWeeklyReport(settings: Settings, prompt: Prompt, folder: string, old?: Config): Promise<Settings> {
+  const added = settings.notify && Object.values(settings.notify);
+  const index = await offerWeeklyReport(prompt, added ?? old?.notify ?? []);
+  if (index === undefined) return settings;
+  const entry = { ...added?.[index], weekly_report: true };
+  const hasStateFile = (settings.expectations ?? old?.expectations)?.state_file !== undefined;
+  return {
+    ...settings,
+    notify: added?.with(index, entry) ?? { [index]: entry },
+    ...(!hasStateFile && { expectations: { state_file: prepareStateFile(folder) } }),
+  };
+}
+
 /** @returns a sentence about the change */
 async function writeConfig(
   file: string,
   found: Discovery,
-  settings: Settings,
+  answered: Settings,
   prompt: Prompt,
   old: Config | undefined,
 ): Promise<string> {
   const additions = old ? await offerAdditions(readText(file), found, prompt) : [];
-  // The last question, so that the answers of existing scripts keep their meaning.
+  // The last questions, so that the answers of existing scripts keep their meaning.
   const discovery = { ...found, wantsProbes: !old?.sources['probes'] && (await offerProbes(prompt)) };
+  const settings = await withWeeklyReport(answered, prompt, dirname(resolve(file)), old);
   if (!old) {
     createSecretsFolder(dirname(file));
     saveConfig(file, renderConfig(discovery, settings));

@@ -1,6 +1,13 @@
 import { parse } from 'yaml';
+import { loadConfig } from '../config/load.ts';
+import { wantsWeeklyReport } from '../config/notify.ts';
+import type { Config } from '../config/schema.ts';
 import { describeError } from '../engine/errors.ts';
+import { insights } from '../insights/index.ts';
 import { renderRuleFiles } from '../rules/render.ts';
+import { sources } from '../sources/index.ts';
+import { describeSite } from './configure/site.ts';
+import { DEFAULT_CONFIG, findConfig } from './default-config.ts';
 import type { CliOptions } from './options.ts';
 import { splitUrlCredentials } from './server-url.ts';
 import {
@@ -10,6 +17,7 @@ import {
   type Silence,
 } from './upgrade-check/check-alertmanager.ts';
 import { checkPrometheus, type LoadedGroup, type ScrapeTarget } from './upgrade-check/check-prometheus.ts';
+import { findRouteProblem, ROUTE_REMEDY } from './weekly/route.ts';
 
 const TIMEOUT_MS = 10_000;
 
@@ -27,9 +35,27 @@ export async function upgradeCheck(options: CliOptions): Promise<number> {
   const changes = [
     ...checkPrometheus({ groups, targets: activeTargets, patterns }, renderRuleFiles()),
     ...checkAlertmanager(parse(status.config.original) as AlertmanagerConfig, silences),
+    ...checkWeeklyReport(status.config.original),
   ];
   process.stdout.write(changes.map(formatChange).join('') || 'Nothing to change for this release.\n');
   return changes.length === 0 ? 0 : 1;
+}
+
+/** The command also runs on hosts without a configuration of rackwatch, and for users who cannot read it. */
+function tryLoadConfig(): Config | undefined {
+  try {
+    return loadConfig(findConfig() ?? DEFAULT_CONFIG, sources, insights);
+  } catch {
+    return undefined;
+  }
+}
+
+function checkWeeklyReport(alertmanagerConfig: string): readonly Change[] {
+  const config = tryLoadConfig();
+  if (!config || !wantsWeeklyReport(config.notify)) return [];
+  const problem = findRouteProblem(alertmanagerConfig, describeSite(config).cluster);
+  const reason = `the weekly report would not arrive: ${problem}: ${ROUTE_REMEDY}`;
+  return problem ? [{ location: 'alertmanager.yml: route', reason, suggestedLines: [] }] : [];
 }
 
 const formatChange = ({ location, reason, suggestedLines: lines }: Change): string =>

@@ -81,6 +81,9 @@ export type ReceiverKind = keyof typeof receiverKeys;
 export type ReceiverSettings = { readonly [Kind in ReceiverKind]: z.output<(typeof receiverKeys)[Kind]> };
 export const receiverKinds = Object.keys(receiverKeys) as readonly ReceiverKind[];
 
+/** These wake people up. */
+export const pagers: readonly ReceiverKind[] = ['pagerduty', 'pushover'];
+
 export const notifyEntry = z
   .strictObject(receiverKeys)
   .partial()
@@ -93,6 +96,10 @@ export const notifyEntry = z
         'Severities that this receiver gets. By default, critical and warning; mail also gets info. PagerDuty and Pushover only get warnings if no other receiver does.',
       ),
     quiet_hours: quietHours.optional(),
+    weekly_report: z
+      .boolean()
+      .optional()
+      .describe('Also send the report of the last week to this receiver, on Monday at 07:00. Not for pagers.'),
   })
   .refine(
     (entry) => receiverKinds.filter((kind) => entry[kind] !== undefined).length === 1,
@@ -105,14 +112,21 @@ export const notifyEntry = z
   .refine(({ heartbeat, quiet_hours }) => !(heartbeat && quiet_hours), {
     message: 'a heartbeat must not pause',
     path: ['quiet_hours'],
+  })
+  .refine((entry) => !(entry.weekly_report && (entry.heartbeat || pagers.some((kind) => entry[kind]))), {
+    message: 'a pager or a heartbeat gets no weekly report',
+    path: ['weekly_report'],
   });
 
 export type NotifyEntry = z.output<typeof notifyEntry>;
+
+export const wantsWeeklyReport = (entries: readonly NotifyEntry[]): boolean =>
+  entries.some((entry) => entry.weekly_report);
 
 /** The key `notify:` of the configuration. */
 export const notifyConfig = z
   .array(notifyEntry)
   .default([])
   .describe(
-    'Receivers of notifications, one per entry: `- ntfy: { url_file: secrets/ntfy.url }`. `rackwatch configure` writes the configuration of Alertmanager from this list; rackwatch itself sends nothing.',
+    'Receivers of notifications, one per entry: `- ntfy: { url_file: secrets/ntfy.url }`. `rackwatch configure` writes the configuration of Alertmanager from this list, and Alertmanager sends the messages.',
   );

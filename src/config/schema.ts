@@ -21,7 +21,7 @@ export const listenAddress = z
   .refine(hasValidPort, invalidPortMessage);
 
 export function configSchema(sources: readonly AnySource[], insights: readonly AnyInsight[] = []) {
-  return z.strictObject({
+  const schema = z.strictObject({
     listen: listenAddress
       .default('127.0.0.1:9947')
       .describe('Address of the HTTP server. Use `"[::]:9947"`, in quotes, for every address of the host.'),
@@ -68,7 +68,9 @@ export function configSchema(sources: readonly AnySource[], insights: readonly A
           .describe('Address of Grafana for links on the status page: https://grafana.example.net.'),
         alertmanager: webUrl()
           .optional()
-          .describe('Address of Alertmanager, for links and firing alerts on the status page.'),
+          .describe(
+            'Address of Alertmanager, for links and firing alerts on the status page. The weekly report is posted to it, or else to 127.0.0.1:9093.',
+          ),
         prometheus: webUrl().optional().describe('Address of Prometheus, for the history on the status page.'),
         cluster: z
           .string()
@@ -109,6 +111,12 @@ export function configSchema(sources: readonly AnySource[], insights: readonly A
       .strictObject(Object.fromEntries(insights.map((insight) => [insight.name, insightSchema(insight)] as const)))
       .prefault({})
       .describe('Metrics derived from several sources. Disable one with `name: false`.'),
+  });
+  return schema.superRefine(({ expectations, notify }, context) => {
+    const index = notify.findIndex((entry) => entry.weekly_report);
+    if (index < 0 || expectations.state_file !== undefined) return;
+    const message = 'needs expectations.state_file, beside which rackwatch keeps the data of the week';
+    context.addIssue({ code: 'custom', path: ['notify', index, 'weekly_report'], message });
   });
 }
 

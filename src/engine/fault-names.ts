@@ -183,6 +183,7 @@ export type FaultName =
   | 'RackwatchInsightFailing'
   | 'RackwatchLogLost'
   | 'RackwatchReplicaDown'
+  | 'RackwatchReportNotSent'
   | 'RackwatchSamplesRefused'
   | 'RackwatchScrapesFailing'
   | 'RackwatchSeriesLeftOut'

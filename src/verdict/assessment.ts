@@ -36,6 +36,7 @@ import { LastVerdict } from './last-verdict.ts';
 import { type Preflight, preparePreflight } from './preflight/preflight.ts';
 import { RebootAnswers } from './reboot-answers.ts';
 import { type Evaluation, Records } from './records.ts';
+import { FileFailures } from './stored-file.ts';
 import { computeVerdict, findingsOf, type PreviousVerdict, shiftVerdict, type Verdict } from './verdict.ts';
 
 export interface AssessmentSettings {
@@ -62,6 +63,8 @@ type InsightFacts = Pick<InsightInput, 'facts' | 'nowMs'>;
  * verdict. Only `update` changes the state and writes files.
  */
 export class Assessment {
+  /** The sender of the weekly report keeps its current errors here, for the checks. */
+  readonly weeklyReport: { error?: string | undefined; readonly failures: FileFailures };
   readonly records: Records;
   readonly rebootAnswers: RebootAnswers;
   readonly acceptedAlerts = new AcceptedAlerts();
@@ -80,6 +83,7 @@ export class Assessment {
     this.#writesStateFile = options.writesStateFile;
     this.#acceptances = new AcceptanceStore(options.log, options.writesStateFile);
     this.records = new Records(options.log);
+    this.weeklyReport = { failures: new FileFailures(options.log) };
     this.#seenFaults = new SeenFaults(options.log);
     this.#verdictFile = new LastVerdict(options.log, options.writesStateFile);
     this.#events = new EventList(options.log, options.writesStateFile);
@@ -165,7 +169,9 @@ export class Assessment {
       limits: this.#settings.limits,
       ownCertificates: this.#settings.ownCertificates ?? [],
       ...known,
+      reportError: this.weeklyReport.error,
       stateErrors: [
+        ...this.weeklyReport.failures.messages,
         ...this.#expectations.fileErrors,
         ...[this.#acceptances, this.#seenFaults, this.#verdictFile, this.records, this.#events].flatMap(
           ({ failures }) => failures.messages,

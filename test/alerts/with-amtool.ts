@@ -137,6 +137,7 @@ export function testAlertmanagerFiles(lab: AlertLab): void {
   test.each([
     [['alertname=Watchdog', 'severity=none'], 'deadmansswitch'],
     [['alertname=MemberInMaintenance', 'severity=none', 'member=abydos'], 'nobody'],
+    [['alertname=WeeklyReport', 'severity=none'], 'weekly'],
     [['alertname=BgpTransitLost', 'severity=critical'], 'pager,mail'],
     [['alertname=BmcPsuFailed', 'severity=warning', 'component=hardware'], 'mail'],
     [['alertname=InstanceDisplaced', 'severity=info'], 'digest'],

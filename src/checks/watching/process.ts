@@ -1,6 +1,6 @@
 import { thingOf } from '../../model/things.ts';
 import { defineFault, type FaultDefinition } from '../definition.ts';
-import { heldPerInstance } from '../recordings.ts';
+import { fromFindings, heldPerInstance } from '../recordings.ts';
 import { promql, template } from '../template.ts';
 
 const configLastReloadSuccessful = heldPerInstance(
@@ -95,9 +95,36 @@ const rackwatchStateNotSaved = defineFault({
   },
 });
 
+const rackwatchReportNotSent = defineFault({
+  name: 'RackwatchReportNotSent',
+  check: {
+    part: 'watching',
+    find: ({ reportError }) => {
+      const text = `rackwatch cannot send the weekly report: ${reportError}`;
+      return reportError
+        ? [{ state: 'info', thing: thingOf('program', 'rackwatch'), name: 'weekly report', text }]
+        : [];
+    },
+  },
+  alert: {
+    file: 'rackwatch',
+    component: 'rackwatch',
+    severity: 'info',
+    expr: fromFindings,
+    for: ['60m', 'rackwatch tries again every minute, and a late report does no harm'],
+    summary: 'rackwatch cannot send the weekly report',
+    description: template`
+      Alertmanager does not answer rackwatch, or has no suitable route for the weekly report. rackwatch doctor shows the
+      reason. The report is sent after the repair.
+    `,
+    dashboard: ['rackwatch-cluster', 'Faults'],
+  },
+});
+
 export const processFaults: readonly FaultDefinition[] = [
   rackwatchConfigReloadFailed,
   rackwatchFaultCaught,
   rackwatchLogLost,
+  rackwatchReportNotSent,
   rackwatchStateNotSaved,
 ];

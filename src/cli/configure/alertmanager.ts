@@ -2,7 +2,7 @@ import { parse } from 'yaml';
 import { describeError } from '../../engine/errors.ts';
 import { type IntegrationContext, listVersionNeeds, renderIntegration } from './integrations.ts';
 import type { Receiver } from './receivers.ts';
-import { type Channel, listChannels, NOBODY, type Route, renderRoute, renderTimeIntervals } from './routes.ts';
+import { type Channel, listChannels, NOBODY, type Route, renderRoute, renderTimeIntervals, WEEKLY } from './routes.ts';
 import { generatedNotice, listShipped, readShipped, toYamlFile } from './shipped.ts';
 import type { Site } from './site.ts';
 import type { GeneratedFile } from './written-files.ts';
@@ -28,6 +28,7 @@ function renderReceiver(channel: Channel, shipped: AlertmanagerConfig, site: Sit
   let hasInlineSecret = false;
   const context: IntegrationContext = {
     severity: channel.severities[0] ?? 'info',
+    isReport: channel.shippedRoute === WEEKLY,
     url: site.url,
     shipped: (name) => shippedIntegration(shipped, name),
     inline(url) {

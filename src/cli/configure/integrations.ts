@@ -3,12 +3,15 @@ import type { WebUrl } from '../../protocols/http/web-url.ts';
 import type { Secret } from '../../protocols/secret.ts';
 import { splitAddress } from '../listen-address.ts';
 import { integrationOf, type Receiver } from './receivers.ts';
+import { WEEKLY } from './routes.ts';
 
 type Keys = Readonly<Record<string, unknown>>;
 
 export interface IntegrationContext {
   /** The worst severity that the integration gets. */
   readonly severity: Severity;
+  /** Whether it gets the weekly report instead of alerts. */
+  readonly isReport: boolean;
   /** Base URL of rackwatch. */
   readonly url: string;
   /** The integration of a receiver in the shipped alertmanager.yml. */
@@ -38,12 +41,12 @@ export const listVersionNeeds = (receivers: readonly Receiver[], minorVersion = 
 const builders: {
   readonly [Kind in ReceiverKind]: (settings: ReceiverSettings[Kind], context: IntegrationContext) => Keys;
 } = {
-  mail(settings, { secret, severity, shipped }) {
+  mail(settings, { isReport, secret, severity, shipped }) {
     const { from, password_file: password, server, tls, to, user } = settings;
     const { host, port } = splitAddress(server);
     const isLocal = /^(localhost|127(\.\d+){3}|::1)$/.test(host);
     return {
-      ...shipped(severity === 'info' ? 'digest' : 'mail'),
+      ...shipped(isReport ? WEEKLY : severity === 'info' ? 'digest' : 'mail'),
       to: to.join(', '),
       from,
       smarthost: server,
@@ -96,12 +99,22 @@ const builders: {
   heartbeat: ({ url_file: url }, { secret }) => ({ ...secret('url', revealUrl(url), 26), send_resolved: false }),
 };
 
+const report = (format: string) => `{{ template "rackwatch.week.${format}" . }}`;
+
+/** The keys that differ for the weekly report. */
+const reportKeys: Partial<Record<ReceiverKind, Keys>> = {
+  ntfy: { message: report('page') },
+  slack: { text: report('slack'), title_link: report('url'), color: '#3274d9' },
+  telegram: { message: `${title}\n\n${report('page')}` },
+  discord: { message: report('discord') },
+};
+
 /** The keys of a receiver of Alertmanager, without its name. @throws if a secret is unreadable or invalid */
 export function renderIntegration<Kind extends ReceiverKind>(
   { kind, settings }: Receiver<Kind>,
   context: IntegrationContext,
 ): Keys {
-  const keys = builders[kind](settings, context);
+  const keys = { ...builders[kind](settings, context), ...(context.isReport && reportKeys[kind]) };
   return { [`${integrationOf(kind)}_configs`]: [{ send_resolved: context.severity !== 'info', ...keys }] };
 }
 
@@ -120,7 +133,7 @@ function revealUrl(secret: Secret): string {
 const ntfyPriorities: Readonly<Record<Severity, string>> = { critical: 'urgent', warning: 'default', info: 'low' };
 
 /** Makes ntfy take title and text from the JSON. It rejects a text of more than 4096 bytes, and from 2.27 `%.1000s`. */
-function ntfyUrl(topic: string, { severity, url }: IntegrationContext): string {
+function ntfyUrl(topic: string, { isReport, severity, url }: IntegrationContext): string {
   const address = new URL(topic);
   const parameters = {
     template: 'yes',
@@ -128,7 +141,7 @@ function ntfyUrl(topic: string, { severity, url }: IntegrationContext): string {
     message:
       '{{with (index .embeds 0).description}}{{if le (len .) 4000}}{{.}}{{else}}{{printf "%.999s" .}}{{end}}{{end}}',
     priority: ntfyPriorities[severity],
-    click: `${url}/`,
+    click: `${url}/${isReport ? 'week' : ''}`,
   };
   for (const [name, value] of Object.entries(parameters))
     if (!address.searchParams.has(name)) address.searchParams.set(name, value);

@@ -1,5 +1,6 @@
 import {
   type NotifyEntry,
+  pagers,
   type ReceiverKind,
   type ReceiverSettings,
   receiverKinds,
@@ -16,6 +17,7 @@ export interface Receiver<Kind extends ReceiverKind = ReceiverKind> {
   /** Empty for a heartbeat. */
   readonly severities: readonly Severity[];
   readonly quietHours: QuietHours | undefined;
+  readonly getsReport: boolean;
 }
 
 /** The webhook of Alertmanager has no templates, so ntfy gets the finished title and text of a message for Discord. */
@@ -26,9 +28,6 @@ export const integrationOf = (kind: ReceiverKind): string => integrations[kind] 
 
 export const isHeldBack = ({ quietHours }: Receiver, severity: Severity): boolean =>
   quietHours !== undefined && (severity !== 'critical' || quietHours.hold_critical);
-
-/** These wake people up. */
-const pagers: readonly ReceiverKind[] = ['pagerduty', 'pushover'];
 
 const kindOf = (entry: NotifyEntry) => receiverKinds.find((kind) => entry[kind] !== undefined) as ReceiverKind;
 
@@ -52,6 +51,7 @@ export function listReceivers(entries: readonly NotifyEntry[]): readonly Receive
       settings: entry[kind] as ReceiverSettings[ReceiverKind],
       severities: entry.severities ?? defaults,
       quietHours: entry.quiet_hours,
+      getsReport: entry.weekly_report === true,
     };
   });
 }
@@ -69,10 +69,10 @@ export function describeReceivers(receivers: readonly Receiver[]): readonly stri
 }
 
 function describeReceiver(receiver: Receiver): string {
-  const { name, quietHours, severities } = receiver;
-  const text = `${name} gets ${severities.join(', ') || 'a request every minute'}`;
+  const { getsReport, name, quietHours, severities } = receiver;
+  const text = `${name} gets ${severities.join(', ') || 'a request every minute'}${getsReport ? ' and the weekly report' : ''}`;
   if (!quietHours) return `✓ ${text}`;
-  const held = severities.filter((severity) => isHeldBack(receiver, severity));
+  const held = [...severities.filter((severity) => isHeldBack(receiver, severity)), ...(getsReport ? ['report'] : [])];
   return held.length > 0
     ? `✓ ${text}; no ${held.join(' or ')} from ${quietHours.from} to ${quietHours.to} (${quietHours.time_zone})`
     : `! ${text}, so its quiet hours have no effect unless you set hold_critical`;

@@ -21,6 +21,7 @@ export interface Channel {
 }
 
 export const NOBODY = 'nobody';
+export const WEEKLY = 'weekly';
 
 /** Mail gets critical alerts in the large groups of warnings. All others get them as fast as a pager. */
 export function listChannels(receiver: Receiver): readonly Channel[] {
@@ -28,10 +29,12 @@ export function listChannels(receiver: Receiver): readonly Channel[] {
   if (kind === 'heartbeat') return [{ name, receiver, shippedRoute: 'deadmansswitch', severities: [] }];
   const routes = { critical: kind === 'mail' ? 'mail' : 'pager', warning: 'mail', info: 'digest' };
   const wanted = severities.filter((severity) => receiver.severities.includes(severity));
-  return [...new Set(wanted.map((severity) => routes[severity]))].map((shippedRoute) => {
+  const channels = [...new Set(wanted.map((severity) => routes[severity]))].map((shippedRoute) => {
     const routed = wanted.filter((severity) => routes[severity] === shippedRoute);
     return { name: [name, ...routed].join('-'), receiver, shippedRoute, severities: routed };
   });
+  const weekly = { name: `${name}-${WEEKLY}`, receiver, shippedRoute: WEEKLY, severities: [] };
+  return receiver.getsReport ? [...channels, weekly] : channels;
 }
 
 const withSeverities = (list: readonly Severity[]) => [`severity=~"${list.join('|')}"`];
@@ -60,7 +63,7 @@ const routeFailures = (channels: readonly Channel[]): readonly Route[] =>
     });
 
 function splitByQuietHours(route: Route, { receiver, severities, shippedRoute }: Channel): readonly Route[] {
-  if (severities.length === 0) return [route];
+  if (severities.length === 0) return [receiver.quietHours ? mute(route, receiver) : route];
   const select = (isHeld: boolean) => {
     const selected = severities.filter((severity) => isHeldBack(receiver, severity) === isHeld);
     return selected.length > 0 ? [{ ...route, matchers: withSeverities(selected) }] : [];

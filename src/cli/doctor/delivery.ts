@@ -1,7 +1,10 @@
 import { loadHttpOptions } from '../../config/http-access.ts';
+import { wantsWeeklyReport } from '../../config/notify.ts';
 import type { Config } from '../../config/schema.ts';
+import { describeError } from '../../engine/errors.ts';
 import { JsonApi } from '../../protocols/prometheus/api.ts';
 import { integrationOf, listReceivers } from '../configure/receivers.ts';
+import { withAlertmanager } from '../weekly/alertmanager.ts';
 
 const TIMEOUT_MS = 5000;
 const REMEDY = 'Alertmanager 0.27 or newer with --enable-feature=receiver-name-in-metrics';
@@ -27,4 +30,13 @@ export async function findDeliveryGaps(config: Config): Promise<readonly string[
   const gap = `the success of one receiver can hide the failure of another${shared && ` (${shared})`}`;
   if (isPerReceiver === false) return [`Alertmanager only counts per integration, so ${gap}: use ${REMEDY}`];
   return shared ? [`without ${REMEDY}, ${gap}; doctor checks this if links.alertmanager answers`] : [];
+}
+
+/** Sends nothing. */
+export async function findReportProblems(config: Config): Promise<readonly string[]> {
+  if (!wantsWeeklyReport(config.notify)) return [];
+  return withAlertmanager(config).then(
+    () => [],
+    (error) => [`the weekly report would not arrive: ${describeError(error)}`],
+  );
 }

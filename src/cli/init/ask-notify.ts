@@ -73,3 +73,17 @@ function findProblem(kind: ReceiverKind, answers: Answers): string | undefined {
   const [issue] = notifyEntry.safeParse({ [kind]: answers }, { error: describeIssue }).error?.issues ?? [];
   return issue && `${String(issue.path[1]).replace(/_file$/, '')}: ${issue.message}`;
 }
+
+/** The best first. A webhook is not proposed, because it may lead to a pager. */
+const reportKinds: readonly ReceiverKind[] = ['mail', 'ntfy', 'slack', 'telegram', 'discord'];
+
+/** Does not ask if an entry of `notify:` already has the key. @returns the index of the entry that gets the report */
+export async function offerWeeklyReport(prompt: Prompt, entries: readonly object[]): Promise<number | undefined> {
+  const kind = reportKinds.find((candidate) => entries.some((entry) => candidate in entry));
+  if (!kind || entries.some((entry) => 'weekly_report' in entry)) return undefined;
+  const isWanted = await prompt.offer(
+    `Send a report of the week by ${kind}, every Monday?`,
+    'Yes: weekly_report is set.',
+  );
+  return isWanted ? entries.findIndex((entry) => kind in entry) : undefined;
+}

@@ -39,7 +39,8 @@ export interface Settings {
   readonly web_config_file?: string;
   readonly hosts?: readonly string[];
   readonly links?: { readonly rackwatch: string };
-  readonly notify?: readonly object[];
+  /** A new list, or additional keys for existing entries by their index. */
+  readonly notify?: readonly object[] | Readonly<Record<number, object>>;
   readonly expectations?: { readonly state_file: string };
 }
 

@@ -34,7 +34,7 @@ const secondsPerUnit: Readonly<Record<string, number>> = {
   y: 31_536_000,
 };
 
-const toMs = (duration: string): number =>
+export const toMs = (duration: string): number =>
   [...duration.matchAll(/(\d+)([a-z]+)/g)].reduce(
     (sum, [, count, unit = '']) => sum + Number(count) * (secondsPerUnit[unit] ?? 0) * 1000,
     0,

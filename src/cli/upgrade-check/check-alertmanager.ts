@@ -102,6 +102,13 @@ function readMatchers(config: WithMatchers, prefix: '' | 'source_' | 'target_'):
   return [...texts.flatMap(parseMatchers), ...readLegacy('match', '='), ...readLegacy('match_re', '=~')];
 }
 
+/** Whether an alert with these labels satisfies the matchers of a route. */
+export const matchesRoute = (route: object, labels: Readonly<Record<string, string>>): boolean =>
+  readMatchers(route as WithMatchers, '').every(({ label, operator, value }) => {
+    const actual = labels[label] ?? '';
+    return (operator.endsWith('~') ? matchesName(value, actual) : value === actual) !== operator.startsWith('!');
+  });
+
 interface Matcher {
   readonly label: string;
   readonly operator: '=' | '!=' | '=~' | '!~';

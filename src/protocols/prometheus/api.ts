@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { SourceError } from '../../engine/errors.ts';
 import { explainUnauthorized } from '../http/authorization.ts';
-import { HttpClient, type HttpOptions } from '../http/client.ts';
+import { HttpClient, type HttpOptions, type HttpRequest } from '../http/client.ts';
 import { WebUrl } from '../http/web-url.ts';
 import { parseJson } from '../json.ts';
 
@@ -26,8 +26,18 @@ export class JsonApi {
   }
 
   /** @throws SourceError unless the response has status 200 */
-  async getText(path: string, signal: AbortSignal): Promise<string> {
-    const request = { url: this.#url, path: this.#prefix + path, signal };
+  getText(path: string, signal: AbortSignal): Promise<string> {
+    return this.#request({ path, signal });
+  }
+
+  /** @throws SourceError unless the response has status 200 */
+  async post(path: string, value: unknown, signal: AbortSignal): Promise<void> {
+    const headers = { 'content-type': 'application/json' };
+    await this.#request({ path, signal, method: 'POST', headers, body: JSON.stringify(value) });
+  }
+
+  async #request({ path, ...options }: HttpRequest): Promise<string> {
+    const request = { ...options, url: this.#url, path: this.#prefix + path };
     const { body, credentials, headers, status } = await this.#http.request(request);
     const [resource] = path.split('?');
     if (status === 401)
@@ -71,8 +81,12 @@ export type FiringAlert = z.output<typeof alertSchema>;
  * Returns firing alerts that are neither silenced nor inhibited. https://prometheus.io/docs/alerting/latest/clients/
  * @throws SourceError
  */
-export async function readFiringAlerts(api: JsonApi, signal: AbortSignal): Promise<readonly FiringAlert[]> {
-  const path = '/api/v2/alerts?active=true&silenced=false&inhibited=false&unprocessed=false';
+export const readFiringAlerts = (api: JsonApi, signal: AbortSignal): Promise<readonly FiringAlert[]> =>
+  readAlerts(api, 'active=true&silenced=false&inhibited=false&unprocessed=false', signal);
+
+/** Returns alerts that have not ended. @throws SourceError */
+export async function readAlerts(api: JsonApi, query: string, signal: AbortSignal): Promise<readonly FiringAlert[]> {
+  const path = `/api/v2/alerts?${query}`;
   const parsed = z.array(alertSchema).safeParse(await api.get(path, signal));
   if (!parsed.success) throw new SourceError('protocol', '/api/v2/alerts: the response is not a list of alerts');
   return parsed.data;

@@ -8,6 +8,7 @@ import { run, until } from '../../support/labs/lab.ts';
 import { type AlertLab, programOf } from '../../support/labs/needs.ts';
 import { temporaryFile } from '../../support/temporary.ts';
 import { runCommand } from '../run-command.ts';
+import { testWeeklyMessages } from '../weekly/with-alertmanager.ts';
 import { allReceivers, createFolder, receiversOf, SECRET } from './folder.ts';
 import { editFile, install, largeGroup, openSink, post, startInstalled } from './installation.ts';
 
@@ -19,6 +20,8 @@ export function testConfiguredFiles(lab: AlertLab): void {
   const amtool = (...args: readonly string[]) => run(programOf(lab, 'amtool'), args);
   const installWith = (entries: readonly object[], base?: string) =>
     install(lab, createFolder({ notify: entries }, base).file);
+
+  testWeeklyMessages(lab);
 
   test('promtool accepts the written files and the lines for an existing Prometheus', async () => {
     const { file, folder } = createFolder({

@@ -1,4 +1,4 @@
-import { readFileSync, statSync } from 'node:fs';
+import { readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { PassThrough } from 'node:stream';
 import { expect, test } from 'vitest';
@@ -91,6 +91,7 @@ test('asks the questions that the lab of the first steps answers, and no others'
   const { config, output } = await initWith(...dialogue.map(([, answer]) => answer));
   const questions = output.split('\n').filter((line) => line.endsWith(': '));
   expect(questions).toEqual(dialogue.map(([question]) => expect.stringContaining(question)));
+  expect(config.notify.map((entry: object) => 'weekly_report' in entry)).toEqual([true, false, false]);
   expect(output).toContain(`Then open ${config.links.rackwatch}/\n`);
 });
 
@@ -100,4 +101,14 @@ test.each([
   [[], undefined],
 ])('the last question offers probes: %j', async (answer, probes) => {
   expect((await initWith('', ...answer)).config.sources.probes).toEqual(probes);
+});
+
+test('a second run proposes the weekly report for an existing receiver, with the state file that it needs', async () => {
+  const { file, text } = await initWith('pagerduty', 'key', 'slack', 'https://192.0.2.1/', '', 'localhost');
+  expect(text).not.toContain('weekly_report');
+  writeFileSync(file, text.replace(/^expectations:\n.*\n/m, ''));
+  const { config, output } = await runInit({ config: file }, {}, ['n', 'y']);
+  expect(config.notify[1]).toEqual({ slack: { url_file: 'secrets/slack.url' }, weekly_report: true });
+  expect(output).toContain('notify.1.weekly_report, expectations.state_file.');
+  expect((await runInit({ config: file }, {}, [])).output).not.toContain('Send a report');
 });

@@ -19,6 +19,7 @@ export const firstDialogue = (mailServer: string, webhook: string) =>
     ['Address at which you open rackwatch', ''],
     ['Require a login', ''],
     ['Test the TCP ports', 'y'],
+    ['Send a report of the week', 'y'],
   ] as const;
 
 /** `USER:PASSWORD` from the output of `init`. */

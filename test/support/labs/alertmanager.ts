@@ -39,6 +39,8 @@ interface Options {
   readonly peers?: readonly string[];
   /** CA certificate of the mail server in PEM. */
   readonly caFile?: string;
+  /** Folder for its data, which then outlive the process. */
+  readonly storage?: string;
   /** Replaces the flags of the mesh. */
   readonly flags?: readonly string[];
 }
@@ -54,6 +56,7 @@ export async function startAlertmanager({
   lab,
   peers = [],
   port,
+  storage,
 }: Options): Promise<Alertmanager> {
   const data = mkdtempSync(join(tmpdir(), 'rackwatch-alertmanager-'));
   const url = `http://127.0.0.1:${port}`;
@@ -67,7 +70,7 @@ export async function startAlertmanager({
     'alertmanager',
     programOf(lab, 'prometheus-alertmanager'),
     [
-      ...[`--config.file=${file}`, `--storage.path=${data}`, `--web.listen-address=127.0.0.1:${port}`],
+      ...[`--config.file=${file}`, `--storage.path=${storage ?? data}`, `--web.listen-address=127.0.0.1:${port}`],
       ...[`--web.external-url=${url}`, ...mesh, ...peers.map((address) => `--cluster.peer=${address}`)],
     ],
     { env: { SSL_CERT_FILE: caFile } },

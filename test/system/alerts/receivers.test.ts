@@ -5,6 +5,8 @@ import { createIdentity } from '../../../src/self-signed.ts';
 import { shortenIntervals } from '../../alerts/copies.ts';
 import { createFolder, receiversOf, SECRET } from '../../cli/configure/folder.ts';
 import { install, largeGroup, openSink, post, startInstalled, versionOf } from '../../cli/configure/installation.ts';
+import { createSite, expectations, longDigest, withReport } from '../../cli/weekly/site.ts';
+import { moveToNoon } from '../../cli/weekly/with-alertmanager.ts';
 import { freePort } from '../../support/free-port.ts';
 import { openInbox } from '../../support/labs/inbox.ts';
 import { describeLab, until } from '../../support/labs/lab.ts';
@@ -62,6 +64,25 @@ describeLab(['alertmanager', 'newest alertmanager', 'newest ntfy'], () => {
         });
         expect(title).toMatch(/^www\d+ is down/);
         expect(message).toContain('/runbooks/InstanceDown.md');
+      }
+    });
+
+    test.each(ntfyPrograms)('%s shows a long weekly report with its link', async (program) => {
+      moveToNoon();
+      const ntfy = await startNtfy(program);
+      const { file, folder } = createFolder({
+        notify: [withReport({ ntfy: { url_file: 'secrets/ntfy' } })],
+        expectations,
+      });
+      writeFileSync(join(folder, 'secrets/ntfy'), ntfy.topic);
+      const { url } = await startInstalled(lab, await install(lab, file));
+      for (const [index, character] of ['x', '<', '🔥'].entries()) {
+        await createSite(url, `rack${index}`)
+          .start(() => longDigest(character))
+          .sendAt(Date.now());
+        const { message } = await until(async () => (await ntfy.read())[index], { what: `a report with ${character}` });
+        expect(message).toContain(character.repeat(50));
+        expect(message).toMatch(/ 29\d .*\/week\?week=\d{4}-W\d\d$/s);
       }
     });
 

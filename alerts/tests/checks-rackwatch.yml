@@ -1,0 +1,25 @@
+# Generated from src/checks by `npm run rules`.
+rule_files:
+  - ../rules/rackwatch.yml
+evaluation_interval: 1m
+tests:
+  - name: RackwatchReportNotSent
+    interval: 1m
+    input_series:
+      - series: 'rackwatch_finding{check="RackwatchReportNotSent",part="watching",member="abydos",thing="t.1",name="THING",state="degraded"}'
+        values: '_x10 1x61 _x15 1x65'
+      - series: 'rackwatch_member_maintenance{member="abydos"}'
+        values: '0x86 1x65'
+    promql_expr_test:
+      - expr: &RackwatchReportNotSent sum without (alertname, alertstate) (ALERTS{alertname="RackwatchReportNotSent", alertstate="firing"})
+        eval_time: 9m # silent
+        exp_samples: []
+      - expr: *RackwatchReportNotSent
+        eval_time: 71m # fires
+        exp_samples: [{ value: 1, labels: '{check="RackwatchReportNotSent", member="abydos", thing="t.1", name="THING", severity="info", component="rackwatch"}' }]
+      - expr: *RackwatchReportNotSent
+        eval_time: 84m # recovers
+        exp_samples: []
+      - expr: *RackwatchReportNotSent
+        eval_time: 149m # in maintenance
+        exp_samples: [{ value: 1, labels: '{check="RackwatchReportNotSent", member="abydos", thing="t.1", name="THING", severity="info", component="rackwatch"}' }]

@@ -1,0 +1,37 @@
+import type { Logger } from 'pino';
+import { z } from 'zod';
+import { archiveFile, createArchive } from '../../archive/folder.ts';
+import { readOrMoveAside, readVersioned } from '../../verdict/versioned-file.ts';
+import { replaceFile } from '../replace-file.ts';
+
+const FILE = 'reports.v1.json';
+const MAX_WEEKS = 60;
+
+const sentWeek = z.object({ week: z.string(), atMs: z.number() });
+const fileSchema = z.object({ sent: z.array(sentWeek) });
+
+/** The weeks whose report Alertmanager has taken, and when. They stay in memory while the file cannot be written. */
+export class SentWeeks {
+  readonly stateFile: string;
+  list: readonly z.output<typeof sentWeek>[];
+  #saved: SentWeeks['list'];
+
+  constructor(stateFile: string, log: Logger) {
+    const file = archiveFile(stateFile, FILE);
+    this.stateFile = stateFile;
+    this.list = readOrMoveAside(file, () => readVersioned(file, fileSchema), log)?.sent ?? [];
+    this.#saved = this.list;
+  }
+
+  /** Writes the list if it has changed. */
+  save(): void {
+    if (this.list === this.#saved) return;
+    createArchive(this.stateFile);
+    replaceFile(
+      archiveFile(this.stateFile, FILE),
+      JSON.stringify({ version: 1, sent: this.list.slice(-MAX_WEEKS) }),
+      0o600,
+    );
+    this.#saved = this.list;
+  }
+}
