@@ -5,12 +5,14 @@ import type { FastifyInstance } from 'fastify';
 import type { Logger } from 'pino';
 import type { App } from '../app.ts';
 import { loadConfig } from '../config/load.ts';
+import { wantsWeeklyReport } from '../config/notify.ts';
 import { parseConfig } from '../config/problems.ts';
 import { type Config, listenAddress } from '../config/schema.ts';
 import { describeError } from '../engine/errors.ts';
 import { buildServer } from '../http/server.ts';
 import { loadWebConfig } from '../http/web-config.ts';
 import { insights } from '../insights/index.ts';
+import { weeklyDigest } from '../report/digest.ts';
 import { sources } from '../sources/index.ts';
 import { createLogger, LogDestination } from '../telemetry/logger.ts';
 import { UncaughtErrorHandler } from '../telemetry/uncaught-errors.ts';
@@ -19,6 +21,7 @@ import { openApp, pickSourcesAndStateFile } from './open-app.ts';
 import type { CliOptions } from './options.ts';
 import { readOnOwnClock } from './own-clock.ts';
 import { onSighup } from './sighup.ts';
+import { ReportSender } from './weekly/sender.ts';
 
 /** Time that open requests get to finish after the stop signal. */
 const DRAIN_MS = 4000;
@@ -39,7 +42,12 @@ export async function serve({ config: file = '', listen, source: sourceNames = [
   log.info({ url: serverUrl(server) }, 'listening');
   writeAddressFile(server, log);
   onSighup(() => void app.reload().catch(() => undefined));
+  const stopping = new AbortController();
+  if (sourceNames.length === 0)
+    void new ReportSender(app, (week) => weeklyDigest(app.assessment.records, week)).run(stopping.signal);
+  else if (wantsWeeklyReport(config.notify)) log.warn('serve --source sends no weekly report');
   await waitForStopSignal();
+  stopping.abort();
   log.info('stopping');
   await stop(server, app);
   return 0;

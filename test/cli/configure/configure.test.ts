@@ -9,6 +9,7 @@ import { insights } from '../../../src/insights/index.ts';
 import { sources } from '../../../src/sources/index.ts';
 import { readShipped } from '../../alerts/shipped.ts';
 import { runCommand } from '../run-command.ts';
+import { expectations, withReport } from '../weekly/site.ts';
 import { allReceivers, createDebianRoot, createFolder, listFiles, receiversOf, SECRET } from './folder.ts';
 
 const notify = allReceivers('https://192.0.2.1');
@@ -71,7 +72,8 @@ test.each([
 });
 
 test('the inhibition rules and the timing of the routes are the shipped ones', async () => {
-  const { file, read } = createFolder({ notify: only('mail', 'pagerduty', 'heartbeat') });
+  const notify = [...only('mail').map(withReport), ...only('pagerduty', 'heartbeat')];
+  const { file, read } = createFolder({ notify, expectations });
   await configure(file);
   const [written, shipped] = [parse(read('alerts/alertmanager.yml')), parse(readShipped('alertmanager.yml'))];
   expect(written.inhibit_rules).toEqual(shipped.inhibit_rules);

@@ -1,7 +1,10 @@
+import { spawn } from 'node:child_process';
+import { existsSync, mkdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { createFolder, receiversOf } from '../../cli/configure/folder.ts';
 import { editFile, install, openSink, post } from '../../cli/configure/installation.ts';
+import { main } from '../../cli/program.ts';
 import { createSite, expectations, withReport } from '../../cli/weekly/site.ts';
 import { moveToNoon } from '../../cli/weekly/with-alertmanager.ts';
 import { freePort } from '../../support/free-port.ts';
@@ -46,6 +49,30 @@ const send = ({ url }: Alertmanager, cluster?: string) => createSite(url, cluste
 const reload = ({ url }: Alertmanager) => fetch(`${url}/-/reload`, { method: 'POST' });
 
 describeLab(['alertmanager', 'newest alertmanager'], () => {
+  test('serve sends the weekly report from its archive, and not again after kill -9', async () => {
+    const { expectReports, start } = await setUp('alertmanager');
+    const alertmanager = await start();
+    const { file, folder } = createSite(alertmanager.url);
+    const archive = join(folder, 'state.json.archive');
+    const monday = new Date(Date.now() - 3 * WEEK_MS);
+    monday.setUTCDate(monday.getUTCDate() - monday.getUTCDay() + 1);
+    mkdirSync(join(archive, monday.toISOString().slice(0, 10)), { recursive: true });
+    for (let run = 0; run < 2; run++) {
+      const child = spawn(process.execPath, [main, 'serve', '--config', file, '--listen', '127.0.0.1:0'], {
+        stdio: 'ignore',
+      });
+      onTestFinished(() => void child.kill('SIGKILL'));
+      await until(() => existsSync(join(archive, 'reports.v1.json')), {
+        what: 'the report is taken',
+        timeoutMs: 180_000,
+      });
+      child.kill('SIGKILL');
+      // As if the process had died before it wrote the record.
+      rmSync(join(archive, 'reports.v1.json'));
+      await expectReports(alertmanager, ['rack1']);
+    }
+  });
+
   describe.each(['alertmanager', 'newest alertmanager'] as const)('the weekly report with %s', (lab) => {
     test('arrives once per cluster from replicas and a mesh, also during a maintenance', async () => {
       const { expectReports, start } = await setUp(lab);
