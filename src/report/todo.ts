@@ -89,6 +89,8 @@ function ofQuietFindings({ findings }: LatestResult): readonly Task[] {
   const quiet = findings.filter(
     (one) =>
       !affectsState(one) &&
+      // It has ended by the time a late report arrives.
+      one.check !== 'RackwatchReportNotSent' &&
       !(one.cause || one.isUnconfirmed || one.isMaintenance) &&
       !(one.state === 'info' && one.acceptedUntilMs),
   );

@@ -8,6 +8,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { openApp } from '../../../src/cli/open-app.ts';
 import type { Alert } from '../../../src/cli/rehearse/alertmanager.ts';
 import { ReportSender } from '../../../src/cli/weekly/sender.ts';
+import { listTasks } from '../../../src/report/todo.ts';
 import { readShipped } from '../../alerts/shipped.ts';
 import { runCommand } from '../run-command.ts';
 import { createSite, digest } from './site.ts';
@@ -90,7 +91,7 @@ test.each([
   expect(weeks()).toEqual(['2026-W52']);
 });
 
-test('a failure is a finding until the report is taken', async () => {
+test('a failure is a finding until the report is taken, but no task in that report', async () => {
   const { fake, file, start } = await setUp();
   const app = openApp(file, start().app);
   onTestFinished(() => app.close());
@@ -100,6 +101,9 @@ test('a failure is a finding until the report is taken', async () => {
     await sender.sendIfDue(Date.parse(MONDAY));
     const metrics = Buffer.concat(await app.scrape(app.deadline())).toString();
     expect(metrics.includes('rackwatch_finding{check="RackwatchReportNotSent"')).toBe(status === 503);
+    const { latest } = app.assessment.records;
+    const tasks = latest && listTasks(latest, { certificates: [], outlooks: [] });
+    expect(tasks?.filter(({ check }) => check === 'RackwatchReportNotSent')).toEqual([]);
   }
 });
 
