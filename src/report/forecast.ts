@@ -90,9 +90,10 @@ function hasStopped({ daily, noise, weekly }: Growth, rate: number): boolean {
 /** The usage if the recurring peak were now. Each of the last weeks gives an estimate, moved to the present level. */
 function presentPeak(used: Float32Array, bytesPerDay: number): number {
   const peakOfWeekFrom = (start: number) =>
-    used
-      .subarray(start, start + WEEK_HOURS)
-      .reduce((peak, bytes, hour) => Math.max(peak, bytes - (bytesPerDay * (hour + 1)) / 24 || 0), 0);
+    used.subarray(start, start + WEEK_HOURS).reduce((peak, bytes, hour) => {
+      const level = bytes - (bytesPerDay * (hour + 1)) / 24;
+      return level > peak || Number.isNaN(peak) ? level : peak;
+    }, Number.NaN);
   const estimates = [1, 2, 3].map((weeks) => {
     const lag = weeks * WEEK_HOURS;
     const grown = median(changes(used, lag, used.length - WEEK_HOURS, used.length).slice(-LEVEL_HOURS));

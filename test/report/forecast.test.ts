@@ -149,3 +149,8 @@ test('a forecast is between now and a year', () => {
   expect(forecastOf([], 0)).toBeUndefined();
   expect(forecastOf([(hour) => -line(hour)])).toBeUndefined();
 });
+
+test('the history can be negative, as for a pool that has shrunk', () => {
+  const rising: Shape = (hour) => line(hour) - 400;
+  expect(forecastOf([rising], 100)?.daysLeft).toBeCloseTo(100, 1);
+});
