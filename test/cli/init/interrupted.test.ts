@@ -15,7 +15,7 @@ const withOvnKeys = {
   'network.ovn.client_cert': identity.certificate,
   'network.ovn.client_key': identity.key,
 };
-const answers = ['y', 'slack', 'https://192.0.2.1/hunter2', '', '10.0.0.5', '', 'y'];
+const answers = ['y', 'slack', 'https://192.0.2.1/hunter2', '', '10.0.0.5', '', 'y', 'y'];
 
 /** Calls `onRename` after each file that `run` completes. */
 async function watchRenames<T>(onRename: () => void, run: () => Promise<T>): Promise<T> {
