@@ -18,6 +18,8 @@ export const UPTIME_DAYS = 90;
 
 /** The days of all time zones start at a multiple of this. */
 const ROW_MS = 15 * MINUTE_MS;
+/** A row also ends with an outage, so that a crash cannot leave 100 % beside it. This limits those of a fault that flaps. */
+const MAX_EARLY_ROWS = 2;
 
 /** The condition of a subject since the previous result. */
 export interface Observation extends Subject {
@@ -31,6 +33,8 @@ export class UptimeRecorder {
   readonly #file: UptimeFile;
   readonly #write: (append: () => void) => void;
   #row: { fromMs: number; toMs: number; readonly times: Map<string, Times> } | undefined;
+  #downCount = 0;
+  #earlyRows = 0;
   /** An open table of instances needs this after each result, and it comes from 8,640 rows. Kept until the next row. */
   #recent: UptimeByDay | undefined;
 
@@ -44,19 +48,28 @@ export class UptimeRecorder {
     if (this.#row?.toMs !== period.fromMs) this.flush();
     for (let fromMs = period.fromMs, toMs = 0; fromMs < period.toMs; fromMs = toMs) {
       toMs = Math.min(period.toMs, (Math.floor(fromMs / ROW_MS) + 1) * ROW_MS);
-      this.#row ??= { fromMs, toMs, times: new Map() };
-      this.#row.toMs = toMs;
-      const day = this.#recent?.dayAt(fromMs) ?? -1;
-      for (const observation of observations) {
-        const [key, { condition, earlierMs = 0 }] = [keyOfSubject(observation), observation];
-        const times = this.#row.times.get(key) ?? noTimes();
-        this.#row.times.set(key, times);
-        if (condition === 'unknown') continue;
-        const ms = toMs - fromMs + (fromMs === period.fromMs ? earlierMs : 0);
-        times[condition] += ms;
-        this.#recent?.add(key, day, listTimes({ ...noTimes(), [condition]: ms }));
-      }
-      if (toMs % ROW_MS === 0) this.flush();
+      this.#addToRow({ fromMs, toMs }, observations, fromMs === period.fromMs);
+      if (toMs % ROW_MS !== 0) continue;
+      this.flush();
+      this.#earlyRows = 0;
+    }
+    const downCount = observations.filter(({ condition }) => condition === 'down').length;
+    if (downCount < this.#downCount && this.#earlyRows++ < MAX_EARLY_ROWS) this.flush();
+    this.#downCount = downCount;
+  }
+
+  #addToRow({ fromMs, toMs }: Period, observations: readonly Observation[], isFirstPart: boolean): void {
+    this.#row ??= { fromMs, toMs, times: new Map() };
+    this.#row.toMs = toMs;
+    const day = this.#recent?.dayAt(fromMs) ?? -1;
+    for (const observation of observations) {
+      const [key, { condition, earlierMs = 0 }] = [keyOfSubject(observation), observation];
+      const times = this.#row.times.get(key) ?? noTimes();
+      this.#row.times.set(key, times);
+      if (condition === 'unknown') continue;
+      const ms = toMs - fromMs + (isFirstPart ? earlierMs : 0);
+      times[condition] += ms;
+      this.#recent?.add(key, day, listTimes({ ...noTimes(), [condition]: ms }));
     }
   }
 

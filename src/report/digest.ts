@@ -45,9 +45,10 @@ export interface Digest {
 export function digestOf(report: Report): Digest {
   const { incidents, todo, week } = report;
   const outages = incidents.filter(({ outageMs }) => outageMs !== undefined);
-  const tasks = todo.length === 0 ? 'nothing' : countInWords(todo.length, 'thing');
+  const none = report.mayHaveMoreTodo ? 'some checks have no result yet' : 'nothing to do';
+  const tasks = todo.length === 0 ? none : `${countInWords(todo.length, 'thing')} to do`;
   return {
-    sentence: `${describeOutages(report, outages.length)}. ${capitalized(tasks)} to do.`,
+    sentence: `${describeOutages(report, outages.length)}. ${capitalized(tasks)}.`,
     period: `${week ? `Week ${week.number}` : 'The last 7 days'}, ${formatDays(report)}`,
     coverage: describeCoverage(report),
     todo: todo.map(({ detail, dueMs, text, when }) => ({
@@ -82,7 +83,7 @@ export function lineOfIncident(incident: ReportedIncident, { atMs }: Pick<Report
   const { fromMs } = (outageMs !== undefined && outages?.[0]) || incident;
   return {
     text: cause,
-    value: formatDuration(outageMs ?? toMs - fromMs),
+    value: formatDuration(outageMs ?? toMs - fromMs) + (incident.toMs === undefined ? ' so far' : ''),
     detail: [formatMoment(fromMs), describeAffected(affected) || worstEffect].filter(Boolean).join(' · '),
   };
 }
@@ -97,8 +98,9 @@ function describeOutages(report: Report, count: number): string {
   if (count === 1) return `One outage of ${formatDuration(outageMs)}`;
   if (count > 1) return `${capitalized(countInWords(count, 'outage'))}, ${formatDuration(outageMs)} in all`;
   if (!hasArchive) return 'No outage is on record';
-  if (monitoredMs === 0) return 'Nothing was recorded';
-  // The cluster is not broken while the outage is accepted, or if an instance shuts itself down.
+  if (monitoredMs === 0)
+    return report.uptime.length + incidents.length > 0 ? 'No outage is on record' : 'Nothing was recorded';
+  // An accepted outage is no incident, and lost requests are no outage.
   const down = report.uptime.flatMap(({ name, times }) => (times.down > 0 ? name : []));
   if (down.length > 0) return `No new outage, but ${enumerate(down, 2)} had downtime`;
   if (monitoredMs < MOST * elapsedMs(report)) return `No outage in ${formatDuration(monitoredMs)} of monitoring`;

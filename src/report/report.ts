@@ -10,8 +10,8 @@ import { listCopies } from '../model/upkeep.ts';
 import { listVolumes } from '../model/volumes.ts';
 import { WHOLE } from '../usage/measures.ts';
 import type { Archive } from '../verdict/archive.ts';
-import type { LogEntry } from '../verdict/incident-log.ts';
-import { outagesOf } from '../verdict/incident-log.ts';
+import type { LogEntry } from '../verdict/log-entry.ts';
+import { outagesOf } from '../verdict/log-entry.ts';
 import type { LatestResult, Records } from '../verdict/records.ts';
 import { isFine } from '../verdict/states/looks.ts';
 import type { Expiry } from './expiries.ts';
@@ -49,6 +49,8 @@ export interface Report extends Period {
   /** Time with at least one outage. */
   readonly outageMs: number;
   readonly todo: readonly Task[];
+  /** A target has not been read yet, or a fault waits for its confirmation. */
+  readonly mayHaveMoreTodo: boolean;
   /** The oldest first. */
   readonly incidents: readonly ReportedIncident[];
   readonly totals: Totals;
@@ -88,6 +90,7 @@ export function createReport(records: Sources, result: LatestResult, week?: Week
   return {
     ...{ week, fromMs, toMs, atMs: nowMs, hasArchive: archive !== undefined },
     todo: listTasks(result, { outlooks, certificates }),
+    mayHaveMoreTodo: result.findings.some(({ isPending, isUnconfirmed }) => isPending || isUnconfirmed),
     ...readPast(records, { fromMs, toMs }, nowMs),
     filling: addGrowth(
       archive,
@@ -112,13 +115,14 @@ function readPast(records: Sources, period: Period, nowMs: number) {
   const before = { fromMs: addDays(period.fromMs, -7), toMs: period.fromMs };
   const uptimeOf = (days: Period) => archive?.uptime.read(days) ?? new UptimeByDay(days);
   const uptime = uptimeOf(period);
-  const outagesIn = (entry: LogEntry) =>
-    outagesOf(entry, nowMs).filter(({ fromMs, toMs }) => fromMs < period.toMs && toMs >= period.fromMs);
-  const entries = records.entries(period).toReversed();
-  const incidents = entries.map((entry): ReportedIncident => {
-    const [{ causeKeys: _, size: __, ...fields }, outages] = [entry, outagesIn(entry)];
-    return { ...fields, outageMs: outages.length > 0 ? coveredMs(outages, period) : undefined };
-  });
+  const isWithin = ({ fromMs, toMs }: Period) => fromMs < period.toMs && toMs >= period.fromMs;
+  const incidents = records
+    .entries(period)
+    .toReversed()
+    .map(({ causeKeys: _, size: __, ...entry }): ReportedIncident => {
+      const [outages, affected] = [outagesOf(entry, nowMs).filter(isWithin), entry.affected?.filter(isWithin)];
+      return { ...entry, outages, affected, outageMs: outages.length > 0 ? coveredMs(outages, period) : undefined };
+    });
   return {
     monitored: uptime.monitored,
     // After a step back of the clock, some time is recorded twice.
@@ -126,9 +130,12 @@ function readPast(records: Sources, period: Period, nowMs: number) {
       uptime.of(MONITORING).up,
       coveredMs(uptime.monitored, { ...period, toMs: Math.min(period.toMs, nowMs) }),
     ),
-    outageMs: coveredMs(entries.flatMap(outagesIn), period),
+    outageMs: coveredMs(
+      incidents.flatMap(({ outages = [] }) => outages),
+      period,
+    ),
     incidents,
-    uptime: listUptime(uptime, entries),
+    uptime: listUptime(uptime, incidents),
     totals: totalsOf(uptime),
     totalsBefore: totalsOf(uptimeOf(before)),
     energy: energyOf(archive, period),
@@ -145,7 +152,7 @@ function coveredMs(periods: readonly Period[], within: Period): number {
   return sum;
 }
 
-function listUptime(uptime: UptimeByDay, entries: readonly LogEntry[]): readonly ReportedUptime[] {
+function listUptime(uptime: UptimeByDay, entries: readonly ReportedIncident[]): readonly ReportedUptime[] {
   const outages = groupBy(
     entries
       .flatMap(({ affected = [] }) => affected)

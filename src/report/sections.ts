@@ -62,13 +62,15 @@ function describeOtherSpaces({ filling, hasArchive, notFilling: { steady, tooNew
   return [tooNew > 0 && ofNew, steady > 0 && ofSteady].filter(Boolean).join(' ');
 }
 
-function uptimeSection({ hasArchive, uptime }: Report) {
+function uptimeSection({ hasArchive, incidents, uptime }: Report) {
+  const hasGaps = incidents.some(({ affected }) => affected?.some(({ condition }) => condition === 'unknown'));
+  const unknown = hasGaps ? ' while their state was known' : '';
   const rows = uptime.filter(({ times }) => times.down > 0);
   const others = [...groupBy(uptime.slice(rows.length), ({ kind }) => kind)].map(([kind, { length }]) =>
     countOthers(length, rows, kind),
   );
   const note = hasArchive
-    ? others.length > 0 && `${enumerate(others)} had 100 %.`
+    ? others.length > 0 && `${enumerate(others)} had 100 %${unknown}.`
     : 'Uptime needs expectations.state_file.';
   return section('Uptime', rows, note, ({ name, times }) => ({
     text: name,

@@ -71,8 +71,8 @@ export function describeAffected(affected: readonly Affected[] = [], isSought = 
   // A DNS server is one of the instances.
   const others = shown.filter((one) => one.kind !== 'dns' || isSought(one));
   const names = (others.length > 0 ? others : shown).sort((a, b) => rank(a) - rank(b)).map(({ name }) => name);
-  const instanceCount = shown.filter(({ kind }) => kind === 'instance').length;
+  const instanceCount = new Set(shown.flatMap(({ kind, name }) => (kind === 'instance' ? name : []))).size;
   if (condition === 'planned' && instanceCount > 2 && !all.some(isSought))
     return `${instanceCount} instances stopped as planned`;
-  return condition ? lossWords[condition] + enumerate(names) : '';
+  return condition ? lossWords[condition] + enumerate([...new Set(names)]) : '';
 }

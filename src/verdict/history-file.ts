@@ -18,7 +18,9 @@ const affectedSchema = z.object({
   names: z.array(z.string()),
   condition: z.enum(losses),
   fromMs: time,
+  toMs: time,
   durationMs: z.number(),
+  lasts: z.literal(true).optional(),
 });
 
 const entrySchema = z.object({

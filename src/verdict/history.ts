@@ -1,8 +1,9 @@
 import type { VerdictState } from '../checks/finding.ts';
 import type { ClusterPart } from '../engine/cluster-part.ts';
 import { listAt } from '../engine/list-at.ts';
-import { IncidentLog, type LogEntry } from './incident-log.ts';
+import { IncidentLog } from './incident-log.ts';
 import type { Interval } from './intervals.ts';
+import type { LogEntry } from './log-entry.ts';
 import { findingsOf, type Verdict } from './verdict.ts';
 
 /** A period in which a part or the cluster had one state. It ends at the start of the next one. */

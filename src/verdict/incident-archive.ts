@@ -1,6 +1,6 @@
 import type { Period } from '../archive/calendar.ts';
 import { type Journal, startOfWeek } from '../archive/journal.ts';
-import type { LogEntry } from './incident-log.ts';
+import type { LogEntry } from './log-entry.ts';
 
 const FILE = 'incidents';
 

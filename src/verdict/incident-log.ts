@@ -1,36 +1,12 @@
-import type { Period } from '../archive/calendar.ts';
 import type { Finding } from '../checks/finding.ts';
-import { isWorse, type VerdictState } from '../checks/finding.ts';
+import { isWorse } from '../checks/finding.ts';
 import { DAY_MS } from '../checks/units.ts';
-import type { Affected } from './affected.ts';
 import { addAffected } from './affected.ts';
 import { describeIncident } from './describe.ts';
 import type { Incident } from './incidents.ts';
 import type { Interval } from './intervals.ts';
-
-/** An incident or a maintenance, as it was at its worst. */
-export interface LogEntry {
-  /** The check and the thing of its cause. */
-  readonly check: string;
-  readonly thing: string;
-  readonly cause: string;
-  readonly worstEffect?: string | undefined;
-  readonly state: VerdictState;
-  readonly isMaintenance: boolean;
-  /** Number of its findings. */
-  readonly size: number;
-  readonly fromMs: number;
-  /** Absent while it lasts. */
-  readonly toMs?: number | undefined;
-  /** When clients had lost something. Earlier releases did not record it; see `outagesOf`. */
-  readonly outages?: readonly Period[] | undefined;
-  readonly affected?: readonly Affected[] | undefined;
-  /** While it lasts: the keys of its causes, by which a restarted process recognises it. */
-  readonly causeKeys?: readonly string[] | undefined;
-}
-
-export const outagesOf = ({ fromMs, outages, state, toMs }: Omit<LogEntry, 'size'>, nowMs: number): readonly Period[] =>
-  outages ?? (state === 'broken' ? [{ fromMs, toMs: toMs ?? nowMs }] : []);
+import type { LogEntry } from './log-entry.ts';
+import { extendOutages, SAME_EVENT_MS, shiftEntry } from './log-entry.ts';
 
 interface OpenEntry {
   entry: LogEntry;
@@ -39,7 +15,7 @@ interface OpenEntry {
   /** A server was out of service. */
   hasAbsence?: boolean;
   /** Whether it was an outage at the last update. */
-  wasBroken?: boolean;
+  wasOutage?: boolean;
   /** Its start is from the clock of an earlier process. */
   readonly isRestored?: true;
 }
@@ -48,13 +24,8 @@ export const MAX_ENTRIES = 500;
 const MAX_AGE_MS = 30 * DAY_MS;
 const MAX_TEXT_LENGTH = 300;
 const MAX_CAUSE_KEYS = 50;
-/** Further outages of one incident extend the last one. */
-const MAX_OUTAGES = 100;
 /** Older entries keep their names only in the archive. */
 const MAX_NAMES = 10_000;
-
-/** Sources notice one event at different times. Faults that start within this time can become one entry. */
-const SAME_EVENT_MS = 180_000;
 
 /**
  * One entry per incident. An incident stays the same one while its cause becomes known, and while its effects outlast
@@ -98,15 +69,14 @@ export class IncidentLog {
     if (servers !== this.#absences.servers) this.#absences = { servers, changedAtMs: interval.toMs };
     const assigned = this.#assign(incidents.filter(({ cause }) => !cause.isPending));
     const effectOf = new Map(incidents.flatMap((incident) => incident.effects.map(({ key }) => [key, incident])));
-    const observations = interval.observations.filter(({ faults }) => faults?.length);
     this.#open = this.#open.filter((open) => {
       const own = assigned.get(open);
-      if (own) return continueEntry(open, own, { ...interval, observations });
+      if (own) return continueEntry(open, own, interval);
       const { causeKeys = [], fromMs } = open.entry;
       const explaining = causeKeys.map((key) => effectOf.get(key)).find((incident) => incident !== undefined);
       // An effect that was seen before its cause leaves no entry. An older fault keeps its own.
       if (explaining) return !isSameEvent(fromMs, explaining);
-      if (endMs !== undefined && !this.#isRipple(open, endMs)) this.#end(open, endMs);
+      if (endMs !== undefined && !this.#isRipple(open, endMs)) this.#end(open, interval, endMs);
       return endMs === undefined;
     });
   }
@@ -115,7 +85,7 @@ export class IncidentLog {
   #isRipple({ entry, hasAbsence, isRestored }: OpenEntry, endMs: number): boolean {
     const isBrief = endMs - entry.fromMs <= SAME_EVENT_MS;
     const isNearby = Math.abs(entry.fromMs - this.#absences.changedAtMs) <= SAME_EVENT_MS;
-    return isBrief && isNearby && entry.state !== 'broken' && !hasAbsence && !isRestored;
+    return isBrief && isNearby && !entry.outages && !hasAbsence && !isRestored;
   }
 
   /** Finds or opens the entry of each incident. */
@@ -149,9 +119,12 @@ export class IncidentLog {
     return open;
   }
 
-  #end(open: OpenEntry, toMs: number): void {
-    const outages = open.wasBroken ? extendOutages(open, toMs) : open.entry.outages;
-    const { causeKeys: _, ...entry } = { ...open.entry, outages };
+  #end(open: OpenEntry, interval: Interval, toMs: number): void {
+    const { causeKeys: _, ...entry } = {
+      ...open.entry,
+      outages: extendOutages(open, interval, false),
+      affected: addAffected(open.entry.affected ?? [], interval, () => false),
+    };
     const recent = this.#ended.filter((other) => (other.toMs ?? 0) > toMs - MAX_AGE_MS);
     let nameCount = 0;
     this.#ended = [{ ...entry, toMs: Math.max(toMs, entry.fromMs) }, ...recent].slice(0, MAX_ENTRIES).map((one) => {
@@ -174,26 +147,6 @@ function continues(entry: LogEntry, incident: Incident): boolean {
   return isSameFault || effects.some(({ key }) => entry.causeKeys?.includes(key));
 }
 
-function shiftEntry(entry: LogEntry, stepMs: number): LogEntry {
-  const shift = (atMs: number) => Math.max(0, atMs + stepMs);
-  return {
-    ...entry,
-    fromMs: shift(entry.fromMs),
-    outages: entry.outages?.map(({ fromMs, toMs }) => ({ fromMs: shift(fromMs), toMs: shift(toMs) })),
-    affected: entry.affected?.map((one) => ({ ...one, fromMs: shift(one.fromMs) })),
-  };
-}
-
-/** An outage lasts until the first result without it. */
-function extendOutages({ entry, wasBroken = entry.state === 'broken' }: OpenEntry, toMs: number): readonly Period[] {
-  const outages = outagesOf(entry, toMs);
-  const last = outages.at(-1);
-  if (last && (wasBroken || outages.length >= MAX_OUTAGES)) return outages.with(-1, { fromMs: last.fromMs, toMs });
-  // The first effects of an outage are seen before it is confirmed.
-  const isFromStart = !last && !entry.isMaintenance && toMs - entry.fromMs <= SAME_EVENT_MS;
-  return [...outages, { fromMs: isFromStart ? entry.fromMs : toMs, toMs }];
-}
-
 function continueEntry(open: OpenEntry, incidents: readonly Incident[], interval: Interval): true {
   const now = summarize(incidents);
   const { entry } = open;
@@ -206,12 +159,16 @@ function continueEntry(open: OpenEntry, incidents: readonly Incident[], interval
   const causeKeys = incidents.slice(0, MAX_CAUSE_KEYS).map(({ key }) => key);
   open.hasAbsence ||= incidents.some(({ cause }) => isAbsence(cause));
   open.keys = new Set(incidents.flatMap(({ effects, key }) => [key, ...effects.map((effect) => effect.key)]));
-  const observations = interval.observations.filter(({ faults }) => faults?.some(({ key }) => open.keys.has(key)));
-  const affected =
-    observations.length > 0 ? addAffected(entry.affected ?? [], { ...interval, observations }) : entry.affected;
-  const outages = now.state === 'broken' || open.wasBroken ? extendOutages(open, interval.toMs) : entry.outages;
+  const isOwn = ({ faults }: Interval['observations'][number]) =>
+    faults?.some(({ key }) => open.keys.has(key)) ?? false;
+  const affected = addAffected(entry.affected ?? [], interval, isOwn);
+  // An instance that stops by itself does not break the cluster. Other DNS servers replace one that fails.
+  const isOutage =
+    now.state === 'broken' ||
+    affected.some((one) => one.condition === 'down' && one.kind === 'instance' && one.toMs === interval.toMs);
+  const outages = extendOutages(open, interval, isOutage);
   open.entry = { ...(isPeak || isPlanned ? now : entry), fromMs: entry.fromMs, causeKeys, outages, affected };
-  open.wasBroken = now.state === 'broken';
+  open.wasOutage = isOutage;
   return true;
 }
 

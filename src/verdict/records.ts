@@ -15,8 +15,9 @@ import { Archive } from './archive.ts';
 import { VerdictHistory } from './history.ts';
 import { HistoryFile } from './history-file.ts';
 import { mergeEntries } from './incident-archive.ts';
-import type { LogEntry } from './incident-log.ts';
 import { Intervals } from './intervals.ts';
+import type { LogEntry } from './log-entry.ts';
+import type { Availability } from './states/availability.ts';
 import { listAvailability } from './states/availability.ts';
 import { listUnmeasuredPools } from './states/readings.ts';
 import { States } from './states/states.ts';
@@ -52,6 +53,7 @@ export class Records {
   readonly #log: Logger;
   readonly #file: HistoryFile;
   readonly #intervals = new Intervals();
+  #availability: readonly Availability[] = [];
   #stateFile: string | undefined;
 
   constructor(log: Logger) {
@@ -72,9 +74,9 @@ export class Records {
       this.archive?.values.advance(nowMs, this.#intervals.isContinuous(nowMs));
       this.usage.record(views, nowMs);
     });
-    const { states } = this.#setLatest(result);
-    const availability = this.#attempt('uptime', () => listAvailability(input, verdict, states));
-    const interval = this.#intervals.next(availability ?? [], nowMs);
+    const latest = this.#setLatest(result);
+    this.#availability = this.#attempt('uptime', () => listAvailability(latest, this.#availability)) ?? [];
+    const interval = this.#intervals.next(this.#availability, nowMs);
     this.history.add(verdict, interval);
     this.archive?.uptime.add(interval, interval.observations);
     this.archive?.incidents.add(this.history.ended);

@@ -2,7 +2,7 @@ import { cpSync, readFileSync, rmSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { uptimePercent } from '../../src/archive/uptime.ts';
 import { DAY_MS } from '../../src/checks/units.ts';
-import type { LogEntry } from '../../src/verdict/incident-log.ts';
+import type { LogEntry } from '../../src/verdict/log-entry.ts';
 import type { ObservedCluster } from '../insights/targets.ts';
 import { rowsOf } from '../ui/render.ts';
 import { cluster, PUBLIC } from '../verdict/probes/cluster.ts';
@@ -110,4 +110,21 @@ test('the history of 0.4.0 moves into the archive, once', () => {
   serving.pass(1).restart(1).pass(1);
   const stored = [...(serving.records.archive?.incidents.read({ fromMs: 0, toMs: atMs + 1 }) ?? [])].flat();
   expect(stored.map(({ cause }) => cause).sort()).toEqual(entries.map(({ cause }) => cause).sort());
+});
+
+test('an instance lists the time in which the API did not answer', () => {
+  const serving = new Serving()
+    .pass(5)
+    .pass(10, { lxd: [{ target: 'cluster', up: false, facts: {} }] })
+    .pass(1);
+  expect(rowsOf(serving.page('/instances/p/web'), 'Uptime and outages').map((row) => row.slice(1, 3))).toEqual([
+    ['10 min', 'unknown'],
+  ]);
+});
+
+test('an outage that has ended is not lost by kill -9', () => {
+  expect(new Serving().pass(2).pass(3, down).pass(2).restart(1, 'KILL').pass(0).minutesOf('p/web')).toEqual({
+    up: 3,
+    down: 3,
+  });
 });

@@ -7,9 +7,11 @@ import { renderReport } from '../../src/cli/report.ts';
 import { toReportResponse } from '../../src/http/responses/report.ts';
 import { digestOf, weeklyDigest } from '../../src/report/digest.ts';
 import { weekAt, weekBefore } from '../../src/report/weeks.ts';
+import { describeAffected } from '../../src/report/words.ts';
 import { clusterWith, Serving } from '../archive/serving.ts';
 import { runCommand } from '../cli/run-command.ts';
-import { textOf } from '../ui/render.ts';
+import { rowsOf, textOf } from '../ui/render.ts';
+import { viewsOf } from '../verdict/assessing.ts';
 import { ceph, instance, lxd } from '../verdict/small-cluster.ts';
 import { listStateFolder, watchRack } from '../verdict/watched-rack.ts';
 
@@ -150,4 +152,38 @@ test('`report` asks the running rackwatch', async () => {
     ['/week', 404],
   ] as const)
     expect((await server.inject(`${path}?week=2999-W01`)).statusCode).toBe(status);
+});
+
+test('an instance that stops by itself has an outage', () => {
+  const ended = clusterWith(
+    { state: 'stopped', lastPowerRunning: false },
+    { endedInstances: [{ project: 'p', name: 'web' }] },
+  );
+  expect(sentenceOf(new Serving().pass(5).pass(4, ended).pass(1))).toBe('One outage of 4 min. Nothing to do.');
+});
+
+test('the time in which rackwatch did not run is no part of an outage', () => {
+  const serving = new Serving().pass(5).pass(4, down).restart(600).pass(2, down).pass(1);
+  expect(sentenceOf(serving)).toBe('One outage of 6 min. Nothing to do.');
+  expect(serving.report().uptime[0]).toMatchObject({ outageCount: 1, times: { down: 6 * MINUTE_MS } });
+});
+
+test('an instance has its own outages within a shared incident, and only in their week', () => {
+  const both = lxd({ instances: ['web', 'db'].map((name) => instance(name, 'a', { state: 'stopped' })) });
+  const serving = new Serving('UTC', '2026-12-27T23:50')
+    .pass(1)
+    .pass(2, both)
+    .pass(1, down)
+    .pass(3, both)
+    .pass(9, down);
+  const durationsOf = (name: string) =>
+    rowsOf(serving.page(`/instances/p/${name}`), 'Uptime and outages').map((row) => row[1]);
+  expect(['db', 'web'].map(durationsOf)).toEqual([['3 min', '2 min'], ['15 min so far']]);
+  expect(serving.report('2026-W53').incidents.map(({ affected }) => describeAffected(affected))).toEqual(['p/web']);
+});
+
+test('does not say that there is nothing to do before the first read', () => {
+  const serving = new Serving();
+  serving.assessment.update(viewsOf(down, true), serving.nowMs);
+  expect(sentenceOf(serving)).toBe('Nothing was recorded. Some checks have no result yet.');
 });

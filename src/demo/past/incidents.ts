@@ -7,7 +7,7 @@ import type { FaultName } from '../../engine/fault-names.ts';
 import type { Measure } from '../../usage/measures.ts';
 import { addAffected } from '../../verdict/affected.ts';
 import type { Past } from '../../verdict/history.ts';
-import type { LogEntry } from '../../verdict/incident-log.ts';
+import type { LogEntry } from '../../verdict/log-entry.ts';
 import { type DemoInstance, instances, members, osds } from '../rack.ts';
 import type { RackState } from '../state.ts';
 import { fractionOf } from '../wave.ts';
@@ -142,7 +142,7 @@ export function toEntry(
     state,
     isMaintenance,
     size: 1,
-    affected: addAffected([], { fromMs: toMs, toMs, observations }),
+    affected: addAffected([], { fromMs: toMs, toMs, observations }, () => true).map(({ lasts: _, ...loss }) => loss),
   };
 }
 

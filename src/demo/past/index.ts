@@ -13,9 +13,9 @@ import { listProbes } from '../../model/probes/probes.ts';
 import { dnsFacts } from '../../sources/dns/facts.ts';
 import { graphedMeasures } from '../../usage/measures.ts';
 import { ranges } from '../../usage/ring.ts';
-import type { LogEntry } from '../../verdict/incident-log.ts';
+import type { LogEntry } from '../../verdict/log-entry.ts';
 import type { Records } from '../../verdict/records.ts';
-import { instances } from '../rack.ts';
+import { forwards, instances, loadBalancers } from '../rack.ts';
 import type { RackState } from '../state.ts';
 import { listPastIncidents, type Served, toEntry, toSpans } from './incidents.ts';
 import { simulateValues } from './values.ts';
@@ -91,9 +91,17 @@ function listRows(nowMs: number, seriesCount: number): readonly Period[] {
 const listServed = (facts: FactsView): readonly Served[] => [
   { ...MONITORING, instances: [] },
   ...instances.map(({ key }): Served => ({ kind: 'instance', name: key, instances: [key] })),
-  ...listProbes({ facts, hasSeen: () => false }).map(
-    (probe): Served => ({ kind: 'probe', name: probe.name, instances: probe.instances.map(instanceName) }),
+  // On a slow machine, the derived probes have not started yet.
+  ...[...forwards, ...loadBalancers].map(
+    ({ backends, listenAddress, port }): Served => ({
+      kind: 'probe',
+      name: `${listenAddress}:${port}`,
+      instances: instances.flatMap(({ key, name }) => (backends.includes(name) ? key : [])),
+    }),
   ),
+  ...listProbes({ facts, hasSeen: () => false })
+    .filter(({ owner }) => !owner)
+    .map((probe): Served => ({ kind: 'probe', name: probe.name, instances: probe.instances.map(instanceName) })),
   ...facts
     .of(dnsFacts)
     .flatMap(({ facts: { server }, target }): Served | [] =>
@@ -112,7 +120,7 @@ function writeUptime(file: UptimeFile, served: readonly Served[], entries: reado
       ]),
     );
     for (const loss of entries.flatMap(({ affected = [] }) => affected)) {
-      const ms = overlapMs(day, { fromMs: loss.fromMs, toMs: loss.fromMs + loss.durationMs });
+      const ms = overlapMs(day, loss);
       for (const name of ms > 0 ? loss.names : []) {
         const times = all.get(keyOfSubject({ kind: loss.kind, name })) ?? noTimes();
         times.up -= ms;

@@ -6,7 +6,8 @@ import { plural } from '../../checks/finding.ts';
 import { DAY_MS, MINUTE_MS } from '../../checks/units.ts';
 import { formatDate, formatUptime } from '../../report/words.ts';
 import type { Affected } from '../../verdict/affected.ts';
-import { lossOf } from '../../verdict/affected.ts';
+import { lossesOf } from '../../verdict/affected.ts';
+import type { LogEntry } from '../../verdict/log-entry.ts';
 import type { Look } from '../../verdict/states/looks.ts';
 import type { Page } from '../context.ts';
 import { usePage } from '../context.ts';
@@ -99,24 +100,38 @@ const lossStatus = {
   unknown: { look: 'unknown', word: 'unknown' },
 } as const;
 
+type LossRow = LogEntry & { readonly loss: Affected };
+
+const lossDuration: Column<LossRow> = {
+  title: 'Duration',
+  value: ({ loss }) => loss.durationMs,
+  cell({ loss: { durationMs, lasts }, toMs }) {
+    const text = formatDuration(durationMs);
+    if (!lasts) return text;
+    return toMs === undefined ? (
+      <b>{text} so far</b>
+    ) : (
+      <span title="It was not back when this incident ended or was accepted">at least {text}</span>
+    );
+  },
+};
+
 /** The days of an instance or a probe, and its outages with their causes. */
 export function Uptime({ of: subject }: { readonly of: Subject }) {
   const page = usePage();
   const { atMs, records } = page;
   const [period, uptime] = [lastDays(UPTIME_DAYS, atMs), records.archive?.uptime.recent(atMs)];
-  // Weekly maintenance would hide the outages.
   const rows = records
-    .entries(period, ({ affected }) => lossOf(affected, subject) !== undefined)
-    .flatMap((entry) => {
-      const loss = lossOf(entry.affected, subject) as Affected;
-      const isOldMaintenance = loss.condition === 'planned' && atMs - loss.fromMs > 7 * DAY_MS;
-      return isOldMaintenance
-        ? []
-        : { ...entry, fromMs: loss.fromMs, toMs: loss.fromMs + loss.durationMs, outages: [], loss };
-    });
+    .entries(period, ({ affected }) => lossesOf(affected, subject).length > 0)
+    .flatMap((entry) =>
+      lossesOf(entry.affected, subject).map((loss): LossRow => ({ ...entry, fromMs: loss.fromMs, loss })),
+    )
+    // Weekly maintenance would hide the outages.
+    .filter(({ loss }) => loss.condition !== 'planned' || atMs - loss.toMs < 7 * DAY_MS)
+    .sort((a, b) => b.fromMs - a.fromMs);
   const times = uptime?.of(subject);
   const percent = times && uptimePercent(times);
-  const { cause, duration, start } = entryColumns(page);
+  const { cause, start } = entryColumns(page);
   return (
     <Table
       id="outages"
@@ -126,7 +141,7 @@ export function Uptime({ of: subject }: { readonly of: Subject }) {
         <More to={withQuery('history', { q: subject.name })}>History</More>,
       ]}
       rows={rows}
-      columns={[start, duration, stateColumn<(typeof rows)[number]>(({ loss }) => lossStatus[loss.condition]), cause]}
+      columns={[start, lossDuration, stateColumn<LossRow>(({ loss }) => lossStatus[loss.condition]), cause]}
       pageSize={5}
       note={times ? `In ${UPTIME_DAYS} days: ${describeTimes(times, atMs - period.fromMs).join(', ')}.` : NO_UPTIME}
     >

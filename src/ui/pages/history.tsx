@@ -5,7 +5,7 @@ import { knownList } from '../../model/known-list.ts';
 import { lxdFacts } from '../../sources/lxd/facts.ts';
 import { HISTORY_MS, type HistoryScope, type Span } from '../../verdict/history.ts';
 import { MAX_LISTED } from '../../verdict/incident-archive.ts';
-import type { LogEntry } from '../../verdict/incident-log.ts';
+import type { LogEntry } from '../../verdict/log-entry.ts';
 import { lookOf } from '../../verdict/states/looks.ts';
 import { timeAxis } from '../components/axes.tsx';
 import { Card, Empty, State, Time } from '../components/basics.tsx';

@@ -5,7 +5,7 @@ import type { SourceSettings } from '../../engine/source.ts';
 import type { ProbeCondition } from '../../model/probes/probes.ts';
 import { listUnprobed } from '../../model/probes/probes.ts';
 import { servedCertificateThing } from '../../model/served-certificates.ts';
-import type { LogEntry } from '../../verdict/incident-log.ts';
+import type { LogEntry } from '../../verdict/log-entry.ts';
 import { rankOfLook, worstLook } from '../../verdict/states/looks.ts';
 import { Empty, More } from '../components/basics.tsx';
 import { Chart, Charts } from '../components/chart.tsx';

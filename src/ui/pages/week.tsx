@@ -10,7 +10,6 @@ import { sectionsOf } from '../../report/sections.ts';
 import type { Outlook } from '../../report/spaces.ts';
 import { findWeek, weekAt, weekBefore } from '../../report/weeks.ts';
 import { formatDate, formatExpiry, formatUptime } from '../../report/words.ts';
-import { outagesOf } from '../../verdict/incident-log.ts';
 import { Card, Link, More, State } from '../components/basics.tsx';
 import type { Named } from '../components/columns.tsx';
 import { nameColumn, stateColumn } from '../components/columns.tsx';
@@ -87,27 +86,24 @@ function figureTile({ detail, text, value }: Line) {
 
 function timeline(report: Report) {
   const { atMs, incidents, monitored } = report;
-  const periods = incidents.flatMap((incident) => {
-    const { fromMs, isMaintenance, state, toMs = atMs } = incident;
-    const outages = outagesOf(incident, atMs).map((outage) => ({ ...outage, state }));
+  const periods = incidents.flatMap(({ fromMs, isMaintenance, outages = [], state, toMs = atMs }) => {
+    const rest = {
+      state: state === 'broken' ? ('degraded' as const) : state,
+      isMaintenance: isMaintenance || undefined,
+    };
+    // A gap within an incident stays a gap.
+    const seen = monitored
+      .filter((one) => one.fromMs <= toMs && one.toMs >= fromMs)
+      .map((one) => ({ fromMs: Math.max(fromMs, one.fromMs), toMs: Math.min(toMs, one.toMs) }));
     return [
-      {
-        fromMs,
-        toMs,
-        state: state === 'broken' ? ('degraded' as const) : state,
-        isMaintenance: isMaintenance || undefined,
-      },
-      ...outages,
+      ...(seen.length > 0 ? seen : [{ fromMs, toMs }]).map((one) => ({ ...one, ...rest })),
+      ...outages.map((one) => ({ ...one, state: 'broken' as const })),
     ];
   });
   const read = monitored.map((period) => ({ ...period, state: 'ok' as const }));
   return (
     <div class="timeline">
-      {stateBar(
-        [...read, ...periods.filter(({ fromMs, toMs }) => toMs >= report.fromMs && fromMs < report.toMs)],
-        report,
-        atMs,
-      )}
+      {stateBar([...read, ...periods], report, atMs)}
       {daysOf(report).map(({ fromMs }) => (
         <span>{formatTime('weekday', fromMs, atMs, localOffset)}</span>
       ))}

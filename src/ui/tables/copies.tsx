@@ -1,10 +1,12 @@
+import { thingOf } from '../../model/things.ts';
 import type { InstanceCopies } from '../../model/upkeep.ts';
 import { formatAgo } from '../../report/words.ts';
+import { lookOf } from '../../verdict/states/looks.ts';
 import { State } from '../components/basics.tsx';
 import type { Column } from '../components/table.tsx';
 import type { Page } from '../context.ts';
 /** @param of returns undefined if the snapshots of the instance are not known */
-export function copyColumns<Row>({ atMs }: Page, of: (row: Row) => InstanceCopies | undefined) {
+export function copyColumns<Row>({ atMs, states }: Page, of: (row: Row) => InstanceCopies | undefined) {
   const column = (title: string, field: 'lastSnapshotMs' | 'lastBackupMs', help: string): Column<Row> => ({
     title,
     kind: 'number',
@@ -16,7 +18,10 @@ export function copyColumns<Row>({ atMs }: Page, of: (row: Row) => InstanceCopie
       if (!copies) return undefined;
       const lastMs = copies[field];
       const text = lastMs === undefined ? 'none' : formatAgo(lastMs, atMs);
-      if (copies.isOverdue && field === 'lastSnapshotMs') return <State look="degraded">{text}</State>;
+      const overdue = states
+        .findingsOf(thingOf('instance', ...copies.id.split('/')))
+        .find(({ check }) => check === 'SnapshotOverdue');
+      if (overdue && field === 'lastSnapshotMs') return <State look={lookOf(overdue)}>{text}</State>;
       return lastMs === undefined ? <span class="soft">{text}</span> : text;
     },
   });

@@ -1,7 +1,7 @@
 import type { Subject } from '../../archive/uptime.ts';
 import { MINUTE_MS } from '../../checks/units.ts';
 import { describeAffected } from '../../report/words.ts';
-import type { LogEntry } from '../../verdict/incident-log.ts';
+import type { LogEntry } from '../../verdict/log-entry.ts';
 import { lookOf } from '../../verdict/states/looks.ts';
 import { Link, Time } from '../components/basics.tsx';
 import { stateColumn } from '../components/columns.tsx';

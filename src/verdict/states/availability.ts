@@ -10,8 +10,6 @@ import { listProbes } from '../../model/probes/probes.ts';
 import { dnsThing, instanceThing } from '../../model/things-of-facts.ts';
 import { dnsFacts } from '../../sources/dns/facts.ts';
 import type { InstanceFacts } from '../../sources/lxd/facts.ts';
-import type { Verdict } from '../verdict.ts';
-import { findingsOf } from '../verdict.ts';
 import type { States } from './states.ts';
 
 /** Whether clients can use an instance or a service. */
@@ -58,20 +56,49 @@ function judgeProbe({ condition, thing }: PlacedProbe, states: States): Judgemen
   return { condition: condition === 'passes' ? 'up' : condition === 'idle' ? 'stopped' : 'unknown' };
 }
 
-/** Of all instances, probes and DNS servers, and of the monitoring itself. */
-export function listAvailability(input: CheckInput, verdict: Verdict, states: States): readonly Availability[] {
+type Judged = { readonly input: CheckInput; readonly findings: readonly DatedFinding[]; readonly states: States };
+
+const hidesInstances = ({ part, state, subject }: DatedFinding): boolean =>
+  part === 'instances' && state === 'unknown' && subject.kind !== 'instance';
+
+function listInstances({ findings, input, states }: Judged, earlier: readonly Subject[]): readonly Availability[] {
+  const view = viewCluster(input.facts);
+  const ofAll = findings.filter(({ affectsAll }) => affectsAll);
+  const ofList = findings.filter(hidesInstances);
+  const unread = (name: string): Availability => ({
+    kind: 'instance',
+    name,
+    isUnread: true,
+    condition: 'unknown',
+    faults: ofList,
+  });
+  if (!view.instances)
+    return earlier.flatMap(({ kind, name }) => (kind === 'instance' && ofList.length > 0 ? unread(name) : []));
+  return view.instances.map((one) => {
+    const [name, isUnread] = [instanceName(one), !hasKnownState(one, view)];
+    const judgement = judgeInstance(one, states, ofAll);
+    const isFromOldList = isUnread && !judgement.faults?.some(({ check }) => check === 'InstanceDown');
+    return isFromOldList || (judgement.condition === 'unknown' && !judgement.faults)
+      ? unread(name)
+      : { kind: 'instance', name, isUnread, ...judgement };
+  });
+}
+
+/**
+ * Of all instances, probes and DNS servers, and of the monitoring itself.
+ * @param earlier the previous result, which has the names of the instances while they cannot be listed
+ */
+export function listAvailability(judged: Judged, earlier: readonly Subject[]): readonly Availability[] {
+  const { input, states } = judged;
   const { facts, targets } = input;
-  const view = viewCluster(facts);
-  const ofAll = findingsOf(verdict).filter(({ affectsAll }) => affectsAll);
-  const all = [
-    ...(view.instances ?? []).map(
-      (one): Availability => ({
-        kind: 'instance',
-        name: instanceName(one),
-        isUnread: !hasKnownState(one, view),
-        ...judgeInstance(one, states, ofAll),
-      }),
-    ),
+  const instances = listInstances(judged, earlier);
+  const isRead =
+    instances.length > 0
+      ? instances.some(({ condition }) => condition !== 'unknown')
+      : targets.some(({ up }) => up) && !judged.findings.some(hidesInstances);
+  return [
+    { ...MONITORING, condition: isRead ? 'up' : 'unknown' },
+    ...instances,
     ...listProbes(input).map((one): Availability => ({ kind: 'probe', name: one.name, ...judgeProbe(one, states) })),
     ...facts.of(dnsFacts).flatMap(({ facts: { server }, target: name, up }): Availability | [] => {
       if (!server || !up) return [];
@@ -82,8 +109,4 @@ export function listAvailability(input: CheckInput, verdict: Verdict, states: St
       };
     }),
   ];
-  const isRead =
-    all.some(({ condition }) => condition !== 'unknown') ||
-    (verdict.state !== 'unknown' && targets.some(({ up }) => up));
-  return [...all, { ...MONITORING, condition: isRead ? 'up' : 'unknown' }];
 }

@@ -25,12 +25,12 @@ const MAX_MEMORY_BYTES = 10e6;
 
 /** 14 months of the demo's series and their copies, with a daily outage of a third of the instances. */
 async function simulate({ archive, latest, usage }: Records, stateFile: string, times: number): Promise<void> {
-  const { input, states, verdict } = latest as LatestResult;
+  const { input } = latest as LatestResult;
   const copiesOf = (name: string) => Array.from({ length: times }, (_, copy) => (copy === 0 ? name : name + copy));
   const means = graphedMeasures.flatMap((measure) =>
     [...usage.ids(measure)].flatMap(copiesOf).map((id) => [[measure, id], { value: 1234 }] as const),
   );
-  const up = listAvailability(input, verdict, states).flatMap((one) =>
+  const up = listAvailability(latest as LatestResult, []).flatMap((one) =>
     copiesOf(one.name).map((name) => ({ ...one, name }) as Observation),
   );
   const outage = up.map(
@@ -44,7 +44,7 @@ async function simulate({ archive, latest, usage }: Records, stateFile: string, 
     values.append(hour, means);
     archive?.uptime.add(hour, isOutage ? outage : up);
     if (!isOutage) continue;
-    const affected = addAffected([], { ...hour, observations: outage });
+    const affected = addAffected([], { ...hour, observations: outage }, () => true);
     archive?.incidents.add([
       {
         check: 'MemberOffline',

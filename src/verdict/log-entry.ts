@@ -1,0 +1,58 @@
+import type { Period } from '../archive/calendar.ts';
+import type { VerdictState } from '../checks/finding.ts';
+import type { Affected } from './affected.ts';
+/** Sources notice one event at different times. Faults that start within this time can become one entry. */
+export const SAME_EVENT_MS = 180_000;
+
+/** An incident or a maintenance, as it was at its worst. */
+export interface LogEntry {
+  /** The check and the thing of its cause. */
+  readonly check: string;
+  readonly thing: string;
+  readonly cause: string;
+  readonly worstEffect?: string | undefined;
+  readonly state: VerdictState;
+  readonly isMaintenance: boolean;
+  /** Number of its findings. */
+  readonly size: number;
+  readonly fromMs: number;
+  /** Absent while it lasts. */
+  readonly toMs?: number | undefined;
+  /** When clients had lost something. Earlier releases did not record it; see `outagesOf`. */
+  readonly outages?: readonly Period[] | undefined;
+  readonly affected?: readonly Affected[] | undefined;
+  /** While it lasts: the keys of its causes, by which a restarted process recognises it. */
+  readonly causeKeys?: readonly string[] | undefined;
+}
+
+export const outagesOf = ({ fromMs, outages, state, toMs }: Omit<LogEntry, 'size'>, nowMs: number): readonly Period[] =>
+  outages ?? (state === 'broken' ? [{ fromMs, toMs: toMs ?? nowMs }] : []);
+
+export function shiftEntry(entry: LogEntry, stepMs: number): LogEntry {
+  const shift = (atMs: number) => Math.max(0, atMs + stepMs);
+  return {
+    ...entry,
+    fromMs: shift(entry.fromMs),
+    outages: entry.outages?.map(({ fromMs, toMs }) => ({ fromMs: shift(fromMs), toMs: shift(toMs) })),
+    affected: entry.affected?.map((one) => ({ ...one, fromMs: shift(one.fromMs), toMs: shift(one.toMs) })),
+  };
+}
+
+/** Further outages of one incident extend the last one. */
+const MAX_OUTAGES = 100;
+
+/** An outage lasts until the first result without it. Time without results is no part of it. */
+export function extendOutages(
+  { entry, wasOutage }: { readonly entry: LogEntry; readonly wasOutage?: boolean },
+  { fromMs, toMs }: Period,
+  isOutage: boolean,
+): LogEntry['outages'] {
+  const { outages = [] } = entry;
+  const last = outages.at(-1);
+  if (last && ((wasOutage && last.toMs === fromMs) || (isOutage && outages.length >= MAX_OUTAGES)))
+    return outages.with(-1, { fromMs: last.fromMs, toMs });
+  if (!isOutage) return entry.outages;
+  // The first effects of an outage are seen before it is confirmed.
+  const isFromStart = entry.state === 'broken' || (!entry.isMaintenance && toMs - entry.fromMs <= SAME_EVENT_MS);
+  return [...outages, { fromMs: !last && isFromStart ? entry.fromMs : toMs, toMs }];
+}
