@@ -78,7 +78,8 @@ function ofIncidents({ input, verdict }: LatestResult, certificates: readonly Ex
 function ofFindings(findings: readonly DatedFinding[]): Pick<Task, 'text' | 'check' | 'about'> {
   const [first] = findings as readonly [DatedFinding];
   return {
-    text: findings.length === 1 ? first.text : describeIncident(findings, []).title,
+    // Other texts can start with a name.
+    text: (findings.length === 1 ? first.text : describeIncident(findings, []).title).replace(/^the /, 'The '),
     check: first.check,
     about: first,
   };

@@ -107,9 +107,9 @@ test('the things to do come from findings, forecasts and sources, the most urgen
   expect(todo.map(({ text, value }) => `${value}: ${text}`)).toEqual([
     'now: p/web is down',
     'now: osd.1 of a is down',
-    'by 26 Dec: the certificate client c5 expires in 5 days',
+    'by 26 Dec: The certificate client c5 expires in 5 days',
     'by 2 Jan: Make room in the Ceph pool <b>rbd',
-    'by 10 Jan: the certificate client c20 expires in 20 days',
+    'by 10 Jan: The certificate client c20 expires in 20 days',
     'later: Reboot b',
   ]);
   expect(todo[3]?.detail).toBe('75.0 GiB of 100 GiB, full in 12 days, at the rate of the last 20 days');

@@ -42,7 +42,7 @@ export const entryColumns = ({ atMs }: Page, isSought?: (subject: Subject) => bo
     affected: {
       title: 'Affected',
       kind: 'prose',
-      value: ({ affected }) => affected?.reduce((count, { names }) => count + names.length, 0),
+      value: ({ affected }) => affected?.reduce((count, { names }) => count + names.length, 0) || undefined,
       cell: ({ affected }) => <span class="soft">{describeAffected(affected, isSought)}</span>,
     },
     runbook: {
