@@ -1,4 +1,4 @@
-import type { PathFaults, StepKind } from '../model/paths/path.ts';
+import type { PathFaults, Step, StepKind } from '../model/paths/path.ts';
 import { contains, parsePrefix } from '../model/routes/prefix.ts';
 import type { Thing, ThingKind } from '../model/things.ts';
 import { thingId, thingOf } from '../model/things.ts';
@@ -34,7 +34,7 @@ const outages: Readonly<Record<Outage, (finding: Finding, scope: string | undefi
 };
 
 /** The kinds of things whose findings report that a step is down. */
-export const thingsOfSteps: Partial<Record<StepKind, readonly ThingKind[]>> = {
+const thingsOfSteps: Partial<Record<StepKind, readonly ThingKind[]>> = {
   port: ['nic'],
   network: ['network'],
   tunnel: ['tunnel'],
@@ -68,4 +68,17 @@ export function faultsForPaths(
     outage: (of, scope) => broken.find((finding) => outages[of](finding, scope)),
     isSettling: (step) => isWell || (thingsOfSteps[step] ?? []).some((kind) => unsettled.has(kind)),
   };
+}
+
+/** A step that is down by its facts alone names no finding. */
+export function faultsOfStep<F extends Finding>(
+  { findings }: { readonly findings: readonly F[] },
+  { fault, keys, kind }: Step,
+  { member }: { readonly member: string },
+): readonly F[] {
+  if (fault) return [fault as F];
+  const kinds = kind === 'gateway' ? ['server'] : kind === 'tunnel' || kind === 'uplink' ? thingsOfSteps[kind] : [];
+  return findings.filter(
+    ({ planned, subject }) => !planned && kinds?.includes(subject.kind) && subject.keys.includes(keys?.[0] ?? member),
+  );
 }

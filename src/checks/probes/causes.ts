@@ -1,7 +1,7 @@
 import type { FactsView } from '../../engine/insight.ts';
 import { isRunning } from '../../model/cluster-view.ts';
 import { stepsFromClient } from '../../model/paths/from-client.ts';
-import type { PathFaults, Step } from '../../model/paths/path.ts';
+import type { PathFaults } from '../../model/paths/path.ts';
 import { pathsToDisks } from '../../model/paths/to-disks.ts';
 import type { PlacedProbe } from '../../model/probes/probes.ts';
 import { isIdle } from '../../model/probes/probes.ts';
@@ -15,7 +15,7 @@ import type { InstanceFacts } from '../../sources/lxd/facts.ts';
 import type { CheckContext } from '../check.ts';
 import { asConfirmed } from '../confirmation.ts';
 import { type Finding, findingKey, indexByThing, rankOf } from '../finding.ts';
-import { faultsForPaths, thingsOfSteps } from '../path-faults.ts';
+import { faultsForPaths, faultsOfStep } from '../path-faults.ts';
 
 /** The findings of the other checks, as if they were confirmed. */
 interface Evidence {
@@ -84,19 +84,6 @@ function faultsOfInstance(evidence: Evidence, probe: PlacedProbe, instance: Inst
     ...balancer.filter(({ check }) => check === 'HaproxyDown' || check === 'HaproxyFrontendStopped'),
     ...steps.filter(({ state }) => state === 'down').flatMap((step) => faultsOfStep(evidence, step, instance)),
   ];
-}
-
-/** A step that is down by its facts alone names no finding. */
-function faultsOfStep(
-  { findings }: Evidence,
-  { fault, keys, kind }: Step,
-  { member }: InstanceFacts,
-): readonly Finding[] {
-  if (fault) return [fault as Finding];
-  const kinds = kind === 'gateway' ? ['server'] : kind === 'tunnel' || kind === 'uplink' ? thingsOfSteps[kind] : [];
-  return findings.filter(
-    ({ planned, subject }) => !planned && kinds?.includes(subject.kind) && subject.keys.includes(keys?.[0] ?? member),
-  );
 }
 
 /** The forward or load balancer, and the routes. The way to an outside address needs the providers too. */

@@ -2,6 +2,7 @@ import type { Condition, Subject } from '../../archive/uptime.ts';
 import { MONITORING } from '../../archive/uptime.ts';
 import type { CheckInput } from '../../checks/check.ts';
 import type { DatedFinding } from '../../checks/finding.ts';
+import { faultsOfStep } from '../../checks/path-faults.ts';
 import { hasKnownState, isRunning, viewCluster } from '../../model/cluster-view.ts';
 import { instanceName } from '../../model/index-of-instances.ts';
 import { isInService } from '../../model/instances.ts';
@@ -22,6 +23,8 @@ export interface Availability extends Subject {
   readonly isUnread?: boolean;
 }
 
+type Judged = { readonly input: CheckInput; readonly findings: readonly DatedFinding[]; readonly states: States };
+
 type Judgement = Pick<Availability, 'condition' | 'faults'>;
 
 /** For a thing that does not work, or may not. An acceptance changes nothing for its clients. */
@@ -36,7 +39,8 @@ function judgeFailure(faults: readonly DatedFinding[]): Judgement {
   return { condition: isWaiting ? 'unconfirmed' : 'unknown', faults };
 }
 
-function judgeInstance(instance: InstanceFacts, states: States, ofAll: readonly DatedFinding[]): Judgement {
+function judgeInstance(instance: InstanceFacts, judged: Judged): Judgement {
+  const { states } = judged;
   const thing = instanceThing(instance);
   const [look, findings] = [states.of(thing), states.findingsOf(thing)];
   const stops = findings.filter(({ check }) => check === 'InstanceDown' || check === 'InstanceEndedByItself');
@@ -46,9 +50,12 @@ function judgeInstance(instance: InstanceFacts, states: States, ofAll: readonly 
   const outages = findings.filter(({ state }) => state === 'broken');
   if (look !== 'broken' && outages.length === 0)
     return { condition: findings.some(({ ifConfirmed }) => ifConfirmed?.state === 'broken') ? 'unconfirmed' : 'up' };
-  // A step can be down by its facts alone, such as the providers without a session.
-  const cuts = states.cutsOf(thing).flatMap(({ fault }) => (fault as DatedFinding | undefined) ?? ofAll);
-  return { condition: 'down', faults: [...outages, ...cuts] };
+  const faults = [...outages, ...states.cutsOf(thing).flatMap((step) => faultsOfStep(judged, step, instance))];
+  // No finding is about the providers as a whole, for example.
+  return {
+    condition: 'down',
+    faults: faults.length > 0 ? faults : judged.findings.filter(({ affectsAll }) => affectsAll),
+  };
 }
 
 function judgeProbe({ condition, thing }: PlacedProbe, states: States): Judgement {
@@ -56,15 +63,12 @@ function judgeProbe({ condition, thing }: PlacedProbe, states: States): Judgemen
   return { condition: condition === 'passes' ? 'up' : condition === 'idle' ? 'stopped' : 'unknown' };
 }
 
-type Judged = { readonly input: CheckInput; readonly findings: readonly DatedFinding[]; readonly states: States };
-
 const hidesInstances = ({ part, state, subject }: DatedFinding): boolean =>
   part === 'instances' && state === 'unknown' && subject.kind !== 'instance';
 
-function listInstances({ findings, input, states }: Judged, earlier: readonly Subject[]): readonly Availability[] {
-  const view = viewCluster(input.facts);
-  const ofAll = findings.filter(({ affectsAll }) => affectsAll);
-  const ofList = findings.filter(hidesInstances);
+function listInstances(judged: Judged, earlier: readonly Subject[]): readonly Availability[] {
+  const view = viewCluster(judged.input.facts);
+  const ofList = judged.findings.filter(hidesInstances);
   const unread = (name: string): Availability => ({
     kind: 'instance',
     name,
@@ -76,7 +80,7 @@ function listInstances({ findings, input, states }: Judged, earlier: readonly Su
     return earlier.flatMap(({ kind, name }) => (kind === 'instance' && ofList.length > 0 ? unread(name) : []));
   return view.instances.map((one) => {
     const [name, isUnread] = [instanceName(one), !hasKnownState(one, view)];
-    const judgement = judgeInstance(one, states, ofAll);
+    const judgement = judgeInstance(one, judged);
     const isFromOldList = isUnread && !judgement.faults?.some(({ check }) => check === 'InstanceDown');
     return isFromOldList || (judgement.condition === 'unknown' && !judgement.faults)
       ? unread(name)
