@@ -1,7 +1,6 @@
 import { DAY_MS } from '../checks/units.ts';
 import { listAt } from '../engine/list-at.ts';
-import type { Period } from './calendar.ts';
-import { overlapMs } from './calendar.ts';
+import { overlapMs, type Period } from './calendar.ts';
 import { checksumOf, type Journal } from './journal.ts';
 
 /** The names of the columns of all rows that refer to its id. */

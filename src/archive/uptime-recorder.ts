@@ -1,6 +1,5 @@
 import { MINUTE_MS } from '../checks/units.ts';
-import type { Period } from './calendar.ts';
-import { lastDays } from './calendar.ts';
+import { lastDays, type Period } from './calendar.ts';
 import type { Journal } from './journal.ts';
 import {
   type Condition,

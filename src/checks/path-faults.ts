@@ -1,7 +1,6 @@
 import type { PathFaults, Step, StepKind } from '../model/paths/path.ts';
 import { contains, parsePrefix } from '../model/routes/prefix.ts';
-import type { Thing, ThingKind } from '../model/things.ts';
-import { thingId, thingOf } from '../model/things.ts';
+import { type Thing, type ThingKind, thingId, thingOf } from '../model/things.ts';
 import type { Finding } from './finding.ts';
 
 type Outage = Parameters<PathFaults['outage']>[0];

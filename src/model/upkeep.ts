@@ -5,8 +5,6 @@ import { instanceName, instancesByName } from './index-of-instances.ts';
 import { currentList } from './known-list.ts';
 import { oncePerView } from './once-per-view.ts';
 
-export { listVolumes } from './volumes.ts';
-
 /** The snapshots of an instance, and its backups on the server. Undefined means that there is none. */
 export interface InstanceCopies {
   /** `PROJECT/NAME` */

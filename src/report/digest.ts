@@ -4,8 +4,7 @@ import { capitalized, enumerate, plural } from '../checks/finding.ts';
 import { DAY_MS, HOUR_MS } from '../checks/units.ts';
 import { formatDuration, formatValue } from '../ui/format.ts';
 import type { Records } from '../verdict/records.ts';
-import type { Report, ReportedIncident } from './report.ts';
-import { createReport, hasRecentSnapshot } from './report.ts';
+import { createReport, hasRecentSnapshot, type Report, type ReportedIncident } from './report.ts';
 import { describeSpace } from './spaces.ts';
 import type { Week } from './weeks.ts';
 import {
@@ -17,6 +16,7 @@ import {
   formatTimeLeft,
   formatUptime,
 } from './words.ts';
+
 /** One line of a report. All of it is plain text, which can contain words of the monitored systems. */
 export interface Line {
   /** `Enlarge the root disk of infra/mail` */

@@ -3,6 +3,7 @@ import { DAY_MS } from '../checks/units.ts';
 import { listServedCertificates } from '../model/served-certificates.ts';
 import type { LatestResult } from '../verdict/records.ts';
 import type { Look } from '../verdict/states/looks.ts';
+
 export interface Expiry {
   /** The id of the certificate. */
   readonly thing: string;

@@ -1,25 +1,18 @@
-import type { Period } from '../archive/calendar.ts';
-import { addDays, lastDays, overlapMs } from '../archive/calendar.ts';
-import type { Subject, Times } from '../archive/uptime.ts';
-import { keyOfSubject, MONITORING, sumTimes, UptimeByDay } from '../archive/uptime.ts';
+import { addDays, lastDays, overlapMs, type Period } from '../archive/calendar.ts';
+import { keyOfSubject, MONITORING, type Subject, sumTimes, type Times, UptimeByDay } from '../archive/uptime.ts';
 import { DAY_MS } from '../checks/units.ts';
 import { groupBy } from '../engine/list-at.ts';
 import { listDrives } from '../model/drives/drives.ts';
-import type { InstanceCopies } from '../model/upkeep.ts';
-import { listCopies } from '../model/upkeep.ts';
+import { type InstanceCopies, listCopies } from '../model/upkeep.ts';
 import { listVolumes } from '../model/volumes.ts';
 import { WHOLE } from '../usage/measures.ts';
 import type { Archive } from '../verdict/archive.ts';
-import type { LogEntry } from '../verdict/log-entry.ts';
-import { outagesOf } from '../verdict/log-entry.ts';
+import { type LogEntry, outagesOf } from '../verdict/log-entry.ts';
 import type { LatestResult, Records } from '../verdict/records.ts';
 import { isFine } from '../verdict/states/looks.ts';
-import type { Expiry } from './expiries.ts';
-import { listExpiries } from './expiries.ts';
-import type { Outlook, Space, WithGrowth } from './spaces.ts';
-import { addGrowth, listOutlooks, listSpaces } from './spaces.ts';
-import type { Task } from './todo.ts';
-import { listTasks } from './todo.ts';
+import { type Expiry, listExpiries } from './expiries.ts';
+import { addGrowth, listOutlooks, listSpaces, type Outlook, type Space, type WithGrowth } from './spaces.ts';
+import { listTasks, type Task } from './todo.ts';
 import type { Week } from './weeks.ts';
 
 export interface ReportedIncident extends Omit<LogEntry, 'causeKeys' | 'size'> {

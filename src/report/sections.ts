@@ -4,10 +4,8 @@ import { DAY_MS } from '../checks/units.ts';
 import { groupBy } from '../engine/list-at.ts';
 import { formatDuration } from '../ui/format.ts';
 import { stateWord } from '../verdict/describe.ts';
-import type { Line } from './digest.ts';
-import { lineOfIncident } from './digest.ts';
-import type { Report } from './report.ts';
-import { hasRecentSnapshot } from './report.ts';
+import { type Line, lineOfIncident } from './digest.ts';
+import { hasRecentSnapshot, type Report } from './report.ts';
 import { describeSpace } from './spaces.ts';
 import { describeOutlook, formatAgo, formatExpiry, formatGrowth, formatUptime, formatUse } from './words.ts';
 

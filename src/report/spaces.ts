@@ -1,14 +1,12 @@
 import type { Period } from '../archive/calendar.ts';
-import type { Grid } from '../archive/means.ts';
-import { gridUntil } from '../archive/means.ts';
+import { type Grid, gridUntil } from '../archive/means.ts';
 import type { SeriesId } from '../archive/values.ts';
 import { memberSuffix } from '../checks/finding.ts';
 import { DAY_MS, HOUR_MS } from '../checks/units.ts';
 import type { FactsView } from '../engine/insight.ts';
 import { knownList } from '../model/known-list.ts';
 import { cephPoolsOf } from '../model/storage-pools.ts';
-import type { Thing } from '../model/things.ts';
-import { thingOf } from '../model/things.ts';
+import { type Thing, thingOf } from '../model/things.ts';
 import { listVolumes } from '../model/volumes.ts';
 import { lxdFacts } from '../sources/lxd/facts.ts';
 import type { Usage } from '../usage/usage.ts';

@@ -1,5 +1,4 @@
-import type { DatedFinding, Finding } from '../checks/finding.ts';
-import { affectsState, enumerate } from '../checks/finding.ts';
+import { affectsState, type DatedFinding, enumerate, type Finding } from '../checks/finding.ts';
 import { DAY_MS } from '../checks/units.ts';
 import type { FaultName } from '../engine/fault-names.ts';
 import type { FactsView } from '../engine/insight.ts';
@@ -13,8 +12,7 @@ import type { Incident } from '../verdict/incidents.ts';
 import type { LatestResult } from '../verdict/records.ts';
 import type { Look } from '../verdict/states/looks.ts';
 import type { Expiry } from './expiries.ts';
-import type { Outlook } from './spaces.ts';
-import { describeSpace, thingOfSpace } from './spaces.ts';
+import { describeSpace, type Outlook, thingOfSpace } from './spaces.ts';
 import { describeOutlook, formatUse } from './words.ts';
 
 export interface Task {

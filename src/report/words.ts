@@ -1,5 +1,4 @@
-import type { Period } from '../archive/calendar.ts';
-import { localOffset } from '../archive/calendar.ts';
+import { localOffset, type Period } from '../archive/calendar.ts';
 import type { Subject } from '../archive/uptime.ts';
 import { enumerate, plural } from '../checks/finding.ts';
 import { DAY_MS } from '../checks/units.ts';

@@ -1,6 +1,5 @@
 import type { Period } from '../archive/calendar.ts';
-import type { Subject } from '../archive/uptime.ts';
-import { keyOfSubject } from '../archive/uptime.ts';
+import { keyOfSubject, type Subject } from '../archive/uptime.ts';
 import { groupBy } from '../engine/list-at.ts';
 import type { Interval } from './intervals.ts';
 

@@ -1,12 +1,10 @@
-import type { Finding } from '../checks/finding.ts';
-import { isWorse } from '../checks/finding.ts';
+import { type Finding, isWorse } from '../checks/finding.ts';
 import { DAY_MS } from '../checks/units.ts';
 import { addAffected } from './affected.ts';
 import { describeIncident } from './describe.ts';
 import type { Incident } from './incidents.ts';
 import type { Interval } from './intervals.ts';
-import type { LogEntry } from './log-entry.ts';
-import { extendOutages, SAME_EVENT_MS, shiftEntry } from './log-entry.ts';
+import { extendOutages, type LogEntry, SAME_EVENT_MS, shiftEntry } from './log-entry.ts';
 
 interface OpenEntry {
   entry: LogEntry;

@@ -3,6 +3,7 @@ import { keyOfSubject } from '../archive/uptime.ts';
 import type { Observation } from '../archive/uptime-recorder.ts';
 import { isGap } from '../usage/series.ts';
 import type { Availability } from './states/availability.ts';
+
 /** What clients had since the previous result. The period is empty if that is too long ago. */
 export interface Interval extends Period {
   readonly observations: readonly (Observation & Pick<Availability, 'faults'>)[];

@@ -1,6 +1,7 @@
 import type { Period } from '../archive/calendar.ts';
 import type { VerdictState } from '../checks/finding.ts';
 import type { Affected } from './affected.ts';
+
 /** Sources notice one event at different times. Faults that start within this time can become one entry. */
 export const SAME_EVENT_MS = 180_000;
 

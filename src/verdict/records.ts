@@ -5,11 +5,9 @@ import type { DatedFinding } from '../checks/finding.ts';
 import { describeError } from '../engine/errors.ts';
 import type { TargetView } from '../engine/target.ts';
 import type { SystemEvent } from '../model/events/event.ts';
-import type { ProbeCondition } from '../model/probes/probes.ts';
-import { listProbes } from '../model/probes/probes.ts';
+import { listProbes, type ProbeCondition } from '../model/probes/probes.ts';
 import type { Measure } from '../usage/measures.ts';
-import type { RangeName, Trace } from '../usage/ring.ts';
-import { isInMemory } from '../usage/ring.ts';
+import { isInMemory, type RangeName, type Trace } from '../usage/ring.ts';
 import { Usage } from '../usage/usage.ts';
 import { Archive } from './archive.ts';
 import { VerdictHistory } from './history.ts';
@@ -17,12 +15,10 @@ import { HistoryFile } from './history-file.ts';
 import { mergeEntries } from './incident-archive.ts';
 import { Intervals } from './intervals.ts';
 import type { LogEntry } from './log-entry.ts';
-import type { Availability } from './states/availability.ts';
-import { listAvailability } from './states/availability.ts';
+import { type Availability, listAvailability } from './states/availability.ts';
 import { listUnmeasuredPools } from './states/readings.ts';
 import { States } from './states/states.ts';
-import type { Verdict } from './verdict.ts';
-import { causesFirst, findingsOf } from './verdict.ts';
+import { causesFirst, findingsOf, type Verdict } from './verdict.ts';
 
 /** The input and the result of one run of the checks. */
 export interface Evaluation {

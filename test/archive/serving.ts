@@ -1,6 +1,5 @@
 import { onTestFinished, vi } from 'vitest';
-import type { Subject } from '../../src/archive/uptime.ts';
-import { noTimes } from '../../src/archive/uptime.ts';
+import { noTimes, type Subject } from '../../src/archive/uptime.ts';
 import { MINUTE_MS } from '../../src/checks/units.ts';
 import { createReport } from '../../src/report/report.ts';
 import { findWeek } from '../../src/report/weeks.ts';

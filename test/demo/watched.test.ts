@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest';
 import { startDemoRack } from '../../src/demo/index.ts';
 import { factsView } from '../../src/engine/insight.ts';
-import { listCopies, listVolumes } from '../../src/model/upkeep.ts';
+import { listCopies } from '../../src/model/upkeep.ts';
+import { listVolumes } from '../../src/model/volumes.ts';
 import { sources } from '../../src/sources/index.ts';
 import { alerts, resolveRecordings } from '../alerts/shipped.ts';
 import { scrapeWithoutFailures, watch } from './watch.ts';

@@ -1,7 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { factsView } from '../../src/engine/insight.ts';
-import { listCopies, listRebootNeeds, listVolumes } from '../../src/model/upkeep.ts';
+import { listCopies, listRebootNeeds } from '../../src/model/upkeep.ts';
+import { listVolumes } from '../../src/model/volumes.ts';
 import { collectOnce } from '../sources/lxd/collect.ts';
 import { type Answers, cluster, instance } from '../sources/lxd/fake-cluster.ts';
 

@@ -1,7 +1,6 @@
 import { expect, test } from 'vitest';
 import { Journal } from '../../src/archive/journal.ts';
-import type { SeriesId } from '../../src/archive/values.ts';
-import { ValueFiles } from '../../src/archive/values.ts';
+import { type SeriesId, ValueFiles } from '../../src/archive/values.ts';
 import { DAY_MS, HOUR_MS, MINUTE_MS } from '../../src/checks/units.ts';
 import { renderReport } from '../../src/cli/report.ts';
 import { toReportResponse } from '../../src/http/responses/report.ts';

@@ -1,4 +1,5 @@
 import type { App } from '../../app.ts';
+import { DAY_MS } from '../../checks/units.ts';
 import { wantsWeeklyReport } from '../../config/notify.ts';
 import { delay } from '../../engine/clock.ts';
 import { describeError } from '../../engine/errors.ts';
@@ -10,7 +11,6 @@ import { withAlertmanager } from './alertmanager.ts';
 import { SentWeeks } from './sent-weeks.ts';
 
 const DUE_HOUR = 7;
-const DAY_MS = 86_400_000;
 /** Time for the first read of the targets. */
 const START_DELAY_MS = 15_000;
 const INTERVAL_MS = 60_000;

@@ -1,8 +1,7 @@
 import type { Period } from '../../archive/calendar.ts';
 import type { Subject } from '../../archive/uptime.ts';
 import { DAY_MS, HOUR_MS, MINUTE_MS } from '../../checks/units.ts';
-import type { ClusterPart } from '../../engine/cluster-part.ts';
-import { clusterParts } from '../../engine/cluster-part.ts';
+import { type ClusterPart, clusterParts } from '../../engine/cluster-part.ts';
 import type { FaultName } from '../../engine/fault-names.ts';
 import type { Measure } from '../../usage/measures.ts';
 import { addAffected } from '../../verdict/affected.ts';

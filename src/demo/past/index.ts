@@ -1,8 +1,6 @@
-import type { Period } from '../../archive/calendar.ts';
-import { daysOf, lastDays, overlapMs } from '../../archive/calendar.ts';
+import { daysOf, lastDays, overlapMs, type Period } from '../../archive/calendar.ts';
 import { Journal } from '../../archive/journal.ts';
-import type { Mean } from '../../archive/means.ts';
-import { gridUntil } from '../../archive/means.ts';
+import { gridUntil, type Mean } from '../../archive/means.ts';
 import { keyOfSubject, MONITORING, noTimes, UptimeFile } from '../../archive/uptime.ts';
 import { UPTIME_DAYS } from '../../archive/uptime-recorder.ts';
 import { ValueFiles } from '../../archive/values.ts';

@@ -1,6 +1,5 @@
 import { uptimePercent } from '../../archive/uptime.ts';
-import type { Digest, Line } from '../../report/digest.ts';
-import { digestOf } from '../../report/digest.ts';
+import { type Digest, digestOf, type Line } from '../../report/digest.ts';
 import type { Expiry } from '../../report/expiries.ts';
 import type { Report } from '../../report/report.ts';
 import { type Section, sectionsOf } from '../../report/sections.ts';

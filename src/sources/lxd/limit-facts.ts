@@ -1,5 +1,6 @@
 import type { Entity } from '../../protocols/lxd/entity.ts';
 import type { CertificateFacts } from '../../protocols/tls/certificate-facts.ts';
+
 /** Values that checks compare with a threshold. Times are in seconds since the epoch. */
 export interface LimitFacts {
   /** Only pools that report their size. */

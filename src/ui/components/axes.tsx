@@ -1,8 +1,8 @@
 import { daysOf, localOffset } from '../../archive/calendar.ts';
 import { DAY_MS, HOUR_MS, MINUTE_MS } from '../../checks/units.ts';
 import type { Unit } from '../../usage/measures.ts';
-import type { TimeStyle } from '../format.ts';
-import { formatTime, formatValue } from '../format.ts';
+import { formatTime, formatValue, type TimeStyle } from '../format.ts';
+
 export const valueAxis = (unit: Unit, top: number) =>
   [0, 0.5, 1].map((share) => (
     <g>

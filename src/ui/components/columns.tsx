@@ -1,6 +1,5 @@
 import { type Measure, units } from '../../usage/measures.ts';
-import type { Look } from '../../verdict/states/looks.ts';
-import { rankOfLook } from '../../verdict/states/looks.ts';
+import { type Look, rankOfLook } from '../../verdict/states/looks.ts';
 import type { Page } from '../context.ts';
 import { formatValue } from '../format.ts';
 import { urlOf } from '../urls.ts';

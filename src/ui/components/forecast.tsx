@@ -1,11 +1,11 @@
 import { gridUntil } from '../../archive/means.ts';
-import type { Outlook } from '../../report/spaces.ts';
-import { seriesOfSpace } from '../../report/spaces.ts';
+import { type Outlook, seriesOfSpace } from '../../report/spaces.ts';
 import { formatDate } from '../../report/words.ts';
 import { ranges } from '../../usage/ring.ts';
 import { usePage } from '../context.ts';
 import { timeAxis, valueAxis } from './axes.tsx';
 import { HEIGHT, shapesOf } from './sparkline.tsx';
+
 /** The recent use of a pool or a volume, continued until it is full. */
 export function ForecastChart({ of: outlook }: { readonly of: Outlook }) {
   const { atMs, records } = usePage();

@@ -1,5 +1,4 @@
-import type { Period } from '../../archive/calendar.ts';
-import { overlapMs } from '../../archive/calendar.ts';
+import { overlapMs, type Period } from '../../archive/calendar.ts';
 import { plural } from '../../checks/finding.ts';
 import type { Span } from '../../verdict/history.ts';
 import { lookOf, rankOfLook } from '../../verdict/states/looks.ts';

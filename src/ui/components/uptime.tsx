@@ -1,23 +1,26 @@
 import { lastDays } from '../../archive/calendar.ts';
-import type { Subject, Times } from '../../archive/uptime.ts';
-import { conditions, noTimes, type UptimeByDay, uptimePercent } from '../../archive/uptime.ts';
+import {
+  conditions,
+  noTimes,
+  type Subject,
+  type Times,
+  type UptimeByDay,
+  uptimePercent,
+} from '../../archive/uptime.ts';
 import { UPTIME_DAYS } from '../../archive/uptime-recorder.ts';
 import { plural } from '../../checks/finding.ts';
 import { DAY_MS, MINUTE_MS } from '../../checks/units.ts';
 import { formatDate, formatUptime } from '../../report/words.ts';
-import type { Affected } from '../../verdict/affected.ts';
-import { lossesOf } from '../../verdict/affected.ts';
+import { type Affected, lossesOf } from '../../verdict/affected.ts';
 import type { LogEntry } from '../../verdict/log-entry.ts';
 import type { Look } from '../../verdict/states/looks.ts';
-import type { Page } from '../context.ts';
-import { usePage } from '../context.ts';
+import { type Page, usePage } from '../context.ts';
 import { formatDuration } from '../format.ts';
 import { entryColumns } from '../tables/entries.tsx';
 import { withQuery } from '../urls.ts';
 import { More } from './basics.tsx';
 import { stateColumn } from './columns.tsx';
-import type { Column } from './table.tsx';
-import { Table } from './table.tsx';
+import { type Column, Table } from './table.tsx';
 
 export const NO_UPTIME = 'Uptime is not kept without expectations.state_file.';
 

@@ -1,5 +1,4 @@
-import type { Finding } from '../../checks/finding.ts';
-import { plural } from '../../checks/finding.ts';
+import { type Finding, plural } from '../../checks/finding.ts';
 import { isRunning, viewCluster } from '../../model/cluster-view.ts';
 import { instanceName } from '../../model/index-of-instances.ts';
 import { pathsToDisks } from '../../model/paths/to-disks.ts';
@@ -17,16 +16,15 @@ import { Events } from '../components/events.tsx';
 import { Faults } from '../components/findings.tsx';
 import { Filter, Heading, Ranges } from '../components/heading.tsx';
 import { Paths } from '../components/path.tsx';
-import type { Column } from '../components/table.tsx';
-import { searchWords, Table } from '../components/table.tsx';
+import { type Column, searchWords, Table } from '../components/table.tsx';
 import { NO_UPTIME, Uptime, uptimeColumns } from '../components/uptime.tsx';
 import type { Page, View } from '../context.ts';
 import { formatCount, formatDuration, formatValue } from '../format.ts';
 import { copyColumns, describeCopiesOf } from '../tables/copies.tsx';
-import type { InstanceRow } from '../tables/instances.tsx';
 import {
   addressesOfInstance,
   hasWords,
+  type InstanceRow,
   instanceColumns,
   instanceRows,
   instanceStatus,

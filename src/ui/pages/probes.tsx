@@ -2,8 +2,7 @@ import { lastDays } from '../../archive/calendar.ts';
 import { UPTIME_DAYS } from '../../archive/uptime-recorder.ts';
 import { enumerate } from '../../checks/finding.ts';
 import type { SourceSettings } from '../../engine/source.ts';
-import type { ProbeCondition } from '../../model/probes/probes.ts';
-import { listUnprobed } from '../../model/probes/probes.ts';
+import { listUnprobed, type ProbeCondition } from '../../model/probes/probes.ts';
 import { servedCertificateThing } from '../../model/served-certificates.ts';
 import type { LogEntry } from '../../verdict/log-entry.ts';
 import { rankOfLook, worstLook } from '../../verdict/states/looks.ts';
@@ -18,8 +17,14 @@ import type { Page, View } from '../context.ts';
 import { formatDuration } from '../format.ts';
 import { isOfProbes } from '../looks.ts';
 import { entryColumns } from '../tables/entries.tsx';
-import type { ProbeRow } from '../tables/probes.tsx';
-import { describePublication, probeColumns, probeRows, queryRows, unprobedColumns } from '../tables/probes.tsx';
+import {
+  describePublication,
+  type ProbeRow,
+  probeColumns,
+  probeRows,
+  queryRows,
+  unprobedColumns,
+} from '../tables/probes.tsx';
 
 const MAX_CARDS = 4;
 

@@ -16,13 +16,13 @@ import { DriveTable, driveRows } from '../tables/drives.tsx';
 import { InstancesOf } from '../tables/instances.tsx';
 import { ItemTable } from '../tables/items.tsx';
 import { describeBases, describeForecast, forecastColumn, LargestVolumes } from '../tables/spaces.tsx';
-import type { PoolRow } from '../tables/storage.tsx';
 import {
   cephPoolColumns,
   cephPoolRows,
   describeCopies,
   osdColumns,
   osdRows,
+  type PoolRow,
   poolColumns,
   poolRows,
 } from '../tables/storage.tsx';

@@ -5,6 +5,7 @@ import { lookOf } from '../../verdict/states/looks.ts';
 import { State } from '../components/basics.tsx';
 import type { Column } from '../components/table.tsx';
 import type { Page } from '../context.ts';
+
 /** @param of returns undefined if the snapshots of the instance are not known */
 export function copyColumns<Row>({ atMs, states }: Page, of: (row: Row) => InstanceCopies | undefined) {
   const column = (title: string, field: 'lastSnapshotMs' | 'lastBackupMs', help: string): Column<Row> => ({

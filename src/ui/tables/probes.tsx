@@ -1,15 +1,18 @@
 import type { Subject } from '../../archive/uptime.ts';
 import { enumerate } from '../../checks/finding.ts';
 import { instanceName } from '../../model/index-of-instances.ts';
-import type { PlacedProbe, ProbeCondition, Unprobed } from '../../model/probes/probes.ts';
-import { listProbes, reasonOf } from '../../model/probes/probes.ts';
+import {
+  listProbes,
+  type PlacedProbe,
+  type ProbeCondition,
+  reasonOf,
+  type Unprobed,
+} from '../../model/probes/probes.ts';
 import { mappingsOf } from '../../model/probes/published.ts';
 import { servedCertificateThing } from '../../model/served-certificates.ts';
-import type { Look } from '../../verdict/states/looks.ts';
-import { isFine } from '../../verdict/states/looks.ts';
+import { isFine, type Look } from '../../verdict/states/looks.ts';
 import { Name, State } from '../components/basics.tsx';
-import type { Status } from '../components/columns.tsx';
-import { graphColumn, stateColumn } from '../components/columns.tsx';
+import { graphColumn, type Status, stateColumn } from '../components/columns.tsx';
 import type { Column } from '../components/table.tsx';
 import { uptimeColumns } from '../components/uptime.tsx';
 import type { Page } from '../context.ts';

@@ -11,8 +11,7 @@ import { thingOf } from '../../model/things.ts';
 import { listRebootNeeds } from '../../model/upkeep.ts';
 import { bmcFacts } from '../../sources/bmc/facts.ts';
 import { cephFacts } from '../../sources/ceph/facts.ts';
-import type { HostFacts } from '../../sources/lxd/facts.ts';
-import { lxdFacts } from '../../sources/lxd/facts.ts';
+import { type HostFacts, lxdFacts } from '../../sources/lxd/facts.ts';
 import type { Preflight } from '../../verdict/preflight/preflight.ts';
 import type { Look } from '../../verdict/states/looks.ts';
 import { readServer } from '../../verdict/states/readings.ts';
@@ -26,8 +25,7 @@ import {
   stateColumn,
   usageColumn,
 } from '../components/columns.tsx';
-import type { Column } from '../components/table.tsx';
-import { naturalKey } from '../components/table.tsx';
+import { type Column, naturalKey } from '../components/table.tsx';
 import type { Page } from '../context.ts';
 import { countFaults } from '../looks.ts';
 import { urlOf } from '../urls.ts';

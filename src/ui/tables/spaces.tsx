@@ -1,14 +1,18 @@
 import { listVolumes } from '../../model/volumes.ts';
-import type { Outlook, Space, WithGrowth } from '../../report/spaces.ts';
-import { addGrowth, listOutlooks, thingOfSpace } from '../../report/spaces.ts';
+import {
+  addGrowth,
+  listOutlooks,
+  type Outlook,
+  type Space,
+  thingOfSpace,
+  type WithGrowth,
+} from '../../report/spaces.ts';
 import { NOTICE_MS } from '../../report/todo.ts';
 import { describeBasis, describeOutlook, formatDate, formatGrowth, formatTimeLeft } from '../../report/words.ts';
 import { State, Unknown } from '../components/basics.tsx';
 import { nameColumn, shareColumn } from '../components/columns.tsx';
-import type { Column } from '../components/table.tsx';
-import { Table } from '../components/table.tsx';
-import type { Page } from '../context.ts';
-import { usePage } from '../context.ts';
+import { type Column, Table } from '../components/table.tsx';
+import { type Page, usePage } from '../context.ts';
 import { urlOfThing } from '../urls.ts';
 
 const kindWords = { pool: 'pool', cephPool: 'Ceph pool', root: 'root disk', custom: 'volume' } as const;

@@ -1,13 +1,11 @@
-import type { Condition, Subject } from '../../archive/uptime.ts';
-import { MONITORING } from '../../archive/uptime.ts';
+import { type Condition, MONITORING, type Subject } from '../../archive/uptime.ts';
 import type { CheckInput } from '../../checks/check.ts';
 import type { DatedFinding } from '../../checks/finding.ts';
 import { faultsOfStep } from '../../checks/path-faults.ts';
 import { hasKnownState, isRunning, viewCluster } from '../../model/cluster-view.ts';
 import { instanceName } from '../../model/index-of-instances.ts';
 import { isInService } from '../../model/instances.ts';
-import type { PlacedProbe } from '../../model/probes/probes.ts';
-import { listProbes } from '../../model/probes/probes.ts';
+import { listProbes, type PlacedProbe } from '../../model/probes/probes.ts';
 import { dnsThing, instanceThing } from '../../model/things-of-facts.ts';
 import { dnsFacts } from '../../sources/dns/facts.ts';
 import type { InstanceFacts } from '../../sources/lxd/facts.ts';
