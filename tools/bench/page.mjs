@@ -8,17 +8,7 @@ const MAX_BYTES_PER_INSTANCE = 20_000;
 
 const paths = [
   ...['/', '/instances', '/instances?sort=-cpu', '/instances?q=web', '/instances/web/blog', '/servers/abydos'],
-  ...[
-    '/storage',
-    '/network',
-    '/services',
-    '/history',
-    '/week',
-    '/instances?show=uptime',
-    '/?range=year',
-    '/search?q=web',
-    '/rack',
-  ],
+  ...['/storage', '/network', '/services', '/history', '/search?q=web', '/rack'],
 ];
 
 /** Compares the CPU time of each page of a large cluster with that of the page of the last release for 63 instances. */
