@@ -1,7 +1,7 @@
 import { appendFileSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest';
-import { runInit, runTrust } from '../../cli/init/run-init.ts';
+import { runInit, runTrust, withoutProbes } from '../../cli/init/run-init.ts';
 import { startRackwatch } from '../../cli/program.ts';
 import { runCommand } from '../../cli/run-command.ts';
 import { eventually } from '../../support/eventually.ts';
@@ -50,7 +50,13 @@ describeLab(['incus6', 'key tools'], () => {
     };
     await lab.incus('m1', 'query', '-X', 'PUT', '-d', JSON.stringify(body), '/1.0/cluster/certificate');
   }
-  const init = async () => runInit({ token: await lab.incus('m1', 'config', 'trust', 'add', 'rackwatch') });
+  async function init() {
+    const { config, file, text } = await runInit({
+      token: await lab.incus('m1', 'config', 'trust', 'add', 'rackwatch'),
+    });
+    writeFileSync(file, withoutProbes(text));
+    return { config, file, text: withoutProbes(text) };
+  }
 
   test('a running rackwatch refuses a replaced certificate until trust and a reload', async () => {
     const { file, text } = await init();

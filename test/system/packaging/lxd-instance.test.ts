@@ -71,7 +71,7 @@ describeLab(['lxd', 'debian package'], () => {
 
   test('the page shows the cluster, and the instances of projects that the identity can access', async () => {
     const page = await waitForPage();
-    expect(page.find('rackwatch_target_up').map(({ value }) => value)).toEqual([1, 1, 1, 1, 1]);
+    expect(page.find('rackwatch_target_up', { source: 'lxd' }).map(({ value }) => value)).toEqual([1, 1, 1, 1, 1]);
     expect(failedCollectors(page)).toEqual([]);
     expect(page.labelValues('lxd_cluster_member_info', 'member')).toEqual([...clusterMembers]);
     const names = ['k1', 'k2', 'k3', 'rackwatch'];
