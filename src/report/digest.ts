@@ -3,6 +3,7 @@ import { uptimePercent } from '../archive/uptime.ts';
 import { capitalized, enumerate, plural } from '../checks/finding.ts';
 import { DAY_MS, HOUR_MS } from '../checks/units.ts';
 import { formatDuration, formatValue } from '../ui/format.ts';
+import { MAX_LISTED } from '../verdict/incident-archive.ts';
 import type { Records } from '../verdict/records.ts';
 import { createReport, hasRecentSnapshot, type Report, type ReportedIncident } from './report.ts';
 import { describeSpace } from './spaces.ts';
@@ -47,8 +48,11 @@ export function digestOf(report: Report): Digest {
   const outages = incidents.filter(({ outageMs }) => outageMs !== undefined);
   const none = report.mayHaveMoreTodo ? 'some checks have no result yet' : 'nothing to do';
   const tasks = todo.length === 0 ? none : `${countInWords(todo.length, 'thing')} to do`;
+  const cut = incidents.length >= MAX_LISTED && `only the newest ${incidents.length} incidents are counted`;
   return {
-    sentence: `${describeOutages(report, outages.length)}. ${capitalized(tasks)}.`,
+    sentence: [describeOutages(report, outages.length), tasks, report.unreadLayers, cut]
+      .flatMap((text) => (text ? `${capitalized(text)}.` : []))
+      .join(' '),
     period: `${week ? `Week ${week.number}` : 'The last 7 days'}, ${formatDays(report)}`,
     coverage: describeCoverage(report),
     todo: todo.map(({ detail, dueMs, text, when }) => ({
@@ -81,9 +85,10 @@ export function weeklyDigest(records: Records, week: Week): Digest | undefined {
 export function lineOfIncident(incident: ReportedIncident, { atMs }: Pick<Report, 'atMs'>): Line {
   const { affected, cause, outageMs, outages, toMs = atMs, worstEffect } = incident;
   const { fromMs } = (outageMs !== undefined && outages?.[0]) || incident;
+  const isOpen = incident.toMs === undefined && (outages?.at(-1)?.toMs ?? atMs) >= atMs;
   return {
     text: cause,
-    value: formatDuration(outageMs ?? toMs - fromMs) + (incident.toMs === undefined ? ' so far' : ''),
+    value: formatDuration(outageMs ?? toMs - fromMs) + (isOpen ? ' so far' : ''),
     detail: [formatMoment(fromMs), describeAffected(affected) || worstEffect].filter(Boolean).join(' · '),
   };
 }

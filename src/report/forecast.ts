@@ -26,29 +26,29 @@ interface Growth {
   readonly weekly: readonly number[];
   /** The usual difference between the growth of a day and that of a week earlier. */
   readonly noise: number;
+  /** The hourly values from which it was measured. */
+  readonly used: Float32Array;
   readonly basisDays: number;
 }
 
-export const hasEnoughHistory = (hourlyUsed: Float32Array): boolean => measureGrowth(hourlyUsed) !== undefined;
-
-/**
- * Undefined without enough history, without lasting growth, or if the space lasts for more than a year.
- * @param hourlyUsed the hourly means of `FORECAST_DAYS` days up to the present hour, with NaN for gaps
- */
+/** Undefined without lasting growth, or if the space lasts for more than a year. */
 export function forecast(
-  hourlyUsed: Float32Array,
+  growth: Growth,
   present: { readonly usedBytes: number; readonly sizeBytes: number },
 ): Forecast | undefined {
-  const growth = measureGrowth(hourlyUsed);
-  if (!growth || present.sizeBytes <= 0) return undefined;
+  if (present.sizeBytes <= 0) return undefined;
   const bytesPerDay = typicalRate(growth);
   if (!isLasting(growth, bytesPerDay) || hasStopped(growth, bytesPerDay)) return undefined;
-  const peak = Math.max(present.usedBytes, presentPeak(hourlyUsed, bytesPerDay));
+  const peak = Math.max(present.usedBytes, presentPeak(growth.used, bytesPerDay));
   const daysLeft = Math.max(0, present.sizeBytes - peak) / bytesPerDay;
   return daysLeft <= MAX_DAYS_LEFT ? { bytesPerDay, daysLeft, basisDays: growth.basisDays } : undefined;
 }
 
-function measureGrowth(used: Float32Array): Growth | undefined {
+/**
+ * Undefined without enough history.
+ * @param used the hourly means of `FORECAST_DAYS` days up to the present hour, with NaN for gaps
+ */
+export function measureGrowth(used: Float32Array): Growth | undefined {
   const days = (used.length - used.findIndex(Number.isFinite)) / 24;
   const ratesOver = (lagDays: number) =>
     Array.from({ length: FORECAST_DAYS - lagDays }, (_, age) => {
@@ -58,7 +58,7 @@ function measureGrowth(used: Float32Array): Growth | undefined {
   const [daily, weekly] = [ratesOver(1), ratesOver(7)];
   const isEnough = days >= MIN_DAYS && known(weekly).length >= MIN_DAYS - 7 && known(daily.slice(0, 7)).length > 0;
   const noise = median(daily.slice(7).map((before, age) => Math.abs((daily[age] as number) - before)));
-  return isEnough ? { daily, weekly, noise, basisDays: Math.round(days) } : undefined;
+  return isEnough ? { used, daily, weekly, noise, basisDays: Math.round(days) } : undefined;
 }
 
 /** The rate of the typical week, unless copies have raised it far above that of the typical day. */

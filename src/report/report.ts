@@ -7,6 +7,7 @@ import { type InstanceCopies, listCopies } from '../model/upkeep.ts';
 import { listVolumes } from '../model/volumes.ts';
 import { WHOLE } from '../usage/measures.ts';
 import type { Archive } from '../verdict/archive.ts';
+import { describeUnreadLayers } from '../verdict/describe.ts';
 import { type LogEntry, outagesOf } from '../verdict/log-entry.ts';
 import type { LatestResult, Records } from '../verdict/records.ts';
 import { isFine } from '../verdict/states/looks.ts';
@@ -44,6 +45,8 @@ export interface Report extends Period {
   readonly todo: readonly Task[];
   /** A target has not been read yet, or a fault waits for its confirmation. */
   readonly mayHaveMoreTodo: boolean;
+  /** A clause about the layers that the report cannot cover. */
+  readonly unreadLayers: string | undefined;
   /** The oldest first. */
   readonly incidents: readonly ReportedIncident[];
   readonly totals: Totals;
@@ -84,6 +87,7 @@ export function createReport(records: Sources, result: LatestResult, week?: Week
     ...{ week, fromMs, toMs, atMs: nowMs, hasArchive: archive !== undefined },
     todo: listTasks(result, { outlooks, certificates }),
     mayHaveMoreTodo: result.findings.some(({ isPending, isUnconfirmed }) => isPending || isUnconfirmed),
+    unreadLayers: describeUnreadLayers(result.input.layers),
     ...readPast(records, { fromMs, toMs }, nowMs),
     filling: addGrowth(
       archive,

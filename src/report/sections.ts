@@ -55,7 +55,7 @@ export const sectionsOf = (report: Report) => ({
 
 function describeOtherSpaces({ filling, hasArchive, notFilling: { steady, tooNew } }: Report): string {
   if (!hasArchive) return 'Forecasts need expectations.state_file.';
-  const ofSteady = `No steady growth fills any ${filling.length + tooNew > 0 ? 'other ' : ''}pool or volume within a year.`;
+  const ofSteady = `No steady growth fills any ${filling.length + tooNew > 0 ? 'other ' : ''}measured pool or volume within a year.`;
   const ofNew = `${tooNew === 1 ? '1 pool or volume has' : `${tooNew} pools and volumes have`} too little history for a forecast.`;
   return [tooNew > 0 && ofNew, steady > 0 && ofSteady].filter(Boolean).join(' ');
 }

@@ -11,7 +11,7 @@ import { listVolumes } from '../model/volumes.ts';
 import { lxdFacts } from '../sources/lxd/facts.ts';
 import type { Usage } from '../usage/usage.ts';
 import type { Archive } from '../verdict/archive.ts';
-import { FORECAST_DAYS, forecast, hasEnoughHistory } from './forecast.ts';
+import { FORECAST_DAYS, forecast, measureGrowth } from './forecast.ts';
 
 /** Something that can fill up. */
 export interface Space {
@@ -92,10 +92,11 @@ export function listOutlooks(
     const [used, sizes] = measures[kind].map(() => means[next++]?.toTrace().values);
     // A pool shrinks while others on the same disks grow, so its free space counts.
     const hourly = sizes ? used?.map((bytes, hour) => bytes + sizeBytes - (sizes[hour] as number)) : used;
-    const found = hourly && forecast(hourly, { usedBytes, sizeBytes });
+    const growth = hourly && measureGrowth(hourly);
+    const found = growth && forecast(growth, { usedBytes, sizeBytes });
     return {
       ...space,
-      hasEnoughHistory: hourly !== undefined && hasEnoughHistory(hourly),
+      hasEnoughHistory: growth !== undefined,
       forecast: found && {
         fullAtMs: Math.round(nowMs + found.daysLeft * DAY_MS),
         bytesPerDay: Math.round(found.bytesPerDay),

@@ -25,10 +25,11 @@ export class Archive {
       log.warn({ file, reason }, 'skipping records of the archive');
     });
     this.failures = new FileFailures(log);
-    const write = (append: () => void) => void this.failures.attempt('write the archive', append);
-    this.values = new ValueRecorder(this.#journal, usage, write);
-    this.uptime = new UptimeRecorder(this.#journal, write);
-    this.incidents = new IncidentArchive(this.#journal, write);
+    const writerOf = (part: string) => (append: () => void) =>
+      void this.failures.attempt(`write the archive of ${part}`, append);
+    this.values = new ValueRecorder(this.#journal, usage, writerOf('values'));
+    this.uptime = new UptimeRecorder(this.#journal, writerOf('uptime'));
+    this.incidents = new IncidentArchive(this.#journal, writerOf('incidents'));
   }
 
   /** No record is older. Undefined before the first one. */

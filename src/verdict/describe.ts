@@ -1,3 +1,4 @@
+import type { CheckInput } from '../checks/check.ts';
 import { enumerate, type Finding, type FindingState, plural, type VerdictState } from '../checks/finding.ts';
 import { groupBy } from '../engine/list-at.ts';
 
@@ -126,4 +127,10 @@ function describeGroup(findings: Findings, hasNames: boolean): string {
   return texts.length <= MAX_SINGLE_TEXTS
     ? texts.join(' and ')
     : `${first.text} (likewise ${names(findings.slice(1))})`;
+}
+
+export function describeUnreadLayers(layers: CheckInput['layers']): string | undefined {
+  const titles = layers.flatMap(({ coverage, title }) => (coverage === 'unread' ? title : []));
+  if (titles.length === 0) return undefined;
+  return `${enumerate(titles, titles.length)} ${titles.length === 1 ? 'is' : 'are'} in use and not monitored`;
 }

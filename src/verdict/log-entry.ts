@@ -39,7 +39,7 @@ export function shiftEntry(entry: LogEntry, stepMs: number): LogEntry {
   };
 }
 
-/** Further outages of one incident extend the last one. */
+/** For each further outage of an incident, the two closest ones become one. */
 const MAX_OUTAGES = 100;
 
 /** An outage lasts until the first result without it. Time without results is no part of it. */
@@ -50,10 +50,19 @@ export function extendOutages(
 ): LogEntry['outages'] {
   const { outages = [] } = entry;
   const last = outages.at(-1);
-  if (last && ((wasOutage && last.toMs === fromMs) || (isOutage && outages.length >= MAX_OUTAGES)))
-    return outages.with(-1, { fromMs: last.fromMs, toMs });
+  if (wasOutage && last?.toMs === fromMs) return outages.with(-1, { fromMs: last.fromMs, toMs });
   if (!isOutage) return entry.outages;
   // The first effects of an outage are seen before it is confirmed.
   const isFromStart = entry.state === 'broken' || (!entry.isMaintenance && toMs - entry.fromMs <= SAME_EVENT_MS);
-  return [...outages, { fromMs: !last && isFromStart ? entry.fromMs : toMs, toMs }];
+  const kept = outages.length < MAX_OUTAGES ? outages : joinClosest(outages);
+  return [...kept, { fromMs: !last && isFromStart ? entry.fromMs : toMs, toMs }];
+}
+
+/** The later outage moves to the end of the earlier one, so the time between them does not count. */
+function joinClosest(outages: readonly Period[]): readonly Period[] {
+  const gaps = outages.slice(1).map(({ fromMs }, index) => fromMs - (outages[index] as Period).toMs);
+  const gapMs = Math.min(...gaps);
+  const index = gaps.indexOf(gapMs);
+  const [earlier, later] = outages.slice(index) as [Period, Period];
+  return outages.toSpliced(index, 2, { fromMs: earlier.fromMs, toMs: later.toMs - gapMs });
 }

@@ -4,7 +4,6 @@ import {
   affectsState,
   capitalized,
   type DatedFinding,
-  enumerate,
   findingKey,
   isCritical,
   isWorse,
@@ -21,7 +20,7 @@ import { type ClusterPart, clusterParts } from '../engine/cluster-part.ts';
 import type { Layer } from '../model/layers.ts';
 import { listVerified } from '../model/verified.ts';
 import { type AcceptanceList, covers } from './acceptances/acceptance.ts';
-import { describeIncidents, stateWord } from './describe.ts';
+import { describeIncidents, describeUnreadLayers, stateWord } from './describe.ts';
 import { type Incident, listIncidents } from './incidents.ts';
 import { listAllNotVerified, type NotVerifiedItem } from './not-verified.ts';
 import { addStartTimes } from './start-times.ts';
@@ -221,15 +220,14 @@ function describeFaults(summary: Summary, incidents: readonly Incident[]): Texts
 function describeCluster(verdict: Summary & Pick<Verdict, 'incidents'>, { layers, targets }: CheckInput): Texts {
   const only = (sentence: string) => ({ headline: sentence, sentence });
   if (targets.length === 0) return only('Nothing is watched.');
-  const titles = layers.flatMap(({ coverage, title }) => (coverage === 'unread' ? title : []));
-  const unread = `${enumerate(titles, titles.length)} ${titles.length === 1 ? 'is' : 'are'} in use and not monitored`;
-  if (verdict.state === 'ok') return only(titles.length === 0 ? 'All is well.' : `No fault was found, but ${unread}.`);
+  const unread = describeUnreadLayers(layers);
+  if (verdict.state === 'ok') return only(unread === undefined ? 'All is well.' : `No fault was found, but ${unread}.`);
   const ofCluster = verdict.incidents.filter(({ cause, effects }) =>
     [cause, ...effects].some(({ part }) => part !== 'watching'),
   );
   const { headline, sentence } = describeFaults(verdict, ofCluster.length > 0 ? ofCluster : verdict.incidents);
   return {
     headline,
-    sentence: titles.length === 0 ? sentence : `${sentence} ${capitalized(unread)}.`,
+    sentence: unread === undefined ? sentence : `${sentence} ${capitalized(unread)}.`,
   };
 }

@@ -83,6 +83,15 @@ test.skipIf(!fs.existsSync('/dev/full'))('a full disk is a finding while it last
   expect(readFileSync(files[1] as string, 'utf8')).toContain('p/web is down');
 });
 
+test('a written row of uptime does not hide that the values cannot be written', () => {
+  const serving = new Serving().pass(1, withMemory(10));
+  for (const digit of '0123456789abcdef')
+    mkdirSync(`${serving.stateFile}.archive/2026-12-21/values-${digit}.v1.jsonl`, { recursive: true });
+  expect(serving.pass(80, withMemory(10)).records.latest?.verdict.headline).toContain(
+    'cannot write the archive of values',
+  );
+});
+
 test.each([
   ['/instances/p/web', 'Uptime is not kept without expectations.state_file'],
   ['/instances/p/web?range=year', 'graphs are only kept for a day'],

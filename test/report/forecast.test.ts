@@ -1,6 +1,13 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { FORECAST_DAYS, forecast, hasEnoughHistory } from '../../src/report/forecast.ts';
+import { FORECAST_DAYS, forecast, measureGrowth } from '../../src/report/forecast.ts';
+
+const hasEnoughHistory = (used: Float32Array) => measureGrowth(used) !== undefined;
+
+function forecastFrom(used: Float32Array, present: Parameters<typeof forecast>[1]) {
+  const growth = measureGrowth(used);
+  return growth && forecast(growth, present);
+}
 
 const GIB = 2 ** 30;
 const HOURS = FORECAST_DAYS * 24;
@@ -57,7 +64,7 @@ const usedAt = (parts: readonly Shape[], hour: number) => GIB * parts.reduce((su
 const historyOf = (parts: readonly Shape[]) => new Float32Array(HOURS).map((_, hour) => usedAt(parts, hour));
 function forecastOf(parts: readonly Shape[], freeGib = 60) {
   const usedBytes = usedAt(parts, NOW);
-  return forecast(historyOf(parts), { usedBytes, sizeBytes: usedBytes + freeGib * GIB });
+  return forecastFrom(historyOf(parts), { usedBytes, sizeBytes: usedBytes + freeGib * GIB });
 }
 const forAll = (parts: readonly Shapes[], check: (parts: readonly Shape[]) => void) =>
   fc.assert(

@@ -16,6 +16,12 @@ import { listStateFolder, watchRack } from '../verdict/watched-rack.ts';
 
 const GIB = 2 ** 30;
 const down = clusterWith({ state: 'stopped' });
+const evacuated = (evacuate: string) =>
+  clusterWith(
+    { state: 'stopped', evacuate },
+    { maintenance: [{ member: 'a', phase: 'evacuated' }] },
+    { a: 'evacuated' },
+  );
 const sentenceOf = (serving: Serving, week?: string) => digestOf(serving.report(week)).sentence;
 
 test('a quiet week has a report, and the week before the installation has none', () => {
@@ -57,12 +63,6 @@ test('an outage counts in each week with its part, and time that two share count
 });
 
 test('a maintenance is neither an outage nor a task, and an outage in it has its own duration', () => {
-  const evacuated = (evacuate: string) =>
-    clusterWith(
-      { state: 'stopped', evacuate },
-      { maintenance: [{ member: 'a', phase: 'evacuated' }] },
-      { a: 'evacuated' },
-    );
   const serving = new Serving().pass(5).pass(20, evacuated('stop'));
   expect(sentenceOf(serving, '2026-W52')).toBe('No outage. Nothing to do.');
   expect(sentenceOf(serving.pass(2, evacuated('migrate')).pass(1))).toBe('One outage of 2 min. Nothing to do.');
@@ -185,4 +185,27 @@ test('does not say that there is nothing to do before the first read', () => {
   const serving = new Serving();
   serving.assessment.update(viewsOf(down, true), serving.nowMs);
   expect(sentenceOf(serving)).toBe('Nothing was recorded. Some checks have no result yet.');
+});
+
+test('only an outage that still lasts has its duration "so far"', () => {
+  const serving = new Serving().pass(5).pass(20, evacuated('stop')).pass(3, evacuated('migrate'));
+  expect(digestOf(serving.report()).outages).toMatchObject([{ value: '2 min so far' }]);
+  expect(digestOf(serving.pass(5, evacuated('stop')).report()).outages).toMatchObject([{ value: '3 min' }]);
+});
+
+test('the time between the outages of an incident does not count, however many they are', () => {
+  const serving = new Serving().pass(5).pass(20, evacuated('stop'));
+  for (let count = 0; count < 110; count++) serving.pass(1, evacuated('migrate')).pass(2, evacuated('stop'));
+  expect(serving.report().outageMs).toBe(110 * MINUTE_MS);
+});
+
+test('the sentence names a layer that is in use and not monitored', () => {
+  const serving = new Serving().pass(60, clusterWith({}, { pools: [{ name: 'remote', driver: 'ceph' }] }));
+  expect(sentenceOf(serving, '2026-W52')).toBe('No outage. Nothing to do. Ceph is in use and not monitored.');
+});
+
+test('the sentence says if older incidents may be left out', () => {
+  const report = new Serving().pass(5).pass(4, down).pass(1).report();
+  const incidents = Array.from({ length: 2000 }, () => report.incidents).flat();
+  expect(digestOf({ ...report, incidents }).sentence).toContain('Only the newest 2000 incidents are counted.');
 });
