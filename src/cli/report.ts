@@ -3,9 +3,9 @@ import { plainText } from '../engine/plain-text.ts';
 import type { ReportResponse } from '../http/responses/report.ts';
 import type { Section } from '../report/sections.ts';
 import { findWeek, WEEK_HINT } from '../report/weeks.ts';
+import { alignColumns } from './layout.ts';
 import type { CliOptions } from './options.ts';
 import { openRackwatchApi } from './running-rackwatch.ts';
-import { renderTable } from './status-text.ts';
 
 const TIMEOUT_MS = 30_000;
 /** Of each list after the things to do. */
@@ -49,7 +49,7 @@ function renderSection({ lines, note, title }: Section, max: number): readonly s
     .slice(0, max)
     .map(({ detail, text, value }) => [plainText(value), plainText(detail ? `${text} (${detail})` : text)]);
   const body = [
-    ...renderTable(rows),
+    ...alignColumns(rows),
     lines.length > max && `and ${lines.length - max} more; --json has all`,
     plainText(note),
   ];

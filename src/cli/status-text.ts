@@ -4,6 +4,7 @@ import type { ServerResponse } from '../http/responses/servers.ts';
 import type { VerdictResponse } from '../http/responses/verdict.ts';
 import { shellWord } from '../verdict/acceptances/command.ts';
 import { stateWord } from '../verdict/describe.ts';
+import { alignColumns } from './layout.ts';
 
 export type Status = VerdictResponse & { readonly servers: readonly ServerResponse[] };
 
@@ -42,7 +43,7 @@ function renderIncidents(incidents: Status['incidents'], nowMs: number): readonl
   });
   const rest = incidents.length - MAX_INCIDENTS;
   return [
-    ...renderTable([['INCIDENT', 'FOR', 'CAUSE, and its name for: rackwatch accept NAME --until DATE'], ...rows]),
+    ...alignColumns([['INCIDENT', 'FOR', 'CAUSE, and its name for: rackwatch accept NAME --until DATE'], ...rows]),
     ...(rest > 0 ? [`and ${plural(rest, 'more incident')}`] : []),
   ];
 }
@@ -63,19 +64,9 @@ function renderServers(servers: Status['servers']): readonly string[] {
     ]);
   const rest = ordered.slice(MAX_SERVERS);
   return [
-    ...renderTable([['SERVER', 'STATE', 'STATUS', 'INSTANCES'], ...rows]),
+    ...alignColumns([['SERVER', 'STATE', 'STATUS', 'INSTANCES'], ...rows]),
     ...(rest.length > 0 ? [`and ${plural(rest.length, 'more server')}, ${rest.filter(isOk).length} of them OK`] : []),
   ];
-}
-
-export function renderTable(rows: readonly (readonly string[])[]): readonly string[] {
-  const widthOf = (column: number) => Math.max(...rows.map((row) => row[column]?.length ?? 0));
-  return rows.map((row) =>
-    row
-      .map((cell, column) => cell.padEnd(widthOf(column)))
-      .join('  ')
-      .trimEnd(),
-  );
 }
 
 function formatAge(ms: number): string {

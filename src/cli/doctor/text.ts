@@ -3,6 +3,7 @@ import { type JoinName, joinDescriptions } from '../../model/joins/misses.ts';
 import type { NextFailure } from '../../model/next-failure/next-failure.ts';
 import { describeMemberLoss, describeOsdLoss, describeRedundancy } from '../../model/next-failure/next-failure-text.ts';
 import type { UnconfiguredSource } from '../alerts/not-configured.ts';
+import { alignColumns, type Line, red, renderSections, section, wrapNames } from '../layout.ts';
 import { cellsOfProbe } from './probes.ts';
 import type {
   AlertsThatCannotFire,
@@ -18,21 +19,6 @@ import { isMismatch } from './report.ts';
 import { describeSeries } from './series.ts';
 import { describeUnmatched, type UnmatchedLine } from './unmatched/line.ts';
 import type { WithoutInput } from './without-input.ts';
-
-interface ColouredLine {
-  readonly colour: 'green' | 'red' | 'bold';
-  readonly text: string;
-}
-type Line = string | ColouredLine;
-
-const ansi = { green: '\u001b[32m', red: '\u001b[31m', bold: '\u001b[1m' } as const;
-const red = (text: string): ColouredLine => ({ colour: 'red', text });
-
-/** Colour is used on terminals unless NO_COLOR is set and not empty (https://no-color.org). */
-export const shouldUseColour = (
-  { isTTY }: { readonly isTTY?: boolean },
-  env: Readonly<Record<string, string | undefined>>,
-) => isTTY === true && !env['NO_COLOR'];
 
 export function renderReport(report: Report, { colour: hasColour }: { readonly colour: boolean }): string {
   const { joins, next_failure: nextFailure, series } = report;
@@ -67,21 +53,7 @@ export function renderReport(report: Report, { colour: hasColour }: { readonly c
       describeSeries(series).map((line) => `  ${line}`),
     ),
   ];
-  const render = (line: Line): string => {
-    const text = printable(typeof line === 'string' ? line : line.text);
-    return hasColour && typeof line !== 'string' ? `${ansi[line.colour]}${text}\u001b[0m` : text;
-  };
-  const texts = sections.filter((lines) => lines.length > 0).map((lines) => lines.map(render).join('\n'));
-  return `${texts.join('\n\n')}\n`;
-}
-
-/** Replaces control characters: text from monitored systems could contain terminal escapes. */
-const printable = (text: string): string => text.replaceAll(/\p{Cc}/gu, '\ufffd');
-
-/** A section without lines is omitted, unless `sentenceIfEmpty` is given. */
-function section(title: string, lines: readonly Line[], sentenceIfEmpty?: string): readonly Line[] {
-  if (lines.length > 0) return [{ colour: 'bold', text: title }, ...lines];
-  return sentenceIfEmpty === undefined ? [] : [{ colour: 'bold', text: title }, `  ${sentenceIfEmpty}`];
+  return renderSections(sections, hasColour);
 }
 
 function summarize(report: Report): Line {
@@ -171,18 +143,6 @@ function describeClockOffset(seconds: number | null): string {
   return Math.abs(seconds) > MAX_CLOCK_OFFSET_SECONDS ? `${sign}${seconds} s (large)` : `${sign}${seconds} s`;
 }
 
-/** Pads each cell to the width of its column, without trailing spaces. */
-function alignColumns(rows: readonly (readonly string[])[]): string[] {
-  const widthOf = (column: number) => Math.max(...rows.map((row) => row[column]?.length ?? 0));
-  const widths = (rows[0] ?? []).map((_, column) => widthOf(column));
-  return rows.map((row) =>
-    row
-      .map((cell, column) => cell.padEnd(widths[column] ?? 0))
-      .join('  ')
-      .trimEnd(),
-  );
-}
-
 const sourcesRequiringOneVersion = ['lxd', 'incus', 'frr'];
 
 const describeVersionMismatches = (targets: readonly TargetReport[]): string[] =>
@@ -245,19 +205,6 @@ function describeWithoutInput({ alerts, panels }: WithoutInput): string[] {
     ...(alerts.length === 0 ? [] : ['  alerts:', ...wrapNames(alerts, '    ')]),
     ...(panelCounts.length === 0 ? [] : ['  panels:', ...wrapNames(panelCounts, '    ')]),
   ];
-}
-
-const MAX_LINE_LENGTH = 100;
-
-function wrapNames(names: readonly string[], indent: string): string[] {
-  const lines: string[] = [];
-  for (const name of names) {
-    const last = lines.at(-1);
-    if (last !== undefined && last.length + name.length + 2 <= MAX_LINE_LENGTH)
-      lines[lines.length - 1] = `${last}, ${name}`;
-    else lines.push(name);
-  }
-  return lines.map((line) => `${indent}${line}`);
 }
 
 function describeHealthCheck({ check: name, muted, summary, ...check }: HealthCheck): Line[] {

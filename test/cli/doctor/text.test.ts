@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { isOk, type Report, type TargetReport } from '../../../src/cli/doctor/report.ts';
-import { renderReport, shouldUseColour } from '../../../src/cli/doctor/text.ts';
+import { renderReport } from '../../../src/cli/doctor/text.ts';
+import { shouldUseColour } from '../../../src/cli/layout.ts';
 
 const well: TargetReport = {
   source: 'lxd',
