@@ -1,5 +1,5 @@
 import { dirname } from 'node:path';
-import { z } from 'zod';
+import * as z from 'zod';
 import { tryReadText } from '../config/configured-file.ts';
 import { resolvePaths } from '../config/file-paths.ts';
 import { parseYaml } from '../config/yaml-file.ts';

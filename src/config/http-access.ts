@@ -1,4 +1,4 @@
-import { z } from 'zod';
+import * as z from 'zod';
 import { basic, bearer } from '../protocols/http/authorization.ts';
 import type { HttpOptions } from '../protocols/http/client.ts';
 import { readText } from '../protocols/text-file.ts';

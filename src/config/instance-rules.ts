@@ -1,4 +1,4 @@
-import { z } from 'zod';
+import * as z from 'zod';
 import { checkAccess } from './http-access.ts';
 import { hasCredentials, lxdAccessKeys } from './lxd-access.ts';
 

@@ -1,4 +1,4 @@
-import { z } from 'zod';
+import * as z from 'zod';
 import { faults } from '../checks/index.ts';
 import { delayKey, type LimitSettings, limitsByKey } from '../checks/limits.ts';
 import type { Limit } from '../checks/template.ts';

@@ -1,4 +1,4 @@
-import { z } from 'zod';
+import * as z from 'zod';
 import { LxdCluster } from '../protocols/lxd/cluster.ts';
 import { type AccessConfig, identityKeys, loadHttpOptions, serverTrustKeys, tokenKeys } from './http-access.ts';
 import { hasValidPort, invalidPortMessage } from './port.ts';

@@ -1,4 +1,4 @@
-import { z } from 'zod';
+import * as z from 'zod';
 
 export const layerNames = ['ceph', 'ovn', 'bgp', 'linstor', 'external_storage'] as const;
 export type LayerName = (typeof layerNames)[number];

@@ -1,4 +1,4 @@
-import { z } from 'zod';
+import * as z from 'zod';
 import { hasValidPort, invalidPortMessage } from './port.ts';
 import { quietHours } from './quiet-hours.ts';
 import { secretFile } from './secret.ts';

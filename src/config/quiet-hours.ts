@@ -1,4 +1,4 @@
-import { z } from 'zod';
+import * as z from 'zod';
 
 const invalidTime = 'not a time such as "22:00"';
 

@@ -1,4 +1,4 @@
-import { z } from 'zod';
+import * as z from 'zod';
 import type { AnyInsight } from '../engine/insight.ts';
 import type { AnySource } from '../engine/source.ts';
 import { duration } from './duration.ts';

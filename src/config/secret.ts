@@ -1,4 +1,4 @@
-import { z } from 'zod';
+import * as z from 'zod';
 import { Secret } from '../protocols/secret.ts';
 import { readText } from '../protocols/text-file.ts';
 

@@ -1,5 +1,5 @@
 import { isIPv4 } from 'node:net';
-import { z } from 'zod';
+import * as z from 'zod';
 import { SourceError } from '../engine/errors.ts';
 import { gauge } from '../engine/metric.ts';
 import type { Collector, DiscoveredAddress, OpenSource, TargetSpec } from '../engine/source.ts';

@@ -1,4 +1,4 @@
-import { z } from 'zod';
+import * as z from 'zod';
 import type { SettingDefaults } from '../engine/source.ts';
 import { duration } from './duration.ts';
 

@@ -1,4 +1,4 @@
-import { z } from 'zod';
+import * as z from 'zod';
 import { describeInvalidUrl, WebUrl } from '../protocols/http/web-url.ts';
 
 /** Adds `http://` to `HOST:PORT`, because a URL parser would interpret HOST as the scheme. */

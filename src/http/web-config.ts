@@ -1,7 +1,7 @@
 import { statSync } from 'node:fs';
 import type { ServerOptions } from 'node:https';
 import { dirname, resolve } from 'node:path';
-import { z } from 'zod';
+import * as z from 'zod';
 import { tryReadText } from '../config/configured-file.ts';
 import { inspectFiles } from '../config/inspect.ts';
 import { ConfigError, formatProblems, parseConfig, readYaml, validate } from '../config/problems.ts';

@@ -2,7 +2,7 @@ import type { ServerOptions } from 'node:https';
 import { isIP } from 'node:net';
 import type { PeerCertificate, TLSSocket } from 'node:tls';
 import { createSecureContext } from 'node:tls';
-import { z } from 'zod';
+import * as z from 'zod';
 import { normalizeHost } from '../protocols/address.ts';
 
 /** Maps Go's names of TLS versions to those of Node. */

@@ -1,4 +1,4 @@
-import { z } from 'zod';
+import * as z from 'zod';
 import { defineInsight } from '../engine/insight.ts';
 import { gauge } from '../engine/metric.ts';
 import { toleratedFailures } from '../model/services/rows.ts';

@@ -1,5 +1,5 @@
 import { isIP } from 'node:net';
-import { z } from 'zod';
+import * as z from 'zod';
 import { defineInsight } from '../engine/insight.ts';
 import { type Emit, gauge, info } from '../engine/metric.ts';
 import { origins } from '../model/routes/announcements.ts';

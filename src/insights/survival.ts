@@ -1,4 +1,4 @@
-import { z } from 'zod';
+import * as z from 'zod';
 import { defineInsight } from '../engine/insight.ts';
 import { type Emit, gauge, info } from '../engine/metric.ts';
 import { countServersDown } from '../model/backends.ts';

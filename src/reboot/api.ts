@@ -1,4 +1,4 @@
-import { z } from 'zod';
+import * as z from 'zod';
 import { asFailure, describeExit, Failure, NotYet, parseJson, retry, SHORT_MS } from './attempts.ts';
 import type { Host } from './host.ts';
 

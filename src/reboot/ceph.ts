@@ -1,4 +1,4 @@
-import { z } from 'zod';
+import * as z from 'zod';
 import type { IdentityResponse } from '../http/responses/preflight.ts';
 import { describeExit, Failure, failWith, parseJson, SHORT_MS } from './attempts.ts';
 import type { Host } from './host.ts';

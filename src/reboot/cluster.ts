@@ -1,4 +1,4 @@
-import { z } from 'zod';
+import * as z from 'zod';
 import type { Api } from './api.ts';
 import { NotYet } from './attempts.ts';
 import type { Evacuation } from './steps.ts';

@@ -1,5 +1,5 @@
 import { randomUUID } from 'node:crypto';
-import { z } from 'zod';
+import * as z from 'zod';
 import type { Api } from './api.ts';
 import { asFailure, Failure, parseJson, retry, SHORT_MS } from './attempts.ts';
 import { listProfiles, readServer } from './cluster.ts';

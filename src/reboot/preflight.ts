@@ -1,5 +1,5 @@
 import { fileURLToPath } from 'node:url';
-import { z } from 'zod';
+import * as z from 'zod';
 import type { IdentityResponse } from '../http/responses/preflight.ts';
 import { describeExit, Failure, parseJson } from './attempts.ts';
 import { readServer } from './cluster.ts';

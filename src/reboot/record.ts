@@ -1,4 +1,4 @@
-import { z } from 'zod';
+import * as z from 'zod';
 import type { Api } from './api.ts';
 import { asFailure, Failure, parseJson, retry, SHORT_MS } from './attempts.ts';
 import { listProfiles } from './cluster.ts';

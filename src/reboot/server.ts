@@ -1,4 +1,4 @@
-import { z } from 'zod';
+import * as z from 'zod';
 import { droppedConnection } from './api.ts';
 import { asFailure, describeExit, Failure, failWith, NotYet, SHORT_MS } from './attempts.ts';
 import { readServer } from './cluster.ts';

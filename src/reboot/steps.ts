@@ -1,4 +1,4 @@
-import { z } from 'zod';
+import * as z from 'zod';
 import { memberName } from './options.ts';
 
 /** Identifies one boot of a server: by its id, or by its uptime in seconds at a wall time. */

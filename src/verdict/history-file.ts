@@ -1,5 +1,5 @@
 import type { Logger } from 'pino';
-import { z } from 'zod';
+import * as z from 'zod';
 import { verdictStates } from '../checks/finding.ts';
 import { clusterParts } from '../engine/cluster-part.ts';
 import { losses } from './affected.ts';

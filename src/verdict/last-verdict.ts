@@ -1,5 +1,5 @@
 import type { Logger } from 'pino';
-import { z } from 'zod';
+import * as z from 'zod';
 import { type DatedFinding, findingStates, verdictStates } from '../checks/finding.ts';
 import { clusterParts } from '../engine/cluster-part.ts';
 import { opaqueThing } from '../model/things.ts';

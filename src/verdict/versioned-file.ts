@@ -1,6 +1,6 @@
 import { existsSync, renameSync } from 'node:fs';
 import type { Logger } from 'pino';
-import { z } from 'zod';
+import * as z from 'zod';
 import { describeError } from '../engine/errors.ts';
 import { readStored } from './stored-file.ts';
 

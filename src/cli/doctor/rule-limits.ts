@@ -1,4 +1,4 @@
-import { z } from 'zod';
+import * as z from 'zod';
 import type { FaultDefinition } from '../../checks/definition.ts';
 import { faults } from '../../checks/index.ts';
 import { createLimits, delayKey, keyedLimitsOf } from '../../checks/limits.ts';

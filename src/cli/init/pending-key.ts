@@ -1,6 +1,6 @@
 import { existsSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { z } from 'zod';
+import * as z from 'zod';
 import { readText } from '../../protocols/text-file.ts';
 import { replaceFile } from '../replace-file.ts';
 import { keepAsOld } from './files.ts';

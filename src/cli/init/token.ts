@@ -1,4 +1,4 @@
-import { z } from 'zod';
+import * as z from 'zod';
 
 /** The content of a token of `lxc config trust add`, `incus config trust add` or `lxc auth identity create`. */
 export interface TrustToken {

@@ -1,4 +1,4 @@
-import { z } from 'zod';
+import * as z from 'zod';
 import { loadHttpOptions } from '../../config/http-access.ts';
 import type { Config } from '../../config/schema.ts';
 import { describeError } from '../../engine/errors.ts';

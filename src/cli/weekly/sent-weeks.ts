@@ -1,5 +1,5 @@
 import type { Logger } from 'pino';
-import { z } from 'zod';
+import * as z from 'zod';
 import { archiveFile, createArchive } from '../../archive/folder.ts';
 import { readOrMoveAside, readVersioned } from '../../verdict/versioned-file.ts';
 import { replaceFile } from '../replace-file.ts';

@@ -1,4 +1,4 @@
-import { z } from 'zod';
+import * as z from 'zod';
 import { SourceError } from '../../engine/errors.ts';
 import { DailyReads } from '../daily-reads.ts';
 import type { DriveReport, Smart } from '../drive.ts';

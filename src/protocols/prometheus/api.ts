@@ -1,4 +1,4 @@
-import { z } from 'zod';
+import * as z from 'zod';
 import { SourceError } from '../../engine/errors.ts';
 import { explainUnauthorized } from '../http/authorization.ts';
 import { HttpClient, type HttpOptions, type HttpRequest } from '../http/client.ts';

@@ -1,4 +1,4 @@
-import { z } from 'zod';
+import * as z from 'zod';
 import { duration } from '../../config/duration.ts';
 import { checkAccess, identityKeys, passwordKeys, serverTrustKeys } from '../../config/http-access.ts';
 import { webUrl } from '../../config/web-url.ts';

@@ -1,4 +1,4 @@
-import { z } from 'zod';
+import * as z from 'zod';
 import { instanceRules, lxdAccessSchema } from '../../config/instance-rules.ts';
 import { duplicateNameMessage, haveUniqueNames } from '../../config/services.ts';
 import { normalizeHost } from '../../protocols/address.ts';

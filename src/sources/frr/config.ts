@@ -1,4 +1,4 @@
-import { z } from 'zod';
+import * as z from 'zod';
 import { checkAccess } from '../../config/http-access.ts';
 import { hasCredentials, lxdAccessKeys } from '../../config/lxd-access.ts';
 import { hasValidPort, invalidPortMessage } from '../../config/port.ts';

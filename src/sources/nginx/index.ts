@@ -1,4 +1,4 @@
-import { z } from 'zod';
+import * as z from 'zod';
 import { checkAccess, identityKeys, loadHttpOptions, passwordKeys, serverTrustKeys } from '../../config/http-access.ts';
 import {
   duplicateNameMessage,

@@ -1,4 +1,4 @@
-import { z } from 'zod';
+import * as z from 'zod';
 import { duration } from '../../config/duration.ts';
 import { hasValidPort, invalidPortMessage } from '../../config/port.ts';
 import type { TargetSettings } from '../../engine/source.ts';

@@ -1,5 +1,5 @@
 import { isIP } from 'node:net';
-import { z } from 'zod';
+import * as z from 'zod';
 import { checkAccess, passwordKeys, serverTrustKeys, tokenKeys } from '../../config/http-access.ts';
 import { secretFile } from '../../config/secret.ts';
 import { normalizeHost } from '../../protocols/address.ts';

@@ -1,4 +1,4 @@
-import { z } from 'zod';
+import * as z from 'zod';
 import { secretEnv, secretFile } from '../../config/secret.ts';
 import { withoutLogin } from '../../config/web-url.ts';
 

@@ -1,4 +1,4 @@
-import { z } from 'zod';
+import * as z from 'zod';
 import { type Fault, type FindingId, type FindingState, isWorse } from '../../checks/finding.ts';
 
 /** An operator's decision to ignore a known fault until a date, also if the fault ends and returns. */

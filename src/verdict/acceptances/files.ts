@@ -1,5 +1,5 @@
 import { copyFileSync, statSync } from 'node:fs';
-import { z } from 'zod';
+import * as z from 'zod';
 import { findingKey, findingStates } from '../../checks/finding.ts';
 import { appendLines, compactLines, parseLines, readIfExists, splitLines } from '../line-file.ts';
 import { unreadableName } from '../versioned-file.ts';

@@ -1,7 +1,7 @@
 import { readFileSync, readlinkSync } from 'node:fs';
 import { hostname } from 'node:os';
 import type { Logger } from 'pino';
-import { z } from 'zod';
+import * as z from 'zod';
 import { type DatedFinding, findingKey, findingStates } from '../../checks/finding.ts';
 import { parseJson, readIfExists, replaceFile } from '../line-file.ts';
 import { FileFailures } from '../stored-file.ts';

@@ -1,5 +1,5 @@
 import type { Logger } from 'pino';
-import { z } from 'zod';
+import * as z from 'zod';
 import { archiveFile, createArchive } from '../../archive/folder.ts';
 import { cleanTexts } from '../../engine/clean-text.ts';
 import { clusterParts } from '../../engine/cluster-part.ts';

@@ -1,7 +1,7 @@
 import { existsSync, readdirSync, renameSync, unlinkSync } from 'node:fs';
 import { open, rename } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
-import { z } from 'zod';
+import * as z from 'zod';
 import { cleanTexts } from '../../engine/clean-text.ts';
 import { describeError } from '../../engine/errors.ts';
 import type { KnownThing } from '../../model/inventories/things.ts';
