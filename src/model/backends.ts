@@ -150,10 +150,6 @@ function findInstance(facts: FactsView, project: string, { address, name }: Back
   return new Set(candidates.map(({ member }) => member)).size === 1 ? candidates[0] : undefined;
 }
 
-/** Backends with more than one server. */
-export const redundantBackends = (facts: FactsView): readonly Backend[] =>
-  backendsOf(facts).filter(({ servers }) => servers.length > 1);
-
 interface ServersDown {
   readonly project: string;
   readonly proxy: string;

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { FactsView } from '../../src/engine/insight.ts';
-import { countServersDown, redundantBackends } from '../../src/model/backends.ts';
+import { backendsOf, countServersDown } from '../../src/model/backends.ts';
 import { serviceLosses } from '../../src/model/services/losses.ts';
 import { listServices } from '../../src/model/services.ts';
 import { viewOf } from '../insights/targets.ts';
@@ -157,7 +157,7 @@ test('the redundancy ledger counts working servers', () => {
       ]),
     ],
   });
-  expect(redundantBackends(view)).toHaveLength(1);
+  expect(backendsOf(view)).toHaveLength(1);
   expect(backendRows(view)).toMatchObject([
     { component: 'backend', name: 'web/www', current: 2, expected: 3, minimum: 1 },
   ]);
@@ -213,7 +213,7 @@ test('load balancers that number the servers of a backend in different orders', 
     lxd: [{ facts: { instances } }],
   });
   expect(
-    redundantBackends(view)[0]
+    backendsOf(view)[0]
       ?.servers.filter(({ isUp }) => !isUp)
       .map(({ name }) => name),
   ).toEqual(['10.0.0.2']);
