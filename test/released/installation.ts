@@ -28,11 +28,17 @@ export interface Server {
  */
 export class Installation {
   readonly #main: string;
-  readonly #file = temporaryFile('rackwatch.yaml');
+  readonly #file: string;
 
   /** @param stateFolder contains `state_file` and the files beside it */
-  constructor({ main }: Build, stateFolder: string, config: { readonly sources: object }) {
+  constructor(
+    { main }: Build,
+    stateFolder: string,
+    config: { readonly sources: object },
+    file = temporaryFile('rackwatch.yaml'),
+  ) {
     this.#main = main;
+    this.#file = file;
     // Each scrape reads everything, and waits for a busy machine.
     const patient = Object.entries(config.sources).map(([name, settings]) => [
       name,

@@ -1,18 +1,10 @@
 import { execFileSync } from 'node:child_process';
-import {
-  copyFileSync,
-  mkdirSync,
-  mkdtempSync,
-  readdirSync,
-  readFileSync,
-  rmSync,
-  symlinkSync,
-  writeFileSync,
-} from 'node:fs';
+import { copyFileSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { parse, stringify } from 'yaml';
+import { buildCommit } from './build-commit.ts';
 import { listKeys } from './config-keys.ts';
 import { withRack } from './installation.ts';
 import { parseMetrics } from './metrics.ts';
@@ -123,9 +115,7 @@ async function listExports(): Promise<string[]> {
 }
 
 try {
-  execFileSync('sh', ['-c', 'git archive "$1" | tar x -C "$2"', 'sh', commit, tree], { cwd: root });
-  symlinkSync(join(root, 'node_modules'), join(tree, 'node_modules'));
-  execFileSync('node_modules/.bin/tsc', ['-p', 'tsconfig.json'], { cwd: tree, stdio: 'inherit' });
+  buildCommit(commit, tree);
   rmSync(folder, { recursive: true, force: true });
   writeRules();
   write('rackwatch.yaml', withoutComments(read('rackwatch.example.yaml')));

@@ -28,7 +28,7 @@ const routes = [
 ];
 
 /** Scrapes until the number of known things is stable, because some collectors continue where the last cycle stopped. */
-async function readEverything({ scrape }: Server): Promise<void> {
+export async function readEverything({ scrape }: Server): Promise<void> {
   const countThings = async () =>
     [...(await scrape()).matchAll(/^rackwatch_expected_things\{.*\} (\d+)$/gm)].reduce(
       (sum, [, count]) => sum + Number(count),
