@@ -79,7 +79,7 @@ groups:
           runbook_url: /runbooks/BmcPoweredOff.md
           dashboard_url: /d/rackwatch-hardware
           dashboard_panel: "49860" # Power state
-          # The causes of faults and the state of the alert's cluster, as on the status page. Notifications start with this text.
+          # The causes of faults and the state of the alert's cluster, as on the overview. Notifications start with this text.
           verdict: &verdict >-
             {{ $cluster := $labels.cluster }}{{ range printf "topk(1, rackwatch_verdict{cluster=%q, part='cluster'} == 1)" $cluster | query -}}
             {{ if eq .Labels.state "ok" }}rackwatch finds no outage in the cluster{{ else if eq .Labels.state "unknown" }}The state of the cluster is unknown{{ else }}The cluster is {{ .Labels.state }}

@@ -140,7 +140,7 @@ groups:
           runbook_url: /runbooks/CephQuorumLost.md
           dashboard_url: /d/rackwatch-storage
           dashboard_panel: "89539" # Quorum
-          # The causes of faults and the state of the alert's cluster, as on the status page. Notifications start with this text.
+          # The causes of faults and the state of the alert's cluster, as on the overview. Notifications start with this text.
           verdict: &verdict >-
             {{ $cluster := $labels.cluster }}{{ range printf "topk(1, rackwatch_verdict{cluster=%q, part='cluster'} == 1)" $cluster | query -}}
             {{ if eq .Labels.state "ok" }}rackwatch finds no outage in the cluster{{ else if eq .Labels.state "unknown" }}The state of the cluster is unknown{{ else }}The cluster is {{ .Labels.state }}
@@ -225,7 +225,7 @@ groups:
             {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='CephManagersConflict', cluster=%q, thing=%q})" $labels.cluster $labels.thing | query -}}
             {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             Several managers claim to be active, the monitors report another active manager than the one that responds, or
-            rackwatch cannot reach the monitors. Compare ceph mgr stat with the status page.
+            rackwatch cannot reach the monitors. Compare ceph mgr stat with the overview of rackwatch.
           runbook_url: /runbooks/CephManagersConflict.md
           dashboard_url: /d/rackwatch-storage
           dashboard_panel: "59633" # Faults
@@ -545,7 +545,7 @@ groups:
             ceph daemon {{ $labels.daemon }} dump_ops_in_flight on {{ $labels.member }} shows what they wait for.
             {{- with printf "max by (affected, name) (last_over_time(rackwatch_finding_affects_info{cluster=%q, check='CephSlowOps', thing=%q}[5m]))" $labels.cluster $labels.daemon | query | sortByLabel "affected" }}
             Possibly affected:{{ range $index, $one := . }}{{ if lt $index 10 }}{{ if $index }},{{ end }}
-            {{ .Labels.name }}{{ end }}{{ end }}{{ if gt (len .) 10 }} and others on the status page{{ end }}.{{ end }}
+            {{ .Labels.name }}{{ end }}{{ end }}{{ if gt (len .) 10 }} and others in rackwatch{{ end }}.{{ end }}
           runbook_url: /runbooks/CephSlowOps.md
           dashboard_url: /d/rackwatch-storage
           dashboard_panel: "65009" # Daemons with slow operations
@@ -658,7 +658,7 @@ groups:
             ceph health detail names the placement groups, and ceph osd tree down the OSDs to start.
             {{- with printf "max by (affected, name) (last_over_time(rackwatch_finding_affects_info{cluster=%q, check='CephPgsInactive', thing=~%q}[5m]))" $labels.cluster (or $labels.pool "ceph.*" | printf "(cephpool[.])?%s") | query | sortByLabel "affected" }}
             Possibly affected:{{ range $index, $one := . }}{{ if lt $index 10 }}{{ if $index }},{{ end }}
-            {{ .Labels.name }}{{ end }}{{ end }}{{ if gt (len .) 10 }} and others on the status page{{ end }}.{{ end }}
+            {{ .Labels.name }}{{ end }}{{ end }}{{ if gt (len .) 10 }} and others in rackwatch{{ end }}.{{ end }}
           runbook_url: /runbooks/CephPgsInactive.md
           dashboard_url: /d/rackwatch-storage
           dashboard_panel: "47241" # PGs by state

@@ -60,7 +60,7 @@ groups:
           runbook_url: /runbooks/HaproxyDown.md
           dashboard_url: /d/rackwatch-haproxy
           dashboard_panel: "87020" # Load balancers
-          # The causes of faults and the state of the alert's cluster, as on the status page. Notifications start with this text.
+          # The causes of faults and the state of the alert's cluster, as on the overview. Notifications start with this text.
           verdict: &verdict >-
             {{ $cluster := $labels.cluster }}{{ range printf "topk(1, rackwatch_verdict{cluster=%q, part='cluster'} == 1)" $cluster | query -}}
             {{ if eq .Labels.state "ok" }}rackwatch finds no outage in the cluster{{ else if eq .Labels.state "unknown" }}The state of the cluster is unknown{{ else }}The cluster is {{ .Labels.state }}
@@ -189,7 +189,7 @@ groups:
             {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='HaproxyServerDown', cluster=%q, project=%q, proxy=%q})" $labels.cluster $labels.project $labels.proxy | query -}}
             {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             Load balancers do not reach {{ $value }} of the servers of the backend {{ $labels.proxy }}, and use the others. A
-            load balancer that reaches none returns errors. The status page, and show stat at the socket of HAProxy, name the
+            load balancer that reaches none returns errors. The overview, and show stat at the socket of HAProxy, name the
             servers.
           runbook_url: /runbooks/HaproxyServerDown.md
           dashboard_url: /d/rackwatch-haproxy

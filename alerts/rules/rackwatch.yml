@@ -108,7 +108,7 @@ groups:
           runbook_url: /runbooks/AllSourcesSilent.md
           dashboard_url: /d/rackwatch-self
           dashboard_panel: "79007" # Targets
-          # The causes of faults and the state of the alert's cluster, as on the status page. Notifications start with this text.
+          # The causes of faults and the state of the alert's cluster, as on the overview. Notifications start with this text.
           verdict: &verdict >-
             {{ $cluster := $labels.cluster }}{{ range printf "topk(1, rackwatch_verdict{cluster=%q, part='cluster'} == 1)" $cluster | query -}}
             {{ if eq .Labels.state "ok" }}rackwatch finds no outage in the cluster{{ else if eq .Labels.state "unknown" }}The state of the cluster is unknown{{ else }}The cluster is {{ .Labels.state }}
@@ -133,7 +133,7 @@ groups:
             {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='TargetSilent', cluster=%q, source=%q, target=%q})" $labels.cluster $labels.source $labels.target | query -}}
             {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             {{ $labels.target }} of the source {{ $labels.source }} has not responded to rackwatch for five minutes. Its metrics
-            are missing, and alerts that use them cannot fire. The status page of rackwatch shows the reason, and rackwatch
+            are missing, and alerts that use them cannot fire. The page Monitoring of rackwatch shows the reason, and rackwatch
             doctor tries again.
           runbook_url: /runbooks/TargetSilent.md
           dashboard_url: /d/rackwatch-self
@@ -325,7 +325,7 @@ groups:
             {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='RackwatchCollectorFailing', cluster=%q, source=%q, target=%q, collector=%q})" $labels.cluster $labels.source $labels.target $labels.collector | query -}}
             {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             The target responds, but this collector has failed for ten minutes. Its metrics are missing, and alerts that use them
-            cannot fire. The status page of rackwatch and rackwatch_collector_errors_total show the reason.
+            cannot fire. The page Monitoring of rackwatch and rackwatch_collector_errors_total show the reason.
           runbook_url: /runbooks/RackwatchCollectorFailing.md
           dashboard_url: /d/rackwatch-self
           dashboard_panel: "96015" # Failing collectors

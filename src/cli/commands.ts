@@ -70,7 +70,7 @@ const definitions = {
     needsConfig: true,
   },
   serve: {
-    help: 'serve /metrics and the status page until SIGTERM; SIGHUP reloads the configuration',
+    help: 'serve /metrics and the pages until SIGTERM; SIGHUP reloads the configuration',
     failureCondition: 'the server cannot start',
     optionNames: ['config', 'listen', 'source'],
     needsConfig: true,
@@ -92,7 +92,7 @@ const definitions = {
   accept: {
     help: 'accept a known fault until a date or the absence of missing things, or list both',
     extraHelp:
-      'The configuration must have expectations: state_file. CHECK and THING are labels of rackwatch_finding. THING can also be the name on the status page, and CHECK can be omitted if THING has one fault. An accepted fault notifies nobody if Prometheus scrapes the findings. It stays accepted when it ends and returns, but not while it is worse.',
+      'The configuration must have expectations: state_file. CHECK and THING are labels of rackwatch_finding. THING can also be the name on the pages, and CHECK can be omitted if THING has one fault. An accepted fault notifies nobody if Prometheus scrapes the findings. It stays accepted when it ends and returns, but not while it is worse.',
     failureCondition:
       'the running rackwatch has not seen the fault within a day, the name is ambiguous, or no missing thing matches',
     optionNames: ['config', 'until', 'revoke', 'name', 'kind', 'target', 'source', 'all'],

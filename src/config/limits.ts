@@ -25,5 +25,5 @@ export const limitsConfig: z.ZodType<LimitSettings> = z
   })
   .prefault({})
   .describe(
-    'Thresholds and delays, by the name of the alert. A threshold applies to the status page, `preflight` and the rules of `rackwatch rules --config`. `ALERT.for: 10m` sets how long a fault must last before any one alert fires.',
+    'Thresholds and delays, by the name of the alert. A threshold applies to the pages, the notes of `preflight` and the rules of `rackwatch rules --config`. `ALERT.for: 10m` sets how long a fault must last before any one alert fires.',
   );

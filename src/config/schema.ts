@@ -41,7 +41,7 @@ export function configSchema(sources: readonly AnySource[], insights: readonly A
       .array(z.string().regex(/^[A-Za-z0-9_.-]+$/, 'not a host name'))
       .default([])
       .describe(
-        'Allowed host names in requests: `[rackwatch.example.net]`. IP addresses, localhost, names without a dot and the fully qualified name of the machine are always allowed. Without this key, only the status page, `/config` and reloads check the name, as a protection from DNS rebinding; `/metrics`, `/probe`, `/service-discovery` and health checks accept any name.',
+        'Allowed host names in requests: `[rackwatch.example.net]`. IP addresses, localhost, names without a dot and the fully qualified name of the machine are always allowed. Without this key, only the pages, `/config` and reloads check the name, as a protection from DNS rebinding; `/metrics`, `/probe`, `/service-discovery` and health checks accept any name.',
       ),
     reload_by_http: z
       .boolean()
@@ -65,13 +65,13 @@ export function configSchema(sources: readonly AnySource[], insights: readonly A
           .describe('Address at which people open rackwatch, for links in notifications and dashboards.'),
         grafana: webUrl()
           .optional()
-          .describe('Address of Grafana for links on the status page: https://grafana.example.net.'),
+          .describe('Address of Grafana for links on the pages: https://grafana.example.net.'),
         alertmanager: webUrl()
           .optional()
           .describe(
-            'Address of Alertmanager, for links and firing alerts on the status page. The weekly report is posted to it, or else to 127.0.0.1:9093.',
+            'Address of Alertmanager, for links and firing alerts on the pages. The weekly report is posted to it, or else to 127.0.0.1:9093.',
           ),
-        prometheus: webUrl().optional().describe('Address of Prometheus, for the history on the status page.'),
+        prometheus: webUrl().optional().describe('Address of Prometheus, for the history on the pages.'),
         cluster: z
           .string()
           .min(1)

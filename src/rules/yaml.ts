@@ -42,7 +42,7 @@ function ruleLines({ comment, notes = {}, rule }: CommentedRule, definesVerdict:
 const verdictLines = (verdict: string, isDefinition: boolean): readonly string[] =>
   isDefinition
     ? [
-        "# The causes of faults and the state of the alert's cluster, as on the status page. Notifications start with this text.",
+        "# The causes of faults and the state of the alert's cluster, as on the overview. Notifications start with this text.",
         ...scalarLines('verdict: &verdict', verdict),
       ]
     : ['verdict: *verdict'];

@@ -35,7 +35,7 @@ export function describeOwnMetrics(): string {
 export function describeErrors(): string {
   const rows = Object.entries(errorCodes).map(([code, help]) => `| \`${code}\` | ${help} |`);
   const intro =
-    'Values of the label `code` of `rackwatch_collector_errors_total`, also used in the log and on the status page.';
+    'Values of the label `code` of `rackwatch_collector_errors_total`, also used in the log and on the page *Monitoring*.';
   return [`# Errors`, '', notice, '', intro, '', '| code | meaning |', '|---|---|', ...rows, ''].join('\n');
 }
 

@@ -140,7 +140,7 @@ const haproxyServerDown = defineFault({
       '{{ $value }} of the servers of {{ $labels.proxy }} down{{ with $labels.member }} on {{ . }}{{ end }}{{ with $labels.project }} ({{ . }}){{ end }}',
     description: template`
       Load balancers do not reach {{ $value }} of the servers of the backend {{ $labels.proxy }}, and use the others. A
-      load balancer that reaches none returns errors. The status page, and show stat at the socket of HAProxy, name the
+      load balancer that reaches none returns errors. The overview, and show stat at the socket of HAProxy, name the
       servers.
     `,
     dashboard: ['rackwatch-haproxy', 'Backends'],

@@ -257,7 +257,7 @@ const cephManagersConflict = defineFault({
     summary: '{{ $labels.name }}: managers and monitors report different states',
     description: template`
       Several managers claim to be active, the monitors report another active manager than the one that responds, or
-      rackwatch cannot reach the monitors. Compare ceph mgr stat with the status page.
+      rackwatch cannot reach the monitors. Compare ceph mgr stat with the overview of rackwatch.
     `,
     dashboard: ['rackwatch-storage', 'Faults'],
   },

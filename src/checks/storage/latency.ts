@@ -35,7 +35,7 @@ const cephSlowOps = defineFault({
       ceph daemon {{ $labels.daemon }} dump_ops_in_flight on {{ $labels.member }} shows what they wait for.
       {{- with printf "max by (affected, name) (last_over_time(rackwatch_finding_affects_info{${cluster}=%q, check='CephSlowOps', thing=%q}[5m]))" $labels.${cluster} $labels.daemon | query | sortByLabel "affected" }}
       Possibly affected:{{ range $index, $one := . }}{{ if lt $index 10 }}{{ if $index }},{{ end }}
-      {{ .Labels.name }}{{ end }}{{ end }}{{ if gt (len .) 10 }} and others on the status page{{ end }}.{{ end }}
+      {{ .Labels.name }}{{ end }}{{ end }}{{ if gt (len .) 10 }} and others in rackwatch{{ end }}.{{ end }}
     `,
     dashboard: ['rackwatch-storage', 'Daemons with slow operations'],
   },

@@ -126,7 +126,7 @@ const cephPgsInactive = defineFault({
       ceph health detail names the placement groups, and ceph osd tree down the OSDs to start.
       {{- with printf "max by (affected, name) (last_over_time(rackwatch_finding_affects_info{${cluster}=%q, check='CephPgsInactive', thing=~%q}[5m]))" $labels.${cluster} (or $labels.pool "ceph.*" | printf "(cephpool[.])?%s") | query | sortByLabel "affected" }}
       Possibly affected:{{ range $index, $one := . }}{{ if lt $index 10 }}{{ if $index }},{{ end }}
-      {{ .Labels.name }}{{ end }}{{ end }}{{ if gt (len .) 10 }} and others on the status page{{ end }}.{{ end }}
+      {{ .Labels.name }}{{ end }}{{ end }}{{ if gt (len .) 10 }} and others in rackwatch{{ end }}.{{ end }}
     `,
     dashboard: ['rackwatch-storage', 'PGs by state'],
   },

@@ -58,7 +58,7 @@ const rackwatchCollectorFailing = defineFault({
     summary: 'Collector {{ $labels.source }}/{{ $labels.collector }} fails on {{ $labels.target }}',
     description: template`
       The target responds, but this collector has failed for ${delay}. Its metrics are missing, and alerts that use them
-      cannot fire. The status page of rackwatch and rackwatch_collector_errors_total show the reason.
+      cannot fire. The page Monitoring of rackwatch and rackwatch_collector_errors_total show the reason.
     `,
     dashboard: ['rackwatch-self', 'Failing collectors'],
   },

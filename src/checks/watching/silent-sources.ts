@@ -87,7 +87,7 @@ const targetSilent = defineFault({
     summary: '{{ $labels.target }} ({{ $labels.source }}) does not respond',
     description: template`
       {{ $labels.target }} of the source {{ $labels.source }} has not responded to rackwatch for ${delay}. Its metrics
-      are missing, and alerts that use them cannot fire. The status page of rackwatch shows the reason, and rackwatch
+      are missing, and alerts that use them cannot fire. The page Monitoring of rackwatch shows the reason, and rackwatch
       doctor tries again.
     `,
     dashboard: ['rackwatch-self', 'Targets'],

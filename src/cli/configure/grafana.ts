@@ -15,7 +15,10 @@ export function renderGrafana({ url }: Site): readonly GeneratedFile[] {
     const list = dashboard.templating.list.map((variable) =>
       variable.name === 'runbooks' ? { ...variable, query: url } : variable,
     );
-    const links = [...dashboard.links, { title: 'Status page', type: 'link', url: `${url}/`, targetBlank: true }];
+    const links = [
+      ...dashboard.links,
+      { title: 'Pages of rackwatch', type: 'link', url: `${url}/`, targetBlank: true },
+    ];
     const text = JSON.stringify({ ...dashboard, links, templating: { ...dashboard.templating, list } }, null, 2);
     return { path: `dashboards/${name}`, text: `${text}\n` };
   });

@@ -83,7 +83,7 @@ function describeRefusal({ optional, prefix }: ReadCommand, { monitor_user: user
 export const unreported: CephCollector = {
   name: 'gaps',
   provesReachable: false,
-  help: 'Metrics that the cluster does not provide because of its configuration, and the command that enables them. Used by `rackwatch doctor`, the status page and `rackwatch_untold`.',
+  help: 'Metrics that the cluster does not provide because of its configuration, and the command that enables them. Used by `rackwatch doctor`, the page Monitoring and `rackwatch_untold`.',
   metrics: [],
   async collect({ client, config, signal }) {
     const reading = await client.read(signal);
