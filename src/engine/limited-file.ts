@@ -1,7 +1,8 @@
 import { closeSync, openSync, readSync } from 'node:fs';
 
 export const MIB = 2 ** 20;
-const CHUNK_BYTES = 64 * 1024;
+/** Most files are secrets of a few bytes, which are read for each request. */
+const CHUNK_BYTES = 8 * 1024;
 
 /** A file exceeds a limit. `fault` is the part of the message that follows its name. */
 export class FileLimitError extends Error {

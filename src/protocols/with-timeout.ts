@@ -4,18 +4,35 @@ import { setMaxListeners } from 'node:events';
  * Returns a signal that aborts when `signal` does, or after `ms`. `AbortSignal.any` with `AbortSignal.timeout` is not
  * used, because Node 20 garbage-collects an unreferenced timeout signal, which then never fires.
  */
-export function withTimeout(signal: AbortSignal, ms: number): AbortSignal {
-  if (signal.aborted) return signal;
+export const withTimeout = (signal: AbortSignal, ms: number): AbortSignal => startTimeout(signal, ms).signal;
+
+/** Like `withTimeout`, but stops the timer once the work has succeeded. It must leave nothing running. */
+export async function runWithTimeout<T>(
+  signal: AbortSignal,
+  ms: number,
+  work: (signal: AbortSignal) => Promise<T>,
+): Promise<T> {
+  const timeout = startTimeout(signal, ms);
+  const result = await work(timeout.signal);
+  timeout.clear?.();
+  return result;
+}
+
+function startTimeout(signal: AbortSignal, ms: number): { readonly signal: AbortSignal; clear?(): void } {
+  if (signal.aborted) return { signal };
   const controller = new AbortController();
   // Many listeners on both signals are intended; Node would warn of a leak.
   setMaxListeners(0, signal, controller.signal);
   const onAbort = () => abort(signal.reason);
   const timer = setTimeout(() => abort(new DOMException(`timed out after ${ms} ms`, 'TimeoutError')), ms).unref();
-  const abort = (reason: unknown) => {
+  const clear = () => {
     clearTimeout(timer);
     signal.removeEventListener('abort', onAbort);
+  };
+  const abort = (reason: unknown) => {
+    clear();
     controller.abort(reason);
   };
   signal.addEventListener('abort', onAbort, { once: true });
-  return controller.signal;
+  return { signal: controller.signal, clear };
 }

@@ -1,7 +1,7 @@
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
-import { expect, test } from 'vitest';
-import { withTimeout } from '../../src/protocols/with-timeout.ts';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { runWithTimeout, withTimeout } from '../../src/protocols/with-timeout.ts';
 
 setFlagsFromString('--expose-gc');
 const collectGarbage = runInNewContext('gc') as () => void;
@@ -26,4 +26,15 @@ test('an abort before the timeout keeps its reason, and is immediate if it has a
   stop.abort('stopped');
   expect(limited.reason).toBe('stopped');
   expect(withTimeout(AbortSignal.abort('before'), 60_000).reason).toBe('before');
+});
+
+test('work that has succeeded leaves no timer, and work that has failed is still aborted', async () => {
+  vi.useFakeTimers();
+  onTestFinished(() => void vi.useRealTimers());
+  const { signal } = new AbortController();
+  await runWithTimeout(signal, 50, async () => 'done');
+  expect(vi.getTimerCount()).toBe(0);
+  const ofFailure = await runWithTimeout(signal, 50, (own) => Promise.reject(own)).catch((own: AbortSignal) => own);
+  vi.advanceTimersByTime(50);
+  expect(ofFailure.aborted).toBe(true);
 });

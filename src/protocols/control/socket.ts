@@ -1,7 +1,7 @@
 import { connect, type Socket } from 'node:net';
 import { connect as connectTls, createSecureContext, type SecureContext } from 'node:tls';
 import { codeOf, describeError, SourceError } from '../../engine/errors.ts';
-import { withTimeout } from '../with-timeout.ts';
+import { runWithTimeout } from '../with-timeout.ts';
 import type { ControlAddress, ControlChannel, Reply } from './channel.ts';
 
 /** Short, because unbound answers no DNS queries while it waits for a client of its control channel. */
@@ -28,7 +28,11 @@ export class ControlSocket implements ControlChannel {
     const responses: string[] = [];
     try {
       for (const command of this.#commands)
-        responses.push(await exchange(this.#open(), this.#address, command, withTimeout(signal, TIMEOUT_MS)));
+        responses.push(
+          await runWithTimeout(signal, TIMEOUT_MS, (deadline) =>
+            exchange(this.#open(), this.#address, command, deadline),
+          ),
+        );
     } catch (error) {
       // Other errors, such as missing permissions, do not mean that the daemon is unresponsive.
       if (signal.aborted || !['connect', 'timeout'].includes(codeOf(error))) throw error;

@@ -4,7 +4,7 @@ import { connect, isIPv6 } from 'node:net';
 import { raceAbort } from '../../engine/abort.ts';
 import { waitAtMost } from '../../engine/clock.ts';
 import { codeOf, SourceError } from '../../engine/errors.ts';
-import { withTimeout } from '../with-timeout.ts';
+import { runWithTimeout } from '../with-timeout.ts';
 import { type DnsQuestion, type DnsResponse, decodeResponse, encodeQuestion } from './message.ts';
 
 export interface DnsAddress {
@@ -106,13 +106,15 @@ function askByUdp(
     .finally(() => socket.close());
 }
 
+const askByTcp = (server: DnsAddress, question: DnsQuestion, signal: AbortSignal): Promise<TimedAnswer> =>
+  runWithTimeout(signal, TIMEOUT_MS, (deadline) => exchangeByTcp(server, question, deadline));
+
 /** Over TCP, each message has a two-byte length prefix. https://www.rfc-editor.org/rfc/rfc1035#section-4.2.2 */
-async function askByTcp(
+async function exchangeByTcp(
   { address, port }: DnsAddress,
   question: DnsQuestion,
-  signal: AbortSignal,
+  deadline: AbortSignal,
 ): Promise<TimedAnswer> {
-  const deadline = withTimeout(signal, TIMEOUT_MS);
   // For an aborted signal, Node would open a connection and never close it.
   if (deadline.aborted) throw timeoutError();
   const id = randomInt(0x1_0000);

@@ -87,7 +87,7 @@ export class ByteBudget {
 /** Limits the memory that is allocated in advance, because a server can announce more bytes than it sends. */
 const MAX_ALLOCATED_BYTES = 4 * 1024 * 1024;
 
-/** Small chunks are copied into blocks of this size, because each buffer has an overhead. */
+/** Small chunks are copied into blocks that double up to this size, because each buffer has an overhead. */
 const BLOCK_BYTES = 64 * 1024;
 /** Chunks above this size are kept without copying. */
 const MAX_SMALL_CHUNK_BYTES = 16 * 1024;
@@ -111,7 +111,8 @@ export class Body {
     const rest = chunk.subarray(copiedBytes);
     if (this.#usedBytes > 0) this.#fullBlocks.push(this.#block);
     if (rest.length > MAX_SMALL_CHUNK_BYTES) this.#fullBlocks.push(rest);
-    this.#block = rest.length > MAX_SMALL_CHUNK_BYTES ? emptyBlock : Buffer.allocUnsafeSlow(BLOCK_BYTES);
+    const size = Math.min(BLOCK_BYTES, Math.max(rest.length, 2 * this.#block.length));
+    this.#block = rest.length > MAX_SMALL_CHUNK_BYTES ? emptyBlock : Buffer.allocUnsafeSlow(size);
     this.#usedBytes = rest.copy(this.#block);
   }
 

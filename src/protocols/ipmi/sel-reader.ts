@@ -17,8 +17,6 @@ type IdRange = Readonly<Record<'next' | 'last', number>>;
 /** Called once for each entry. @param isNew whether it was written after the first read */
 type OnEntry = (stored: StoredEntry, isNew: boolean) => void;
 
-export type SelState = Awaited<ReturnType<SelReader['read']>>;
-
 /**
  * Reads the system event log (SEL) without ever clearing it. `read` fetches the log's state and any new entries. The
  * counters restart when another program clears the log. If the log is long at the first read, its existing ("older")

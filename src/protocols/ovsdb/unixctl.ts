@@ -2,7 +2,7 @@ import { existsSync, readdirSync, statSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import type { Duplex } from 'node:stream';
 import { codeOf, SourceError } from '../../engine/errors.ts';
-import { withTimeout } from '../with-timeout.ts';
+import { runWithTimeout } from '../with-timeout.ts';
 import { Session } from './session.ts';
 import { connect } from './transport.ts';
 
@@ -19,7 +19,7 @@ export async function runUnixctl(
   args: readonly string[],
   { answerTimeoutMs, signal }: { answerTimeoutMs: number; signal: AbortSignal },
 ): Promise<string> {
-  const { stream } = await connectFirst(pattern, withTimeout(signal, answerTimeoutMs));
+  const { stream } = await runWithTimeout(signal, answerTimeoutMs, (deadline) => connectFirst(pattern, deadline));
   const session = new Session(stream, {
     answerTimeoutMs,
     idleMs: answerTimeoutMs * 2,

@@ -1,5 +1,5 @@
 import { codeOf, SourceError } from '../../engine/errors.ts';
-import { withTimeout } from '../with-timeout.ts';
+import { runWithTimeout } from '../with-timeout.ts';
 import type { RedfishConnection } from './connection.ts';
 import { NotReadYetError } from './paced-connection.ts';
 import { linkOf, listOf, pathOf, type Resource, textOf } from './resource.ts';
@@ -74,7 +74,9 @@ export class RedfishReader {
     signal: AbortSignal,
     options: { readonly required?: boolean } = {},
   ): Promise<Resource | undefined> {
-    const resource = await this.#connection.get(path, withTimeout(signal, this.#requestTimeoutMs), options);
+    const resource = await runWithTimeout(signal, this.#requestTimeoutMs, (deadline) =>
+      this.#connection.get(path, deadline, options),
+    );
     // Some resources lack their own path.
     return resource && { '@odata.id': path, ...resource };
   }

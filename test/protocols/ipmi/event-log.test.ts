@@ -1,7 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import { SourceError } from '../../../src/engine/errors.ts';
-import { SelReader, type SelState } from '../../../src/protocols/ipmi/sel-reader.ts';
+import { SelReader } from '../../../src/protocols/ipmi/sel-reader.ts';
 import { useBoard } from '../../support/fakes/bmc/simulated.ts';
+
+type SelState = Awaited<ReturnType<SelReader['read']>>;
 
 // The system event log of a simulated board.
 
