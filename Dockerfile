@@ -3,7 +3,8 @@ WORKDIR /app
 COPY package.json package-lock.json tsconfig.json ./
 RUN npm ci --ignore-scripts
 COPY src src
-RUN npx tsc -p tsconfig.json && npm prune --omit=dev --ignore-scripts
+COPY packaging/bundle.mjs packaging/
+RUN npx tsc -p tsconfig.json && node packaging/bundle.mjs && npm prune --omit=dev --ignore-scripts
 # Commit for rackwatch_build_info: docker build --build-arg "REVISION=$(git rev-parse HEAD)" .
 ARG REVISION
 RUN echo "$REVISION" >dist/revision
