@@ -1,8 +1,9 @@
 import type { FactsView } from '../engine/insight.ts';
 import { listAt } from '../engine/list-at.ts';
 import { type LinkFacts, lxdFacts } from '../sources/lxd/facts.ts';
+import { ovnFacts } from '../sources/ovn/facts.ts';
 import { isMemberDown, membersByName } from './index-of-members.ts';
-import { knownList } from './known-list.ts';
+import { currentList, knownList } from './known-list.ts';
 import { oncePerView } from './once-per-view.ts';
 import { parsePrefix } from './routes/prefix.ts';
 
@@ -37,11 +38,17 @@ function findPeer(facts: FactsView, link: LinkFacts, inSubnet: readonly LinkFact
   if (own.length === 1) return onlyOne(others.map(({ member }) => member));
   // The whole mesh has one subnet, and the API has no routes. Only a fault at both ends then identifies the peer.
   if (!hasFault(link) || own.filter(hasFault).length > 1) return undefined;
-  const downMembers = [...membersByName(facts).keys()].filter(
-    (name) => name !== link.member && isMemberDown(facts, name),
+  const lost = link.up === false ? listLostMembers(facts, link.member) : [];
+  return onlyOne(lost.length > 0 ? lost : others.filter(hasFault).map(({ member }) => member));
+}
+
+/** A member that has only lost the mesh does not answer either, while its daemons on other networks do. */
+function listLostMembers(facts: FactsView, from: string): readonly string[] {
+  const hasTunnel = (to: string) =>
+    currentList(facts, ovnFacts, 'tunnels').some(({ member, peer, up }) => up && member === from && peer === to);
+  return [...membersByName(facts).values()].flatMap(({ answers, name }) =>
+    name !== from && !answers && (isMemberDown(facts, name) || !hasTunnel(name)) ? name : [],
   );
-  const hasLostPeer = link.up === false && downMembers.length > 0;
-  return onlyOne(hasLostPeer ? downMembers : others.filter(hasFault).map(({ member }) => member));
 }
 
 const hasFault = ({ bondLegs = 0, bondLegsUp = bondLegs, up }: LinkFacts): boolean =>

@@ -73,3 +73,15 @@ test.each([
   const findings = verdictOf(observed).parts.flatMap((part) => part.findings);
   expect(findings.filter(({ cause }) => !cause).map(({ thing }) => thing)).toEqual(causes);
 });
+
+const peersOf = (observed: ObservedCluster) => meshLinks(viewOf(observed)).map(({ peerMember }) => peerMember);
+
+test('the links to a member that is cut off from the mesh are no cable between the others', () => {
+  const mons = { mons: [{ name: 'b', member: 'b', reachable: true, inQuorum: true }] };
+  expect(peersOf({ ...mesh(['ab', 'cb'], 'b'), ceph: [{ target: 'ceph', facts: { mons } }] })).toEqual(['b', 'b']);
+});
+
+test('a stopped LXD whose tunnels work does not hide a pulled cable between the others', () => {
+  const ovn = ['a', 'c'].map((target) => ({ target, facts: { tunnels: [{ member: target, peer: 'b', up: true }] } }));
+  expect(peersOf({ ...mesh(['ac', 'ca'], 'b'), ovn })).toEqual(['c', 'a']);
+});
