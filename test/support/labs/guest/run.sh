@@ -5,7 +5,7 @@
 # run.sh provider COMMAND...       a program at the provider of frr01, such as curl
 # run.sh on MEMBER COMMAND         a shell command in a guest
 # run.sh cable MEMBER ethN on|off  plugs or pulls a cable. eth0 and eth1 lead to the switch, eth2 to eth5 to the members
-# run.sh kill MEMBER               cuts the power of the guest for good. Its Ceph daemons keep running
+# run.sh kill MEMBER               cuts the power of the guest and its monitor for good. Its other Ceph daemons keep running
 . "$(dirname "$0")/lib.sh"
 
 # Both ends of a cable lose their carrier.
@@ -27,7 +27,8 @@ cut_power() { # MEMBER
   local port
   rm -f "$STATE/ready"
   for port in eth{2..5}; do cable "$1" "$port" off; done
-  kill -KILL "$(cat "$STATE/$1.pid")"
+  # A monitor that answers would prove that its server runs.
+  kill -KILL "$(cat "$STATE/$1.pid")" "$(cat "$STATE/ceph/mon.$1.pid")"
 }
 
 case ${1:-} in
