@@ -1,7 +1,7 @@
 import { overlapMs } from '../archive/calendar.ts';
 import { uptimePercent } from '../archive/uptime.ts';
 import { capitalized, enumerate, plural } from '../checks/finding.ts';
-import { DAY_MS, HOUR_MS } from '../checks/units.ts';
+import { DAY_MS, HOUR_MS, MINUTE_MS } from '../checks/units.ts';
 import { formatDuration, formatValue } from '../ui/format.ts';
 import { MAX_LISTED } from '../verdict/incident-archive.ts';
 import type { Records } from '../verdict/records.ts';
@@ -70,12 +70,17 @@ export function digestOf(report: Report): Digest {
   };
 }
 
-/** Undefined until all targets have been read, and for a week before the first one of the archive. */
+/** A target that is never read must not prevent the report. */
+const MAX_WAIT_MS = 10 * MINUTE_MS;
+
+/** Undefined while the first reads are running, and for a week before the first one of the archive. */
 export function weeklyDigest(records: Records, week: Week): Digest | undefined {
   const { archive, latest } = records;
   const firstMs = archive?.fromMs;
-  if (!latest || latest.findings.some(({ isPending }) => isPending) || firstMs === undefined || firstMs >= week.toMs)
-    return undefined;
+  const isReading = latest?.findings.some(
+    ({ isPending, sinceMs }) => isPending && latest.input.nowMs - sinceMs < MAX_WAIT_MS,
+  );
+  if (!latest || isReading || firstMs === undefined || firstMs >= week.toMs) return undefined;
   const report = createReport(records, latest, week);
   // The weeks of the archive are those of UTC, so its first one can overlap this one by some hours.
   return report.monitoredMs > 0 || firstMs < week.toMs - DAY_MS ? digestOf(report) : undefined;

@@ -209,3 +209,12 @@ test('the sentence says if older incidents may be left out', () => {
   const incidents = Array.from({ length: 2000 }, () => report.incidents).flat();
   expect(digestOf({ ...report, incidents }).sentence).toContain('Only the newest 2000 incidents are counted.');
 });
+
+test('the weekly report waits for the first reads, but not for ever', () => {
+  const { assessment, nowMs, records } = new Serving().pass(60).restart(7 * 24 * 60);
+  const sentenceAfter = (minutes: number) => {
+    assessment.update(viewsOf(down, true), nowMs + minutes * MINUTE_MS);
+    return weeklyDigest(records, weekBefore(weekAt(nowMs)))?.sentence;
+  };
+  expect([0, 5, 11].map(sentenceAfter)).toEqual([undefined, undefined, expect.stringContaining('no result yet')]);
+});
