@@ -6,6 +6,7 @@
  */
 import { readdirSync, readFileSync, readlinkSync } from 'node:fs';
 import { setTimeout as wait } from 'node:timers/promises';
+import { NODE_FLAGS } from '../src/cli/configure/node-flags.ts';
 import { startDemoRack } from '../src/demo/index.ts';
 import { ScenarioRunner } from '../src/demo/scenario-runner.ts';
 import { scenarios } from '../src/demo/scenarios/index.ts';
@@ -55,7 +56,7 @@ const runner = new ScenarioRunner(rack.state);
 const sources = Object.fromEntries(
   Object.entries(rack.sources).map(([name, source]) => [name, { ...source, min_age: '0s' }]),
 );
-const app = await startRackwatch({ log: { level: 'warn' }, sources, insights: rack.insights });
+const app = await startRackwatch({ log: { level: 'warn' }, sources, insights: rack.insights }, undefined, NODE_FLAGS);
 const measurements: Resources[] = [];
 /** All exposed series, which Prometheus would store. */
 const allSeries = new Set<string>();

@@ -5,6 +5,7 @@ import { wantsWeeklyReport } from '../../config/notify.ts';
 import type { Config } from '../../config/schema.ts';
 import { SERVICE_FOLDER } from '../default-config.ts';
 import { listMounts } from './mounts.ts';
+import { NODE_FLAGS } from './node-flags.ts';
 import { packageFolder, readShipped, toYamlFile } from './shipped.ts';
 import type { Site } from './site.ts';
 import type { GeneratedFile } from './written-files.ts';
@@ -86,7 +87,7 @@ function rackwatchService({ config, file, site }: ComposeInput): object {
     image: NODE_IMAGE,
     user: `${uid}:${gid}`,
     ...(groups.length > 0 && { group_add: groups.map(String) }),
-    command: ['node', '/app/dist/main.js', 'serve', '--config', configFile],
+    command: ['node', ...NODE_FLAGS, '/app/dist/main.js', 'serve', '--config', configFile],
     ...(environment.length > 0 && { environment }),
     volumes: [
       bind(packageFolder, '/app'),

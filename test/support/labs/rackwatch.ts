@@ -61,7 +61,11 @@ const forwardPort = (port: number, namespace: string): Running =>
  * Starts `rackwatch serve`. The configuration is written as JSON, which is valid YAML.
  * @param namespace network namespace in which it runs
  */
-export async function startRackwatch(initialConfig: object, namespace?: string): Promise<Rackwatch> {
+export async function startRackwatch(
+  initialConfig: object,
+  namespace?: string,
+  flags: readonly string[] = [],
+): Promise<Rackwatch> {
   const folder = mkdtempSync(join(tmpdir(), 'rackwatch-test-'));
   const file = join(folder, 'rackwatch.yaml');
   const configure = (config: unknown) =>
@@ -72,7 +76,7 @@ export async function startRackwatch(initialConfig: object, namespace?: string):
   configure(initialConfig);
   const port = await freePort();
   const url = `http://127.0.0.1:${port}`;
-  const args = ['--enable-source-maps', program, 'serve', '--config', file, '--listen', `127.0.0.1:${port}`];
+  const args = [...flags, program, 'serve', '--config', file, '--listen', `127.0.0.1:${port}`];
   const child = start('rackwatch', ...node(args, namespace));
   if (namespace !== undefined) void child.ended.then(forwardPort(port, namespace).stop);
   await waitHealthy(url, child);
