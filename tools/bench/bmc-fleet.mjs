@@ -9,6 +9,7 @@ import { stringify } from 'yaml';
 import { median } from './cost.mjs';
 import { cpuMsOf } from './process.mjs';
 import { inRenders } from './prom-client.mjs';
+import { programOfImage } from './shipped.mjs';
 import { scaled } from './short.mjs';
 
 /**
@@ -156,9 +157,10 @@ async function serve(home, ports) {
   const bmc = { min_age: `${MIN_AGE_S}s`, timeout: scaled('60s', '8s'), stale_after: '10m', defaults, targets };
   const file = join(home, 'rackwatch.yaml');
   writeFileSync(file, stringify({ listen: '127.0.0.1:0', sources: { bmc } }));
-  const child = spawn(process.execPath, [join(root, 'dist/main.js'), 'serve', '--config', file], {
+  const { env, flags, main, node } = programOfImage();
+  const child = spawn(node, [...flags, main, 'serve', '--config', file], {
     stdio: ['ignore', 'ignore', 'pipe'],
-    env: { ...process.env, ...environment(), BMC_BENCH_PASSWORD: 'bench' },
+    env: { ...env, ...environment(), BMC_BENCH_PASSWORD: 'bench' },
   });
   const [line] = await once(createInterface(child.stderr), 'line');
   child.stderr.resume();

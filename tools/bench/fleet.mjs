@@ -10,6 +10,7 @@ import { stringify } from 'yaml';
 import { cpuMsFor, median } from './cost.mjs';
 import { cpuMsOf, freePort, megabytesOf } from './process.mjs';
 import { inRenders, registryOf } from './prom-client.mjs';
+import { programOfImage } from './shipped.mjs';
 import { scaled } from './short.mjs';
 
 /**
@@ -202,8 +203,11 @@ export async function serve({ insights, sources }, { patient = true } = {}) {
     writeFileSync(join(home, 'rackwatch.yaml'), stringify(config, { aliasDuplicateObjects: false }));
   };
   configure(`${MIN_AGE_MS}ms`);
-  const child = fork(file('../../dist/main.js'), ['serve', '--config', join(home, 'rackwatch.yaml')], {
-    execArgv: ['--import', file('fleet-watcher.mjs')],
+  const { env, flags, main, node } = programOfImage();
+  const child = fork(main, ['serve', '--config', join(home, 'rackwatch.yaml')], {
+    env,
+    execPath: node,
+    execArgv: [...flags, '--import', file('fleet-watcher.mjs')],
     stdio: ['ignore', 'ignore', 'pipe', 'ipc'],
   });
   await once(child.stderr, 'data');

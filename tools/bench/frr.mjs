@@ -9,6 +9,7 @@ import { labRoot, newestExporter } from './exporters.mjs';
 import { withLabs } from './labs.mjs';
 import { exactCpuMsOf, freePort } from './process.mjs';
 import { inRenders } from './prom-client.mjs';
+import { programOfImage } from './shipped.mjs';
 import { scaled } from './short.mjs';
 
 /** Compares the CPU time of rackwatch and frr_exporter for scrapes of the same router. */
@@ -22,8 +23,8 @@ const script = (name, ...args) =>
 
 export const needs = ['frr', 'frr103', 'frr exporter'];
 
-async function serve(command, args, port) {
-  const child = spawn(command, args, { stdio: ['ignore', 'ignore', 'pipe'] });
+async function serve(command, args, port, env) {
+  const child = spawn(command, args, { env, stdio: ['ignore', 'ignore', 'pipe'] });
   let errors = '';
   child.stderr.on('data', (chunk) => {
     errors = `${errors}${chunk}`.slice(-2000);
@@ -56,8 +57,9 @@ async function serveRackwatch(folder, daemons, collectors) {
   const sockets = Object.fromEntries(daemons.map((daemon) => [daemon, `${folder}/${daemon}.vty`]));
   const frr = { min_age: '0s', routers: [{ name: 'r1', sockets }], collectors };
   writeFileSync(join(directory, 'rackwatch.yaml'), JSON.stringify({ sources: { frr } }));
-  const main = [join(root, 'dist/main.js'), 'serve', '--config', join(directory, 'rackwatch.yaml')];
-  const server = await serve(process.execPath, [...main, '--listen', `127.0.0.1:${port}`], port);
+  const { env, flags, main, node } = programOfImage();
+  const args = [...flags, main, 'serve', '--config', join(directory, 'rackwatch.yaml')];
+  const server = await serve(node, [...args, '--listen', `127.0.0.1:${port}`], port, env);
   return {
     ...server,
     stop: () => {

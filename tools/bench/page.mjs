@@ -1,8 +1,10 @@
 import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
-import { buildRelease, RELEASE, root } from './release.mjs';
+import { buildRelease, root } from './release.mjs';
 import { scaled } from './short.mjs';
 
+/** 0.3.0, the last release with a single page. */
+const RELEASE = 'aac7411';
 const INSTANCES = scaled(3000, 63);
 const MAX_BYTES_PER_INSTANCE = 20_000;
 
@@ -11,9 +13,9 @@ const paths = [
   ...['/storage', '/network', '/services', '/history', '/search?q=web', '/rack'],
 ];
 
-/** Compares the CPU time of each page of a large cluster with that of the page of the last release for 63 instances. */
+/** Compares the CPU time of each page of a large cluster with that of the page of that release for 63 instances. */
 export async function run(report) {
-  const released = buildRelease();
+  const released = buildRelease(RELEASE);
   const baseMs = released && measure(released, 63, ['/']).pages['/'];
   if (baseMs) report(`the page of ${RELEASE}, 63 instances`, baseMs, 'ms CPU');
   else console.log(`  the history of this checkout lacks ${RELEASE}, so the pages are not compared with it`);

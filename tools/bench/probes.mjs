@@ -7,6 +7,7 @@ import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { newestExporter } from './exporters.mjs';
 import { exactCpuMsOf, freePort } from './process.mjs';
+import { programOfImage } from './shipped.mjs';
 import { scaled } from './short.mjs';
 
 /**
@@ -68,11 +69,11 @@ async function startSite(folder, keys) {
   return site;
 }
 
-async function startProgram(file, config, commandOf) {
+async function startProgram(file, config, commandOf, env) {
   const address = `127.0.0.1:${await freePort()}`;
   writeFileSync(file, JSON.stringify(config));
   const [command, ...args] = commandOf(address);
-  const child = spawn(command, args, { stdio: 'ignore' });
+  const child = spawn(command, args, { env, stdio: 'ignore' });
   const get = async (path) => (await fetch(`http://${address}${path}`)).text();
   while (child.exitCode === null && (await get('/-/healthy').catch(() => undefined)) === undefined)
     await setTimeout(100);
@@ -88,16 +89,9 @@ async function startRackwatch(folder, site) {
   const file = join(folder, 'rackwatch.yaml');
   const targets = site.urls.map((url) => ({ url, ca_file: site.ca_file, family: 'ipv4' }));
   const config = { read_interval: false, sources: { probes: { min_age: '1s', targets } } };
-  const main = join(import.meta.dirname, '../../dist/main.js');
-  const { child, get } = await startProgram(file, config, (address) => [
-    process.execPath,
-    main,
-    'serve',
-    '--config',
-    file,
-    '--listen',
-    address,
-  ]);
+  const { env, flags, main, node } = programOfImage();
+  const commandOf = (address) => [node, ...flags, main, 'serve', '--config', file, '--listen', address];
+  const { child, get } = await startProgram(file, config, commandOf, env);
   // A scrape starts a round, and returns the results of the one before.
   const round = async () => {
     const expected = site.handshakes + PROBES;

@@ -1,0 +1,104 @@
+import { fork, spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { setTimeout as delay } from 'node:timers/promises';
+import { gunzipSync } from 'node:zlib';
+import { request } from 'undici';
+import { median } from './cost.mjs';
+import { exactCpuMsOf, freePort, megabytesOf } from './process.mjs';
+import { scaled } from './short.mjs';
+
+const INTERVAL_MS = 15_000;
+const WARM_UP_SCRAPES = scaled(8, 1);
+const SCRAPES = scaled(4 * Number(process.env.BENCH_MINUTES ?? 4), 1);
+
+/**
+ * Runs the programs side by side in real time. Each reads its own simulated cluster, is scraped every 15 s, and has one
+ * viewer of the overview. Their scrapes are spread over the interval, so that they do not compete for the cores.
+ * @param {Record<string, { command: string[], env?: object, size?: object }>} programs `size` is that of its cluster
+ */
+export async function measureServers(programs) {
+  const entries = Object.entries(programs);
+  const stops = [];
+  try {
+    const configs = [];
+    for (const [, program] of entries) configs.push(await simulate(program, stops));
+    const startedAt = performance.now();
+    const results = entries.map(async ([name, program], index) => {
+      const offsetMs = (index * INTERVAL_MS) / entries.length;
+      await delay(offsetMs);
+      const server = await serve(program, configs[index], stops);
+      return [name, await watch(server, await openPage(server.url), startedAt + offsetMs)];
+    });
+    return Object.fromEntries(await Promise.all(results));
+  } finally {
+    for (const stop of stops.toReversed()) await stop();
+  }
+}
+
+async function simulate({ size = {} }, stops) {
+  const rack = fork(join(import.meta.dirname, 'fleet-rack.mjs'), [JSON.stringify(size)]);
+  stops.push(() => rack.disconnect());
+  const [config] = await once(rack, 'message');
+  return config;
+}
+
+async function watch({ pid, url }, viewer, startedAt) {
+  const sizes = [];
+  let [cpuMs, views, text] = [0, 0];
+  for (let scrape = -WARM_UP_SCRAPES; scrape < SCRAPES; scrape++) {
+    if (scrape === 0) [cpuMs, views] = [exactCpuMsOf(pid), viewer.views];
+    text = await get(`${url}/metrics`);
+    if (scrape >= 0) sizes.push(megabytesOf(pid, 'VmRSS'));
+    await delay(Math.max(0, startedAt + (scrape + WARM_UP_SCRAPES + 1) * INTERVAL_MS - performance.now()));
+  }
+  const failed = text.match(/^rackwatch_collector_success\{.* 0$/gm);
+  if (failed) throw new Error(`collectors fail: ${failed.join(' ')}`);
+  if (viewer.error) throw viewer.error;
+  return {
+    ...{ cpuMs: (exactCpuMsOf(pid) - cpuMs) / SCRAPES, views: viewer.views - views },
+    ...{ megabytes: median(sizes), peakMegabytes: megabytesOf(pid, 'VmHWM'), series: text.match(/^[^#\n]/gm).length },
+  };
+}
+
+/** Does what the script of the page does. */
+async function openPage(url) {
+  const viewer = { views: 0, error: undefined };
+  const fail = (error) => Object.assign(viewer, { error });
+  await get(`${url}/`);
+  const { body } = await request(`${url}/live?results`, { bodyTimeout: 0 });
+  body.on('error', fail).on('data', (chunk) => {
+    if (!String(chunk).startsWith('data:')) return;
+    viewer.views++;
+    get(`${url}/`).catch(fail);
+  });
+  return viewer;
+}
+
+async function get(url) {
+  const { body, headers, statusCode } = await request(url, { headers: { 'accept-encoding': 'gzip' } });
+  if (statusCode !== 200) throw new Error(`${url} answered ${statusCode}`);
+  const bytes = Buffer.from(await body.arrayBuffer());
+  return String(headers['content-encoding'] === 'gzip' ? gunzipSync(bytes) : bytes);
+}
+
+async function serve({ command: [program, ...args], env }, config, stops) {
+  const home = mkdtempSync(join(tmpdir(), 'rackwatch-bench-serve-'));
+  const [file, listen] = [join(home, 'rackwatch.yaml'), `127.0.0.1:${await freePort()}`];
+  writeFileSync(file, JSON.stringify({ ...config, listen, expectations: { state_file: join(home, 'state.json') } }));
+  // Like a service, it does not inherit variables such as NODE_OPTIONS.
+  const options = { env: { PATH: process.env.PATH, ...env }, stdio: ['ignore', 'ignore', 'pipe'] };
+  const child = spawn(program, [...args, 'serve', '--config', file], options);
+  const exited = once(child, 'exit');
+  stops.push(async () => {
+    child.kill();
+    await exited;
+    rmSync(home, { recursive: true });
+  });
+  const [firstLine] = await once(child.stderr, 'data');
+  if (!String(firstLine).includes('"listening"')) throw new Error(`${program}: ${firstLine}`);
+  child.stderr.resume();
+  return { pid: child.pid, url: `http://${listen}` };
+}

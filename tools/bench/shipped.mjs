@@ -1,0 +1,35 @@
+import { execFileSync } from 'node:child_process';
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { root } from './release.mjs';
+
+/** Downloads a version of Node once, and returns the path of its program. */
+export function installNode(version) {
+  const [folder, name] = [join(root, 'node_modules/.cache', `node-${version}`), `node-linux-${process.arch}`];
+  const program = join(folder, 'node_modules', name, 'bin/node');
+  if (existsSync(program)) return program;
+  mkdirSync(folder, { recursive: true });
+  writeFileSync(join(folder, 'package.json'), '{}');
+  execFileSync('npm', ['install', '--no-audit', '--no-fund', `${name}@${version}`], { cwd: folder });
+  return program;
+}
+
+/** The Node, the command line and the environment of the image, for the build in a folder. */
+export function programOfImage(folder = root) {
+  const dockerfile = readFileSync(join(folder, 'Dockerfile'), 'utf8');
+  const [, ...args] = JSON.parse(/^ENTRYPOINT (.+)$/m.exec(dockerfile)[1]);
+  return {
+    node: installNode(/^FROM node:(.+)-slim$/m.exec(dockerfile)[1]),
+    flags: args.slice(0, -1),
+    main: join(folder, args.at(-1).slice('/app'.length)),
+    env: Object.fromEntries([...dockerfile.matchAll(/^ENV (\w+)=(.+)$/gm)].map(([, name, value]) => [name, value])),
+  };
+}
+
+/** Builds and unpacks the tarball, from which the Debian package is made. Returns the path of its command. */
+export function installTarball(folder, node) {
+  const options = { encoding: 'utf8', env: { ...process.env, GZIP_LEVEL: '1' } };
+  const tarball = execFileSync(join(root, 'packaging/tarball.sh'), [folder, node], options).trim();
+  execFileSync('tar', ['xzf', tarball, '--strip-components=1', '-C', folder]);
+  return join(folder, 'bin/rackwatch');
+}
