@@ -149,8 +149,12 @@ export function describeAdvertised(model: RoutingModel, router: DemoRouter, fami
 export function describePrefix(model: RoutingModel, router: DemoRouter, prefix: string): object {
   const paths = model.pathsOf(router).filter((path) => path.prefix === prefix);
   if (paths.length === 0) return {};
+  const receivers = model
+    .peersOf(router)
+    .filter(({ established, families }) => established && paths.some(({ family }) => families.includes(family)));
   return {
     prefix,
+    advertisedTo: Object.fromEntries(receivers.map(({ address }) => [address, {}])),
     paths: paths.map((path, index) => ({
       valid: true,
       ...(index === 0 ? { bestpath: { overall: true } } : {}),

@@ -137,6 +137,7 @@ test('0.4.0 upgrades, rolls back and upgrades again with its edits, acceptances 
   const rolledBack = await watch(installation, async (server) => {
     await expectCode(0, installation, 'accept', '--name', 'probes');
     await readEverything(server);
+    expect(await (await server.get('/api/verdict')).text()).not.toContain('BgpTransitWithoutRoutes');
   });
   expectKept(rolledBack, upgraded);
   // The checksums have another order.
