@@ -8,6 +8,7 @@ import { basic } from '../protocols/http/authorization.ts';
 import { JsonApi } from '../protocols/prometheus/api.ts';
 import { findConfig } from './default-config.ts';
 import { DEFAULT_LISTEN, localAddressOf } from './listen-address.ts';
+import { findOwnPin } from './own-certificate.ts';
 import { findOwnPassword, OWN_USER, passwordFileOf } from './own-login.ts';
 import { splitUrlCredentials } from './server-url.ts';
 
@@ -26,7 +27,8 @@ const serverKeys = z.object({
 export function openRackwatchApi(url?: string, config?: string): Pick<JsonApi, 'get' | 'close'> {
   const { fault, links, listen = DEFAULT_LISTEN, web_config_file: webConfig } = readServerKeys(config ?? findConfig());
   if (url === undefined && config !== undefined && fault !== undefined) throw new Error(fault);
-  const localUrl = `http://${localAddressOf(listen)}`;
+  const ownPin = findOwnPin(webConfig);
+  const localUrl = `${ownPin ? 'https' : 'http'}://${localAddressOf(listen)}`;
   const server = splitUrlCredentials(url ?? localUrl);
   if (!URL.canParse(server.url) || !/^https?:/.test(server.url))
     throw new Error(`--url ${server.url}: not an address like http://HOST:PORT`);
@@ -34,7 +36,8 @@ export function openRackwatchApi(url?: string, config?: string): Pick<JsonApi, '
   const isOwn = [localUrl, links?.rackwatch].some((own = '') => baseOf(own) === baseOf(server.url));
   const login: Login = isOwn && !server.authorization ? readLogin(webConfig) : server;
   const { authorization } = login;
-  const api = new JsonApi({ url: server.url, authorization: authorization ? () => authorization : undefined });
+  const pin = baseOf(server.url) === baseOf(localUrl) ? ownPin : undefined;
+  const api = new JsonApi({ url: server.url, pin, authorization: authorization ? () => authorization : undefined });
   const explain = (error: unknown): never => {
     const code = codeOf(error);
     const cause = (code === 'auth' && login.fault) || (url === undefined && code !== 'not_found' && fault);

@@ -2,6 +2,7 @@ import { appendFileSync, readFileSync, rmSync, statSync, writeFileSync } from 'n
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { parse } from 'yaml';
+import { createIdentity } from '../../../src/self-signed.ts';
 import { eventually } from '../../support/eventually.ts';
 import { freePort } from '../../support/free-port.ts';
 import { fetchText } from '../../support/page-files.ts';
@@ -77,6 +78,25 @@ test('serve requires the shown password, and status sends it only to its own rac
   expect(await errorOf('--url', `${url}/other`)).toContain('it requires a user and a password');
   rmSync(join(folder, 'secrets/web.password'));
   expect(await errorOf()).toContain('secrets/web.password does not exist');
+});
+
+test('with TLS, status only accepts the certificate of its own web configuration', async () => {
+  const { folder } = await initWith('10.0.0.5');
+  const [own, other] = ['own', 'other'].map((commonName) => createIdentity({ commonName, usage: 'server' }));
+  const [port, users] = [await freePort(), readFileSync(join(folder, 'rackwatch-web.yml'), 'utf8')];
+  const configure = (name: string, tls: object) => {
+    writeFileSync(join(folder, `${name}.yml`), `${users}tls_server_config: ${JSON.stringify(tls)}\n`);
+    writeFileSync(join(folder, name), `listen: 127.0.0.1:${port}\nweb_config_file: ${name}.yml\n${oneSource}`);
+    return join(folder, name);
+  };
+  writeFileSync(join(folder, 'own.crt'), `${own?.certificate}`);
+  const file = configure('own', { cert_file: 'own.crt', key: own?.key });
+  const server = startRackwatch('serve', '--config', file);
+  onTestFinished(() => void server.child.kill());
+  await eventually(() => expect(server.output()).toContain('listening'));
+  const errorOf = async (...args: string[]) => (await runCommand('status', '--config', ...args)).stderr;
+  expect([await errorOf(file), await errorOf(file, '--url', `https://127.0.0.1:${port}`)]).toEqual(['', '']);
+  expect(await errorOf(configure('other', { cert: other?.certificate }))).toContain(own?.fingerprint.slice(0, 12));
 });
 
 test.each([
