@@ -37,5 +37,5 @@ HEALTHCHECK --interval=30s --timeout=5s --start-period=10s \
   CMD ["node", "/app/dist/healthy.js", "127.0.0.1:9947"]
 # src/cli/configure/node-flags.ts explains the flags. The first is a variable, so that a site can replace it.
 ENV NODE_OPTIONS=--max-semi-space-size=4
-ENTRYPOINT ["node", "--heap-growing-percent=33", "--no-memory-reducer", "--no-sparkplug", "--no-maglev", "--liftoff-only", "--v8-pool-size=1", "/app/dist/main.js"]
+ENTRYPOINT ["node", "--heap-growing-percent=30", "--no-memory-reducer", "--no-sparkplug", "--no-maglev", "--liftoff-only", "--v8-pool-size=1", "/app/dist/main.js"]
 CMD ["serve", "--config", "/etc/rackwatch/rackwatch.yaml"]

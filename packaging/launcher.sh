@@ -10,7 +10,7 @@ esac
 # src/cli/configure/node-flags.ts explains the flags. The NODE_OPTIONS of a site can override the first.
 if [ "$module $1" = 'main.js serve' ]; then
   export NODE_OPTIONS="--max-semi-space-size=4 $NODE_OPTIONS"
-  exec "$root/node/node" --heap-growing-percent=33 --no-memory-reducer --no-sparkplug --no-maglev --liftoff-only --v8-pool-size=1 \
+  exec "$root/node/node" --heap-growing-percent=30 --no-memory-reducer --no-sparkplug --no-maglev --liftoff-only --v8-pool-size=1 \
     "$root/dist/$module" "$@"
 fi
 exec "$root/node/node" "$root/dist/$module" "$@"

@@ -3,7 +3,7 @@ export const NODE_FLAGS = [
   // Node 24 would take tens of megabytes for new objects.
   '--max-semi-space-size=4',
   // V8 shrinks the heap in the pause between two scrapes, and would then run a full collection in each one.
-  '--heap-growing-percent=33',
+  '--heap-growing-percent=30',
   '--no-memory-reducer',
   // Most code runs once per scrape, and is not worth the memory of machine code. Hot loops are still optimised.
   '--no-sparkplug',
