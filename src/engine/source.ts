@@ -51,6 +51,8 @@ export interface TargetSpec<Client> {
   readonly scope?: string;
   /** If true, scrapes only wait for the target if it has no recent cycle. Otherwise they return its last snapshot. */
   readonly background?: boolean;
+  /** Whether a group of systems has none at present. It then has no `rackwatch_target_up`, because nothing was asked. */
+  isEmpty?(): boolean;
   /** Limits concurrent cycles. Resolves to a function that must be called at the end of the cycle. Never rejects. */
   acquireSlot?(): Promise<() => void>;
 }

@@ -27,6 +27,7 @@ export interface TargetView {
   readonly failureAgeSeconds?: number;
   /** Set if no cycle has ended within `stale_after`, because nobody asked for one. `up` is then out of date. */
   readonly isOutdated?: true;
+  readonly isEmpty?: true;
   readonly errorCounts: ReadonlyMap<string, ReadonlyMap<ErrorCode, number>>;
 }
 
@@ -89,6 +90,7 @@ export class Target {
       errorCounts: this.#errorCounts,
       ...(this.#lastCycle ? { lastCycle: this.#lastCycle } : {}),
       ...(this.#isOutdated() ? { isOutdated: true } : {}),
+      ...(this.#input.spec.isEmpty?.() ? { isEmpty: true } : {}),
       ...(failed ? { failureAgeSeconds: (clock.monotonic() - failed.takenAt) / 1000 } : {}),
       up: this.#lastCycle !== undefined && !failed,
     };

@@ -32,11 +32,10 @@ function open(config: ProbesConfig & TargetSettings, network: Network): OpenSour
     closing.signal.throwIfAborted();
     return attempt(request, network, shareOf(config.timeout), closing.signal);
   };
-  const group = (name: string, list: readonly Probe[]): TargetSpec<ProbeGroup> => ({
-    name,
-    background: true,
-    client: { probes: list, send },
-  });
+  const group = (name: string, list: readonly Probe[]): TargetSpec<ProbeGroup> => {
+    const client: ProbeGroup = { probes: list, send };
+    return { name, background: true, client, isEmpty: () => client.probes.length === 0 };
+  };
   const configured = group(
     'configured',
     config.targets.map((target) => new Probe(planConfigured(target))),

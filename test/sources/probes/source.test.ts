@@ -6,6 +6,8 @@ import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import type { Network } from '../../../src/protocols/probe/network.ts';
 import { createIdentity } from '../../../src/self-signed.ts';
 import type { Protocol } from '../../../src/sources/probes/facts.ts';
+import { configFile } from '../../cli/program.ts';
+import { runCommand } from '../../cli/run-command.ts';
 import { startSimulatedTime, stopSimulatedTime } from '../../support/scenarios/simulated-time.ts';
 import { temporaryFile } from '../../support/temporary.ts';
 import { networkOf, openProbes, parseProbes } from './probing.ts';
@@ -272,4 +274,10 @@ test('an exclusion that can match nothing is refused', () => {
   for (const text of ['192.0.2.0/99', 'tcp://192.0.2.1:80', 'www.example.net', '192.0.2.1:80-81'])
     expect(parse(text)).toThrow('not an address');
   expect(parse('192.0.2.1', '192.0.2.*:80', '*:25', '[2001:DB8::1]:80', '2001:db8::/64')).not.toThrow();
+});
+
+test('no target is up while the cluster does not answer and nothing is probed', async () => {
+  const file = configFile('sources: { lxd: { endpoints: ["unix:///nonexistent"] }, probes: { derived: true } }');
+  const { stdout } = await runCommand('dump', '--config', file);
+  expect(new Set(stdout.match(/(?<=^rackwatch_target_up\{.*\} )\d/gm))).toEqual(new Set(['0']));
 });
