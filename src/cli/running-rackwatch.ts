@@ -8,7 +8,7 @@ import { basic } from '../protocols/http/authorization.ts';
 import { JsonApi } from '../protocols/prometheus/api.ts';
 import { findConfig } from './default-config.ts';
 import { DEFAULT_LISTEN, localAddressOf } from './listen-address.ts';
-import { findOwnPin } from './own-certificate.ts';
+import { findOwnCertificate } from './own-certificate.ts';
 import { findOwnPassword, OWN_USER, passwordFileOf } from './own-login.ts';
 import { splitUrlCredentials } from './server-url.ts';
 
@@ -27,20 +27,24 @@ const serverKeys = z.object({
 export function openRackwatchApi(url?: string, config?: string): Pick<JsonApi, 'get' | 'close'> {
   const { fault, links, listen = DEFAULT_LISTEN, web_config_file: webConfig } = readServerKeys(config ?? findConfig());
   if (url === undefined && config !== undefined && fault !== undefined) throw new Error(fault);
-  const ownPin = findOwnPin(webConfig);
+  const { pin: ownPin, unknown } = findOwnCertificate(webConfig);
   const localUrl = `${ownPin ? 'https' : 'http'}://${localAddressOf(listen)}`;
   const server = splitUrlCredentials(url ?? localUrl);
   if (!URL.canParse(server.url) || !/^https?:/.test(server.url))
     throw new Error(`--url ${server.url}: not an address like http://HOST:PORT`);
   // The password must not reach the rackwatch of another cluster.
   const isOwn = [localUrl, links?.rackwatch].some((own = '') => baseOf(own) === baseOf(server.url));
-  const login: Login = isOwn && !server.authorization ? readLogin(webConfig) : server;
+  const isLocal = baseOf(server.url) === baseOf(localUrl);
+  // Nor may it be sent as plain text to a server that perhaps expects TLS.
+  const tlsFault = isLocal && unknown && describeFault(unknown.file, unknown.fault);
+  const login: Login = isOwn && !tlsFault && !server.authorization ? readLogin(webConfig) : server;
   const { authorization } = login;
-  const pin = baseOf(server.url) === baseOf(localUrl) ? ownPin : undefined;
+  const pin = isLocal ? ownPin : undefined;
   const api = new JsonApi({ url: server.url, pin, authorization: authorization ? () => authorization : undefined });
   const explain = (error: unknown): never => {
     const code = codeOf(error);
-    const cause = (code === 'auth' && login.fault) || (url === undefined && code !== 'not_found' && fault);
+    const fileFault = tlsFault || (url === undefined && fault);
+    const cause = (code === 'auth' && login.fault) || (code !== 'not_found' && fileFault);
     throw cause ? new SourceError(code, `${describeError(error)}; ${cause}`) : error;
   };
   return { get: (path, signal) => api.get(path, signal).catch(explain), close: () => api.close() };

@@ -1,4 +1,6 @@
+import { once } from 'node:events';
 import { appendFileSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { createServer } from 'node:http';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { parse } from 'yaml';
@@ -97,6 +99,26 @@ test('with TLS, status only accepts the certificate of its own web configuration
   const errorOf = async (...args: string[]) => (await runCommand('status', '--config', ...args)).stderr;
   expect([await errorOf(file), await errorOf(file, '--url', `https://127.0.0.1:${port}`)]).toEqual(['', '']);
   expect(await errorOf(configure('other', { cert: other?.certificate }))).toContain(own?.fingerprint.slice(0, 12));
+});
+
+test.each([
+  ['tls_server_config: { cert_file: own.crt }', 'own.crt does not exist'],
+  ['tls_server_config: { cert_file: local.yaml }', 'local.yaml is not valid'],
+  ['tls_server_config: [', 'rackwatch-web.yml is not valid'],
+])('with %j, status names the file and sends no password', async (line, cause) => {
+  const { folder } = await initWith('10.0.0.5');
+  const [file, port] = [join(folder, 'local.yaml'), await freePort()];
+  appendFileSync(join(folder, 'rackwatch-web.yml'), `${line}\n`);
+  writeFileSync(file, `listen: 127.0.0.1:${port}\nweb_config_file: rackwatch-web.yml\n`);
+  const logins: unknown[] = [];
+  const server = createServer(({ headers }, response) => {
+    logins.push(headers.authorization);
+    response.writeHead(401).end();
+  });
+  onTestFinished(() => void server.close());
+  await once(server.listen(port, '127.0.0.1'), 'listening');
+  expect((await runCommand('status', '--config', file)).stderr).toContain(cause);
+  expect(logins).toEqual([undefined]);
 });
 
 test.each([
