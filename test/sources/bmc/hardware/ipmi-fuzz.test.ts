@@ -1,3 +1,4 @@
+import { createSecretKey } from 'node:crypto';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { createBoard } from '../../../../src/demo/bmc/board.ts';
@@ -49,7 +50,11 @@ test('every record of a random repository is decoded or counted as undecodable',
 });
 
 test('random packets are not authentic, and decrypting them does not throw', () => {
-  const keys = { suite: cipherSuites[3], k1: Buffer.alloc(20, 1), aes: Buffer.alloc(16, 2) };
+  const keys = {
+    suite: cipherSuites[3],
+    k1: createSecretKey(Buffer.alloc(20, 1)),
+    aes: createSecretKey(Buffer.alloc(16, 2)),
+  };
   fc.assert(
     fc.property(bytes(96), bytes(40), fc.constantFrom(0x00, 0x40, 0x80, 0xc0), (payload, trailer, flags) => {
       const head = [6, 0, 0xff, 7, 6, flags, 1, 0, 0, 0, 1, 0, 0, 0, payload.length, 0];
