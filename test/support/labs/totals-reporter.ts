@@ -3,12 +3,23 @@ import { seed } from '../seed.ts';
 import { explainSkippedLabs } from './skipped-labs.ts';
 
 const SLOWEST_FILES = 10;
+const CAUSE_LENGTH = 3000;
 
 /**
  * Prints a final line with the totals: `N passed, N failed`, and `, N skipped` if there are any. Before it, lists the
  * slowest files, skipped labs with the reason, and the seed of the property tests.
  */
 export default class TotalsReporter implements Reporter {
+  /** Vitest only gives the causes at the end, which can be an hour later. */
+  onTestModuleEnd(module: TestModule): void {
+    const errors = [
+      ...[module, ...module.children.allSuites()].flatMap((suite) => suite.errors()),
+      ...[...module.children.allTests('failed')].flatMap((test) => test.result().errors ?? []),
+    ];
+    for (const { diff = '', message, stack = message } of errors)
+      console.log(`Failure in ${module.relativeModuleId}: ${stack}\n${diff}`.slice(0, CAUSE_LENGTH));
+  }
+
   onTestRunEnd(modules: readonly TestModule[], unhandled: readonly SerializedError[]): void {
     const suites = modules.flatMap((module) => [...module.children.allTests('skipped')].map(outermostSuite));
     const lines = [
