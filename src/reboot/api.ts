@@ -12,7 +12,7 @@ const temporaryErrors = [
   /(not|n't) ready yet|setup in progress|is starting up|is shutting down|appear to be started|have not started yet/i,
   /no available \w+ leader|not leader|leadership lost|bad connection|database is locked/i,
   // A member that has just started has had no heartbeat yet.
-  /missing event connection|is (currently )?offline|peer node \S+ is down/i,
+  /missing event connection|is (currently )?offline|peer node \S+ is down|(cluster|member) (is )?unavailable/i,
 ];
 
 /** An instance has its own timeouts and connections. Another attempt would only stop it again. */

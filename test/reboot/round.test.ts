@@ -110,6 +110,8 @@ test.each([
 test.each([
   [/^lxc/, 'Failed to begin transaction'],
   [RESTORE, "Server isn't ready yet"],
+  [RESTORE, 'Target cluster member is unavailable'],
+  [RESTORE, 'Cluster unavailable'],
 ])('waits while %s fails after the boot with "%s"', async (call, words) => {
   const member = cluster.member('a');
   const hook = on(call, () => (cluster.nowMs < member.upAtMs + 300_000 ? failed(`Error: ${words}`) : undefined));
