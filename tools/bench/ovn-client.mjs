@@ -1,4 +1,5 @@
 import { createInterface } from 'node:readline';
+import { setTimeout as delay } from 'node:timers/promises';
 import pino from 'pino';
 import { systemClock } from '../../dist/engine/clock.js';
 import { runCycle } from '../../dist/engine/cycle.js';
@@ -38,7 +39,9 @@ const readBoth = () => {
 const [, replica] = await readBoth();
 const readyMs = performance.now() - started;
 // Reading stops after five seconds, like in a scrape, and continues with the next call.
-const readLearnedAddresses = () => client.readLearnedAddresses(AbortSignal.timeout(60_000)).catch(readLearnedAddresses);
+// A call without a connection fails at once, so only the pause lets the client reconnect.
+const readLearnedAddresses = () =>
+  client.readLearnedAddresses(AbortSignal.timeout(60_000)).catch(() => delay(50).then(readLearnedAddresses));
 const learned = await readLearnedAddresses();
 const longestTurnMs = endWatch();
 print({
