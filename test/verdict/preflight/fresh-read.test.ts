@@ -33,7 +33,9 @@ test('a yes reads the sources that it needs again, and a no reads nothing', asyn
   const { app, state } = await watchCached(['lxd', 'ceph', 'nginx']);
   const first = cyclesOf(app);
   state.faults.expiringCertificates.add('deploy');
-  expect(await askAfterRead(app, 'abydos')).toMatchObject({ answer: 'yes', notes: { length: 2 } });
+  // The backups of the demo add a note at some times of the day.
+  const notes = expect.arrayContaining([expect.objectContaining({ check: 'CertificateExpiring' })]);
+  expect(await askAfterRead(app, 'abydos')).toMatchObject({ answer: 'yes', notes });
   expect(sourcesReadSince(app, first).toSorted()).toEqual(['ceph', 'lxd']);
 
   state.faults.downOsds.add(4);
