@@ -11,6 +11,8 @@ import { scaled } from './short.mjs';
 /** Scrapes before V8 has compiled everything. */
 const WARM_UP = scaled(30, 1);
 const ROUNDS = scaled(30, 1);
+/** The smallest cluster needs a member for each of its five monitors. */
+const SCALE = scaled(1, 0.2);
 
 const FLAPPING_PORTS = 5;
 const MOVING_INSTANCES = 2;
@@ -22,12 +24,12 @@ const TURNING_INSTANCES = 2;
  * some OVN ports or LXD instances.
  */
 export async function run(report) {
-  const sizes = [0.25, 0.5, 1, 2].map((size) => size * scaled(1, 0.1));
+  const sizes = [0.25, 0.5, 1, 2].map((size) => size * SCALE);
   const costs = [];
   for (const size of sizes) costs.push(await measure(createRack(size), report));
   const note = `a quarter ${(costs[0] / costs[2]).toFixed(2)}, half ${(costs[1] / costs[2]).toFixed(2)}`;
   report('all insights, CPU with twice the facts', costs[3] / costs[2], 'ratio', note, 2.5);
-  const rack = createRack(scaled(1, 0.1));
+  const rack = createRack(SCALE);
   for (const insight of insights) {
     const scrapes = Array.from({ length: WARM_UP + ROUNDS }, () => scrape(rack, [insight]));
     const cost = median(scrapes.slice(WARM_UP).map(({ cpuMs }) => cpuMs));
