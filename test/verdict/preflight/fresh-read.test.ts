@@ -33,9 +33,11 @@ test('a yes reads the sources that it needs again, and a no reads nothing', asyn
   const { app, state } = await watchCached(['lxd', 'ceph', 'nginx']);
   const first = cyclesOf(app);
   state.faults.expiringCertificates.add('deploy');
+  const { answer, notes } = await askAfterRead(app, 'abydos');
+  expect(answer).toBe('yes');
+  expect(notes).toContainEqual(expect.objectContaining({ check: 'CertificateExpiring' }));
   // The backups of the demo add a note at some times of the day.
-  const notes = expect.arrayContaining([expect.objectContaining({ check: 'CertificateExpiring' })]);
-  expect(await askAfterRead(app, 'abydos')).toMatchObject({ answer: 'yes', notes });
+  expect(notes.filter(({ text }) => !text.includes('Backing up instance'))).toHaveLength(2);
   expect(sourcesReadSince(app, first).toSorted()).toEqual(['ceph', 'lxd']);
 
   state.faults.downOsds.add(4);
