@@ -60,6 +60,12 @@ apt=(apt-get -qq -o Acquire::Retries=3 -o Dpkg::Use-Pty=0)
 "${apt[@]}" install -y --no-install-recommends "${packages[@]}" >/dev/null
 [ $# -gt 0 ] || exit 0
 
+# When LXD starts a network, it kills whichever process has the pid of its last dnsmasq. Without systemd, which sets
+# this limit at boot, there may be only 32,768 pids, and the labs reuse them within two minutes.
+pid_max=4194304
+[ "$(cat /proc/sys/kernel/pid_max)" -ge $pid_max ] || echo $pid_max >/proc/sys/kernel/pid_max ||
+  echo "kernel.pid_max is below $pid_max, so a lab may kill an unrelated process" >&2
+
 DEBIAN_MIRROR=$(bash mirror.sh)
 export DEBIAN_MIRROR
 # Each job uses at most one core, and often waits for the network or the disk.
