@@ -9,6 +9,7 @@ import {
   adminSockets,
   cephCommand,
   cephConf,
+  cephJson,
   daemonPid,
   hostCeph,
   killDaemon,
@@ -97,24 +98,24 @@ describeLab('ceph', () => {
   });
 
   test('a hanging OSD causes slow operations, and is then down', async () => {
-    // Many writes at once, so that some have another primary: the hanging OSD cannot report its own slow operations.
-    const args = ['-c', cephConf, 'bench', '-p', 'rbd_hdd', '120', 'write', '-b', '4096', '-t', '16'];
-    const writes = 'rackwatch_ceph_pool_operations_total{pool="rbd_hdd",operation="write"}';
-    const before = (await watched.scrape()).value(writes) ?? 0;
-    const load = start('ceph-load', 'rados', args);
-    await scrapeUntil('a client writes', (page) => (page.value(writes) ?? 0) > before);
-    process.kill(daemonPid('osd.1'), 'SIGSTOP');
+    // A hanging OSD cannot report its own slow operations, so the replica hangs, and the primary waits for it.
+    const { acting } = await cephJson<{ acting: [number, number] }>('osd', 'map', 'rbd_hdd', 'slow');
+    const [primary, replica] = acting;
+    const up = `rackwatch_ceph_osd_up${osd(replica)}`;
+    process.kill(daemonPid(`osd.${replica}`), 'SIGSTOP');
+    const write = start('ceph-write', 'rados', ['-c', cephConf, '-p', 'rbd_hdd', 'create', 'slow']);
     try {
-      await scrapeUntil('some daemon has slow operations', (page) =>
-        page.family('rackwatch_ceph_daemon_slow_ops').some(([, count]) => count > 0),
+      await scrapeUntil('the primary has slow operations', (page) =>
+        page
+          .family('rackwatch_ceph_daemon_slow_ops')
+          .some(([series, count]) => series.includes(`"osd.${primary}"`) && count > 0),
       );
-      await load.stop();
-      await scrapeUntil('the OSD is down', (page) => page.value(`rackwatch_ceph_osd_up${osd(1)}`) === 0);
+      await scrapeUntil('the OSD is down', (page) => page.value(up) === 0);
     } finally {
-      process.kill(daemonPid('osd.1'), 'SIGCONT');
-      await load.stop();
+      process.kill(daemonPid(`osd.${replica}`), 'SIGCONT');
+      await write.stop();
     }
-    await scrapeUntil('the OSD is up again', (page) => page.value(`rackwatch_ceph_osd_up${osd(1)}`) === 1);
+    await scrapeUntil('the OSD is up again', (page) => page.value(up) === 1);
   });
 
   test('a posted crash is recent until it is archived', async () => {
