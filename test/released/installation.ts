@@ -64,7 +64,7 @@ export class Installation {
     try {
       await waitHealthy(url, child);
       const result = await use({ url, get, scrape: async () => (await get('/metrics')).text() });
-      const complaint = /^.*(cannot read the|cannot be read).*$/m.exec(child.output());
+      const complaint = /^.*(cannot read the|cannot be read|skipping records).*$/m.exec(child.output());
       if (complaint) throw new Error(complaint[0]);
       return result;
     } finally {

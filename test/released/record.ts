@@ -1,5 +1,14 @@
 import { execFileSync } from 'node:child_process';
-import { copyFileSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import {
+  copyFileSync,
+  cpSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
@@ -8,12 +17,15 @@ import { buildCommit } from './build-commit.ts';
 import { listKeys } from './config-keys.ts';
 import { withRack } from './installation.ts';
 import { parseMetrics } from './metrics.ts';
+import { modulesOf } from './modules.ts';
+import { recordReboot } from './record-reboot.ts';
 import { recordSetup } from './record-setup.ts';
 import { restart, watchFaults, watchHealthy } from './situations.ts';
+import { listFieldsAfterYear, readWeek, reopenWeek, watchWeek } from './week.ts';
 
 /**
  * `npm run released -- COMMIT` writes the files of a released commit, as its users have them, to a folder beside this
- * file. It builds the commit with the dependencies of this checkout, and needs a minute.
+ * file. It builds the commit with the dependencies of this checkout, and needs a few minutes.
  */
 const root = fileURLToPath(new URL('../..', import.meta.url));
 const [name = ''] = process.argv.slice(2);
@@ -71,12 +83,12 @@ function listMetrics(): string[] {
 }
 
 /** The command lines that the commit accepts, with their exit codes. */
-function listCommands(): string[] {
-  const commandLines = readFileSync(new URL('command-lines.txt', import.meta.url), 'utf8')
+function listCommands(program: string, file: string): string[] {
+  const commandLines = readFileSync(new URL(file, import.meta.url), 'utf8')
     .trim()
     .split('\n');
   return commandLines.flatMap((line) => {
-    const code = exitCodeOf([join(tree, 'dist/main.js'), ...line.split(' ')]);
+    const code = exitCodeOf([join(tree, program), ...line.split(' ')]);
     return code === 2 ? [] : [`${code} ${line}`];
   });
 }
@@ -105,6 +117,22 @@ async function writeSituations(): Promise<void> {
   for (const [name, value] of Object.entries(json)) write(`json/${name}.json`, `${JSON.stringify(value, null, 1)}\n`);
 }
 
+/** Writes the archive of a week, and the responses that the commit creates from it. */
+async function writeWeek(): Promise<void> {
+  const stateFile = join(tree, 'state.json');
+  const archive = join(folder, 'week/state.json.archive');
+  await watchWeek(tree, stateFile);
+  cpSync(`${stateFile}.archive`, archive, { recursive: true });
+  const site = await reopenWeek(tree, archive);
+  try {
+    for (const [name, value] of Object.entries(await readWeek(site)))
+      write(`week/${name}.json`, `${JSON.stringify(value, null, 1)}\n`);
+    write('week/fields.txt', joinLines(await listFieldsAfterYear(site)));
+  } finally {
+    await site.close();
+  }
+}
+
 /** `ENTRY NAME` of each value that the package exports. */
 async function listExports(): Promise<string[]> {
   const entries = Object.entries<{ readonly default: string }>(JSON.parse(read('package.json')).exports);
@@ -126,7 +154,11 @@ try {
   write('dashboards.txt', joinLines(dashboards.map(({ uid }) => uid)));
   write('exports.txt', joinLines(await listExports()));
   write('metrics.txt', joinLines(listMetrics()));
-  write('commands.txt', joinLines(listCommands()));
+  write('commands.txt', joinLines(listCommands('dist/main.js', 'command-lines.txt')));
+  write('reboot-commands.txt', joinLines(listCommands('bin/rackwatch-reboot', 'reboot-command-lines.txt')));
+  const interruptions = await recordReboot(modulesOf(tree));
+  write('reboot.jsonl', interruptions.map((state) => `${JSON.stringify(state)}\n`).join(''));
+  await writeWeek();
   await writeSituations();
 } finally {
   rmSync(tree, { recursive: true, force: true });

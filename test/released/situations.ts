@@ -25,6 +25,9 @@ const routes = [
   ...['/pools/local', '/ceph-pools/lxd-ssd', '/osds/5', '/network', '/networks/web/web', '/routers/frr1'],
   ...['/switches/sw01', '/services', '/history', '/monitoring', '/search?q=web', '/assets/style.css'],
   ...['/runbooks', '/runbooks/InstanceDown', '/runbooks/InstanceDown.md'],
+  ...['/week', '/week?week=last', '/week?week=2026-W51', '/probes', '/disks', '/instances?show=uptime'],
+  ...['/api/events', '/api/report', '/api/report?week=last', '/api/report?week=2026-W51', '/api/report?week=no-such'],
+  ...['/servers/abydos?range=week', '/servers/abydos?range=month', '/servers/abydos?range=year'],
 ];
 
 /** Scrapes until the number of known things is stable, because some collectors continue where the last cycle stopped. */
