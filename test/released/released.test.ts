@@ -45,7 +45,7 @@ const OLD_KEYS = ['sources.frr.lxd.socket', 'sources.frr.routers[].lxd.socket'];
 const LABELS_OF_EXPRESSIONS = ['CephHealthReduced maintenance=expected'];
 
 test('each released commit has its files', () => {
-  expect(releases).toEqual(expect.arrayContaining(['50d1b83', 'c88e6a2', 'aac7411', 'cb10dc5']));
+  expect(releases).toEqual(expect.arrayContaining(['50d1b83', 'c88e6a2', 'aac7411', 'cb10dc5', '7193db1']));
 });
 
 describe.each(releases)('files of %s', (release) => {
