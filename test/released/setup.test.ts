@@ -1,9 +1,13 @@
 import { appendFileSync, cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { compareSync } from 'bcryptjs';
 import { describe, expect, test } from 'vitest';
 import { parseDocument } from 'yaml';
 import { configureDebian } from '../../src/cli/configure/debian.ts';
+import { readPendingKey } from '../../src/cli/init/pending-key.ts';
+import { findOwnPassword, OWN_USER } from '../../src/cli/own-login.ts';
 import { loadConfig } from '../../src/config/load.ts';
+import { loadWebConfig } from '../../src/http/web-config.ts';
 import { insights } from '../../src/insights/index.ts';
 import { sources } from '../../src/sources/index.ts';
 import { createDebianRoot, listFiles } from '../cli/configure/folder.ts';
@@ -48,5 +52,34 @@ describe.each(releasesWith('setup'))('after an upgrade from %s, `configure`', (r
     const { outcomes } = configureDebian(loadConfig(copySetup(release).file, sources, insights), root);
     expect([...outcomes].filter(([, outcome]) => ['edited', 'conflict'].includes(outcome))).toEqual([]);
     expect(outcomes.get('prometheus/prometheus.yml')).toBe('written');
+  });
+});
+
+test.each(releasesWith('setup/rackwatch-web.yml'))('the login that `init` of %s has created is valid', (release) => {
+  const { web_config_file: file = '' } = loadConfig(copySetup(release).file, sources, insights);
+  const hash = loadWebConfig(file).users.get(OWN_USER) ?? '';
+  expect(compareSync(findOwnPassword(file)?.reveal() ?? '', hash)).toBe(true);
+});
+
+describe.each(releasesWith('interrupted'))('after an interrupted run of %s', (release) => {
+  function copyInterrupted() {
+    const setup = copySetup(release);
+    cpSync(pathOf(release, 'interrupted'), setup.folder, { recursive: true });
+    return setup;
+  }
+
+  test('`configure` recognises the file that only the pending checksums have', async () => {
+    const { file, folder, prometheus } = copyInterrupted();
+    expect(readFileSync(prometheus, 'utf8')).not.toBe(read(release, 'setup/alerts/prometheus.yml'));
+    expect(await runCommand('configure', '--config', file)).toMatchObject({ code: 0 });
+    expect(listFiles(folder).filter((path) => /\.(new|pending)$|unreadable/.test(path))).toEqual([]);
+    expect(readFileSync(prometheus, 'utf8')).toContain(CLUSTER);
+  });
+
+  test('`init` reads the pending key', () => {
+    const { identity, ...fields } = JSON.parse(read(release, 'interrupted/.pending-key.json'));
+    // The stored fingerprint follows from the certificate, and no release reads it.
+    const { certificate, key } = identity;
+    expect(readPendingKey(copyInterrupted().folder)).toMatchObject({ ...fields, identity: { certificate, key } });
   });
 });
