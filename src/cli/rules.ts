@@ -1,4 +1,5 @@
 import { stringify } from 'yaml';
+import { sourcesOf, sourcesOfAlert } from '../checks/alert-inputs.ts';
 import { faults } from '../checks/index.ts';
 import { createLimits, type LimitSettings } from '../checks/limits.ts';
 import { renderRuleFiles } from '../rules/render.ts';
@@ -66,24 +67,10 @@ interface RuleConfig {
 
 const withoutConfig: RuleConfig = { limits: {}, isUsed: () => true };
 
-/** Maps rule files and `component` labels to their sources, where the names differ. */
-const sourcesByName: Readonly<Record<string, readonly string[]>> = {
-  lxd: ['lxd', 'incus'],
-  hardware: ['bmc'],
-  routes: ['frr'],
-};
-
-const sourcesOf = (name: string): readonly string[] => sourcesByName[name] ?? [name];
-
-/** These files have alerts on several sources. */
-const sharedFiles: readonly string[] = ['rackwatch', 'insights'];
-
 /** Omits the files and alerts of sources that are not configured. */
 function withoutUnused(files: readonly RuleFile[], { isUsed }: RuleConfig): readonly RuleFile[] {
   const unusedAlerts = new Set<string>(
-    faults
-      .filter(({ alert }) => sharedFiles.includes(alert.file) && !isUsed(alert.sources ?? sourcesOf(alert.component)))
-      .map(({ name }) => name),
+    faults.filter(({ alert }) => !isUsed(sourcesOfAlert(alert))).map(({ name }) => name),
   );
   return files
     .filter(({ name }) => isUsed(sourcesOf(name)))

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { metricNamesIn } from '../../src/cli/alerts/metric-names.ts';
+import { metricNamesIn } from '../../src/checks/metric-names.ts';
 import { renamedAlerts } from '../../src/cli/upgrade-check/old-names.ts';
 import { insights } from '../../src/insights/index.ts';
 import type { RuleGroup } from '../../src/rules/rule.ts';

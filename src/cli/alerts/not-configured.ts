@@ -1,6 +1,6 @@
+import type { MetricNames } from '../../checks/metric-names.ts';
 import type { Config } from '../../config/schema.ts';
 import type { AnySource } from '../../engine/source.ts';
-import type { MetricNames } from './metric-names.ts';
 import type { ShippedAlert } from './shipped-alerts.ts';
 import type { ShippedPanel } from './shipped-panels.ts';
 

@@ -1,4 +1,5 @@
 import type { App } from '../../app.ts';
+import { unionOfNames } from '../../checks/metric-names.ts';
 import { type AnyInsight, type FactsView, factsView } from '../../engine/insight.ts';
 import type { CollectorOutcome, Failure } from '../../engine/snapshot.ts';
 import type { AnySource } from '../../engine/source.ts';
@@ -12,7 +13,6 @@ import { listNotVerified } from '../../model/not-verified.ts';
 import { listUnreported } from '../../model/unreported.ts';
 import { cephFacts } from '../../sources/ceph/facts.ts';
 import { version } from '../../version.ts';
-import { unionOfNames } from '../alerts/metric-names.ts';
 import { listUnconfiguredSources } from '../alerts/not-configured.ts';
 import { readShippedAlerts } from '../alerts/shipped-alerts.ts';
 import { readShippedPanels } from '../alerts/shipped-panels.ts';

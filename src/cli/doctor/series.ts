@@ -1,7 +1,7 @@
+import { type MetricNames, readsFamily } from '../../checks/metric-names.ts';
 import type { Config } from '../../config/schema.ts';
 import type { SourceSettings } from '../../engine/source.ts';
 import type { TargetView } from '../../engine/target.ts';
-import { type MetricNames, readsFamily } from '../alerts/metric-names.ts';
 
 export interface SeriesReport {
   readonly total: number;

@@ -1,7 +1,7 @@
+import { type MetricNames, readsFamily } from '../../checks/metric-names.ts';
 import { listAt } from '../../engine/list-at.ts';
 import type { SourceSettings } from '../../engine/source.ts';
 import type { InsightResult } from '../../insights/run-insight.ts';
-import { type MetricNames, readsFamily } from '../alerts/metric-names.ts';
 import type { ShippedPanel } from '../alerts/shipped-panels.ts';
 import type { DoctorInput } from './input.ts';
 

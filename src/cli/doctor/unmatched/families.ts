@@ -1,6 +1,6 @@
+import { readsFamily } from '../../../checks/metric-names.ts';
 import type { SourceSettings } from '../../../engine/source.ts';
 import { globToRegExp, SeriesLimit, type SeriesLimitSettings } from '../../../engine/text/series-limit.ts';
-import { readsFamily } from '../../alerts/metric-names.ts';
 import type { DoctorInput } from '../input.ts';
 import type { AlertsThatCannotFire } from '../report.ts';
 import { type UnmatchedLine, unmatched } from './line.ts';
