@@ -9,6 +9,7 @@ import { describeError } from './engine/errors.ts';
 import { yieldIfNeeded } from './engine/event-loop.ts';
 import { type FactsView, factsView } from './engine/insight.ts';
 import type { Emit } from './engine/metric.ts';
+import { ScrapeHistory } from './engine/scrape-history.ts';
 import type { DiscoveredAddress } from './engine/source.ts';
 import type { DescribedTarget } from './engine/source-runtime.ts';
 import type { TargetView } from './engine/target.ts';
@@ -18,6 +19,7 @@ import { SampleBuffer } from './engine/text/sample-buffer.ts';
 import type { InsightResult } from './insights/run-insight.ts';
 import { deriveForSources } from './model/derived.ts';
 import type { FailureImpact } from './model/next-failure/next-failure.ts';
+import { describeSetup } from './model/not-verified/setup.ts';
 import { createProcessRegistry } from './telemetry/process-metrics.ts';
 import { emitTarget, type ProcessErrors, renderSelfMetrics } from './telemetry/self-metrics.ts';
 import { Assessment, type AssessmentSettings } from './verdict/assessment.ts';
@@ -62,6 +64,12 @@ const SELF_SOURCE = 'rackwatch';
 /** Time reserved within the scrape timeout for rendering and sending the response. */
 const RESPONSE_RESERVE_MS = 500;
 
+/** Prometheus ignores older samples, so its rules do not work with rarer scrapes. */
+const LOOKBACK_MS = 300_000;
+
+/** Assumed until two scrapes show the interval. */
+const USUAL_SCRAPE_INTERVAL_MS = 15_000;
+
 /** The application without HTTP and CLI: configuration, targets, insights and checks. */
 export class App {
   readonly demo: DemoControls | undefined;
@@ -76,6 +84,7 @@ export class App {
   #oldPoolsClosed: Promise<unknown> = Promise.resolve();
   readonly #assessment: Assessment;
   readonly #updates: UpdateSchedule;
+  readonly #scrapes = new ScrapeHistory(LOOKBACK_MS);
 
   constructor(options: AppOptions) {
     this.#options = options;
@@ -109,6 +118,15 @@ export class App {
     const isSelfOnly = filter.sources.length > 0 && filter.sources.every((name) => name === SELF_SOURCE);
     const views = isSelfOnly ? [] : await this.#pool.scrape(deadline, filter, () => this.#updates.later());
     return this.#render(views, filter);
+  }
+
+  /** Records a scrape from outside. `scrape` does not, because commands call it too. */
+  recordScrape(): void {
+    this.#scrapes.add(this.#clock.monotonic());
+  }
+
+  get isScraped(): boolean {
+    return this.#scrapes.expectsScrape(this.#clock.monotonic(), USUAL_SCRAPE_INTERVAL_MS);
   }
 
   /** Reads all targets once. Unlike a scrape, it neither updates the state nor suspends `readUnscraped`. */
@@ -262,6 +280,7 @@ export class App {
       expectations: config.expectations,
       limits: createLimits(config.limits),
       notMonitored: config.not_monitored,
+      setup: describeSetup(config, this.#options, () => this.isScraped),
       ownCertificates: listOwnCertificates(config),
       digests: settingsDigests(config, this.#options.sources),
       profiles: new Map(this.#options.sources.map(({ name, profile }) => [name, profile])),

@@ -5,6 +5,7 @@ import type { FactsOf, FactsView, HasSeen, TargetFacts } from '../engine/insight
 import { merge } from '../engine/merge.ts';
 import type { KnownThing } from '../model/inventories/things.ts';
 import type { Layer } from '../model/layers.ts';
+import type { Setup } from '../model/not-verified/setup.ts';
 import type { Progress } from '../model/progress.ts';
 import type { ServiceRow } from '../model/services/rows.ts';
 import type { Services } from '../model/services.ts';
@@ -50,6 +51,7 @@ export interface CheckInput {
   readonly targets: readonly WatchedTarget[];
   /** The layers that the cluster uses, and whether a source reads them. */
   readonly layers: readonly Layer[];
+  readonly setup?: Setup | undefined;
   readonly progress: Progress;
   readonly services: Services;
   /** The rows of `services`. Empty if the insight `redundancy` is disabled. */

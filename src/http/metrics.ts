@@ -18,6 +18,7 @@ export function metricsRoute(server: FastifyInstance, app: App): void {
       const names = unknown.join(', ');
       return reply.code(400).send(`source ${names} is not configured; configured are: ${configured.join(', ')}\n`);
     }
+    app.recordScrape();
     const chunks = await app.scrape(app.deadline(scrapeTimeoutMs(request)), filter);
     return sendMetrics(request, reply, chunks);
   });

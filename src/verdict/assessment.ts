@@ -44,6 +44,7 @@ export interface AssessmentSettings {
   readonly expectations: ExpectationsConfig;
   readonly limits: Limits;
   readonly notMonitored: readonly LayerName[];
+  readonly setup?: CheckInput['setup'];
   readonly ownCertificates?: CheckInput['ownCertificates'];
   /**
    * Digest of the settings of each configured source. Targets that disappear when the digest changes were removed
@@ -167,6 +168,7 @@ export class Assessment {
       facts,
       nowMs,
       limits: this.#settings.limits,
+      setup: this.#settings.setup,
       ownCertificates: this.#settings.ownCertificates ?? [],
       ...known,
       reportError: this.weeklyReport.error,
