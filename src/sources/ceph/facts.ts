@@ -158,3 +158,5 @@ export interface UnreportedValue {
   /** Command or configuration key that enables the missing metrics. */
   readonly remedy: string;
 }
+
+export const KEYRING_REMEDY = 'set `sources.ceph.monitor_keyring`; `rackwatch doctor` shows how to create the key';

@@ -11,6 +11,7 @@ import type { DailyResult } from '../../../protocols/daily-reads.ts';
 import { DailyReads, notReadYet } from '../../../protocols/daily-reads.ts';
 import type { DriveReport, Unread } from '../../../protocols/drive.ts';
 import { DAY_MS, isDrive } from '../../../protocols/drive.ts';
+import { KEYRING_REMEDY } from '../facts.ts';
 import type { MonitorData } from './reader.ts';
 
 type Answers = Pick<MonitorData['answers'], 'devices' | 'monMetadata' | 'osdMetadata'>;
@@ -55,8 +56,7 @@ export class DeviceReader {
   }
 
   #whyUnread(result: DailyResult<DeviceHealth> | undefined): Unread | undefined {
-    if (!this.#client)
-      return { reason: 'only the monitors have the SMART data', remedy: 'set `sources.ceph.monitor_keyring`' };
+    if (!this.#client) return { reason: 'only the monitors have the SMART data', remedy: KEYRING_REMEDY };
     if (!result) return notReadYet;
     const { error, value } = result;
     if (codeOf(error) === 'forbidden')
