@@ -1,4 +1,6 @@
 import type { FaultName } from '../engine/fault-names.ts';
+import type { InputName } from '../model/not-verified/item.ts';
+import type { Applies } from './applies.ts';
 import type { Check, CheckInput } from './check.ts';
 import type { DatedFinding } from './finding.ts';
 import type { Settling } from './settling.ts';
@@ -9,6 +11,16 @@ import { type Comment, cluster, type Text, template } from './template.ts';
 export interface FaultDefinition {
   /** Name of the alert and of the check: `BmcPsuFailed`. */
   readonly name: FaultName;
+  /** Plain words for "What is not monitored": `full system disks`. Faults without them are counted there. */
+  readonly subject?: string;
+  /** By default, a fault applies if its source is configured. */
+  readonly applies?: Applies;
+  /** The fault is listed as not monitored while one of these is missing. */
+  readonly inputs?: readonly InputName[];
+  /** The collectors of its source that it needs, if neither its PromQL nor `check.needs` shows them. */
+  readonly collectors?: readonly string[];
+  /** For a fault without a check: the check that finds it too, so that it does not need Prometheus. */
+  readonly judgedAs?: FaultName;
   /** The threshold that `limits:` sets under the name of the fault. */
   readonly limit?: Limit;
   /** Further thresholds, which `limits:` sets as `NAME.KEY`. */

@@ -6,6 +6,7 @@ import { findDeliveryGaps, findReportProblems } from './doctor/delivery.ts';
 import { examine } from './doctor/examination.ts';
 import { showProgress } from './doctor/progress.ts';
 import { isOk } from './doctor/report.ts';
+import { isServiceScraped } from './doctor/scrapes.ts';
 import { renderReport } from './doctor/text.ts';
 import { shouldUseColour } from './layout.ts';
 import { openApp, pickSources } from './open-app.ts';
@@ -27,9 +28,11 @@ export async function doctor({
   for (const line of gaps.flat()) process.stderr.write(`${line}\n`);
   const endProgress = showProgress(app, process.stderr);
   try {
-    const fullReport = await examine(app, sources, insights).finally(endProgress);
+    const fullReport = await examine(app, sources, insights, await isServiceScraped(file)).finally(endProgress);
     // With --source, the other sources are left out on purpose.
-    const report = sourceNames.length > 0 ? { ...fullReport, not_configured: [] } : fullReport;
+    const ofSelected = fullReport.not_verified.filter(({ source }) => sourceNames.includes(source));
+    const report =
+      sourceNames.length > 0 ? { ...fullReport, not_configured: [], not_verified: ofSelected } : fullReport;
     const text = json
       ? `${JSON.stringify(report, null, 2)}\n`
       : renderReport(report, { colour: shouldUseColour(process.stdout, process.env) });

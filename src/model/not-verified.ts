@@ -4,7 +4,6 @@ import { hostsNotVerified } from './not-verified/hosts.ts';
 import type { NotVerified } from './not-verified/item.ts';
 import { ovnNotVerified } from './not-verified/ovn.ts';
 import {
-  cephNotVerified,
   instancesNotVerified,
   routersNotVerified,
   routingNotVerified,
@@ -16,7 +15,6 @@ import { probesNotVerified } from './probes/probes.ts';
 const listers: readonly ((facts: FactsView, hasSeen: HasSeen) => readonly NotVerified[])[] = [
   hostsNotVerified,
   instancesNotVerified,
-  cephNotVerified,
   drivesNotVerified,
   ovnNotVerified,
   routingNotVerified,

@@ -1,41 +1,199 @@
+import { sourcesOf } from '../checks/alert-inputs.ts';
 import type { CheckInput, WatchedTarget } from '../checks/check.ts';
-import { enumerate } from '../checks/finding.ts';
+import type { FaultDefinition } from '../checks/definition.ts';
+import { enumerate, plural } from '../checks/finding.ts';
+import { faults as allFaults } from '../checks/index.ts';
 import { groupBy } from '../engine/list-at.ts';
+import { currentList } from '../model/known-list.ts';
 import type { NotVerified } from '../model/not-verified/item.ts';
+import { listMissingHostValues } from '../model/not-verified/node-exporter.ts';
+import type { Feature } from '../model/not-verified/setup.ts';
 import { listNotVerified } from '../model/not-verified.ts';
 import { listUnreported } from '../model/unreported.ts';
+import { cephFacts, KEYRING_REMEDY } from '../sources/ceph/facts.ts';
+import { type FaultIndex, type Faults, indexFaults, sourcesOfFault } from './fault-index.ts';
 
-export type NotVerifiedItem = Omit<NotVerified, 'alerts'>;
+export interface NotVerifiedItem extends Omit<NotVerified, 'input'> {
+  /** The faults that can go unnoticed. */
+  readonly alerts: readonly string[];
+}
+
+/** A missing input, and the faults that need it. Without a subject, it is only listed if one of them applies. */
+interface Gap extends Omit<NotVerified, 'input' | 'subject'> {
+  readonly subject?: string;
+  readonly input?: NotVerified['input'];
+  readonly faults: Faults;
+}
+
+const shippedFaults = indexFaults(allFaults);
+
+/** The faults that apply to this cluster and lack an input, with one item per remedy. */
+export function listAllNotVerified(input: CheckInput, index = shippedFaults): readonly NotVerifiedItem[] {
+  const { facts, hasSeen } = input;
+  const gaps: Gap[] = [
+    ...[...listMissingHostValues(facts), ...listNotVerified(facts, hasSeen)].map((item) => ({
+      ...item,
+      faults: index.ofInput(item.input),
+    })),
+    ...listRefused(input, index),
+    ...listUnreportedValues(input, index),
+    ...listSwitchedOff(input, index),
+  ];
+  gaps.push(...listIdle(input, index, gaps));
+  const items: NotVerifiedItem[] = [];
+  for (const gap of [...listUnscraped(input, index, gaps), ...gaps]) {
+    // The model has seen the things that it names, such as drives, even if no source can judge them.
+    const isSeen = gap.input && gap.subject;
+    const faults = gap.faults.filter((fault) => isSeen || (hasSource(fault, input) && applies(fault, input)));
+    if (gap.subject || faults.length > 0) items.push(toItem(gap, faults));
+  }
+  return mergeByRemedy([
+    ...items,
+    ...currentList(facts, cephFacts, 'refusedCommands').map((refusal) => ({ source: 'ceph', ...refusal })),
+    ...listAbsentSources(input, index),
+  ]);
+}
+
+const hasSource = (fault: FaultDefinition, { setup }: CheckInput): boolean =>
+  sourcesOfFault(fault).some((source) => !setup?.absentSources.includes(source));
+
+const applies = (fault: FaultDefinition, input: CheckInput): boolean => fault.applies?.(input) ?? true;
+
+const unique = <T>(items: readonly T[]): T[] => [...new Set(items)];
+
+const enumerateAll = (names: readonly string[]): string => enumerate(unique(names), names.length);
+
+const toItem = ({ reason, remedy, source, subject }: Omit<Gap, 'faults'>, faults: Faults): NotVerifiedItem => ({
+  source,
+  subject: subject ?? describeFaults(faults),
+  reason,
+  remedy,
+  alerts: faults.map(({ name }) => name),
+});
+
+const MAX_SUBJECTS = 6;
+
+function describeFaults(faults: Faults): string {
+  const subjects = unique(faults.flatMap(({ subject }) => subject ?? [])).slice(0, MAX_SUBJECTS);
+  if (subjects.length === 0) return enumerate(faults.map(({ name }) => name));
+  const others = faults.filter(({ subject = '' }) => !subjects.includes(subject));
+  return enumerateAll(others.length === 0 ? subjects : [...subjects, plural(others.length, 'other fault')]);
+}
+
+const mergeByRemedy = (items: readonly NotVerifiedItem[]): readonly NotVerifiedItem[] =>
+  [...groupBy(items, ({ remedy }) => remedy)].map(([remedy, same]) => ({
+    source: same[0]?.source ?? '',
+    subject: unique(same.map(({ subject }) => subject)).join('; '),
+    reason: enumerate(unique(same.map(({ reason }) => reason))),
+    remedy,
+    alerts: unique(same.flatMap(({ alerts }) => alerts)),
+  }));
+
+/** Omits the faults of the other gaps, for which Prometheus alone is no remedy. */
+function listUnscraped({ setup }: CheckInput, index: FaultIndex, others: readonly Gap[]): readonly Gap[] {
+  if (!setup || setup.isScraped()) return [];
+  return [
+    {
+      source: 'rackwatch',
+      reason: 'only Prometheus can judge these faults, and none scrapes rackwatch',
+      remedy: 'run Prometheus with the files of `rackwatch configure`. It reports them as alerts',
+      faults: index.withoutCheck.filter((fault) => !others.some(({ faults }) => faults.includes(fault))),
+    },
+  ];
+}
+
+/** Every cluster has servers, hardware and services. `layers` names the other sources that it needs. */
+const basicSources = [
+  { source: 'lxd', subject: 'the servers and their instances', remedy: 'configure `sources.lxd` or `sources.incus`' },
+  {
+    source: 'bmc',
+    subject: 'the hardware of the servers: power supplies, fans and temperatures',
+    remedy: 'configure `sources.bmc`, if the servers have a BMC',
+  },
+  {
+    source: 'probes',
+    subject: 'whether clients can use the services',
+    remedy: 'configure `sources.probes`, as the page Probes shows',
+  },
+];
+
+const listAbsentSources = (input: CheckInput, index: FaultIndex): readonly NotVerifiedItem[] =>
+  basicSources
+    .filter(({ source }) => sourcesOf(source).every((name) => input.setup?.absentSources.includes(name)))
+    .map((basic) => {
+      const faults = index.ofSource(basic.source).filter((fault) => !hasSource(fault, input) && applies(fault, input));
+      return toItem({ ...basic, reason: 'this needs its own source' }, faults);
+    });
+
+const featuresIn = (state: Feature['state'], { setup }: CheckInput): readonly Feature[] =>
+  setup?.features.filter((feature) => feature.state === state) ?? [];
+
+/** Names every disabled collector, because checks can read its facts without declaring it. */
+const listSwitchedOff = (input: CheckInput, index: FaultIndex): readonly Gap[] =>
+  [...groupBy(featuresIn('off', input), ({ source }) => source)].map(([source, features]) => {
+    const names = enumerateAll(features.map(({ name }) => `\`${name}\``));
+    const isInsight = source === 'insights';
+    return {
+      source,
+      subject: `the data of the ${isInsight ? 'insight' : 'collector'}${features.length > 1 ? 's' : ''} ${names}`,
+      reason: `the configuration switches ${features.length > 1 ? 'them' : 'it'} off`,
+      remedy: `set ${features.length > 1 ? 'them' : 'it'} to true in \`${isInsight ? source : `sources.${source}.collectors`}\``,
+      faults: features.flatMap(index.ofFeature),
+    };
+  });
+
+/** An idle collector is often an optional second way to a value, so it only counts for faults without another one. */
+const listIdle = (input: CheckInput, index: FaultIndex, others: readonly Gap[]): readonly Gap[] =>
+  [...groupBy(featuresIn('idle', input), ({ source }) => source)].map(([source, idle]) => {
+    const running = featuresIn('on', input).filter((feature) => feature.source === source);
+    const covered = new Set([...running.flatMap(index.ofFeature), ...others.flatMap(({ faults }) => faults)]);
+    const lostWith = (feature: Feature) => index.ofFeature(feature).filter((fault) => !covered.has(fault));
+    const names = idle.filter((feature) => lostWith(feature).length > 0).map(({ name }) => `\`${name}\``);
+    return {
+      source,
+      reason: `the configuration has no settings for the collector${names.length > 1 ? 's' : ''} ${enumerateAll(names)}`,
+      remedy: `add them to \`sources.${source}\`, as the README of the source describes`,
+      faults: unique(idle.flatMap(lostWith)),
+    };
+  });
 
 /** From Incus 6.15, a read-only identity gets an empty stream and no error. Only the refused warnings reveal it. */
 const mayLackEvents = ({ denied, refused, source, up }: WatchedTarget): boolean =>
   up && (refused.includes('events') || (source === 'incus' && denied.includes('warnings')));
 
-/** What cannot be checked on this release, with these rights, or with these settings of the monitored system. */
-export function listAllNotVerified({ facts, hasSeen, targets }: CheckInput): readonly NotVerifiedItem[] {
-  const refusing = targets.filter(({ refused, up }) => up && refused.length > 0);
+function listRefused(input: CheckInput, index: FaultIndex): readonly Gap[] {
+  const refusing = input.targets.filter(({ refused, up }) => up && refused.length > 0);
+  const faultsOf = (source: string, collectors: readonly string[]) =>
+    featuresIn('on', input)
+      .filter((feature) => feature.source === source && collectors.includes(feature.name))
+      .flatMap(index.ofFeature);
   return [
-    ...listNotVerified(facts, hasSeen),
     ...[...groupBy(refusing, ({ source }) => source)].map(([source, group]) => {
-      const collectors = [...new Set(group.flatMap(({ refused }) => refused))];
+      const collectors = group.flatMap(({ refused }) => refused);
       return {
         source,
-        subject: `the data of ${enumerate(collectors, collectors.length)}`,
+        subject: `the data of ${enumerateAll(collectors)}`,
         reason: 'the rights of rackwatch or the release do not allow reading them',
-        remedy: '`rackwatch doctor` shows the error of each collector',
+        remedy: `grant the right or upgrade; \`rackwatch doctor --source ${source}\` shows the error of each collector`,
+        faults: faultsOf(source, collectors),
       };
     }),
-    ...targets.filter(mayLackEvents).map(({ source }) => ({
+    ...input.targets.filter(mayLackEvents).map(({ source }) => ({
       source,
       subject: 'failed operations, such as the start of an instance',
       reason: 'the identity of rackwatch may be refused events, or get only those of some projects',
       remedy: 'use a certificate without restrictions',
-    })),
-    ...listUnreported(facts).map(({ remedy, source, target, what }) => ({
-      source,
-      subject: what,
-      reason: `${target === 'cluster' ? source : target} does not report it with its settings`,
-      remedy,
+      faults: faultsOf(source, ['events']),
     })),
   ];
 }
+
+const listUnreportedValues = ({ facts }: CheckInput, index: FaultIndex): readonly Gap[] =>
+  listUnreported(facts).map(({ metrics, remedy, source, subject, target, what }) => ({
+    source,
+    subject: what,
+    reason: `${target === 'cluster' ? source : target} does not report it with its settings`,
+    // The command that creates the key would fill ten lines.
+    remedy: subject === 'monitors_word' ? KEYRING_REMEDY : remedy,
+    faults: index.ofMetrics(metrics),
+  }));

@@ -1,4 +1,5 @@
 import { thingOf } from '../../model/things.ts';
+import { withSeveralServers } from '../applies.ts';
 import { allOf, type Find } from '../check.ts';
 import { defineFault, type FaultDefinition } from '../definition.ts';
 import { amountLimit } from '../limit.ts';
@@ -163,6 +164,7 @@ const biosOfProduct = recorded(
 
 const bmcFirmwareDiffers = defineFault({
   name: 'BmcFirmwareDiffers',
+  applies: withSeveralServers,
   limit: maxVersions,
   alert: {
     file: 'bmc',

@@ -152,6 +152,8 @@ const driveAlert = {
 
 const driveFailing = defineFault({
   name: 'DriveFailing',
+  inputs: ['smart'],
+  collectors: ['drives'],
   explains: 'DriveWornOut',
   mutes: [{ faults: ['DriveWornOut'], equal: ['thing'] }],
   check: {
@@ -183,6 +185,8 @@ const maxWear = ratioLimit(0.9, 'Maximum used share of the rated writes of a dri
 
 const driveWornOut = defineFault({
   name: 'DriveWornOut',
+  inputs: ['smart'],
+  collectors: ['drives'],
   limit: maxWear,
   check: {
     part: 'hardware',

@@ -54,6 +54,7 @@ const psuFailed = heldAs('bmc_psu_failed', '{__name__=~"bmc_psu_(failed|configur
 
 const bmcPsuFailed = defineFault({
   name: 'BmcPsuFailed',
+  inputs: ['bmc-supplies'],
   check: {
     part: 'hardware',
     needs: needsBmc('power-supplies'),
@@ -95,6 +96,7 @@ const psuInputLost = heldAs('bmc_psu_input_lost', '{__name__=~"bmc_psu_(input_lo
 
 const bmcPsuInputLost = defineFault({
   name: 'BmcPsuInputLost',
+  inputs: ['bmc-supplies'],
   check: {
     part: 'hardware',
     find: findSupplies({
@@ -121,6 +123,7 @@ const bmcPsuInputLost = defineFault({
 
 const bmcPsuFailurePredicted = defineFault({
   name: 'BmcPsuFailurePredicted',
+  inputs: ['bmc-supplies'],
   check: {
     part: 'hardware',
     find: findSupplies({ 'predicts its failure': 'degraded' }),

@@ -14,6 +14,8 @@ const maxMemoryUsed = ratioLimit(0.97, 'Used memory of an instance without its p
 
 const instanceMemoryExhausted = defineFault({
   name: 'InstanceMemoryExhausted',
+  inputs: ['guest-agent'],
+  collectors: ['native'],
   settles: [ifItLasts(180)],
   limit: maxMemoryUsed,
   check: {

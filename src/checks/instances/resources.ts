@@ -209,6 +209,8 @@ const oomKills = heldAs(
 
 const instanceOutOfMemory = defineFault({
   name: 'InstanceOutOfMemory',
+  subject: 'out-of-memory kills in instances',
+  collectors: ['native'],
   alert: {
     file: 'lxd',
     component: 'instances',

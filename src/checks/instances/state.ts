@@ -4,6 +4,7 @@ import { displacedInstances, selfStoppedInstances } from '../../model/instances.
 import { instancesWithoutDestination, isPinnedToMember } from '../../model/survival/destinations.ts';
 import { instanceThing } from '../../model/things-of-facts.ts';
 import { lxdFacts } from '../../sources/lxd/facts.ts';
+import { withVirtualMachines } from '../applies.ts';
 import { defineFault, type FaultDefinition, mutedWithMember } from '../definition.ts';
 import { ofMember } from '../finding.ts';
 import { fromFindings, held, heldAs, heldLxd } from '../recordings.ts';
@@ -13,6 +14,7 @@ import { findDownInstances, instanceFields } from './stopped.ts';
 
 const instanceDown = defineFault({
   name: 'InstanceDown',
+  inputs: ['all-instances'],
   settles: [afterAChange],
   check: {
     part: 'instances',
@@ -98,6 +100,7 @@ const instanceWithoutDestination = defineFault({
 
 const instanceEndedByItself = defineFault({
   name: 'InstanceEndedByItself',
+  collectors: ['events'],
   check: {
     part: 'instances',
     find: ({ facts }) =>
@@ -136,6 +139,7 @@ const instanceAgentSeen = heldAs(
 
 const instanceAgentGone = defineFault({
   name: 'InstanceAgentGone',
+  applies: withVirtualMachines,
   alert: {
     file: 'lxd',
     component: 'instances',

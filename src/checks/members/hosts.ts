@@ -1,5 +1,6 @@
 import { thingOf } from '../../model/things.ts';
 import { lxdFacts } from '../../sources/lxd/facts.ts';
+import { withSeveralServers } from '../applies.ts';
 import { type CheckInput, forEachTarget } from '../check.ts';
 import { defineFault, type FaultDefinition, mutedWithMember } from '../definition.ts';
 import type { Fault } from '../finding.ts';
@@ -19,6 +20,7 @@ const memberMemoryUsedRatio = heldAs(
 
 const memberMemoryFull = defineFault({
   name: 'MemberMemoryFull',
+  inputs: ['host-resources'],
   limit: maxMemoryUsed,
   check: {
     part: 'members',
@@ -62,6 +64,7 @@ const memberClockOffsetSeconds = heldAs(
 
 const memberClockOff = defineFault({
   name: 'MemberClockOff',
+  applies: withSeveralServers,
   limit: maxClockOffset,
   check: {
     part: 'members',
@@ -115,6 +118,7 @@ const memberArchitecture = heldAs(
 
 const memberVersionsDiffer = defineFault({
   name: 'MemberVersionsDiffer',
+  applies: withSeveralServers,
   limit: maxVersions,
   alert: {
     file: 'lxd',

@@ -3,6 +3,7 @@ import { isHealed } from '../../model/healing.ts';
 import { reportedPhase } from '../../model/maintenance.ts';
 import { toleratedFailures } from '../../model/services/rows.ts';
 import { thingId, thingOf } from '../../model/things.ts';
+import { withSeveralServers } from '../applies.ts';
 import type { CheckInput } from '../check.ts';
 import { defineFault, type FaultDefinition, findingsOfChecks } from '../definition.ts';
 import { enumerate, type Fault } from '../finding.ts';
@@ -89,6 +90,8 @@ const memberInMaintenance = defineFault({
 
 const maintenanceOverrun = defineFault({
   name: 'MaintenanceOverrun',
+  subject: 'a forgotten maintenance',
+  applies: withSeveralServers,
   alert: {
     file: 'lxd',
     component: 'lxd',

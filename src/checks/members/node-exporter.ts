@@ -1,5 +1,6 @@
 import { thingOf } from '../../model/things.ts';
 import { type LxdFacts, lxdFacts } from '../../sources/lxd/facts.ts';
+import { withZfs } from '../applies.ts';
 import { type CheckInput, type Find, forEachTarget } from '../check.ts';
 import { defineFault, type FaultDefinition } from '../definition.ts';
 import type { Fault } from '../finding.ts';
@@ -25,6 +26,8 @@ const hostDiskUsed = heldPerInstance(
 
 const hostDiskNearlyFull = defineFault({
   name: 'HostDiskNearlyFull',
+  subject: 'full system disks',
+  inputs: ['node-exporter', 'node-filesystem'],
   limit: maxDiskUsed,
   check: {
     part: 'members',
@@ -82,6 +85,8 @@ const timexMaxerrorSeconds = heldPerInstance(
 
 const hostClockFree = defineFault({
   name: 'HostClockFree',
+  subject: 'unsynchronised clocks',
+  inputs: ['node-exporter'],
   limit: unsynchronisedError,
   alert: {
     file: 'hosts',
@@ -110,6 +115,8 @@ const mdDisksMissing = heldPerInstance(
 
 const hostArrayDegraded = defineFault({
   name: 'HostArrayDegraded',
+  subject: 'degraded RAID arrays',
+  inputs: ['node-exporter'],
   alert: {
     file: 'hosts',
     component: 'hardware',
@@ -133,6 +140,9 @@ const zpoolNotOnline = heldPerInstance(
 
 const hostZfsPoolUnhealthy = defineFault({
   name: 'HostZfsPoolUnhealthy',
+  subject: 'the health of ZFS pools',
+  applies: withZfs,
+  inputs: ['node-exporter', 'node-zfs'],
   check: {
     part: 'members',
     find: forEachHost(({ member, zpools }) =>

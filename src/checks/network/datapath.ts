@@ -12,6 +12,7 @@ export const noVswitch: VswitchFacts = { member: '', failedInterfaces: [], uplin
 
 const ovnVswitchDown = defineFault({
   name: 'OvnVswitchDown',
+  collectors: ['vswitches'],
   settles: [ifItRepeats],
   check: {
     part: 'network',
@@ -52,6 +53,7 @@ const ovnVswitchDown = defineFault({
 
 const ovnVswitchPortFailed = defineFault({
   name: 'OvnVswitchPortFailed',
+  collectors: ['vswitches'],
   check: {
     part: 'network',
     find: forEachTarget(ovnFacts, ({ vswitch: { failedInterfaces, member } = noVswitch }) =>
@@ -136,6 +138,7 @@ const vswitchDatapathLookupsRate5m = heldAs(
 
 const ovnPacketsLost = defineFault({
   name: 'OvnPacketsLost',
+  subject: 'packet loss in Open vSwitch',
   limit: maxLostPackets,
   alert: {
     file: 'ovn',
@@ -158,6 +161,8 @@ const maxNatDrops = countLimit(1, 'Maximum number of packets per second that NAT
 
 const natPortsExhausted = defineFault({
   name: 'NatPortsExhausted',
+  subject: 'exhausted NAT ports',
+  inputs: ['node-exporter'],
   limit: maxNatDrops,
   alert: {
     file: 'ovn',

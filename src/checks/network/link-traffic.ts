@@ -25,6 +25,8 @@ const linkUtilization = heldAs(
 
 const linkBusy = defineFault({
   name: 'LinkBusy',
+  subject: 'saturated links',
+  inputs: ['host-resources'],
   limit: maxUtilization,
   alert: {
     file: 'lxd',

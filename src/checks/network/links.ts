@@ -9,6 +9,7 @@ import { oncePerView } from '../../model/once-per-view.ts';
 import { thingId } from '../../model/things.ts';
 import { linkThing } from '../../model/things-of-facts.ts';
 import { type LinkFacts, lxdFacts } from '../../sources/lxd/facts.ts';
+import { withSeveralServers } from '../applies.ts';
 import { type Find, forEachTarget } from '../check.ts';
 import {
   defineFault,
@@ -85,6 +86,8 @@ const linkUp = heldAs('link_up', '{__name__=~"(lxd|incus|rackwatch)_link_up"}');
 
 const linkDown = defineFault({
   name: 'LinkDown',
+  subject: 'failed network links of the servers',
+  inputs: ['port-carrier', 'virtual-carrier'],
   settles: [afterAChange],
   mutes: [{ faults: ['BondLegLost', 'MeshBondLegLost'], equal: ['member', 'device'] }],
   check: {
@@ -148,6 +151,9 @@ const absentMeshPeer = heldAs(
 
 const meshLinkDown = defineFault({
   name: 'MeshLinkDown',
+  subject: 'failed network links of the servers',
+  applies: withSeveralServers,
+  inputs: ['port-carrier', 'virtual-carrier'],
   mutes: [{ faults: ['BondLegLost', 'MeshBondLegLost'], equal: ['member', 'device'] }],
   check: {
     part: 'network',
@@ -189,6 +195,8 @@ const linkBondLegsLost = heldMerged(
 
 const bondLegLost = defineFault({
   name: 'BondLegLost',
+  subject: 'failed network links of the servers',
+  inputs: ['port-carrier'],
   check: {
     part: 'network',
     find: findLinks((link) => countFailedLegs(link) > 0 && !isMesh(link), describeFailedLegs),
@@ -213,6 +221,9 @@ const bondLegLost = defineFault({
 
 const meshBondLegLost = defineFault({
   name: 'MeshBondLegLost',
+  subject: 'failed network links of the servers',
+  applies: withSeveralServers,
+  inputs: ['port-carrier'],
   check: {
     part: 'network',
     find: findLinks((link) => countFailedLegs(link) > 0 && isMesh(link), describeFailedLegs),

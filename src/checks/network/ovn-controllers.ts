@@ -26,6 +26,7 @@ const confirmations5m = heldAs(
 
 const ovnChassisBehind = defineFault({
   name: 'OvnChassisBehind',
+  inputs: ['ovn-databases', 'ovn-controller'],
   check: {
     part: 'network',
     needs: { source: ovnFacts, collectors: ['chassis'], subject: 'the state of the chassis' },

@@ -142,6 +142,7 @@ const ovnDatabaseServerCutOff = defineFault({
 
 const ovnDatabaseMemberDead = defineFault({
   name: 'OvnDatabaseMemberDead',
+  inputs: ['raft-members'],
   check: {
     part: 'network',
     find: forEachTarget(ovnFacts, findDeadMembers),

@@ -3,6 +3,7 @@ import { networkTitle } from '../../model/index-of-networks.ts';
 import { thingId, thingOf } from '../../model/things.ts';
 import { uplinkOf } from '../../model/uplinks.ts';
 import { networkOfExternalPort, ovnFacts } from '../../sources/ovn/facts.ts';
+import { withSeveralServers } from '../applies.ts';
 import { forEachTarget } from '../check.ts';
 import { defineFault, type FaultDefinition, mutedInMaintenance, mutedWithMember, networkName } from '../definition.ts';
 import { enumerate, type Fault } from '../finding.ts';
@@ -54,6 +55,7 @@ const absentGateway = heldAs(
 
 const ovnGatewayNotPreferred = defineFault({
   name: 'OvnGatewayNotPreferred',
+  applies: withSeveralServers,
   alert: {
     file: 'ovn',
     component: 'ovn',
@@ -82,6 +84,7 @@ const gatewayMovesIncrease30m = heldAs(
 
 const ovnGatewayMoving = defineFault({
   name: 'OvnGatewayMoving',
+  applies: withSeveralServers,
   limit: maxMoves,
   alert: {
     file: 'ovn',
@@ -101,6 +104,7 @@ const ovnGatewayMoving = defineFault({
 
 const ovnNextHopDown = defineFault({
   name: 'OvnNextHopDown',
+  collectors: ['bfd'],
   check: {
     part: 'network',
     find: forEachTarget(ovnFacts, ({ nextHops = [] }, { facts }) =>
@@ -137,6 +141,7 @@ const ovnNextHopDown = defineFault({
 
 const ovnUplinkDown = defineFault({
   name: 'OvnUplinkDown',
+  inputs: ['uplink-carrier'],
   settles: [afterAChange],
   check: {
     part: 'network',

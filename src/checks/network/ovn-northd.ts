@@ -12,6 +12,7 @@ const sbCfgChanges5m = heldAs('ovn_sb_cfg_changes5m', 'changes(ovn_sb_cfg[5m]) a
 
 const ovnNorthdStuck = defineFault({
   name: 'OvnNorthdStuck',
+  inputs: ['ovn-databases', 'ovn-northd'],
   check: {
     part: 'network',
     find: forEachTarget(ovnFacts, findStuckNorthd),
@@ -107,6 +108,7 @@ const northdStartChanges15m = heldAs(
 
 const ovnNorthdCrashing = defineFault({
   name: 'OvnNorthdCrashing',
+  subject: 'restarts of ovn-northd',
   limit: crashingStarts,
   alert: {
     file: 'ovn',

@@ -27,6 +27,7 @@ const databasesWithoutQuorum = belowMinimum(({ part = '' }) =>
 
 const ovnDatabaseNoQuorum = defineFault({
   name: 'OvnDatabaseNoQuorum',
+  judgedAs: 'RedundancyBelowMinimum',
   mutes: [{ faults: ['OvnDatabaseNoLeader'], equal: ['db'] }],
   alert: {
     file: 'ovn',

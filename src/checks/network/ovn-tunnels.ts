@@ -2,6 +2,7 @@ import { meshLinks } from '../../model/mesh-links.ts';
 import { thingId, thingOf } from '../../model/things.ts';
 import { linkThing } from '../../model/things-of-facts.ts';
 import { ovnFacts } from '../../sources/ovn/facts.ts';
+import { withSeveralServers } from '../applies.ts';
 import { type CheckInput, forEachTarget } from '../check.ts';
 import { defineFault, type FaultDefinition, findingsOfChecks } from '../definition.ts';
 import { amountLimit, inWords } from '../limit.ts';
@@ -14,6 +15,8 @@ const meshLinksBetween = (facts: CheckInput['facts'], member: string, peer: stri
 
 const ovnTunnelDown = defineFault({
   name: 'OvnTunnelDown',
+  applies: withSeveralServers,
+  inputs: ['tunnels'],
   settles: [afterAChange],
   check: {
     part: 'network',
@@ -66,6 +69,8 @@ const tunnelFlapsIncrease30m = heldAs(
 
 const ovnTunnelFlapping = defineFault({
   name: 'OvnTunnelFlapping',
+  applies: withSeveralServers,
+  inputs: ['tunnels'],
   limit: maxFlaps,
   alert: {
     file: 'ovn',

@@ -46,6 +46,7 @@ const partHealthy = held('switch_part_healthy');
 
 const switchSupplyFailed = defineFault({
   name: 'SwitchSupplyFailed',
+  inputs: ['switch-supplies'],
   limit: normalSupply,
   check: {
     part: 'network',

@@ -206,6 +206,7 @@ const dot3StatsFCSErrorsRate15m = heldAs(
 
 const switchFcsErrors = defineFault({
   name: 'SwitchFcsErrors',
+  subject: 'errors on switch ports',
   limit: maxDamagedFrames,
   alert: {
     file: 'switch',
@@ -228,6 +229,7 @@ const ifOutDiscardsRate15m = heldAs('ifOutDiscards_rate15m', 'rate(ifOutDiscards
 
 const switchDiscards = defineFault({
   name: 'SwitchDiscards',
+  subject: 'errors on switch ports',
   limit: maxDiscards,
   alert: {
     file: 'switch',

@@ -35,6 +35,7 @@ const findReadings = (describe: (reading: TransceiverFacts, fibre: Fibre) => str
 
 const switchLightOutOfRange = defineFault({
   name: 'SwitchLightOutOfRange',
+  collectors: ['transceivers'],
   check: {
     part: 'network',
     find: findReadings(describeReceivedLight),
@@ -109,6 +110,7 @@ function describeReceivedLight(
 
 const switchTransceiverFailing = defineFault({
   name: 'SwitchTransceiverFailing',
+  collectors: ['transceivers'],
   check: {
     part: 'network',
     find: findReadings(describeTransceiverFault),

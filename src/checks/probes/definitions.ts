@@ -11,6 +11,7 @@ const check = { part: 'services', find: findProbeFaults } as const;
 
 const probeFailing = defineFault({
   name: 'ProbeFailing',
+  inputs: ['probe-route'],
   settles: [inALaterRound],
   explains: 'ProbeLosingRequests',
   mutes: [{ faults: ['ProbeLosingRequests'], equal: ['thing'] }],

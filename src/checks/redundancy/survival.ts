@@ -1,3 +1,4 @@
+import { withSeveralServers } from '../applies.ts';
 import { defineFault, type FaultDefinition, mutedInMaintenance } from '../definition.ts';
 import { ratioLimit } from '../limit.ts';
 import { held, heldAs } from '../recordings.ts';
@@ -15,6 +16,7 @@ const survivesMemberLoss = heldAs(
 
 const memberLossNotSurvivable = defineFault({
   name: 'MemberLossNotSurvivable',
+  applies: withSeveralServers,
   limit: minSurvivableTime,
   alert: {
     file: 'insights',

@@ -2,6 +2,7 @@ import { createMemberLookup } from '../../model/survival/server-members.ts';
 import { thingId, thingOf } from '../../model/things.ts';
 import { isLinkLocal } from '../../model/vrrp.ts';
 import { type FrrBfdSession, frrFacts } from '../../sources/frr/facts.ts';
+import { withBfd } from '../applies.ts';
 import { forEachTarget } from '../check.ts';
 import { defineFault, type FaultDefinition, findingsOfChecks, mutedInMaintenance } from '../definition.ts';
 import { type Fault, ofMember } from '../finding.ts';
@@ -69,6 +70,7 @@ const bfdPeerSessionDownIncrease30m = heldAs(
 
 const bfdSessionFlapping = defineFault({
   name: 'BfdSessionFlapping',
+  applies: withBfd,
   limit: flappingDrops,
   alert: {
     file: 'frr',

@@ -55,6 +55,7 @@ const bgpPeerDroppedIncrease30m = heldAs(
 
 const bgpSessionFlapping = defineFault({
   name: 'BgpSessionFlapping',
+  subject: 'flapping BGP sessions',
   limit: flappingDrops,
   alert: {
     file: 'frr',

@@ -78,6 +78,7 @@ const findEmptySessions = (input: CheckInput): readonly Fault[] =>
 
 const bgpRoutesGone = defineFault({
   name: 'BgpRoutesGone',
+  inputs: ['advertised-prefixes'],
   settles: [whenConverged],
   check: {
     part: 'routing',
@@ -149,6 +150,7 @@ function findLostDefaultRoutes({ facts, missing }: CheckInput): readonly Fault[]
 
 const bgpTransitWithoutRoutes = defineFault({
   name: 'BgpTransitWithoutRoutes',
+  inputs: ['transit-role', 'advertised-prefixes'],
   settles: [whenConverged],
   check: { part: 'routing', find: allOf(findEmptyDirections, findWithdrawnPrefixes, findLostDefaultRoutes) },
   alert: {
@@ -168,6 +170,7 @@ const bgpTransitWithoutRoutes = defineFault({
 
 const bgpRoutesNotInstalled = defineFault({
   name: 'BgpRoutesNotInstalled',
+  collectors: ['routes'],
   settles: [whenConverged],
   check: {
     part: 'routing',
@@ -205,6 +208,8 @@ const bgpRoutesNotInstalled = defineFault({
 
 const routerNotForwarding = defineFault({
   name: 'RouterNotForwarding',
+  inputs: ['ip-forwarding'],
+  collectors: ['forwarding'],
   check: {
     part: 'routing',
     find: forEachTarget(frrFacts, (facts, { hasSeen, target: router }) =>

@@ -33,6 +33,8 @@ const transitLost = recorded(
 
 const bgpTransitLost = defineFault({
   name: 'BgpTransitLost',
+  judgedAs: 'RedundancyBelowMinimum',
+  inputs: ['transit-role'],
   mutes: [{ faults: ['BgpTransitPeerDown', 'BgpTransitSessionDown'], equal: ['vrf', 'afi'] }],
   alert: {
     file: 'frr',
@@ -115,6 +117,7 @@ const bgpTransitGone = defineFault({
 
 const bgpTransitPeerDown = defineFault({
   name: 'BgpTransitPeerDown',
+  judgedAs: 'BgpTransitSessionDown',
   mutes: [{ faults: ['BgpTransitSessionDown'], equal: ['vrf', 'afi', 'peer'] }],
   alert: {
     file: 'frr',

@@ -1,6 +1,7 @@
 import { thingOf } from '../../model/things.ts';
 import { countMasters } from '../../model/vrrp.ts';
 import { frrFacts } from '../../sources/frr/facts.ts';
+import { withVrrp } from '../applies.ts';
 import { defineFault, type FaultDefinition } from '../definition.ts';
 import { amountLimit, inWords } from '../limit.ts';
 import { held, heldAs, readTwice, recorded } from '../recordings.ts';
@@ -55,6 +56,7 @@ const vrrpStateTransitionsIncrease30m = heldAs(
 
 const vrrpFlapping = defineFault({
   name: 'VrrpFlapping',
+  applies: withVrrp,
   limit: maxTransitions,
   alert: {
     file: 'frr',

@@ -187,6 +187,7 @@ const frontendHttpResponsesRate5m = heldAs(
 
 const haproxyErrors = defineFault({
   name: 'HaproxyErrors',
+  subject: 'error rates of services',
   limit: maxErrors,
   otherLimits: { min_rate: minRequests },
   alert: {

@@ -72,6 +72,7 @@ const answerRates = heldAs('unbound_answers', 'rate(unbound_answer_rcodes_total[
 
 const unboundServfail = defineFault({
   name: 'UnboundServfail',
+  subject: 'error rates of services',
   limit: maxFailures,
   otherLimits: { min_rate: minQueries },
   alert: {

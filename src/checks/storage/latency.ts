@@ -103,6 +103,7 @@ const classLatency = recorded(
 
 const cephOsdSlow = defineFault({
   name: 'CephOsdSlow',
+  subject: 'slow or flapping OSDs',
   limit: slowLatency,
   otherLimits: { factor: slowFactor },
   alert: {

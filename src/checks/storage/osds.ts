@@ -91,6 +91,7 @@ const osdUpChanges30m = heldAs(
 
 const cephOsdFlapping = defineFault({
   name: 'CephOsdFlapping',
+  subject: 'slow or flapping OSDs',
   limit: flappingChanges,
   alert: {
     file: 'ceph',

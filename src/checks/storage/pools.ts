@@ -79,6 +79,7 @@ const poolUsedRatio = held('rackwatch_ceph_pool_used_ratio');
 
 const cephPoolFillingUp = defineFault({
   name: 'CephPoolFillingUp',
+  subject: 'Ceph pools that fill up',
   limit: maxPredicted,
   otherLimits: { days: predictedDays, min_used: minUsed },
   alert: {

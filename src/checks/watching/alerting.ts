@@ -1,3 +1,4 @@
+import { withPrometheus } from '../applies.ts';
 import { defineFault, type FaultDefinition } from '../definition.ts';
 import { heldPerInstance } from '../recordings.ts';
 import { cluster, delay, promql, template } from '../template.ts';
@@ -5,6 +6,7 @@ import { alertmanagerNotificationsFailing, watchdog } from './delivery.ts';
 
 const prometheusRulesFailing = defineFault({
   name: 'PrometheusRulesFailing',
+  applies: withPrometheus,
   alert: {
     file: 'rackwatch',
     component: 'rackwatch',
@@ -24,6 +26,7 @@ const prometheusRulesFailing = defineFault({
 
 const prometheusAlertsDropped = defineFault({
   name: 'PrometheusAlertsDropped',
+  applies: withPrometheus,
   alert: {
     file: 'rackwatch',
     component: 'rackwatch',
@@ -52,6 +55,7 @@ const alertingConfigLastReloadSuccessful = heldPerInstance(
 
 const alertingReloadFailed = defineFault({
   name: 'AlertingReloadFailed',
+  applies: withPrometheus,
   alert: {
     file: 'rackwatch',
     component: 'rackwatch',
@@ -76,6 +80,7 @@ const alertmanagerClusterMembers = heldPerInstance(
 
 const alertmanagerMeshBroken = defineFault({
   name: 'AlertmanagerMeshBroken',
+  applies: withPrometheus,
   alert: {
     file: 'rackwatch',
     component: 'rackwatch',

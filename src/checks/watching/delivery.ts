@@ -1,3 +1,4 @@
+import { withPrometheus } from '../applies.ts';
 import { defineFault } from '../definition.ts';
 import { countLimit, ratioLimit } from '../limit.ts';
 import { heldPerInstance, recorded } from '../recordings.ts';
@@ -53,6 +54,7 @@ const failing = promql`
 
 export const alertmanagerNotificationsFailing = defineFault({
   name: 'AlertmanagerNotificationsFailing',
+  applies: withPrometheus,
   limit: maxFailedRatio,
   otherLimits: { count: maxFailedCount },
   alert: {
@@ -94,6 +96,7 @@ export function whileAnyWorks(receivers: readonly string[]): string {
 
 export const watchdog = defineFault({
   name: 'Watchdog',
+  applies: withPrometheus,
   alert: {
     file: 'rackwatch',
     component: 'rackwatch',

@@ -22,6 +22,7 @@ import type { Causes } from './unreachable.ts';
 
 const expectedMissing = defineFault({
   name: 'ExpectedMissing',
+  inputs: ['drive-list'],
   settles: [onlyFor(([, , kind = '']) => ['gateway', 'link', 'target'].includes(kind), afterAChange)],
   check: {
     part: 'watching',

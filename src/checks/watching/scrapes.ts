@@ -1,3 +1,4 @@
+import { withPrometheus } from '../applies.ts';
 import { defineFault, type FaultDefinition, mutedInMaintenance } from '../definition.ts';
 import { inPercent, ratioLimit } from '../limit.ts';
 import { recorded } from '../recordings.ts';
@@ -25,6 +26,7 @@ const successRatio2m = recorded(
 
 const rackwatchDown = defineFault({
   name: 'RackwatchDown',
+  subject: 'a failure of rackwatch itself',
   // No alerts about the cluster, or the end of a fault that was repaired before the outage would never be sent.
   mutes: [{ faults: ['RackwatchReplicaDown', 'RackwatchScrapesFailing'] }],
   limit: minSuccess,
@@ -66,6 +68,7 @@ const successRatio15m = recorded(
 
 const rackwatchScrapesFailing = defineFault({
   name: 'RackwatchScrapesFailing',
+  applies: withPrometheus,
   limit: minSteadySuccess,
   otherLimits: { down: outageSuccess },
   alert: {
@@ -100,6 +103,7 @@ const minReplicaSuccess = ratioLimit(
 
 const rackwatchReplicaDown = defineFault({
   name: 'RackwatchReplicaDown',
+  applies: withPrometheus,
   limit: minReplicaSuccess,
   alert: {
     file: 'rackwatch',

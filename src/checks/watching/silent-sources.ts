@@ -22,6 +22,7 @@ const targetUp = held('rackwatch_target_up');
 
 const allSourcesSilent = defineFault({
   name: 'AllSourcesSilent',
+  judgedAs: 'ClusterSilent',
   // If the whole cluster or the connection to it is down, the pager is notified only once.
   mutes: [
     {
@@ -186,6 +187,7 @@ const cephSilent = defineFault({
 
 const frrAllRoutersSilent = defineFault({
   name: 'FrrAllRoutersSilent',
+  judgedAs: 'FrrRouterSilent',
   mutes: [{ faults: ['FrrRouterSilent'] }],
   alert: {
     file: 'rackwatch',

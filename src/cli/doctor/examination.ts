@@ -8,8 +8,6 @@ import type { TargetView } from '../../engine/target.ts';
 import type { InsightResult } from '../../insights/run-insight.ts';
 import { measureJoins } from '../../model/joins/misses.ts';
 import { predictNextFailure } from '../../model/next-failure/next-failure.ts';
-import type { NotVerified } from '../../model/not-verified/item.ts';
-import { listNotVerified } from '../../model/not-verified.ts';
 import { listUnreported } from '../../model/unreported.ts';
 import { cephFacts } from '../../sources/ceph/facts.ts';
 import { version } from '../../version.ts';
@@ -21,14 +19,7 @@ import { fullReadTimeoutMs } from '../open-app.ts';
 import { listAlertsThatCannotFire } from './cannot-fire.ts';
 import type { DoctorInput } from './input.ts';
 import { reportProbes } from './probes.ts';
-import {
-  type HealthCheck,
-  isOk,
-  type Missing,
-  type NotVerifiedReport,
-  type Report,
-  type TargetReport,
-} from './report.ts';
+import { type HealthCheck, isOk, type Missing, type Report, type TargetReport } from './report.ts';
 import { compareLimits } from './rule-limits.ts';
 import { countAllSeries } from './series.ts';
 import { alertsOnDroppedFamilies } from './unmatched/families.ts';
@@ -40,6 +31,7 @@ export async function examine(
   app: App,
   sources: readonly AnySource[],
   insights: readonly AnyInsight[],
+  isScraped = false,
 ): Promise<Report> {
   const { config } = app;
   await app.scrape(app.deadline(fullReadTimeoutMs(config)));
@@ -52,7 +44,8 @@ export async function examine(
   const alerts = readShippedAlerts();
   const panels = readShippedPanels();
   const usedMetrics = unionOfNames([...alerts, ...panels].map(({ metrics }) => metrics));
-  const { layers, sentence, state } = app.verdict();
+  if (isScraped) app.recordScrape();
+  const { layers, notVerified, sentence, state } = app.verdict();
   const input: DoctorInput = { config, sources, insights, views, facts, alerts, nowMs: Date.now() };
   const alertsThatCannotFire = [...listAlertsThatCannotFire(input), ...alertsOnDroppedFamilies(input)];
   const unreported = listUnreported(facts).map(({ metrics, remedy, source, subject, target, what }) => ({
@@ -79,7 +72,7 @@ export async function examine(
       coverage,
       source,
     })),
-    not_verified: listNotVerified(facts, hasSeen).map(reportNotVerified),
+    not_verified: notVerified,
     not_configured: listUnconfiguredSources(config, sources, alerts, panels),
     joins: measureJoins(facts).map(({ join, missed, names, total }) => ({ join, total, missed, names })),
     series: countAllSeries(config, views, usedMetrics),
@@ -111,14 +104,6 @@ function reportTarget(view: TargetView, descriptions: readonly DescribedTarget[]
     advice: description?.advice ?? [],
   };
 }
-
-const reportNotVerified = ({ alerts, reason, remedy, source, subject }: NotVerified): NotVerifiedReport => ({
-  source,
-  subject,
-  reason,
-  remedy,
-  alerts,
-});
 
 const noResponse: Failure = { code: 'timeout', message: 'no response' };
 

@@ -1,3 +1,4 @@
+import { enumerate } from '../../checks/finding.ts';
 import { describeCheck } from '../../model/ceph-checks.ts';
 import { type JoinName, joinDescriptions } from '../../model/joins/misses.ts';
 import type { NextFailure } from '../../model/next-failure/next-failure.ts';
@@ -22,6 +23,8 @@ import type { WithoutInput } from './without-input.ts';
 
 export function renderReport(report: Report, { colour: hasColour }: { readonly colour: boolean }): string {
   const { joins, next_failure: nextFailure, series } = report;
+  // The section "Missing data" has the others.
+  const notVerified = report.not_verified.filter((item) => !report.untold.some(({ remedy }) => remedy === item.remedy));
   const sections = [
     [summarize(report), describeVerdict(report)],
     describeTargets(report.targets),
@@ -38,7 +41,7 @@ export function renderReport(report: Report, { colour: hasColour }: { readonly c
       [...report.missing.flatMap(describeMissing), ...report.untold.flatMap(describeUnreported)],
       'None: every collector of every reachable target succeeded.',
     ),
-    section('Not verified', report.not_verified.flatMap(describeNotVerified)),
+    section('Not verified', notVerified.flatMap(describeNotVerified)),
     section('Alerts that cannot fire', report.idle_alerts.flatMap(describeCannotFire)),
     section('Alerts and panels without data in this cluster', describeWithoutInput(report.without_input)),
     section('Health checks of Ceph', report.health_checks.flatMap(describeHealthCheck)),
@@ -191,7 +194,7 @@ const describeNotVerified = ({ alerts, reason, remedy, source, subject }: NotVer
   `  ${source}: ${subject}`,
   `    reason:    ${reason}`,
   `    to verify: ${remedy}`,
-  ...(alerts.length === 0 ? [] : [`    affects:   ${alerts.join(', ')}`]),
+  ...(alerts.length === 0 ? [] : [`    affects:   ${enumerate(alerts, 5)}`]),
 ];
 
 function describeCannotFire({ alerts, intended, reason, source }: AlertsThatCannotFire): Line[] {

@@ -23,7 +23,9 @@ export interface VerdictResponse {
     readonly coverage: 'read' | 'unread' | 'declared';
   }[];
   readonly verified: readonly string[];
-  readonly notVerified: readonly Readonly<Record<'source' | 'subject' | 'reason' | 'remedy', string>>[];
+  readonly notVerified: readonly (Readonly<Record<'source' | 'subject' | 'reason' | 'remedy', string>> & {
+    readonly alerts: readonly string[];
+  })[];
   readonly parts: readonly PartResponse[];
   /** The parts that no configured source covers. */
   readonly unwatched: readonly Part[];
@@ -84,7 +86,13 @@ export const toVerdictResponse = (verdict: Verdict): VerdictResponse => ({
   incidents: verdict.incidents.map(toIncidentResponse),
   layers: verdict.layers.map(({ coverage, evidence, layer, title }) => ({ layer, title, evidence, coverage })),
   verified: verdict.verified,
-  notVerified: verdict.notVerified.map(({ reason, remedy, source, subject }) => ({ source, subject, reason, remedy })),
+  notVerified: verdict.notVerified.map(({ alerts, reason, remedy, source, subject }) => ({
+    source,
+    subject,
+    reason,
+    remedy,
+    alerts,
+  })),
   parts: verdict.parts.map(toPartResponse),
   unwatched: verdict.unwatched,
 });

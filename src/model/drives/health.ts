@@ -38,7 +38,8 @@ function* symptomsIn(smart: NonNullable<Drive['smart']>): Generator<readonly [st
 
 const withoutSource: Unread = {
   reason: 'no source reports it',
-  remedy: 'read the BMC by Redfish, set `incusos_smart` on IncusOS, or run smartd on the server',
+  remedy:
+    'read the BMC by Redfish, or set `incusos_smart` on IncusOS. Otherwise run smartd, which the pages cannot see',
 };
 
 /** Why the health of a drive, or the SMART data beside the health from its BMC, is unknown. */
@@ -64,7 +65,7 @@ export function drivesNotVerified(facts: FactsView): readonly NotVerified[] {
       subject: `the SMART health of ${names}`,
       reason,
       remedy,
-      alerts: ['DriveFailing'],
+      input: 'smart',
     }));
   });
 }

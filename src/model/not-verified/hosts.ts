@@ -17,7 +17,7 @@ export function hostsNotVerified(facts: FactsView): readonly NotVerified[] {
     ...describeMemory(frozen),
     ...describePorts(facts, frozen),
     ...(frozen && currentList(facts, lxdFacts, 'drives').length > 0
-      ? [{ subject: 'the presence of the drives', reason: frozen, remedy: UPGRADE, alerts: ['ExpectedMissing'] }]
+      ? [{ subject: 'the presence of the drives', reason: frozen, remedy: UPGRADE, input: 'drive-list' as const }]
       : []),
     ...describeVirtual(facts),
     ...describeUplinks(facts),
@@ -29,7 +29,7 @@ type Entry = Omit<NotVerified, 'source'>;
 function describeMemory(reason: string | undefined): readonly Entry[] {
   if (reason === undefined) return [];
   const subject = 'the used memory of the hosts, and the speed of their links';
-  return [{ subject, reason, remedy: UPGRADE, alerts: ['MemberMemoryFull', 'LinkBusy'] }];
+  return [{ subject, reason, remedy: UPGRADE, input: 'host-resources' }];
 }
 
 function describePorts(facts: FactsView, frozenReason: string | undefined): readonly Entry[] {
@@ -43,7 +43,7 @@ function describePorts(facts: FactsView, frozenReason: string | undefined): read
       subject: `the carrier of ${listDevices(ports)}`,
       reason: `${frozenReason ?? '/1.0/resources does not report it'}; only bonds with LACP show a lost port`,
       remedy: `${remedy}, or monitor the switch and name member and port in the description of its ports`,
-      alerts: ['LinkDown', 'MeshLinkDown', 'BondLegLost', 'MeshBondLegLost'],
+      input: 'port-carrier',
     },
   ];
 }
@@ -56,7 +56,7 @@ function describeVirtual(facts: FactsView): readonly Entry[] {
       subject: `the carrier of ${listDevices(virtual)}`,
       reason: 'for a device without hardware, the server only reports whether it is enabled',
       remedy: 'add the physical port, bond or VLAN that carries its traffic to `links`',
-      alerts: ['LinkDown', 'MeshLinkDown'],
+      input: 'virtual-carrier',
     },
   ];
 }
@@ -69,7 +69,7 @@ function describeUplinks(facts: FactsView): readonly Entry[] {
       subject: `the uplink behind ${listDevices(uplinks)}`,
       reason: 'Open vSwitch only sees a veth, and the Linux bridge behind it was not read',
       remedy: 'enable the collectors `networks` and `local-networks`, or add the bridge to `links`',
-      alerts: ['OvnUplinkDown'],
+      input: 'uplink-carrier',
     },
   ];
 }

@@ -1,12 +1,37 @@
+/** Data that a working source may lack. A fault names those that it needs in `inputs`. */
+export type InputName =
+  | 'advertised-prefixes'
+  | 'all-instances'
+  | 'bmc-supplies'
+  | 'drive-list'
+  | 'forward-targets'
+  | 'guest-agent'
+  | 'host-resources'
+  | 'ip-forwarding'
+  | 'node-exporter'
+  | 'node-filesystem'
+  | 'node-zfs'
+  | 'ovn-controller'
+  | 'ovn-databases'
+  | 'ovn-northd'
+  | 'port-carrier'
+  | 'probe-route'
+  | 'raft-members'
+  | 'smart'
+  | 'switch-supplies'
+  | 'transit-role'
+  | 'tunnels'
+  | 'uplink-carrier'
+  | 'virtual-carrier';
+
 /** Something that rackwatch cannot check on this release or with this configuration. It does not change the state. */
 export interface NotVerified {
   readonly source: string;
+  readonly input: InputName;
   /** What is not checked: `the carrier of eth0 and eth1 of abydos`. */
   readonly subject: string;
   /** Why not: `Incus 6.0.4 never refreshes /1.0/resources`. */
   readonly reason: string;
-  /** What would make the check possible. */
+  /** What would make the check possible. It must remove the item, or state that it does not. */
   readonly remedy: string;
-  /** Alerts that miss the fault. */
-  readonly alerts: readonly string[];
 }

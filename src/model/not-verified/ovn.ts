@@ -24,7 +24,7 @@ const listUnknownMembers = (ovn: Partial<OvnFacts>) =>
       reason:
         'only a control socket lists them, so the majority is that of the configured servers, without dead members',
       remedy: `set unixctl.${db} on a host with a server of this database`,
-      alerts: ['OvnDatabaseMemberDead'],
+      input: 'raft-members' as const,
     }));
 
 /** BFD shows the state of a tunnel at both ends, so a tunnel is only unread between two members that are not read. */
@@ -39,7 +39,7 @@ function listUnreadTunnels({ chassis = [] }: Partial<OvnFacts>, targets: readonl
       subject: `the tunnels between ${[...unread].sort().join(', ')}`,
       reason: 'only Open vSwitch on these members reports their state',
       remedy: 'add these members to `vswitches`',
-      alerts: ['OvnTunnelDown', 'OvnTunnelFlapping'],
+      input: 'tunnels' as const,
     },
   ];
 }
@@ -54,19 +54,19 @@ function listIdleDaemons({ chassis = [], databases = [], northd }: Partial<OvnFa
   if (databases.length < 2) {
     const subject = 'whether ovn-northd and ovn-controller process changes';
     const remedy = 'configure both northbound and southbound, so that rackwatch can compare them';
-    return [{ subject, reason, remedy, alerts: ['OvnNorthdStuck', 'OvnChassisBehind'] }];
+    return [{ subject, reason, remedy, input: 'ovn-databases' as const }];
   }
   const idleNorthd = {
     subject: 'whether an ovn-northd runs while no network changes',
     reason: `${reason}, so a failure only shows when a network, port or load balancer does not arrive`,
     remedy: 'set unixctl.northd on a host with an ovn-northd',
-    alerts: ['OvnNorthdStuck'],
+    input: 'ovn-northd' as const,
   };
   const idleControllers = {
     subject: `whether ovn-controller hangs on ${members.toSorted().join(', ')}`,
     reason: `${reason}, so a failure only shows when an instance starts on the member`,
     remedy: 'set `controller` in `vswitches`, which only works for the host of rackwatch',
-    alerts: ['OvnChassisBehind'],
+    input: 'ovn-controller' as const,
   };
   return [...(northd ? [] : [idleNorthd]), ...(members.length > 0 ? [idleControllers] : [])];
 }

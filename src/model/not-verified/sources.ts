@@ -1,6 +1,5 @@
 import type { FactsView, HasSeen } from '../../engine/insight.ts';
 import { groupBy } from '../../engine/list-at.ts';
-import { cephFacts } from '../../sources/ceph/facts.ts';
 import { frrFacts } from '../../sources/frr/facts.ts';
 import { lxdFacts } from '../../sources/lxd/facts.ts';
 import { isRunning } from '../cluster-view.ts';
@@ -24,14 +23,14 @@ export function instancesNotVerified(facts: FactsView): readonly NotVerified[] {
     subject: `the addresses and the memory of ${length} virtual ${length === 1 ? 'machine' : 'machines'}`,
     reason: 'only an agent in the virtual machine reports them',
     remedy: `install and start ${source}-agent`,
-    alerts: ['InstanceAddressLost', 'InstanceMemoryExhausted'],
+    input: 'guest-agent' as const,
   };
   const hidden = {
     source,
     subject: 'the instances that rackwatch cannot list',
     reason: 'its identity is restricted to some projects, or some instances are unreadable',
     remedy: 'allow the identity to view all projects',
-    alerts: ['InstanceDown'],
+    input: 'all-instances' as const,
   };
   const isPartial = facts.of(lxdFacts).some((target) => target.up && target.facts.instancesPartial);
   return [...(length > 0 ? [withoutAgent] : []), ...(isPartial ? [hidden] : [])];
@@ -49,13 +48,10 @@ export function routingNotVerified(facts: FactsView): readonly NotVerified[] {
       subject: 'the connection to the internet',
       reason: 'no peer has the role `transit`',
       remedy: 'list the providers in `roles.transit`',
-      alerts: ['BgpTransitLost', 'BgpTransitWithoutRoutes'],
+      input: 'transit-role',
     },
   ];
 }
-
-export const cephNotVerified = (facts: FactsView): readonly NotVerified[] =>
-  currentList(facts, cephFacts, 'refusedCommands').map((refusal) => ({ source: 'ceph', ...refusal }));
 
 /** Each reason with the first names that have it. */
 const groupByReason = <Reason>(gaps: readonly (readonly [name: string, reason: Reason | undefined])[]) =>
@@ -84,21 +80,21 @@ export function routersNotVerified(facts: FactsView, hasSeen: HasSeen): readonly
       subject: `IP forwarding on ${names}`,
       reason,
       remedy: 'let the collector `forwarding` send `show ip forwarding` and `show ipv6 forwarding` to zebra',
-      alerts: ['RouterNotForwarding'],
+      input: 'ip-forwarding' as const,
     })),
     ...prefixes.map(({ names, reason }) => ({
       source: 'frr',
       subject: `the prefixes advertised by ${names}, except those of the key \`prefixes\``,
       reason,
       remedy: 'list the important ones in `prefixes`',
-      alerts: ['BgpTransitWithoutRoutes', 'BgpRoutesGone'],
+      input: 'advertised-prefixes' as const,
     })),
   ];
 }
 
 const doubts: Readonly<Record<Doubt, readonly [reason: string, remedy: string]>> = {
   hidden: ['not all instances of the network can be read', 'allow the identity to view all projects'],
-  outside: ['a device that is no instance may have the address', 'test the service with a client'],
+  outside: ['a device that is no instance may have the address', 'test the service with a probe; this line stays'],
   silent: [
     'a running instance of the network does not report its addresses',
     'start its agent, or set the address in its device',
@@ -120,7 +116,7 @@ export function targetsNotVerified(facts: FactsView, hasSeen: HasSeen): readonly
       subject: `the targets of the forwards and load balancers at ${names}`,
       reason,
       remedy,
-      alerts: ['ForwardTargetMissing'],
+      input: 'forward-targets',
     };
   });
 }

@@ -28,12 +28,12 @@ const explanations = {
   bmc: {
     reason: 'the BMC lists them without a state, as it does for supplies without PMBus',
     remedy: 'connect the PMBus cable if the supplies have one, or try the other one of IPMI and Redfish',
-    alerts: ['BmcPsuFailed', 'BmcPsuInputLost', 'BmcPsuFailurePredicted'],
+    input: 'bmc-supplies',
   },
   switch: {
     reason: 'the switch lists them without a known state',
     remedy: 'allow its SNMP user to read the MIB of the vendor',
-    alerts: ['SwitchSupplyFailed'],
+    input: 'switch-supplies',
   },
 } as const;
 

@@ -165,6 +165,6 @@ export function probesNotVerified(facts: FactsView, hasSeen: HasSeen): readonly 
     subject: `the service at ${first?.name}${others.length > 0 ? `, and ${others.length} more` : ''}`,
     reason: `it is not reachable from here, and ${reason}`,
     remedy: 'check that its instance listens and that this host has a route to it, or add it to `exclude_targets`',
-    alerts: ['ProbeFailing'],
+    input: 'probe-route',
   }));
 }

@@ -66,7 +66,7 @@ async function examineFake({ description, targets }: Fake, insights = [working])
   const config = parseConfig(configSchema([source], insights), 'sources: { fake: {} }', 'test');
   const app = new App({ config, sources: [source], insights, log: pino({ level: 'silent' }) });
   try {
-    return await examine(app, [source], insights);
+    return await examine(app, [source], insights, true);
   } finally {
     await app.close();
   }
