@@ -1,23 +1,23 @@
 import type { ComponentChildren } from 'preact';
-import { capitalized, enumerate } from '../../checks/finding.ts';
+import { capitalized } from '../../checks/finding.ts';
 import type { Look } from '../../verdict/states/looks.ts';
 import { Card, markedLine } from '../components/basics.tsx';
 import { Faults } from '../components/findings.tsx';
 import { Heading } from '../components/heading.tsx';
 import type { Page, View } from '../context.ts';
-import { partNames } from '../looks.ts';
 import { RedundancyTables } from '../tables/redundancy.tsx';
 import { Targets } from '../tables/targets.tsx';
 
 /** Something that rackwatch does not see, and how to change that. */
 interface Gap {
   readonly subject: string;
+  readonly reason?: string;
   readonly remedy: string;
+  readonly alerts?: readonly string[];
 }
 
 export function listGaps({ verdict }: Page): readonly Gap[] {
   const layers = verdict.layers.filter(({ coverage }) => coverage !== 'read');
-  const unwatched = verdict.unwatched.map((part) => partNames[part]);
   return [
     ...layers.map(({ coverage, evidence, source, title }) => ({
       subject: `${capitalized(title)}, which is used by ${evidence}`,
@@ -25,19 +25,20 @@ export function listGaps({ verdict }: Page): readonly Gap[] {
         coverage === 'declared'
           ? 'It is listed in not_monitored.'
           : source
-            ? `Configure sources.${source}.`
+            ? `Fix: configure \`sources.${source}\``
             : 'rackwatch cannot read it.',
     })),
-    ...(unwatched.length === 0
-      ? []
-      : [{ subject: capitalized(enumerate(unwatched, 9)), remedy: 'No source is configured.' }]),
-    ...verdict.notVerified.map(({ reason, remedy, subject }) => ({
+    ...verdict.notVerified.map(({ alerts, reason, remedy, subject }) => ({
       subject: capitalized(subject),
-      // A remedy can start with a command, so it keeps its case.
-      remedy: `${reason}. Fix: ${remedy}`,
+      // A reason can start with a name, so it keeps its case.
+      reason,
+      remedy: `Fix: ${remedy}`,
+      alerts,
     })),
   ];
 }
+
+const withCode = (text: string) => text.split('`').map((piece, index) => (index % 2 ? <code>{piece}</code> : piece));
 
 /** When the targets were last read. Slow ones, such as switches, have their own ages on the page `monitoring`. */
 export function lastReadMs({ atMs, result }: Page): number {
@@ -73,11 +74,14 @@ export const monitoring: View = (page) => {
         </Card>
         <Card title="What is not monitored" id="gaps">
           {gaps.length === 0 ? (
-            <p class="empty">Every layer that the cluster is known to use has a source.</p>
+            <p class="empty">No input is known to be missing.</p>
           ) : (
             list(
               'unknown',
-              gaps.map(({ remedy, subject }) => [subject, remedy]),
+              gaps.map(({ alerts, reason, remedy, subject }) => [
+                <span title={alerts?.join(', ')}>{withCode(subject)}</span>,
+                [reason && ['Reason: ', withCode(reason), <br />], withCode(remedy)],
+              ]),
             )
           )}
         </Card>
