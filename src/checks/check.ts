@@ -3,7 +3,7 @@ import type { ClusterPart, SourceProfile } from '../engine/cluster-part.ts';
 import type { FaultName } from '../engine/fault-names.ts';
 import type { FactsOf, FactsView, HasSeen, TargetFacts } from '../engine/insight.ts';
 import { merge } from '../engine/merge.ts';
-import type { KnownThing } from '../model/inventories/things.ts';
+import type { KnownThing, Remembered } from '../model/inventories/things.ts';
 import type { Layer } from '../model/layers.ts';
 import type { Setup } from '../model/not-verified/setup.ts';
 import type { Progress } from '../model/progress.ts';
@@ -71,6 +71,7 @@ export interface CheckInput {
   readonly limits: Limits;
   /** Whether rackwatch has ever seen the thing. */
   readonly hasSeen: HasSeen;
+  readonly remembered?: Remembered;
   /** The current errors of rackwatch's accesses to the state folder. */
   readonly stateErrors?: readonly string[];
   /** Why Alertmanager has not taken the weekly report that is due. */

@@ -60,6 +60,8 @@ export interface Fault {
   readonly possibleCauses?: readonly string[];
   /** The thing is gone or out of service, which explains the faults of everything that depends on it. */
   readonly isOutOfService?: boolean;
+  /** The API answers on no server. `total`: nothing else does either, which explains the faults that begin with it. */
+  readonly silence?: 'api' | 'total';
   /** The thing may still work. To accept this fault does not accept that something goes out of service. */
   readonly isEarlyWarning?: boolean;
   /** Planned work has taken the thing away. With `running`, a server still runs, and only its instances are gone. */

@@ -69,6 +69,7 @@ export class Assessment {
   readonly records: Records;
   readonly rebootAnswers: RebootAnswers;
   readonly acceptedAlerts = new AcceptedAlerts();
+  readonly remembered = (kind: string) => this.#expectations.remembered(kind);
   readonly #expectations: Expectations;
   readonly #acceptances: AcceptanceStore;
   readonly #seenFaults: SeenFaults;
@@ -171,6 +172,7 @@ export class Assessment {
       setup: this.#settings.setup,
       ownCertificates: this.#settings.ownCertificates ?? [],
       ...known,
+      remembered: this.remembered,
       reportError: this.weeklyReport.error,
       stateErrors: [
         ...this.weeklyReport.failures.messages,

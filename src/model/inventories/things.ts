@@ -69,6 +69,9 @@ export function createLister<F extends object>(
       });
 }
 
+/** The names of the things of a kind that existed at their last read, also before a restart. */
+export type Remembered = (kind: string) => readonly string[];
+
 /** A thing that was seen or is listed in the configuration. */
 export interface KnownThing extends ListedName {
   readonly source: string;

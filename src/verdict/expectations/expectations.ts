@@ -8,7 +8,7 @@ import { isConnectivity } from '../../model/inventories/connectivity-things.ts';
 import { isDeleted } from '../../model/inventories/deleted-things.ts';
 import { listMissingDrives } from '../../model/inventories/drive-things.ts';
 import { listers as allListers } from '../../model/inventories/index.ts';
-import type { KnownThing, Lister } from '../../model/inventories/things.ts';
+import type { KnownThing, Lister, Remembered } from '../../model/inventories/things.ts';
 import { Learner, type Observation } from './learner.ts';
 import { matches, type ThingMemory } from './memory.ts';
 import { MissingTimer } from './missing-timer.ts';
@@ -104,6 +104,10 @@ export class Expectations {
   /** Whether a thing is known: seen by this process, loaded from the state file, or configured. */
   get hasSeen(): HasSeen {
     return this.#learner.memory.has;
+  }
+
+  get remembered(): Remembered {
+    return this.#learner.memory.remembered;
   }
 
   get fileErrors(): readonly string[] {

@@ -1,5 +1,5 @@
 import type { HasSeen } from '../../engine/insight.ts';
-import type { Inventory, KnownThing, ListedName, ListedThing } from '../../model/inventories/things.ts';
+import type { Inventory, KnownThing, ListedName, ListedThing, Remembered } from '../../model/inventories/things.ts';
 
 /** Selects things for `rackwatch accept` or a configuration entry. An omitted key matches any value. */
 export interface Pattern {
@@ -68,6 +68,9 @@ export class ThingMemory {
   }
 
   readonly has: HasSeen = (thing) => this.#find(thing) !== undefined;
+
+  readonly remembered: Remembered = (kind) =>
+    [...this.all()].filter((one) => one.kind === kind && one.missingSinceMs === undefined).map(({ name }) => name);
 
   namesOf(id: GroupId): Iterable<string> {
     return this.#getOrCreateGroup(id).keys();
