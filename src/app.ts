@@ -293,7 +293,7 @@ export class App {
     const options: PoolOptions = {
       log,
       clock: this.#clock,
-      derive: (views, earlier) => deriveForSources(factsView(views), earlier),
+      derive: (views, earlier) => deriveForSources(factsView(views), earlier, this.#assessment.remembered),
     };
     return new TargetPool(configuredSources(config, this.#options.sources), options, previous);
   }

@@ -1,12 +1,18 @@
 import type { FactsView } from '../engine/insight.ts';
 import type { Derived, MemberNames } from '../engine/source.ts';
 import { probesFacts } from '../sources/probes/facts.ts';
+import type { Remembered } from './inventories/things.ts';
 import { matchMembers } from './joins/match-members.ts';
+import { rememberedTargets } from './probes/remembered.ts';
 import { probeTargets } from './probes/targets.ts';
 
 /** What each source learns from the facts of the others, by its name. */
-export const deriveForSources = (facts: FactsView, earlier: MemberNames): ReadonlyMap<string, Derived> =>
+export const deriveForSources = (
+  facts: FactsView,
+  earlier: MemberNames,
+  remembered: Remembered,
+): ReadonlyMap<string, Derived> =>
   new Map<string, Derived>([
     ...[...matchMembers(facts, earlier)].map(([source, members]) => [source, { members }] as const),
-    [probesFacts.source, { targets: probeTargets(facts) }],
+    [probesFacts.source, { targets: probeTargets(facts) ?? rememberedTargets(facts, remembered) }],
   ]);

@@ -20,7 +20,9 @@ export const probeThings = createLister(probesFacts, ({ results }, facts) => {
     results && {
       kind: ANSWERED_PORT,
       things: results.flatMap((result) => (result.owner && result.hasAnswered ? { name: nameOf(result) } : [])),
-      unread: isComplete ? listCandidates(facts).flatMap(({ target }) => (target ? nameOf(target) : [])) : 'others',
+      unread: isComplete
+        ? listCandidates(facts).flatMap(({ isExcluded, target }) => (target && !isExcluded ? nameOf(target) : []))
+        : 'others',
     },
     results && {
       kind: PROBED_INSTANCE,

@@ -42,6 +42,7 @@ export interface Candidate {
   readonly obstacle?: string | undefined;
   /** A configured probe would be useful. */
   readonly needsProbe?: boolean;
+  readonly isExcluded?: true;
 }
 
 const firstPorts = (ranges: readonly PortRange[]): readonly number[] =>
@@ -102,8 +103,10 @@ function describePort(publication: Publication, port: number): Candidate {
   return isClosed ? { ...candidate, obstacle: 'its instance is stopped' } : candidate;
 }
 
+type NamedAddress = { readonly name: string; readonly publication: Pick<Publication, 'address'> };
+
 /** @param pattern an entry of `exclude_targets` */
-export function matchesTarget(pattern: string, { name, publication: { address } }: Candidate): boolean {
+export function matchesTarget(pattern: string, { name, publication: { address } }: NamedAddress): boolean {
   const text = pattern
     .toLowerCase()
     .replace(/^\[(.+)\]/, (_, inner: string) => `[${canonicalAddress(inner) ?? inner}]`);
@@ -142,7 +145,7 @@ export const listCandidates = oncePerView((facts): readonly Candidate[] => {
     .toSorted((a, b) => a.rank - b.rank)
     .map(({ candidate, isExcluded }) => {
       if (isExcluded || exclude_targets.some((pattern) => matchesTarget(pattern, candidate)))
-        return { ...candidate, obstacle: 'it is excluded', needsProbe: false };
+        return { ...candidate, obstacle: 'it is excluded', needsProbe: false, isExcluded: true };
       if (candidate.obstacle || (derived && ++count <= MAX_PROBES)) return candidate;
       const obstacle = derived ? `the limit of ${MAX_PROBES} derived probes is reached` : 'derived probes are off';
       return { ...candidate, obstacle, needsProbe: true };
