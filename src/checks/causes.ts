@@ -21,6 +21,7 @@ export function findDirectCauses<F extends Finding>(
   const byThing = groupBy(findings, ({ thing }) => thing);
   const findingsOf = (things: readonly string[] = []) => things.flatMap((thing) => byThing.get(thing) ?? []);
   const directCauses = new Map<F, F>();
+  const totalOutage = findings.find(({ silence }) => silence === 'total');
   for (const finding of findings) {
     const outages = findingsOf(finding.dependsOn).filter(({ isOutOfService }) => isOutOfService);
     const worse = findingsOf([finding.thing]).filter(({ check }) => check === finding.supersededBy);
@@ -30,8 +31,20 @@ export function findDirectCauses<F extends Finding>(
       .filter(({ planned, thing }) => !planned || !predatesMaintenance(finding, thing))
       .toSorted((a, b) => Number(isAccepted(a)) - Number(isAccepted(b)) || rankOf(a.state) - rankOf(b.state));
     if (cause) directCauses.set(finding, cause);
+    else if (totalOutage && belongsTo(totalOutage, finding)) directCauses.set(finding, totalOutage);
   }
   return directCauses;
+}
+
+/** The sources notice the loss of the servers at different times. */
+const MAX_LEAD_MS = 120_000;
+
+/** Older faults keep their incidents, and so do those of rackwatch, and those of the hardware, which may be the reason. */
+function belongsTo(outage: Finding, finding: Finding): boolean {
+  const { check, part, sinceMs = Number.POSITIVE_INFINITY, state, subject } = finding;
+  if (finding === outage || state === 'info' || check === 'ProbeFailing') return false;
+  if (sinceMs < (outage.sinceMs ?? 0) - MAX_LEAD_MS) return false;
+  return !['hardware', 'watching'].includes(part) || ['server', 'target', 'collector'].includes(subject.kind);
 }
 
 /** The root cause of each finding that another one explains. */

@@ -34,13 +34,17 @@ const MAX_OTHER_FAULTS = 2;
  * @param incidents at least one, the worst first
  */
 export function describeIncidents(incidents: readonly CauseAndEffects[]): { headline: string; rest: string } {
-  const [first = [], ...others] = [...groupBy(incidents, ({ cause }) => faultKey(cause)).values()];
+  const [first = [], ...later] = [...groupBy(incidents, ({ cause }) => faultKey(cause)).values()];
+  // The headline names silent servers beside any worse fault.
+  const silent = later.find((group) => group.some(({ cause }) => cause.silence));
+  const others = later.filter((group) => group !== silent);
+  const [silence, ...lostWithServers] = silent ? describeWithOutages(silent) : [];
   const [lead, ...outages] = describeWithOutages(first);
   const hasOutage = (group: readonly CauseAndEffects[]) =>
     group.some(({ cause, effects }) => isOutage(cause) || effects.some(isOutage));
   const isBroken = hasOutage(first);
   const named = isBroken ? others.filter(hasOutage) : others.slice(0, MAX_OTHER_FAULTS);
-  const clauses = [...new Set([...outages, ...named.flatMap(describeWithOutages)])].filter(
+  const clauses = [...new Set([...outages, ...lostWithServers, ...named.flatMap(describeWithOutages)])].filter(
     (clause) => !lead?.endsWith(clause),
   );
   const omitted = others.filter((group) => !named.includes(group)).flat();
@@ -50,7 +54,7 @@ export function describeIncidents(incidents: readonly CauseAndEffects[]): { head
     ...(omittedCount > 0 ? [`${plural(omittedCount, 'more fault')}.`] : []),
     ...(omitted.length > omittedCount ? ['Some data are missing.'] : []),
   ];
-  return { headline: `${lead}.`, rest: rest.join(' ') };
+  return { headline: `${lead}${silence ? `; ${silence}` : ''}.`, rest: rest.join(' ') };
 }
 
 /** The title of incidents with the same kind of cause, followed by their further outages. */
@@ -81,6 +85,7 @@ function groupEffects(causes: Findings, effects: Findings): readonly Findings[] 
   const clauseOf = ({ brief, text }: Finding) => brief ?? text;
   const repeatsCause = (effect: Finding) =>
     effect.check === 'CephHealthError' ||
+    (effect.subject.kind === 'server' && causes[0]?.silence === 'total') ||
     (effect.check === 'RedundancyBelowMinimum' &&
       !effect.brief &&
       [...causes, ...effects].some((other) => isOutage(other) && other.check !== effect.check)) ||
@@ -88,7 +93,8 @@ function groupEffects(causes: Findings, effects: Findings): readonly Findings[] 
   // The instances of an evacuated server that is rebooting are unknown, but not in doubt.
   const isOfInstance = ({ check, state }: Finding) =>
     check === 'InstanceDown' && (state !== 'unknown' || !causes[0]?.planned);
-  const rank = (effect: Finding) => (isOutage(effect) ? Number(!effect.affectsAll) : isOfInstance(effect) ? 2 : 3);
+  const isFirst = ({ affectsAll, subject }: Finding) => (causes[0]?.silence ? subject.kind === 'probe' : affectsAll);
+  const rank = (effect: Finding) => (isOutage(effect) ? Number(!isFirst(effect)) : isOfInstance(effect) ? 2 : 3);
   const isLostWithServer = ({ check, part, state }: Finding) =>
     causes[0]?.subject.kind === 'server' &&
     state === 'degraded' &&

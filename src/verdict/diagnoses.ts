@@ -41,14 +41,17 @@ export function listDiagnoses({ input, verdict }: Evaluation): readonly Diagnosi
       .map((finding) => ({ alert: finding.check, labels: { thing: finding.thing }, findings: [finding] })),
   ];
   return series.flatMap(({ alert, findings, labels }) => {
-    const own = findings.filter(({ check }) => check === alert);
+    const silent = findings.find(({ silence }) => silence);
+    const own = findings.filter((one) => (silent ? one === silent : one.check === alert));
     const [finding, ...others] = own.length > 0 ? own : findings;
     const incident = finding && incidentByKey.get(finding.key);
     if (!incident) return [];
     const isOfInstance = finding.subject.kind === 'instance' || finding.subject.kind === 'nic';
     const hasOneCause = others.every((other) => incidentByKey.get(other.key) === incident);
+    const cause = incident.cause.check === alert || !hasOneCause ? '' : describeCause(incident.cause);
     const texts = {
-      cause: incident.cause.check === alert || !hasOneCause ? '' : plainText(describeCause(incident.cause), MAX_LENGTH),
+      // The alerts about a silent cluster have no label that names its servers.
+      cause: plainText(silent?.text ?? cause, MAX_LENGTH),
       affected: [listLostServices(incident, finding), isOfInstance ? '' : affectedBy.get(incident)]
         .filter(Boolean)
         .join('; '),

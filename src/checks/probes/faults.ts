@@ -10,6 +10,7 @@ import { enumerate, type Fault, type Finding, type NamedFault, plural } from '..
 import { countLimit } from '../limit.ts';
 import type { Settling } from '../settling.ts';
 import { NEXT_READ_MS } from '../settling.ts';
+import { findSilentServers, RECENT_MS } from '../watching/silent-servers.ts';
 import { prepareCauses } from './causes.ts';
 
 export const maxLosses = countLimit(
@@ -52,7 +53,9 @@ export const findProbeFaults: Find = (context) => {
   );
   if (faulty.length === 0) return [];
   const causesOf = prepareCauses(context);
-  const causes = new Map(faulty.map((probe) => [probe, causesOf(probe)]));
+  const lost = new Set(findSilentServers(context)?.lostProbes);
+  const ofServers = context.findings.filter(({ silence }) => silence);
+  const causes = new Map(faulty.map((probe) => [probe, [...causesOf(probe), ...(lost.has(probe) ? ofServers : [])]]));
   const unexplained = faulty.filter((probe) => causes.get(probe)?.length === 0);
   const faults: readonly NamedFault[] = [
     ...[...causes].flatMap(([probe, own]) => (own.length > 0 ? describeEffect(probe, own, context) : [])),
@@ -67,9 +70,6 @@ export const findProbeFaults: Find = (context) => {
   ];
   return faults.filter(({ check }) => check === context.check);
 };
-
-/** The default of `stale_after`, for which the last list of instances is known. */
-const RECENT_MS = 180_000;
 
 /** No outage begins before the first read of all sources, nor for an old failure while the instances are unknown. */
 function mayHaveUnreadCause({ owner, passedAtMs, thing }: PlacedProbe, context: CheckContext): boolean {
@@ -90,7 +90,8 @@ const describeLosses = (probe: PlacedProbe): Fault => ({
 function describeEffect(probe: PlacedProbe, causes: readonly Finding[], { findings }: CheckContext): NamedFault {
   const possibleCauses = causes.map(({ thing }) => thing);
   const isCertain = findings.some(
-    ({ state, thing }) => state !== 'info' && state !== 'unknown' && possibleCauses.includes(thing),
+    ({ part, state, thing }) =>
+      part !== 'watching' && state !== 'info' && state !== 'unknown' && possibleCauses.includes(thing),
   );
   const effect = { check: 'ProbePathCut', possibleCauses, isCertain } as const;
   if (!probe.failure) return { ...describeLosses(probe), ...effect };
@@ -151,11 +152,7 @@ export const findCutOffProbes: Find = (context) => {
   const probes = listProbes(context).filter(({ condition }) => condition === 'cutOff');
   const [first] = probes;
   if (!first) return [];
-  const problem = !first.failure?.isLocal
-    ? 'reaches nothing'
-    : first.failure.step === 'resolve'
-      ? 'gets no answer from its resolver'
-      : 'has no route or link';
+  const problem = first.failure?.step === 'resolve' ? 'gets no answer from its resolver' : 'has no route or link';
   const silent = context.targets.flatMap(({ source, target, up }) =>
     up || target !== 'cluster' ? [] : thingId('target', source, target),
   );

@@ -8,6 +8,7 @@ import { bmcFacts } from '../../sources/bmc/facts.ts';
 import { frrFacts } from '../../sources/frr/facts.ts';
 import type { Find, WatchedTarget } from '../check.ts';
 import type { Fault, NamedFault } from '../finding.ts';
+import { findSilentServers, type SilentServers } from './silent-servers.ts';
 import { partsOf } from './targets.ts';
 
 export type Causes = Required<Pick<Fault, 'dependsOn' | 'possibleCauses'>>;
@@ -43,10 +44,16 @@ function describeProblem(watched: WatchedTarget, name: string): string {
   return `${subject} ${target === 'instances' ? 'cannot be read' : 'does not answer'}`;
 }
 
-function describeUnreachable(watched: WatchedTarget, { dependsOn, possibleCauses }: Causes): readonly NamedFault[] {
+function describeUnreachable(
+  watched: WatchedTarget,
+  { dependsOn, possibleCauses }: Causes,
+  servers: SilentServers | undefined,
+): readonly NamedFault[] {
   const { isOutdated, isPending, profile, source, target, timeout, tlsError } = watched;
   const name = target === 'cluster' || target === source ? profile.title : `${profile.title} ${target}`;
-  const text = describeProblem(watched, name);
+  const thing = thingOf('target', source, target);
+  const ofServers = servers?.thing === thing.id ? servers.fault : undefined;
+  const text = ofServers?.text ?? describeProblem(watched, name);
   // A member, a BMC and a switch have the name of their target.
   const labels = { source, target, member: target, switch: target };
   const common = {
@@ -58,7 +65,6 @@ function describeUnreachable(watched: WatchedTarget, { dependsOn, possibleCauses
     ...(timeout && { timeout }),
     ...(tlsError && { details: [tlsError.message] }),
   };
-  const thing = thingOf('target', source, target);
   // If the LXD target `cluster` is unreachable, it counts as the cause for the other unreachable LXD targets.
   const clusterTargetId = thingId('target', source, 'cluster');
   const check = profile.unreachableAlert(target);
@@ -66,7 +72,7 @@ function describeUnreachable(watched: WatchedTarget, { dependsOn, possibleCauses
     ...partsOf(watched).map((part, index): NamedFault => {
       const unknownPart = { ...common, check, part, state: 'unknown' } as const;
       return index === 0
-        ? { ...unknownPart, thing, dependsOn: [clusterTargetId, ...dependsOn], isOutOfService: true }
+        ? { ...unknownPart, ...ofServers, thing, dependsOn: [clusterTargetId, ...dependsOn], isOutOfService: true }
         : { ...unknownPart, thing: partOf(thing, part), dependsOn: [thing.id] };
     }),
     {
@@ -81,9 +87,12 @@ function describeUnreachable(watched: WatchedTarget, { dependsOn, possibleCauses
 }
 
 /** Reports the unreachable targets that belong to the running check. The parts that they cover become `unknown`. */
-export const findUnreachableTargets: Find = ({ check, facts, targets }) =>
-  targets
+export const findUnreachableTargets: Find = (context) => {
+  const { check, facts, targets } = context;
+  const servers = findSilentServers(context);
+  return targets
     .filter(({ hasAnswered, up }) => !up && !hasAnswered)
     .filter(({ profile, target }) => check === 'TargetSilent' || check === profile.unreachableAlert(target))
-    .flatMap((target) => describeUnreachable(target, listCauses(target, facts)))
+    .flatMap((target) => describeUnreachable(target, listCauses(target, facts), servers))
     .filter((finding) => finding.check === check);
+};

@@ -1,10 +1,7 @@
 import type { FactsView, HasSeen } from '../../engine/insight.ts';
 import { groupBy } from '../../engine/list-at.ts';
-import { cephFacts } from '../../sources/ceph/facts.ts';
 import { dnsFacts } from '../../sources/dns/facts.ts';
-import { frrFacts } from '../../sources/frr/facts.ts';
-import { type InstanceFacts, lxdFacts } from '../../sources/lxd/facts.ts';
-import { ovnFacts } from '../../sources/ovn/facts.ts';
+import type { InstanceFacts } from '../../sources/lxd/facts.ts';
 import { type ProbeResult, probesFacts } from '../../sources/probes/facts.ts';
 import { type Backend, backendsOf } from '../backends.ts';
 import { viewCluster } from '../cluster-view.ts';
@@ -76,16 +73,11 @@ function backendsBehind(facts: FactsView, host: string, instances: readonly Inst
   return named.length > 0 ? named : backends;
 }
 
-const isSilent = ({ failure }: ProbeResult): boolean =>
-  failure?.step === 'resolve' || (failure?.step === 'connect' && !failure.isRefused);
-
 /** Returns a test for failures that say nothing about the service. */
 function findOwnFailures(facts: FactsView): (result: ProbeResult) => boolean {
   const results = currentList(facts, probesFacts, 'results');
-  const daemons = [lxdFacts, cephFacts, ovnFacts, frrFacts].flatMap((source) => facts.reachability(source));
-  const reachesNothing = daemons.length > 0 && !daemons.some(({ up }) => up) && results.every(isSilent);
   const resolves = results.some(({ seconds }) => seconds.resolve !== undefined);
-  return ({ failure }) => reachesNothing || (failure?.isLocal === true && !(failure.step === 'resolve' && resolves));
+  return ({ failure }) => failure?.isLocal === true && !(failure.step === 'resolve' && resolves);
 }
 
 /** An instance stays stopped while its member does not answer. */

@@ -46,7 +46,9 @@ const reasons: readonly (readonly [code: RegExp, reason: string])[] = [
   [/^ESERVFAIL$/, 'has a name whose DNS servers fail'],
   [/^EAI_/, timeouts.resolve],
   [/^ECONNREFUSED$/, 'refuses connections'],
-  [/^E(HOST|NET)(UNREACH|DOWN)$/, 'has no route'],
+  // Linux returns EHOSTUNREACH both for a dead neighbour and for an own link without a carrier.
+  [/^EHOST(UNREACH|DOWN)$/, 'is unreachable'],
+  [/^ENET(UNREACH|DOWN)$/, 'has no route'],
   [/^(EACCES|EPERM)$/, 'is blocked by a firewall'],
   [/^(ECONNRESET|EPIPE|UND_ERR_SOCKET)$/, 'closes the connection without an answer'],
   [/^(HPE_|HTTPParserError|UND_ERR_HEADERS_OVERFLOW)/, 'does not answer with valid HTTP'],

@@ -153,7 +153,7 @@ test.each([
   ['no link', [{ failure: { ...timeout.failure, isLocal: true } }], true, 'unknown'],
   ['no resolver', [noResolver, {}], true, 'unknown'],
   ['a resolver for other names', [noResolver, { seconds: { resolve: 0.1 } }], true, 'broken'],
-  ['no answer from anything', [timeout], false, 'unknown'],
+  ['no answer from anything', [timeout], false, 'broken'],
   ['an answer from another service', [{ ...timeout, passedAtMs: START_MS }, site], false, 'broken'],
   ['no list of instances for an old failure', [{ ...timeout, passedAtMs: 1 }, site], false, 'unknown'],
 ])('the host of rackwatch has %s', (_, results, reachesLxd, state) => {

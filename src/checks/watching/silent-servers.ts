@@ -1,0 +1,84 @@
+import { powerByMember } from '../../model/index-of-members.ts';
+import { listProbes, type PlacedProbe } from '../../model/probes/probes.ts';
+import { thingId } from '../../model/things.ts';
+import { cephFacts } from '../../sources/ceph/facts.ts';
+import type { CheckInput, WatchedTarget } from '../check.ts';
+import { enumerate, type Fault } from '../finding.ts';
+
+/** The default of `stale_after`, for which the last list of instances is known. */
+export const RECENT_MS = 180_000;
+
+const MAX_NAMES = 5;
+
+/** LXD or Incus answers on no server. */
+export interface SilentServers {
+  /** Id of the target `cluster`, whose finding reports this. */
+  readonly thing: string;
+  readonly fault: Pick<Fault, 'text' | 'silence'>;
+  /** The services that have failed with the servers. */
+  readonly lostProbes: readonly PlacedProbe[];
+}
+
+export const rememberedMembers = ({ remembered }: Pick<CheckInput, 'remembered'>): readonly string[] =>
+  [...new Set(remembered?.('member'))].sort();
+
+export function findSilentServers(input: CheckInput): SilentServers | undefined {
+  const { facts, targets } = input;
+  const ofLxd = targets.filter(({ source }) => source === 'lxd' || source === 'incus');
+  const cluster = ofLxd.find(({ target }) => target === 'cluster');
+  if (!cluster || cluster.isPending || ofLxd.some(isAlive)) return undefined;
+  const probes = listProbes(input);
+  const isServing = probes.some(
+    ({ failure, instances, owner, publication }) => !failure && (owner || publication || instances.length > 0),
+  );
+  const lostProbes = isServing ? [] : probes.filter((probe) => isLost(probe, ofLxd, input));
+  const isCutOff = probes.some(lacksRoute) && probes.every(({ condition }) => !['passes', 'fails'].includes(condition));
+  const names = rememberedMembers(input);
+  const areOff = names.length > 0 && names.every((name) => powerByMember(facts).get(name) === false);
+  const daemons = targets.filter(({ source }) => ['ceph', 'ovn', 'frr'].includes(source));
+  // Ceph counts as up for a while with the last page of its manager.
+  const isCephSilent = facts
+    .of(cephFacts)
+    .some(({ facts: { mons } }) => mons?.mons.every(({ reachable }) => !reachable));
+  const answers = ({ hasAnswered, source, up }: WatchedTarget) =>
+    hasAnswered || (up && !(source === 'ceph' && isCephSilent));
+  // A silent API alone proves nothing about the servers.
+  const isAllSilent = lostProbes.length + daemons.length > 0 && !daemons.some(answers);
+  const isTotal = areOff || (isAllSilent && !isServing && !isCutOff);
+  const api = `${cluster.profile.title}${names.length > 0 ? ` on ${enumerate(names, MAX_NAMES)}` : ''} does not answer`;
+  const text = isCutOff ? `the host of rackwatch has no route or link, and ${api}` : api;
+  return {
+    thing: thingId('target', cluster.source, cluster.target),
+    fault: isTotal ? { silence: 'total', text: describeServers(names, areOff) } : { silence: 'api', text },
+    lostProbes,
+  };
+}
+
+const isAlive = ({ denied, tlsError, up }: WatchedTarget): boolean => up || tlsError !== undefined || denied.length > 0;
+
+const lacksRoute = ({ failure }: PlacedProbe): boolean => failure?.step === 'connect' && failure.isLocal === true;
+
+/** A proxy in front of the cluster reports its silence with a status from 502 upwards. */
+const isSilent = ({ failure, status = 0 }: PlacedProbe): boolean =>
+  failure?.step === 'connect' ? !failure.isRefused : failure?.isTimeout || failure?.step === 'resolve' || status >= 502;
+
+/** An older failure has another cause, such as an instance that a user has stopped. */
+function isLost(probe: PlacedProbe, ofLxd: readonly WatchedTarget[], { nowMs, previousFindings = [] }: CheckInput) {
+  if (probe.condition !== 'fails') return false;
+  const previous = previousFindings.find(
+    ({ ifConfirmed, state, thing }) => thing === probe.thing.id && (ifConfirmed?.state ?? state) === 'broken',
+  );
+  if (previous?.cause?.check === 'ClusterSilent') return true;
+  // A server that rejects a request runs, and a slow API does not explain the rejection.
+  if (!isSilent(probe) && (previous || ofLxd.some(({ timedOut }) => timedOut.length > 0))) return false;
+  if (previous?.check === 'ProbePathCut') return true;
+  if (probe.passedAtMs !== undefined) return nowMs - probe.passedAtMs <= RECENT_MS;
+  // Members have no targets if rackwatch has started during the outage.
+  return !previous && ofLxd.every(({ target }) => target === 'cluster' || target === 'instances');
+}
+
+function describeServers(names: readonly string[], areOff: boolean): string {
+  if (names.length === 0) return 'no server answers';
+  if (names.length === 1) return `${names[0]} ${areOff ? 'is powered off' : 'does not answer'}`;
+  return `${enumerate(names, MAX_NAMES)} ${areOff ? 'are powered off' : 'do not answer'}`;
+}
