@@ -10,8 +10,10 @@ import type { Usage } from '../usage/usage.ts';
 import type { HistoryScope, Span } from '../verdict/history.ts';
 import type { AnswersByMember } from '../verdict/reboot-answers.ts';
 import type { LatestResult, Records } from '../verdict/records.ts';
+import type { LastKnown } from '../verdict/states/last-known.ts';
 import type { States } from '../verdict/states/states.ts';
 import type { Verdict } from '../verdict/verdict.ts';
+import { formatDuration } from './format.ts';
 
 /** Data from Prometheus and Alertmanager, if their addresses are configured. */
 export interface MonitoringData {
@@ -84,6 +86,12 @@ export function clusterOf({ app }: Pick<Visit, 'app'>): Cluster | undefined {
   if (!result) return undefined;
   const { events = [], findings, input, states, verdict } = result;
   return { result, facts: input.facts, verdict, findings, events, states, usage, records, atMs: input.nowMs };
+}
+
+/** `last seen 10 min ago`. Undefined while the list is current. */
+export function lastSeen({ atMs, records }: Cluster, kind: keyof LastKnown): string | undefined {
+  const list = records.lastKnown[kind];
+  return list && !list.isCurrent ? `last seen ${formatDuration(atMs - list.readAtMs)} ago` : undefined;
 }
 
 export const VisitContext = createContext<Visit | Page | undefined>(undefined);

@@ -16,6 +16,7 @@ import { mergeEntries } from './incident-archive.ts';
 import { Intervals } from './intervals.ts';
 import type { LogEntry } from './log-entry.ts';
 import { type Availability, listAvailability } from './states/availability.ts';
+import { type LastKnown, shiftLastKnown, updateLastKnown } from './states/last-known.ts';
 import { listUnmeasuredPools } from './states/readings.ts';
 import { States } from './states/states.ts';
 import { causesFirst, findingsOf, type Verdict } from './verdict.ts';
@@ -44,6 +45,7 @@ export class Records {
   readonly usage = new Usage();
   /** Undefined before the first read. */
   latest: LatestResult | undefined;
+  lastKnown: LastKnown = {};
   /** Undefined without a state file. */
   archive: Archive | undefined;
   readonly #log: Logger;
@@ -71,6 +73,7 @@ export class Records {
       this.usage.record(views, nowMs);
     });
     const latest = this.#setLatest(result);
+    this.lastKnown = updateLastKnown(this.lastKnown, input, () => this.#lastReadMs(latest));
     this.#availability = this.#attempt('uptime', () => listAvailability(latest, this.#availability)) ?? [];
     const interval = this.#intervals.next(this.#availability, nowMs);
     this.history.add(verdict, interval);
@@ -100,6 +103,7 @@ export class Records {
     this.#intervals.interrupt();
     this.history.followClock(stepMs);
     this.usage.interrupt();
+    this.lastKnown = shiftLastKnown(this.lastKnown, stepMs);
   }
 
   close(): void {
@@ -124,6 +128,12 @@ export class Records {
     const unmeasured = [...listUnmeasuredPools(input.facts, this.usage), ...probes('fails', 'unreached', 'cutOff')];
     this.latest = { ...result, findings, states: new States(input.facts, findings, unmeasured, probes('idle')) };
     return this.latest;
+  }
+
+  /** The finding is too young if rackwatch was off at the start of the outage, and the archive has quarters of an hour. */
+  #lastReadMs({ findings, input: { nowMs } }: LatestResult): number {
+    const monitored = this.#attempt('uptime', () => this.archive?.uptime.recent(nowMs).monitored.at(-1));
+    return Math.min(monitored?.toMs ?? nowMs, findings.find(({ silence }) => silence)?.sinceMs ?? nowMs);
   }
 
   /** A graph is not worth a failed scrape. */

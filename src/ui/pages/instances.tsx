@@ -1,6 +1,6 @@
 import { type Finding, plural } from '../../checks/finding.ts';
-import { isRunning, viewCluster } from '../../model/cluster-view.ts';
-import { instanceName } from '../../model/index-of-instances.ts';
+import { isRunning } from '../../model/cluster-view.ts';
+import { instanceName, knownInstances } from '../../model/index-of-instances.ts';
 import { pathsToDisks } from '../../model/paths/to-disks.ts';
 import { pathsToInternet } from '../../model/paths/to-internet.ts';
 import { instanceThing } from '../../model/things-of-facts.ts';
@@ -18,7 +18,7 @@ import { Filter, Heading, Ranges } from '../components/heading.tsx';
 import { Paths } from '../components/path.tsx';
 import { type Column, searchWords, Table } from '../components/table.tsx';
 import { NO_UPTIME, Uptime, uptimeColumns } from '../components/uptime.tsx';
-import type { Page, View } from '../context.ts';
+import { lastSeen, type Page, type View } from '../context.ts';
 import { formatCount, formatDuration, formatValue } from '../format.ts';
 import { copyColumns, describeCopiesOf } from '../tables/copies.tsx';
 import {
@@ -60,12 +60,11 @@ export const instances: View = (page) => {
     { name: 'project', all: 'All projects', values: [...projects].sort() },
     { name: 'server', all: 'All servers', values: [...members].sort() },
   ];
+  const total = formatCount(all.length);
+  const count = lastSeen(page, 'instances') ? `${total} last known` : `${formatCount(running)} of ${total} running`;
   const body = (
     <>
-      <Heading
-        title="Instances"
-        note={all.length === 0 ? undefined : `${formatCount(running)} of ${formatCount(all.length)} running`}
-      >
+      <Heading title="Instances" note={all.length === 0 ? undefined : count}>
         <Filter hint="Name or address" selections={selections.filter(({ values }) => values.length > 1)} />
         <div class="choice">
           <Link to={changeQuery(page, { show: undefined })} aria-current={showsUptime ? undefined : 'true'}>
@@ -77,8 +76,10 @@ export const instances: View = (page) => {
         </div>
       </Heading>
       <Faults
-        of={({ affectsAll = false, part, subject }) =>
-          affectsAll || (part === 'instances' && subject.kind !== 'instance')
+        of={({ affectsAll = false, cause, part, silence, subject }) =>
+          affectsAll ||
+          silence !== undefined ||
+          (part === 'instances' && subject.kind !== 'instance' && cause?.check !== 'ClusterSilent')
         }
       />
       {rows.length === 0 && (
@@ -109,8 +110,8 @@ function describeInstance(page: Page, instance: InstanceFacts) {
   const { word } = instanceStatus(page, instance);
   const uptime = word === 'running' && lastUsedAt ? ` for ${formatDuration(page.atMs - 1000 * lastUsedAt)}` : '';
   return [
-    kind === 'container' ? 'Container' : 'Virtual machine',
-    [word, uptime, ' on ', <Link to={urlOf('servers', member)}>{member}</Link>],
+    kind && (kind === 'container' ? 'Container' : 'Virtual machine'),
+    [word, uptime, member && [' on ', <Link to={urlOf('servers', member)}>{member}</Link>]],
     evacuateOrigin !== undefined && evacuateOrigin !== member && `evacuated from ${evacuateOrigin}`,
     addressesOfInstance(instance).slice(0, 4).join(', '),
     used !== undefined &&
@@ -152,7 +153,7 @@ function instanceCharts({ usage }: Page, instance: InstanceFacts) {
 
 export const instance: View = (page) => {
   const { facts, params } = page;
-  const found = viewCluster(facts).instances?.find(
+  const found = listInstances(page).find(
     ({ name, project }) => name === params['name'] && project === params['project'],
   );
   if (!found) return undefined;
@@ -160,6 +161,7 @@ export const instance: View = (page) => {
   const isOwn = page.states.concerning(instanceThing(found));
   const isOfProgram = ({ subject: { keys, kind } }: Finding) =>
     (kind === 'program' || kind === 'dns') && keys[1] === project && keys[2] === name;
+  const isExpired = !knownInstances(facts);
   const faults = page.states.pathFaults;
   const programs = programRows(page).filter(({ service }) => service.name === name && service.project === project);
   const body = (
@@ -172,11 +174,11 @@ export const instance: View = (page) => {
       >
         <Ranges dashboard={{ kind: 'instance', variables: { project, name } }} />
       </Heading>
-      <Faults of={(finding) => isOwn(finding) || isOfProgram(finding)} />
+      <Faults of={(finding) => isOwn(finding) || isOfProgram(finding) || finding.silence !== undefined} />
       <Alerts labels={{ project, name }} />
       <Events of={instanceThing(found)} />
-      <Paths title="Path to the internet" paths={pathsToInternet(facts, found, faults)} />
-      <Paths title="Path to the disks" paths={pathsToDisks(facts, found, faults)} />
+      <Paths title="Path to the internet" paths={isExpired ? [] : pathsToInternet(facts, found, faults)} />
+      <Paths title="Path to the disks" paths={isExpired ? [] : pathsToDisks(facts, found, faults)} />
       <Uptime of={{ kind: 'instance', name: instanceName(found) }} />
       {instanceCharts(page, found)}
       <Table id="programs" title="Programs" rows={programs} columns={serviceColumns(page)} />

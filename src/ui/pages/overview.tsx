@@ -1,5 +1,4 @@
 import { plural } from '../../checks/finding.ts';
-import { viewCluster } from '../../model/cluster-view.ts';
 import { instanceName } from '../../model/index-of-instances.ts';
 import { toleratedFailures } from '../../model/services/rows.ts';
 import { lookOf, rankOfLook } from '../../verdict/states/looks.ts';
@@ -13,10 +12,10 @@ import { Incidents, QuietFindings } from '../components/incidents.tsx';
 import { Age, lookOfCluster } from '../components/layout.tsx';
 import { Table } from '../components/table.tsx';
 import { Tiles } from '../components/tiles.tsx';
-import type { Page, View } from '../context.ts';
+import { lastSeen, type Page, type View } from '../context.ts';
 import { formatCount } from '../format.ts';
 import { wordOf } from '../looks.ts';
-import { type InstanceRow, instanceColumns, toInstanceRow } from '../tables/instances.tsx';
+import { type InstanceRow, instanceColumns, listInstances, toInstanceRow } from '../tables/instances.tsx';
 import { serverColumns, serverRows } from '../tables/servers.tsx';
 import { requestLines } from '../tables/services.tsx';
 import { poolColumns, poolRows } from '../tables/storage.tsx';
@@ -51,8 +50,9 @@ export function headline(page: Page) {
   return { look, title: page.isOutdated ? `Last known: ${text}` : text, facts };
 }
 
-function busiestInstances({ facts, usage }: Page): readonly InstanceRow[] {
-  const { instances = [] } = viewCluster(facts);
+function busiestInstances(page: Page): readonly InstanceRow[] {
+  const { usage } = page;
+  const instances = listInstances(page);
   // CPU time needs two reads.
   const byCpu = usage.top('instanceCpu', MAX_ROWS);
   const ids = byCpu.length > 0 ? byCpu : usage.top('instanceMemory', MAX_ROWS);
@@ -64,7 +64,9 @@ function tables(page: Page) {
   const servers = serverRows(page).toSorted((a, b) => rankOfLook(a.status.look) - rankOfLook(b.status.look));
   const instances = instanceColumns(page);
   const pools = poolColumns(page);
-  const instanceCount = viewCluster(page.facts).instances?.length ?? 0;
+  const instanceCount = listInstances(page).length;
+  const isOld = lastSeen(page, 'instances') !== undefined;
+  const usage = [instances.cpu, usageColumn<InstanceRow>(page, 'Memory', ['instanceMemory']), instances.network];
   const allServers = servers.length > MAX_SERVERS && <More to="servers">All {servers.length}</More>;
   return (
     <>
@@ -77,9 +79,9 @@ function tables(page: Page) {
       />
       <div class="columns">
         <Table
-          title="Busiest instances"
+          title={isOld ? 'Last known instances' : 'Busiest instances'}
           rows={busiestInstances(page)}
-          columns={[instances.name, instances.cpu, usageColumn(page, 'Memory', ['instanceMemory']), instances.network]}
+          columns={[instances.name, ...(isOld ? [instances.state, instances.server] : usage)]}
           limit={MAX_ROWS}
           aside={<More to="instances">All {formatCount(instanceCount)}</More>}
         />

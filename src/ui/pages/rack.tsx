@@ -5,10 +5,12 @@ import { Card, Empty, joined, Link, State } from '../components/basics.tsx';
 import { Faults } from '../components/findings.tsx';
 import { Heading } from '../components/heading.tsx';
 import { Reboot } from '../components/reboot.tsx';
-import type { Page, View } from '../context.ts';
+import { Table } from '../components/table.tsx';
+import { lastSeen, type Page, type View } from '../context.ts';
 import { allItems, type Rack } from '../rack/item.ts';
 import { buildRack } from '../rack/model.ts';
 import { Legend, RackPicture } from '../rack/picture.tsx';
+import { serverColumns, serverRows } from '../tables/servers.tsx';
 import { dashboardUrl, linksOf, urlOfThing, withQuery } from '../urls.ts';
 import { headline } from './overview.tsx';
 
@@ -84,6 +86,7 @@ export const rack: View = (page) => {
       {part !== null && panel(page, picture, part)}
       {members.length > 1 && <p class="choices">Impact of losing {joined(choices, ' · ')}</p>}
       {without !== null && <Reboot member={without} />}
+      {lastSeen(page, 'servers') && <Table title="Servers" rows={serverRows(page)} columns={serverColumns(page)} />}
       <RackPicture rack={picture} without={without} />
       <Legend />
     </>

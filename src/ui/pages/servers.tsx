@@ -105,7 +105,7 @@ export const server: View = (page) => {
       <Heading look={row.status.look} title={name} facts={describeServer(page, row)}>
         <Ranges dashboard={{ kind: 'server', variables: { member: name } }} />
       </Heading>
-      <Faults of={({ member }) => member === name} />
+      <Faults of={({ member, silence }) => member === name || silence !== undefined} />
       <Alerts labels={{ member: name }} />
       <Reboot member={name} />
       <Events of={({ member }) => member === name} />

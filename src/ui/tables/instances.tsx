@@ -15,7 +15,7 @@ import {
   usageColumn,
 } from '../components/columns.tsx';
 import { type Column, Table } from '../components/table.tsx';
-import { type Page, usePage } from '../context.ts';
+import { lastSeen, type Page, usePage } from '../context.ts';
 import { instanceUrl } from '../urls.ts';
 
 export interface InstanceRow {
@@ -27,13 +27,14 @@ export interface InstanceRow {
 
 export const toInstanceRow = (instance: InstanceFacts): InstanceRow => ({
   id: instanceName(instance),
-  reason: isRunning(instance) ? undefined : 'not running',
+  reason: isRunning(instance) || instance.state === 'unknown' ? undefined : 'not running',
   instance,
 });
 
 const byName = (a: InstanceFacts, b: InstanceFacts): number => (a.name < b.name ? -1 : a.name > b.name ? 1 : 0);
 
-export const listInstances = ({ facts }: Page): readonly InstanceFacts[] => viewCluster(facts).instances ?? [];
+export const listInstances = ({ facts, records }: Page): readonly InstanceFacts[] =>
+  viewCluster(facts).instances ?? records.lastKnown.instances?.items ?? [];
 
 /** The instances with a fault first, then by name. */
 export function instanceRows(page: Page, isWanted: (instance: InstanceFacts) => boolean): readonly InstanceRow[] {
@@ -43,10 +44,11 @@ export function instanceRows(page: Page, isWanted: (instance: InstanceFacts) => 
   return [...(groups.get(false) ?? []), ...(groups.get(true) ?? [])];
 }
 
-export function instanceStatus({ facts, states }: Pick<Page, 'facts' | 'states'>, instance: InstanceFacts): Status {
+export function instanceStatus(page: Page, instance: InstanceFacts): Status {
+  const { facts, states } = page;
   const thing = instanceThing(instance);
   const look = states.of(thing);
-  if (look === 'unknown') return { look, word: 'unknown' };
+  if (look === 'unknown') return { look, word: lastSeen(page, 'instances') ?? 'unknown' };
   if (!hasKnownState(instance, viewCluster(facts))) return { look, word: 'down' };
   if (isFine(look) || !isRunning(instance)) return { look, word: instance.state };
   return { look, word: states.cutsOf(thing).length > 0 ? 'cut off' : 'has a fault' };

@@ -26,7 +26,7 @@ import {
   usageColumn,
 } from '../components/columns.tsx';
 import { type Column, naturalKey } from '../components/table.tsx';
-import type { Page } from '../context.ts';
+import { lastSeen, type Page } from '../context.ts';
 import { countFaults } from '../looks.ts';
 import { urlOf } from '../urls.ts';
 
@@ -39,11 +39,12 @@ export interface ServerRow {
 }
 
 /** The members, and other machines with a BMC. */
-const serverNames = oncePerView((facts): readonly string[] => {
+function serverNames({ facts, records }: Page): readonly string[] {
+  const members = records.lastKnown.servers?.items.map(({ name }) => name) ?? membersByName(facts).keys();
   const withBmc = facts.of(bmcFacts).map(({ facts: { member }, target }) => member || target);
-  const names = new Set([...membersByName(facts).keys(), ...hostsByMember(facts).keys(), ...withBmc]);
+  const names = new Set([...members, ...hostsByMember(facts).keys(), ...withBmc]);
   return [...names].sort((a, b) => (naturalKey(a) < naturalKey(b) ? -1 : 1));
-});
+}
 
 function statusOf({ facts, states }: Page, name: string): Status {
   const server = thingOf('server', name);
@@ -55,9 +56,18 @@ function statusOf({ facts, states }: Page, name: string): Status {
 
 export function serverRows(page: Page): readonly ServerRow[] {
   const hosts = hostsByMember(page.facts);
-  return serverNames(page.facts).map((id) => {
+  const members = new Set(page.records.lastKnown.servers?.items.map(({ name }) => name));
+  const age = lastSeen(page, 'servers');
+  return serverNames(page).map((id) => {
     const { look, word } = readServer(page.facts, id);
-    return { id, status: statusOf(page, id), reason: look === 'ok' ? undefined : word, host: hosts.get(id) };
+    const row = { id, status: statusOf(page, id), reason: look === 'ok' ? undefined : word, host: hosts.get(id) };
+    const isSilent = members.has(id) && !viewCluster(page.facts).reachable.get(id);
+    if (!age || !isSilent) return row;
+    const hasFault = row.status.look !== 'ok' && row.status.look !== 'unknown';
+    const status: Status = hasFault
+      ? { ...row.status, word: `${row.status.word}, ${age}` }
+      : { look: 'unknown', word: age };
+    return { ...row, status, reason: row.reason ?? age };
   });
 }
 

@@ -119,6 +119,7 @@ export class States {
     if (idsOfWholes(thing).some((id) => this.#unread.has(id))) return 'unknown';
     if (thing.kind === 'server') return readServer(facts, thing.keys.join()).look;
     const instance = thing.kind === 'instance' ? instancesByName(facts).get(thing.keys.join('/')) : undefined;
+    if (!instance && thing.kind === 'instance' && !viewCluster(facts).instances) return 'unknown';
     if (!instance) return this.#idle.has(thing.id) ? 'off' : 'ok';
     if (hasKnownState(instance, viewCluster(facts))) return isRunning(instance) ? 'ok' : 'off';
     return instance.lastKnownState === 'stopped' ? 'off' : 'unknown';

@@ -20,31 +20,59 @@ export interface WatchedDemo {
   scrape(): Promise<string>;
   /** Accepts the findings for a day, and returns `/metrics` with the values of the last scrape. */
   accept(findings: readonly Finding[]): Promise<string>;
+  /** Returns `/metrics` within the timeout of a scrape. */
+  render(): Promise<string>;
+  restart(): Promise<void>;
   close(): Promise<void>;
 }
 
 /** Longer than the slowest read, so that the scrape after it does not start another one. */
 const MIN_AGE = '100s';
 
-export async function watchDemo(): Promise<WatchedDemo> {
+export interface DemoOptions {
+  /** The sources to configure. By default, all. */
+  readonly only?: readonly string[];
+  readonly minAge?: string;
+  readonly writesStateFile?: boolean;
+}
+
+export async function watchDemo({
+  minAge = MIN_AGE,
+  only,
+  writesStateFile = false,
+}: DemoOptions = {}): Promise<WatchedDemo> {
   startSimulatedTime();
   const rack = await startDemoRack();
   const stateFile = temporaryFile('state');
   const text = JSON.stringify({
     sources: Object.fromEntries(
-      Object.entries({ ...rack.sources, probes: rack.probes.config }).map(([name, keys]) => [
-        name,
-        { ...keys, min_age: MIN_AGE },
-      ]),
+      Object.entries({ ...rack.sources, probes: rack.probes.config })
+        .filter(([name]) => only?.includes(name) ?? true)
+        .map(([name, keys]) => [name, { ...keys, min_age: minAge }]),
     ),
-    insights: rack.insights,
+    insights: only ? {} : rack.insights,
     expectations: { state_file: stateFile },
   });
   const config = parseConfig(configSchema(sources, insights), text, 'demo');
-  const app = new App({ config, sources: sourcesOn(rack.probes.network), insights, log: createLogger('silent') });
+  const start = () =>
+    new App({
+      config,
+      writesStateFile,
+      sources: sourcesOn(rack.probes.network),
+      insights,
+      log: createLogger('silent'),
+    });
+  let app = start();
   const render = async () => Buffer.concat(await finish(app.scrape(app.deadline()))).toString('utf8');
   return {
-    app,
+    get app() {
+      return app;
+    },
+    restart: async () => {
+      await finish(app.close());
+      app = start();
+    },
+    render,
     state: rack.state,
     scrape: async () => {
       const startedAt = performance.now();
