@@ -102,7 +102,7 @@ inhibit_rules:
     target_matchers: [alertname=~"ClusterSilent|MemberSilent|CephSilent|OvnSilent|OvnVswitchSilent|FrrAllRoutersSilent|FrrRouterSilent|TargetSilent"]
     equal: [cluster]
   - source_matchers: [alertname="AllSourcesSilent"]
-    target_matchers: [alertname=~"ProbeFailing|ProbesCutOff"]
+    target_matchers: [alertname=~"ProbeFailing|ProbesCutOff|CephQuorumLost|DnsServiceDown|OvnDatabaseNoQuorum"]
     equal: [cluster]
   - source_matchers: [alertname="ClusterSilent"]
     target_matchers: [alertname="TargetSilent"]

@@ -34,6 +34,9 @@ groups:
       # The offset excludes targets that are too new to have five samples.
       - record: ceph:rackwatch_scrapes:slow
         expr: min by (cluster) (count_over_time(up[5m30s]) and up offset 5m and on (cluster, job, instance) {__name__=~"rackwatch_(build_info|target_up)"}) < 5
+      # Effects of the loss of all servers, which AllSourcesSilent or ClusterSilent reports in one notification.
+      - record: rackwatch_scrapes:ceph_outage_effect
+        expr: max without (instance, replica, job) (rackwatch_finding_cause_info{cause_check="ClusterSilent"}) or rackwatch_scrapes:ceph_outage_effect and on (cluster) ceph:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ceph_outage_effect[5m]) and on (cluster) ceph:rackwatch_scrapes:down
       # Faults that `rackwatch accept` has accepted. The last line of an alert excludes them.
       - record: rackwatch_scrapes:ceph_accepted
         expr: max without (instance, replica, job) (rackwatch_alert_accepted_info) or rackwatch_scrapes:ceph_accepted and on (cluster) ceph:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ceph_accepted[5m]) and on (cluster) ceph:rackwatch_scrapes:down
@@ -126,6 +129,7 @@ groups:
       - alert: CephQuorumLost
         expr: >-
           (rackwatch_scrapes:ceph_quorum_lost unless on (cluster) ceph:rackwatch_scrapes:slow or rackwatch_scrapes:ceph_quorum_lost and rackwatch_scrapes:ceph_quorum_lost offset 1m)
+          unless on (cluster) rackwatch_scrapes:ceph_outage_effect{check="CephQuorumLost"}
           unless on (cluster) rackwatch_scrapes:ceph_accepted{alert="CephQuorumLost"}
         for: 1m # monitors elect a new quorum within seconds
         keep_firing_for: 12m # the warnings that it mutes end later, because managers return after the monitors

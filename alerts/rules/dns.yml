@@ -26,6 +26,9 @@ groups:
       # The offset excludes targets that are too new to have five samples.
       - record: dns:rackwatch_scrapes:slow
         expr: min by (cluster) (count_over_time(up[5m30s]) and up offset 5m and on (cluster, job, instance) {__name__=~"rackwatch_(build_info|target_up)"}) < 5
+      # Effects of the loss of all servers, which AllSourcesSilent or ClusterSilent reports in one notification.
+      - record: rackwatch_scrapes:dns_outage_effect
+        expr: max without (instance, replica, job) (rackwatch_finding_cause_info{cause_check="ClusterSilent"}) or rackwatch_scrapes:dns_outage_effect and on (cluster) dns:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:dns_outage_effect[5m]) and on (cluster) dns:rackwatch_scrapes:down
       # Faults that `rackwatch accept` has accepted. The last line of an alert excludes them.
       - record: rackwatch_scrapes:dns_accepted
         expr: max without (instance, replica, job) (rackwatch_alert_accepted_info) or rackwatch_scrapes:dns_accepted and on (cluster) dns:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:dns_accepted[5m]) and on (cluster) dns:rackwatch_scrapes:down
@@ -39,6 +42,7 @@ groups:
       - alert: DnsServiceDown
         expr: >-
           (rackwatch_scrapes:dns_service_down unless on (cluster) dns:rackwatch_scrapes:slow or rackwatch_scrapes:dns_service_down and rackwatch_scrapes:dns_service_down offset 1m)
+          unless on (cluster) rackwatch_scrapes:dns_outage_effect{check="DnsServiceDown"}
           unless on (cluster, role, name) rackwatch_scrapes:dns_accepted{alert="DnsServiceDown"}
         for: 1m # a route moves to the next server within seconds
         keep_firing_for: 7m # the alerts that it mutes end later, because their data is read once a minute

@@ -370,7 +370,7 @@ groups:
           description: >-
             {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='ProbesCutOff', cluster=%q, thing=%q})" $labels.cluster $labels.thing | query -}}
             {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
-            The probes fail before they leave the host of rackwatch or its network, so the state of their services is unknown.
+            The probes fail before they leave the host of rackwatch, so the state of their services is unknown.
             Check its link, its routes and its resolver.
           runbook_url: /runbooks/ProbesCutOff.md
           dashboard_url: /d/rackwatch-self

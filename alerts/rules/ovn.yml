@@ -48,6 +48,9 @@ groups:
       # The offset excludes targets that are too new to have five samples.
       - record: ovn:rackwatch_scrapes:slow
         expr: min by (cluster) (count_over_time(up[5m30s]) and up offset 5m and on (cluster, job, instance) {__name__=~"rackwatch_(build_info|target_up)"}) < 5
+      # Effects of the loss of all servers, which AllSourcesSilent or ClusterSilent reports in one notification.
+      - record: rackwatch_scrapes:ovn_outage_effect
+        expr: max without (instance, replica, job) (rackwatch_finding_cause_info{cause_check="ClusterSilent"}) or rackwatch_scrapes:ovn_outage_effect and on (cluster) ovn:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ovn_outage_effect[5m]) and on (cluster) ovn:rackwatch_scrapes:down
       - record: rackwatch_scrapes:ovn_db_leader
         expr: max without (instance, replica, job) (ovn_db_leader) or rackwatch_scrapes:ovn_db_leader and on (cluster) ovn:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ovn_db_leader[5m]) and on (cluster) ovn:rackwatch_scrapes:down
       # Aggregated over servers, because one leader is sufficient. A server that is connected to a majority has a
@@ -322,6 +325,7 @@ groups:
       - alert: OvnDatabaseNoQuorum
         expr: >-
           (rackwatch_scrapes:ovn_db_no_quorum unless on (cluster) ovn:rackwatch_scrapes:slow or rackwatch_scrapes:ovn_db_no_quorum and rackwatch_scrapes:ovn_db_no_quorum offset 1m)
+          unless on (cluster) rackwatch_scrapes:ovn_outage_effect{check="OvnSilent"}
           unless on (cluster, db) rackwatch_scrapes:ovn_accepted{alert="OvnDatabaseNoQuorum"}
         for: 1m # an election takes one to two election timers, which are seconds
         keep_firing_for: 12m # mutes warnings until servers and daemons have reconnected

@@ -16,11 +16,11 @@ groups:
         expr: max by (cluster) (up{exporter="rackwatch"} or up{job="rackwatch"} or up and on (cluster, job, instance) last_over_time(rackwatch_build_info[1d])) == 0 unless on (cluster) (last_over_time(rackwatch_build_info[6m]) or last_over_time(rackwatch:rackwatch_scrapes:down[4m]))
       - record: rackwatch_scrapes:target_up
         expr: max without (instance, replica, job) (rackwatch_target_up) or rackwatch_scrapes:target_up and on (cluster) rackwatch:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:target_up[5m]) and on (cluster) rackwatch:rackwatch_scrapes:down
+      - record: rackwatch_scrapes:monitors_reachable
+        expr: max without (instance, replica, job) (rackwatch_ceph_mons_reachable) or rackwatch_scrapes:monitors_reachable and on (cluster) rackwatch:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:monitors_reachable[5m]) and on (cluster) rackwatch:rackwatch_scrapes:down
       # Faults that `rackwatch accept` has accepted. The last line of an alert excludes them.
       - record: rackwatch_scrapes:rackwatch_accepted
         expr: max without (instance, replica, job) (rackwatch_alert_accepted_info) or rackwatch_scrapes:rackwatch_accepted and on (cluster) rackwatch:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:rackwatch_accepted[5m]) and on (cluster) rackwatch:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:monitors_reachable
-        expr: max without (instance, replica, job) (rackwatch_ceph_mons_reachable) or rackwatch_scrapes:monitors_reachable and on (cluster) rackwatch:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:monitors_reachable[5m]) and on (cluster) rackwatch:rackwatch_scrapes:down
       - record: rackwatch_scrapes:target_absent
         expr: max without (instance, replica, job) (topk by (cluster, target) (1, rackwatch_absence_info{target!=""} or on (cluster, target) last_over_time(rackwatch_absence_info{target!=""}[1h]))) or rackwatch_scrapes:target_absent and on (cluster) rackwatch:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:target_absent[5m]) and on (cluster) rackwatch:rackwatch_scrapes:down
       - record: rackwatch_scrapes:bmc_up
@@ -89,22 +89,22 @@ groups:
       # Each target is covered by one of the following *Silent alerts, which test/alerts/targets.test.ts checks.
       # This alert fires before those about single sources, and mutes them. It ignores BMCs and switches, which work
       # without the servers, and services, which are read less often. Aggregated over all sources, because there is
-      # one cause.
+      # one cause. Ceph counts as up for a while with the last page of its manager, so its monitors decide.
       - alert: AllSourcesSilent
         expr: >-
-          (max by (cluster) (rackwatch_scrapes:target_up{source=~"lxd|incus|ceph|ovn|frr"}) == 0
+          (max by (cluster) (rackwatch_scrapes:target_up{source=~"lxd|incus|ovn|frr"} or rackwatch_scrapes:target_up{source="ceph"} unless on (cluster) rackwatch_scrapes:monitors_reachable == 0) == 0
           and count by (cluster) (count by (cluster, source) (rackwatch_scrapes:target_up{source=~"lxd|incus|ceph|ovn|frr"})) > 1)
           unless on (cluster) rackwatch_scrapes:rackwatch_accepted{alert="AllSourcesSilent"}
         for: 2m # same as FrrAllRoutersSilent, the fastest alert about a single source
         keep_firing_for: 14m # longer than the alerts of single sources, which it mutes
         labels: { severity: critical, component: rackwatch }
         annotations:
-          summary: Nothing in the cluster responds
+          summary: "{{ range printf \"topk(1, rackwatch_alert_diagnosis_info{alert='ClusterSilent', cluster=%q, cause!=''})\" $labels.cluster | query }}{{ .Labels.cause }}{{ else }}Nothing in the cluster responds{{ end }}"
           description: >-
             {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='AllSourcesSilent', cluster=%q})" $labels.cluster | query -}}
             {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
-            No source has responded to rackwatch for two minutes. The cluster is down, or rackwatch has no connection to it. Try
-            to reach a member from another host, then the switch, then the BMCs.
+            No source has responded to rackwatch for two minutes. Ping a server from another host. If it does not answer,
+            check its power, its cables and the switch. Otherwise check the connection of rackwatch.
           runbook_url: /runbooks/AllSourcesSilent.md
           dashboard_url: /d/rackwatch-self
           dashboard_panel: "79007" # Targets
@@ -149,12 +149,12 @@ groups:
         keep_firing_for: 7m # longer than TargetSilent, which it mutes
         labels: { severity: critical, component: lxd }
         annotations:
-          summary: The API of LXD or Incus responds on no member
+          summary: "{{ range printf \"topk(1, rackwatch_alert_diagnosis_info{alert='ClusterSilent', cluster=%q, cause!=''})\" $labels.cluster | query }}{{ .Labels.cause }}{{ else }}LXD or Incus responds on no server{{ end }}"
           description: >-
             {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='ClusterSilent', cluster=%q})" $labels.cluster | query -}}
             {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
-            No member has responded for three minutes. Instances may still run, but cannot be managed. It is unknown whether
-            members are in maintenance, so no alert is muted. Run lxc (or incus) cluster list on each member.
+            LXD or Incus has responded on no server for three minutes. Ping the server from another host. If it does not answer,
+            check its power, its cable and the switch. Otherwise run systemctl status snap.lxd.daemon, or incus, there.
           runbook_url: /runbooks/ClusterSilent.md
           dashboard_url: /d/rackwatch-self
           dashboard_panel: "79007" # Targets

@@ -1,9 +1,10 @@
 import type { FaultDefinition } from '../checks/definition.ts';
 import { faults } from '../checks/index.ts';
 import { defaultLimits } from '../checks/limits.ts';
-import { heldAcceptances } from '../checks/recordings.ts';
+import { heldAcceptances, heldAs } from '../checks/recordings.ts';
 import type { Limits } from '../checks/template.ts';
 import { type Recording, type RenderContext, render } from '../checks/template.ts';
+import { fasterAlerts } from '../checks/watching/outage-alerts.ts';
 import { type Links, renderAnnotations } from './annotations.ts';
 import { alertFiles, type RecordingFile } from './files.ts';
 import { dashboardRecordings } from './recording.ts';
@@ -87,10 +88,19 @@ function renderAlert(fault: FaultDefinition, settings: RuleSettings, fileContext
   };
 }
 
+function withoutOutage(alert: FaultDefinition['name'], context: RenderContext): string {
+  const check = fasterAlerts.get(alert);
+  if (!check) return '';
+  const effects = heldAs(`${context.file}_outage_effect`, 'rackwatch_finding_cause_info{cause_check="ClusterSilent"}', [
+    'Effects of the loss of all servers, which AllSourcesSilent or ClusterSilent reports in one notification.',
+  ]);
+  return `\nunless on (${context.clusterLabel}) ${effects.render(context)}{check="${check}"}`;
+}
+
 /** Excludes accepted faults. An alert that fires for findings needs no such clause: it ignores accepted ones. */
 function withoutAccepted({ alert: { expr, thingLabels }, name }: FaultDefinition, context: RenderContext): string {
   const fault = render(expr, context);
   if (!thingLabels) return fault;
   const labels = [context.clusterLabel, ...thingLabels].join(', ');
-  return `(${fault})\nunless on (${labels}) ${heldAcceptances.render(context)}{alert="${name}"}`;
+  return `(${fault})${withoutOutage(name, context)}\nunless on (${labels}) ${heldAcceptances.render(context)}{alert="${name}"}`;
 }

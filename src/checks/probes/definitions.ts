@@ -77,7 +77,7 @@ const probesCutOff = defineFault({
     for: ['5m', 'longer than the alerts about a silent cluster, which mute it'],
     summary: 'The host of rackwatch cannot send its probes',
     description: template`
-      The probes fail before they leave the host of rackwatch or its network, so the state of their services is unknown.
+      The probes fail before they leave the host of rackwatch, so the state of their services is unknown.
       Check its link, its routes and its resolver.
     `,
     dashboard: ['rackwatch-self', 'Faults'],

@@ -13,12 +13,15 @@ import { findMemberFaults } from '../members/worst-fault.ts';
 import { held, heldAs } from '../recordings.ts';
 import { ifItRepeats } from '../settling.ts';
 import { cluster, delay, promql, template } from '../template.ts';
+import { fasterAlerts, lostServices, namingServers } from './outage-alerts.ts';
 import { silentOvnFaults } from './silent-ovn.ts';
 import { findUnreachableTargets } from './unreachable.ts';
 
 const oneSource = releasedConstant(1);
 
 const targetUp = held('rackwatch_target_up');
+
+const reachableMonitors = heldAs('monitors_reachable', 'rackwatch_ceph_mons_reachable');
 
 const allSourcesSilent = defineFault({
   name: 'AllSourcesSilent',
@@ -37,7 +40,7 @@ const allSourcesSilent = defineFault({
         'TargetSilent',
       ],
     },
-    { faults: ['ProbeFailing', 'ProbesCutOff'] },
+    { faults: ['ProbeFailing', 'ProbesCutOff', ...fasterAlerts.keys()] },
   ],
   limit: oneSource,
   alert: {
@@ -48,20 +51,20 @@ const allSourcesSilent = defineFault({
       'Each target is covered by one of the following *Silent alerts, which test/alerts/targets.test.ts checks.',
       'This alert fires before those about single sources, and mutes them. It ignores BMCs and switches, which work',
       'without the servers, and services, which are read less often. Aggregated over all sources, because there is',
-      'one cause.',
+      'one cause. Ceph counts as up for a while with the last page of its manager, so its monitors decide.',
     ],
     expr: promql`
-      max by (${cluster}) (${targetUp}{source=~"lxd|incus|ceph|ovn|frr"}) == 0
+      max by (${cluster}) (${targetUp}{source=~"lxd|incus|ovn|frr"} or ${targetUp}{source="ceph"} unless on (${cluster}) ${reachableMonitors} == 0) == 0
       and count by (${cluster}) (count by (${cluster}, source) (${targetUp}{source=~"lxd|incus|ceph|ovn|frr"})) > ${oneSource}
     `,
     for: ['2m', 'same as FrrAllRoutersSilent, the fastest alert about a single source'],
     keepFiringFor: ['14m', 'longer than the alerts of single sources, which it mutes'],
     thingLabels: [],
     reports: findingsOfChecks('ClusterSilent', 'CephSilent', 'OvnSilent', 'OvnVswitchSilent', 'FrrRouterSilent'),
-    summary: 'Nothing in the cluster responds',
+    summary: namingServers('Nothing in the cluster responds'),
     description: template`
-      No source has responded to rackwatch for ${delay}. The cluster is down, or rackwatch has no connection to it. Try
-      to reach a member from another host, then the switch, then the BMCs.
+      No source has responded to rackwatch for ${delay}. Ping a server from another host. If it does not answer,
+      check its power, its cables and the switch. Otherwise check the connection of rackwatch.
     `,
     dashboard: ['rackwatch-self', 'Targets'],
   },
@@ -111,10 +114,11 @@ const clusterSilent = defineFault({
     for: ['3m', 'rackwatch uses any member; three minutes are longer than an election of the leader'],
     keepFiringFor: ['7m', 'longer than TargetSilent, which it mutes'],
     thingLabels: [],
-    summary: 'The API of LXD or Incus responds on no member',
+    reports: lostServices,
+    summary: namingServers('LXD or Incus responds on no server'),
     description: template`
-      No member has responded for ${delay}. Instances may still run, but cannot be managed. It is unknown whether
-      members are in maintenance, so no alert is muted. Run lxc (or incus) cluster list on each member.
+      LXD or Incus has responded on no server for ${delay}. Ping the server from another host. If it does not answer,
+      check its power, its cable and the switch. Otherwise run systemctl status snap.lxd.daemon, or incus, there.
     `,
     dashboard: ['rackwatch-self', 'Targets'],
   },
@@ -152,8 +156,6 @@ const memberSilent = defineFault({
     dashboard: ['rackwatch-self', 'Targets'],
   },
 });
-
-const reachableMonitors = heldAs('monitors_reachable', 'rackwatch_ceph_mons_reachable');
 
 const cephSilent = defineFault({
   name: 'CephSilent',

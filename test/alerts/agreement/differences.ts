@@ -31,9 +31,9 @@ export const intendedDifferences: readonly Row[] = [
     'The page lists the instances of a member that does not answer. Only the alert of the member notifies.',
   ],
   [
-    /^only finding ProbesCutOff \S+ \(unknown, caused by ClusterSilent\)/,
+    /^only finding (CephQuorumLost|DnsServiceDown) \S+ \(broken, caused by ClusterSilent\)/,
     'all-dark',
-    'It makes the services unknown. ClusterSilent notifies, and mutes this alert.',
+    'The page lists the effects of a total outage. Only AllSourcesSilent notifies.',
   ],
   [
     /^only finding TargetSilent target\.(lxd|ceph|ovn|frr|bmc)\.(?!instances )/,

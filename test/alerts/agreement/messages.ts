@@ -10,6 +10,7 @@ import { toSeries } from './series.ts';
 export const expectedMessages: Readonly<Record<string, RegExp>> = {
   'member-dies':
     /^Cause: langara is powered off\. Affected: clients of \S+; \S+, \S+, \S+ and \d+ more\. langara has not .* switch it on\.$/,
+  'all-dark': /^Cause: abydos, langara and orilla do not answer\. Affected: clients of /,
   'link-lost': /^Check the cable from enp3s0f0 of abydos to langara\./,
   'transit-lost': /Affected: \w+\/\w+/,
   'gateway-lost': /^Affected: (clients of [^;]+; )?\w+\/\w+/,
@@ -19,9 +20,13 @@ export const expectedMessages: Readonly<Record<string, RegExp>> = {
 };
 
 /** Lets promtool render the shipped description of an alert with these labels, on the last scrape. */
-export function renderDescription({ alertname, ...labels }: LabelSet, recording: Recording): string | undefined {
+export function renderDescription(
+  { alertname, ...labels }: LabelSet,
+  recording: Recording,
+  annotation = 'description',
+): string | undefined {
   const folder = temporaryFolder();
-  const description = alerts.find(({ alert }) => alert === alertname)?.annotations['description'];
+  const description = alerts.find(({ alert }) => alert === alertname)?.annotations[annotation];
   const rule = { alert: alertname, expr: 'firing', annotations: { description } };
   writeFileSync(`${folder}/rules.yml`, JSON.stringify({ groups: [{ name: 'shipped', rules: [rule] }] }));
   const queried = toSeries(recording, new Set(description?.match(/\w+/g))).filter(({ values }) => values.at(-1) === 1);

@@ -5,6 +5,8 @@ AlertmanagerMeshBroken:
 AlertmanagerNotificationsFailing:
   - summary=Notifications by email fail
   - description=Alertmanager's notifications through email keep failing, so you may have missed alerts. Read the log of Alertmanager, then test the receiver with rackwatch rehearse MemberOffline.
+AllSourcesSilent:
+  - summary=Nothing in the cluster responds
 BgpSessionFlapping:
   - value=10
 BmcDriveUnhealthy:
@@ -78,6 +80,8 @@ CertificateExpiring:
   - summary=Certificate client deploy (0a1b2c3d4e5f) expires in 29d 22h 20m 0s
   - summary=Certificate own sources.ovn.tls (2c3d4e5f6a7b) expires in 13d 22h 20m 0s
   - summary=Certificate cluster acme (9f8e7d6c5b4a) expires in 13d 22h 20m 0s
+ClusterSilent:
+  - summary=LXD or Incus responds on no server
 ConnectionsNearlyFull:
   - summary=abydos uses 95% of its connection tracking table
   - description=The connection tracking table of abydos is 95% full. When it is full, new connections of all instances there are dropped, first those with NAT and access rules. conntrack -S on the member counts the drops. Search for an instance that opens connections and closes none.

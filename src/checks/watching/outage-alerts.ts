@@ -1,0 +1,21 @@
+import type { FaultName } from '../../engine/fault-names.ts';
+import type { SelectFindings } from '../definition.ts';
+import { cluster, template } from '../template.ts';
+
+/**
+ * Critical alerts that would fire before the alert of a total outage can mute them, each with the check that finds its
+ * fault. They do not fire while the outage explains that finding.
+ */
+export const fasterAlerts = new Map<FaultName, FaultName>([
+  ['CephQuorumLost', 'CephQuorumLost'],
+  ['DnsServiceDown', 'DnsServiceDown'],
+  ['OvnDatabaseNoQuorum', 'OvnSilent'],
+]);
+
+/** Only rackwatch's diagnosis has the names of the servers. */
+export const namingServers = (otherwise: string) =>
+  template`{{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='ClusterSilent', ${cluster}=%q, cause!=''})" $labels.${cluster} | query }}{{ .Labels.cause }}{{ else }}${otherwise}{{ end }}`;
+
+/** To accept a silent API does not accept the loss of the services. */
+export const lostServices: SelectFindings = (findings) =>
+  findings.filter(({ cause, state }) => state === 'broken' && cause?.check === 'ClusterSilent');
