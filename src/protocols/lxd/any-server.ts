@@ -3,9 +3,12 @@ import { codeOf, type ErrorCode } from '../../engine/errors.ts';
 import { NotSentError } from '../http/client.ts';
 import { withTimeout } from '../with-timeout.ts';
 import { ResponseTimes, requestHedged } from './hedged-request.ts';
-import type { LxdApi, LxdServer, Query, ServerDescription } from './server.ts';
+import { type LxdApi, type LxdServer, type Query, type ServerDescription, withQuery } from './server.ts';
 
 const EVENTS_CONNECT_TIMEOUT_MS = 5000;
+
+/** Each scrape begins with this cheap request. If it is slow, the others will be slow too. */
+export const MEMBERS_URL = '/1.0/cluster/members?recursion=1';
 
 /** Sends API requests to any available server of a cluster, starting with the one that answered last. */
 export class AnyServer implements LxdApi {
@@ -23,15 +26,15 @@ export class AnyServer implements LxdApi {
   }
 
   get<T>(path: string, signal: AbortSignal, query: Query = {}): Promise<T> {
-    return this.#request(path, (server) => server.get<T>(path, signal, query));
+    return this.#request(withQuery(path, query), (server) => server.get<T>(path, signal, query));
   }
 
   getText(path: string, signal: AbortSignal, query: Query = {}): Promise<Buffer> {
-    return this.#request(path, (server) => server.getText(path, signal, query));
+    return this.#request(withQuery(path, query), (server) => server.getText(path, signal, query));
   }
 
   getServerInfo(signal: AbortSignal, query: Query = {}): Promise<ServerDescription> {
-    return this.#request('/1.0', (server) => server.getServerInfo(signal, query));
+    return this.#request(withQuery('/1.0', query), (server) => server.getServerInfo(signal, query));
   }
 
   /** For requests that must not be sent twice: tries the next server only if the request was not sent. */
@@ -65,11 +68,11 @@ export class AnyServer implements LxdApi {
     await Promise.allSettled(this.#configured.map((server) => server.close()));
   }
 
-  async #request<T>(path: string, send: (server: LxdServer) => Promise<T>): Promise<T> {
+  async #request<T>(url: string, send: (server: LxdServer) => Promise<T>): Promise<T> {
     const { response, server } = await requestHedged(
       this.#candidates(),
-      (candidate) => this.#responseTimes.measure(path, send(candidate)),
-      this.#responseTimes.hedgeDelayMs(path),
+      (candidate) => this.#responseTimes.measure(url, send(candidate)),
+      Math.max(this.#responseTimes.hedgeDelayMs(url), this.#responseTimes.hedgeDelayMs(MEMBERS_URL)),
     );
     this.preferredEndpoint = server.endpoint;
     return response;

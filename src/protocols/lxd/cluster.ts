@@ -3,7 +3,7 @@ import { type ErrorTtl, Memo } from '../memo.ts';
 import { ConnectionGroup } from '../tls/connection-group.ts';
 import { faultOfValidity } from '../tls/identity.ts';
 import { maxAge } from './ages.ts';
-import { AnyServer } from './any-server.ts';
+import { AnyServer, MEMBERS_URL } from './any-server.ts';
 import {
   type ClusterMember,
   type Instance,
@@ -265,7 +265,7 @@ export class LxdCluster extends AnyServer implements MemberContext {
 
   async #listMembers(signal: AbortSignal): Promise<MemberList> {
     try {
-      return decodeMembers(await this.get('/1.0/cluster/members', signal, { recursion: 1 }));
+      return decodeMembers(await this.get(MEMBERS_URL, signal));
     } catch (error) {
       this.#memo.forget(INFO_PATH);
       // Only `/1.0` shows whether the certificate is no longer trusted. If so, `#readInfo` throws a clearer error.

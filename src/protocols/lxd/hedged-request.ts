@@ -45,17 +45,17 @@ export class ResponseTimes {
   readonly #slowDurationsMs = new Map<string, number>();
 
   /** Time to wait for a response before the next server is tried. */
-  hedgeDelayMs(path: string): number {
-    return Math.max(HEDGE_DELAY_MS, 2 * (this.#slowDurationsMs.get(path) ?? 0));
+  hedgeDelayMs(url: string): number {
+    return Math.max(HEDGE_DELAY_MS, 2 * (this.#slowDurationsMs.get(url) ?? 0));
   }
 
-  async measure<T>(path: string, request: Promise<T>): Promise<T> {
+  async measure<T>(url: string, request: Promise<T>): Promise<T> {
     const startedAt = performance.now();
     const response = await request;
     const durationMs = performance.now() - startedAt;
     // Only slow requests are stored, so the map stays small.
-    if (2 * durationMs > HEDGE_DELAY_MS) this.#slowDurationsMs.set(path, durationMs);
-    else this.#slowDurationsMs.delete(path);
+    if (2 * durationMs > HEDGE_DELAY_MS) this.#slowDurationsMs.set(url, durationMs);
+    else this.#slowDurationsMs.delete(url);
     return response;
   }
 }

@@ -186,7 +186,7 @@ function withoutNulls(metadata: unknown, isList: boolean): unknown {
   return Array.isArray(metadata) && metadata.includes(null) ? metadata.filter((item) => item !== null) : metadata;
 }
 
-function withQuery(path: string, query: Query): string {
+export function withQuery(path: string, query: Query): string {
   const search = new URLSearchParams();
   for (const [key, value] of Object.entries(query)) if (value !== undefined) search.set(key, String(value));
   return search.size > 0 ? `${path}?${search}` : path;
