@@ -6,4 +6,6 @@ export const maxAge = {
   list: 60_000,
   /** States of instances and usage of volumes. To read them, the server starts a process per instance or volume. */
   state: 300_000,
+  /** Usage of projects without limits. */
+  unlimitedUsage: 3_600_000,
 } as const;

@@ -1,5 +1,6 @@
 import { describeError } from '../../../engine/errors.ts';
 import { gauge } from '../../../engine/metric.ts';
+import { maxAge } from '../../../protocols/lxd/ages.ts';
 import type { PlacementGroup, Project, ProjectState } from '../../../protocols/lxd/api.ts';
 import type { LxdCluster } from '../../../protocols/lxd/cluster.ts';
 import { hasFeature } from '../../../protocols/lxd/project-lists.ts';
@@ -29,9 +30,9 @@ export const projects: ClusterCollector = {
       signal,
       timeoutMs: itemTimeoutMs(config),
       hasAnswered: true,
-      async read({ name: project }, deadline) {
-        const path = `/1.0/projects/${encodeURIComponent(project)}/state`;
-        const { resources } = await client.getCached<ProjectState>(path, deadline);
+      async read(listed, deadline) {
+        const project = listed.name;
+        const { resources } = await readState(client, listed, deadline);
         for (const [resource, { Limit, Usage }] of Object.entries(resources)) {
           emit(usage, { project, resource }, Usage);
           if (Limit >= 0) emit(limit, { project, resource }, Limit);
@@ -49,6 +50,18 @@ export const projects: ClusterCollector = {
     return { placementGroups, projectUse, projects: listedProjects.map(readProject) };
   },
 };
+
+/** The server loads all instances of the project for this, and only a usage with a limit can cause a fault. */
+async function readState(client: LxdCluster, project: Project, signal: AbortSignal): Promise<ProjectState> {
+  const path = `/1.0/projects/${encodeURIComponent(project.name)}/state`;
+  if (!hasLimits(project)) {
+    const errorTtlMs = (error: unknown) => (isMissingRootDisk(error) ? maxAge.unlimitedUsage : 0);
+    const state = await client.getCached<ProjectState>(path, signal, maxAge.unlimitedUsage, errorTtlMs);
+    // The cached state can have a limit that was removed since.
+    if (Object.values(state.resources).every(({ Limit }) => Limit < 0)) return state;
+  }
+  return client.getCached(path, signal, maxAge.list);
+}
 
 const hasLimits = ({ config }: Project): boolean => Object.keys(config ?? {}).some((key) => key.startsWith('limits.'));
 
