@@ -2,7 +2,7 @@ import { codeOf, type SourceError } from '../../engine/errors.ts';
 import { type ErrorTtl, Memo } from '../memo.ts';
 import { ConnectionGroup } from '../tls/connection-group.ts';
 import { faultOfValidity } from '../tls/identity.ts';
-import { maxAge } from './ages.ts';
+import { CacheAges, maxAge } from './ages.ts';
 import { AnyServer, MEMBERS_URL } from './any-server.ts';
 import {
   type ClusterMember,
@@ -56,6 +56,7 @@ export class LxdCluster extends AnyServer implements MemberContext {
   readonly server: ServerName;
   clusterMetricsMember: string | undefined;
   canListInstances = true;
+  readonly ages = new CacheAges();
   readonly journal = new Journal();
   readonly instances = new InstanceReader();
   readonly networks: ManagedNetworks = new ManagedNetworks(this, this.#memo);
@@ -102,9 +103,9 @@ export class LxdCluster extends AnyServer implements MemberContext {
     return this.#members.byName.get(member)?.memoryTotalBytes;
   }
 
-  /** Server information and members, read once per cycle. */
+  /** Server information and members, read once per scrape. */
   topology(signal: AbortSignal): Promise<Topology> {
-    return this.#memo.read('topology', maxAge.scrape, () => this.#readTopology(signal));
+    return this.#memo.read('topology', this.ages.scrape, () => this.#readTopology(signal));
   }
 
   projects(signal: AbortSignal): Promise<readonly Project[]> {
@@ -178,11 +179,11 @@ export class LxdCluster extends AnyServer implements MemberContext {
   async operations(signal: AbortSignal): Promise<readonly Operation[]> {
     const requestedAt = Date.now();
     const { members } = await this.topology(signal);
-    return this.#memo.read('operations', maxAge.scrape, () => this.#readOperations(members, requestedAt, signal));
+    return this.#memo.read('operations', this.ages.scrape, () => this.#readOperations(members, requestedAt, signal));
   }
 
   async warnings(signal: AbortSignal): Promise<readonly Warning[]> {
-    const warnings = await this.getCached<readonly Warning[]>('/1.0/warnings?recursion=1', signal, maxAge.scrape);
+    const warnings = await this.getCached<readonly Warning[]>('/1.0/warnings?recursion=1', signal, this.ages.scrape);
     this.#lastWarnings = Array.isArray(warnings) ? warnings : [];
     return warnings;
   }
@@ -255,7 +256,7 @@ export class LxdCluster extends AnyServer implements MemberContext {
 
   /** Caches `/1.0` longer for a cluster, because there the request for the members already checks reachability. */
   async #readInfo(signal: AbortSignal): Promise<ServerInfo> {
-    const maxAgeMs = this.isClustered ? maxAge.list : maxAge.scrape;
+    const maxAgeMs = this.isClustered ? maxAge.list : this.ages.scrape;
     const info = await this.#memo.read(INFO_PATH, maxAgeMs, () => this.get<ServerInfo>(INFO_PATH, signal));
     this.canListInstances = info.auth === 'trusted';
     if (this.canListInstances) return info;

@@ -1,5 +1,4 @@
 import { codeOf } from '../../engine/errors.ts';
-import { maxAge } from './ages.ts';
 import type { LxdCluster } from './cluster.ts';
 import { parseBoolean } from './limits.ts';
 import type {
@@ -44,7 +43,7 @@ export const isIncomplete = ({ status }: Network): boolean => status === 'Pendin
 async function refreshIncomplete(cluster: LxdCluster, project: string, network: Network, signal: AbortSignal) {
   if (!isIncomplete(network)) return network;
   const path = `/1.0/networks/${encodeURIComponent(network.name)}?project=${encodeURIComponent(project)}`;
-  return cluster.getCached<Network>(path, signal, maxAge.scrape).catch(() => network);
+  return cluster.getCached<Network>(path, signal, cluster.ages.scrape).catch(() => network);
 }
 
 /**

@@ -154,9 +154,14 @@ function open(config: LxdConfig, server: ServerName): OpenSource<LxdCluster | Lx
     },
     maxBodyBytes: config.max_body_bytes,
   });
+  // Limits nothing. Unlike the arrival of a scrape, the start of a cycle means that new responses are needed.
+  const acquireSlot = async () => {
+    cluster.ages.startScrape();
+    return () => undefined;
+  };
   const clusterTargets: readonly TargetSpec<LxdCluster>[] = [
-    { name: 'cluster', scope: 'cluster', client: cluster },
-    { name: 'instances', scope: 'instances', client: cluster },
+    { name: 'cluster', scope: 'cluster', client: cluster, acquireSlot },
+    { name: 'instances', scope: 'instances', client: cluster, acquireSlot },
   ];
   const specs = new WeakMap<LxdMember, TargetSpec<LxdMember>>();
   return {
