@@ -15,10 +15,11 @@ import {
   serverTitles,
   type Warning,
 } from './api.ts';
-import { canChangeInstance, type LxdEvent, outdatedPaths } from './events/event.ts';
+import { isChange, type LxdEvent, outdatedPaths } from './events/event.ts';
 import { EventFeed } from './events/event-feed.ts';
 import { Journal } from './events/journal.ts';
 import { releaseWithFrozenResources } from './frozen-resources.ts';
+import { isExpectedInMetrics } from './instance-activity.ts';
 import { listInstances } from './instance-list.ts';
 import { InstanceReader } from './instance-reader.ts';
 import { isEvacuated, maintenanceOf, readUnlistedMaintenance } from './maintenance.ts';
@@ -27,12 +28,9 @@ import type { LxdMember, MemberContext } from './member.ts';
 import { type ClusterOptions, decodeMembers, type MemberList, MemberSet, standaloneMember } from './member-set.ts';
 import { LxdServer } from './server.ts';
 import { ScheduleHistory } from './snapshot-schedule.ts';
-import { checkServerType, explainInvalidClient, explainUntrusted } from './trust.ts';
+import { canReadConfig, checkServerType, explainInvalidClient, explainUntrusted } from './trust.ts';
 
 const INFO_PATH = '/1.0';
-
-/** An instance must appear in `/1.0/metrics` after running for this long. LXD caches the metrics for 8 s. */
-const METRICS_DELAY_MS = 60_000;
 
 /** For drivers that the server does not list: https://documentation.ubuntu.com/lxd/latest/reference/storage_drivers/ */
 const sharedDrivers: readonly string[] = ['ceph', 'cephfs', 'cephobject', 'powerflex', 'pure', 'alletra'];
@@ -48,15 +46,12 @@ export class LxdCluster extends AnyServer implements MemberContext {
   readonly #options: ClusterOptions;
   readonly #members: MemberSet;
   #info: ServerInfo | undefined;
-  /** Whether a member was not online when the members were last read. */
-  #hadAbsentMember = false;
   #lastWarnings: readonly Warning[] = [];
   readonly #memo = new Memo();
   /** Configured type of server. */
   readonly server: ServerName;
   clusterMetricsMember: string | undefined;
   canListInstances = true;
-  readonly ages = new CacheAges();
   readonly journal = new Journal();
   readonly instances = new InstanceReader();
   readonly networks: ManagedNetworks = new ManagedNetworks(this, this.#memo);
@@ -64,8 +59,9 @@ export class LxdCluster extends AnyServer implements MemberContext {
   readonly events = new EventFeed({
     connect: (signal) => this.openEvents(signal),
     onEvent: (event) => this.#handleEvent(event),
-    onConnected: async (signal) => void (await this.operations(signal)),
+    onConnected: (signal, isReconnect) => this.#catchUp(signal, isReconnect),
   });
+  readonly ages = new CacheAges(this.events);
 
   constructor(options: ClusterOptions) {
     const server = options.server ?? 'lxd';
@@ -114,16 +110,12 @@ export class LxdCluster extends AnyServer implements MemberContext {
 
   /**
    * Sends a GET request to any member, and caches the response for `maxAgeMs` and errors for `errorTtl`. Throws if the
-   * cluster does not answer in this scrape, even if the response is cached.
+   * cluster does not answer in this scrape, even if the response is cached. The default age requires that events
+   * report all changes of the response.
    */
-  async getCached<T>(
-    path: string,
-    signal: AbortSignal,
-    maxAgeMs: number = maxAge.list,
-    errorTtl?: ErrorTtl,
-  ): Promise<T> {
+  async getCached<T>(path: string, signal: AbortSignal, maxAgeMs?: number, errorTtl?: ErrorTtl): Promise<T> {
     await this.topology(signal);
-    return this.#memo.read(path, maxAgeMs, () => this.get<T>(path, signal), errorTtl);
+    return this.#memo.read(path, maxAgeMs ?? this.ages.list, () => this.get<T>(path, signal), errorTtl);
   }
 
   isShared({ driver }: Pick<StoragePool, 'driver'>): boolean {
@@ -149,15 +141,13 @@ export class LxdCluster extends AnyServer implements MemberContext {
   }
 
   async expectsInstanceMetrics(member: string, signal: AbortSignal): Promise<boolean> {
-    const isExpectedInMetrics = ({ last_used_at: startedAt = '', location, status }: Instance) =>
-      ['Running', 'Ready'].includes(status) &&
-      (location === member || !this.isClustered) &&
-      Date.parse(startedAt) <= Date.now() - METRICS_DELAY_MS;
+    const isExpected = (instance: Instance) =>
+      isExpectedInMetrics(instance) && (instance.location === member || !this.isClustered);
     const { listed } = this.instances;
-    if (listed.length > 0 && !listed.some(isExpectedInMetrics)) return false;
+    if (listed.length > 0 && !listed.some(isExpected)) return false;
     // Reads the list again: the cached one is empty in the first cycle, and instances may have moved since the last
     // cycle.
-    return (await this.#listInstancesBriefly(signal)).some(isExpectedInMetrics);
+    return (await this.#listInstancesBriefly(signal)).some(isExpected);
   }
 
   async isHostNameOfInstance(member: string, device: string, signal: AbortSignal): Promise<boolean> {
@@ -183,8 +173,12 @@ export class LxdCluster extends AnyServer implements MemberContext {
   }
 
   async warnings(signal: AbortSignal): Promise<readonly Warning[]> {
-    const warnings = await this.getCached<readonly Warning[]>('/1.0/warnings?recursion=1', signal, this.ages.scrape);
+    await this.topology(signal);
+    const request = this.getCached<readonly Warning[]>('/1.0/warnings?recursion=1', signal, this.ages.scrape);
+    request.catch(() => this.ages.noteWarnings(undefined));
+    const warnings = await request;
     this.#lastWarnings = Array.isArray(warnings) ? warnings : [];
+    this.ages.noteWarnings(this.#lastWarnings);
     return warnings;
   }
 
@@ -223,13 +217,19 @@ export class LxdCluster extends AnyServer implements MemberContext {
     return running;
   }
 
+  async #catchUp(signal: AbortSignal, isReconnect: boolean): Promise<void> {
+    this.ages.noteChange(0);
+    if (isReconnect) {
+      this.instances.invalidateList();
+      this.#memo.forgetMatching(/^(topology|operations)$|^\/1\.0\/(networks|projects\?)/);
+    }
+    await this.operations(signal);
+  }
+
   #handleEvent(event: LxdEvent): void {
     this.journal.add(event);
-    if (event.kind === 'lifecycle' && event.instance && canChangeInstance(event))
-      this.instances.invalidate(event.instance);
-    // A failed restart stops the instance without a lifecycle event.
-    for (const { entity } of (event.kind === 'change' && event.failures) || [])
-      if (entity) this.instances.invalidate(entity);
+    this.instances.handleEvent(event);
+    if (isChange(event)) this.ages.noteChange();
     const paths = event.kind === 'lifecycle' && outdatedPaths(event);
     if (paths)
       for (const memo of [this.#memo, ...this.members.map((member) => member.memo)]) memo.forgetMatching(paths);
@@ -247,16 +247,16 @@ export class LxdCluster extends AnyServer implements MemberContext {
     const { members } = list;
     this.clusterMetricsMember = members.find(({ status }) => status === 'Online')?.server_name;
     await this.#members.update(members, clustered);
+    const hadAbsentMember = this.ages.hasAbsentMember;
+    this.ages.noteTopology(members, canReadConfig(info, this.preferredEndpoint));
     // LXD sends no events for the instances of an offline member, so the cached list may be outdated.
-    const hasAbsentMember = members.some(({ status }) => status !== 'Online');
-    if (hasAbsentMember || this.#hadAbsentMember) this.instances.invalidateList();
-    this.#hadAbsentMember = hasAbsentMember;
+    if (hadAbsentMember || this.ages.hasAbsentMember) this.instances.invalidateList();
     return { clustered, info, ...list };
   }
 
   /** Caches `/1.0` longer for a cluster, because there the request for the members already checks reachability. */
   async #readInfo(signal: AbortSignal): Promise<ServerInfo> {
-    const maxAgeMs = this.isClustered ? maxAge.list : this.ages.scrape;
+    const maxAgeMs = this.isClustered ? this.ages.list : this.ages.scrape;
     const info = await this.#memo.read(INFO_PATH, maxAgeMs, () => this.get<ServerInfo>(INFO_PATH, signal));
     this.canListInstances = info.auth === 'trusted';
     if (this.canListInstances) return info;

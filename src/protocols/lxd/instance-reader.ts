@@ -1,9 +1,11 @@
 import { codeOf } from '../../engine/errors.ts';
 import { merge } from '../../engine/merge.ts';
 import { withTimeout } from '../with-timeout.ts';
-import { maxAge } from './ages.ts';
+import { type CacheAges, maxAge } from './ages.ts';
 import type { Instance } from './api.ts';
+import { canChangeInstance, type LxdEvent } from './events/event.ts';
 import { type InstanceListOptions, listInstances } from './instance-list.ts';
+import type { LxdMember } from './member.ts';
 import { readEach } from './read-each.ts';
 import type { LxdApi } from './server.ts';
 
@@ -12,6 +14,11 @@ export interface InstanceReadOptions extends InstanceListOptions {
   readonly timeoutMs: number;
   /** Called at each read for instances whose state cannot be read. Such instances are returned without a state. */
   readonly onStateFailure: (instance: Instance, error: unknown) => void;
+}
+
+interface Cluster extends LxdApi {
+  readonly ages: Pick<CacheAges, 'list'>;
+  readonly members: readonly Pick<LxdMember, 'activity' | 'hosts'>[];
 }
 
 type Key = Pick<Instance, 'name' | 'project'>;
@@ -36,8 +43,9 @@ const MIN_BULK_RATIO = 0.25;
 const MAX_SINGLE_READS = 50;
 
 /**
- * Reads instances: the list once a minute, and all states every five minutes. An event about an instance refreshes the
- * list and that instance's state earlier. A state is also refreshed when its instance has started, stopped or moved.
+ * Reads instances: all states every five minutes, and the list once a minute unless events and metrics confirm it. An
+ * event about an instance refreshes the list and that instance's state earlier. A state is also refreshed when its
+ * instance has started, stopped or moved.
  */
 export class InstanceReader {
   /** Last list, without states. */
@@ -50,23 +58,32 @@ export class InstanceReader {
   #allRequestedAt = Number.NEGATIVE_INFINITY;
   /** Whether the last attempt to read all states succeeded. */
   #canReadAll = true;
-  /** A list is outdated at once if an event arrives while it is read. */
-  #eventCount = 0;
+  /** A list is outdated at once if it is invalidated while it is read. */
+  #invalidationCount = 0;
 
   /** Makes the next `read` request the list again. */
   invalidateList(): void {
+    this.#invalidationCount++;
     this.#listedAt = Number.NEGATIVE_INFINITY;
   }
 
   /** Makes the next `read` request the list and the state of this instance again. */
   invalidate(instance: Key): void {
-    this.#eventCount++;
     this.invalidateList();
     // If the collector `instances` is disabled, the list stays empty and nothing would clear the set.
     if (this.listed.length > 0) this.#changedKeys.add(keyOf(instance));
   }
 
-  async read(api: LxdApi, options: InstanceReadOptions): Promise<readonly Instance[]> {
+  handleEvent(event: LxdEvent): void {
+    if (event.kind === 'lifecycle' && canChangeInstance(event)) {
+      if (event.instance) this.invalidate(event.instance);
+      if (event.action === 'profile-updated') this.invalidateList();
+    }
+    // A failed restart stops the instance without a lifecycle event.
+    for (const { entity } of (event.kind === 'change' && event.failures) || []) if (entity) this.invalidate(entity);
+  }
+
+  async read(api: Cluster, options: InstanceReadOptions): Promise<readonly Instance[]> {
     const now = performance.now();
     const isFullReadDue = now - this.#allRequestedAt >= maxAge.state;
     if (!isFullReadDue || !(await this.#readAll(api, options, now))) await this.#readChanged(api, options, now);
@@ -96,10 +113,22 @@ export class InstanceReader {
     return this.#canReadAll;
   }
 
-  async #readChanged(api: LxdApi, options: InstanceReadOptions, now: number): Promise<void> {
+  async #isListCurrent({ ages, members }: Cluster, waitMs: number): Promise<boolean> {
+    const ageMs = () => performance.now() - this.#listedAt;
+    if (ageMs() < maxAge.list) return true;
+    if (ageMs() >= ages.list) return false;
+    const confirmations = members.map((member) => {
+      const instances = this.listed.filter((instance) => member.hosts(instance));
+      return member.activity.confirms(instances, this.#listedAt, waitMs);
+    });
+    // An event can arrive during the wait.
+    return (await Promise.all(confirmations)).every(Boolean) && ageMs() < ages.list;
+  }
+
+  async #readChanged(api: Cluster, options: InstanceReadOptions, now: number): Promise<void> {
     const readAllFailed = this.#allRequestedAt === now;
-    if (readAllFailed || now - this.#listedAt >= maxAge.list)
-      await this.#list(api, { ...options, brief: true }, now).catch((error: unknown) => {
+    if (readAllFailed || !(await this.#isListCurrent(api, options.timeoutMs / 2)))
+      await this.#list(api, { ...options, brief: true }, performance.now()).catch((error: unknown) => {
         // The brief list fails too, so the states were not the cause: the next read requests them all again.
         if (readAllFailed) this.#allRequestedAt = Number.NEGATIVE_INFINITY;
         throw error;
@@ -156,10 +185,10 @@ export class InstanceReader {
         onFailure(project, error);
       },
     };
-    const eventCount = this.#eventCount;
+    const invalidationCount = this.#invalidationCount;
     const listed = await listInstances(api, { ...options, ...callbacks });
     this.listed = listed.map(({ backups: _backups, snapshots: _snapshots, state: _state, ...brief }) => brief);
-    this.#listedAt = isComplete && eventCount === this.#eventCount ? now : Number.NEGATIVE_INFINITY;
+    this.#listedAt = isComplete && invalidationCount === this.#invalidationCount ? now : Number.NEGATIVE_INFINITY;
     const present = new Set(listed.map(keyOf));
     for (const collection of [this.#details, this.#changedKeys])
       for (const key of collection.keys()) if (!present.has(key)) collection.delete(key);

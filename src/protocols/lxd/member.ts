@@ -1,9 +1,10 @@
 import { codeOf } from '../../engine/errors.ts';
 import { Memo } from '../memo.ts';
-import { maxAge } from './ages.ts';
-import type { Resources, ServerName, StoragePool } from './api.ts';
+import { type CacheAges, maxAge } from './ages.ts';
+import type { Instance, Resources, ServerName, StoragePool } from './api.ts';
 import { OsDrives } from './drives.ts';
 import { HostDevices } from './host-devices.ts';
+import { InstanceActivity } from './instance-activity.ts';
 import type { ManagedNetworks } from './managed-networks.ts';
 import type { LxdApi, LxdServer, Query, ServerDescription } from './server.ts';
 
@@ -13,6 +14,7 @@ export interface MemberContext {
   /** The member whose cluster-wide metrics are exposed. All members return the same values for them. */
   readonly clusterMetricsMember: string | undefined;
   readonly isClustered: boolean;
+  readonly ages: Pick<CacheAges, 'list' | 'resources'>;
   /** Name of the release if it never refreshes `/1.0/resources`. */
   readonly frozenRelease: string | undefined;
   hasExtension(extension: string): boolean;
@@ -72,6 +74,7 @@ export class LxdMember {
   /** Cached responses of this member. */
   readonly memo = new Memo();
   readonly devices = new HostDevices(this);
+  readonly activity = new InstanceActivity();
   readonly osDrives = new OsDrives();
 
   constructor(options: MemberOptions) {
@@ -80,6 +83,10 @@ export class LxdMember {
     this.cluster = options.cluster;
     this.servers = options.servers ?? [];
     this.#options = options;
+  }
+
+  hosts({ location }: Instance): boolean {
+    return location === this.name || !this.cluster.isClustered;
   }
 
   get<T>(path: string, signal: AbortSignal, query: Query = {}): Promise<T> {
@@ -135,9 +142,10 @@ export class LxdMember {
     this.memo.forget('resources');
   }
 
-  /** Lists objects with all their fields. */
+  /** Lists objects with all their fields. Those of a standalone server include their status, which has no events. */
   list<T>(path: string, signal: AbortSignal): Promise<readonly T[]> {
-    return this.memo.read(path, maxAge.list, () => this.get<readonly T[]>(path, signal, { recursion: 1 }));
+    const maxAgeMs = this.cluster.isClustered ? this.cluster.ages.list : maxAge.list;
+    return this.memo.read(path, maxAgeMs, () => this.get<readonly T[]>(path, signal, { recursion: 1 }));
   }
 
   async close(): Promise<void> {

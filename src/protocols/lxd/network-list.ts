@@ -1,4 +1,5 @@
 import { codeOf } from '../../engine/errors.ts';
+import { maxAge } from './ages.ts';
 import type { LxdCluster } from './cluster.ts';
 import { parseBoolean } from './limits.ts';
 import type {
@@ -54,8 +55,10 @@ async function readNetwork(cluster: LxdCluster, project: string, network: Networ
   let failure: unknown;
   const read = async <T>(resource: string, query = ''): Promise<T | undefined> => {
     const path = `/1.0/networks/${encodeURIComponent(network.name)}/${resource}`;
+    // The health of backends changes without an event.
+    const maxAgeMs = resource.endsWith('/state') ? maxAge.list : undefined;
     try {
-      return await cluster.getCached<T>(`${path}?${query}project=${encodeURIComponent(project)}`, signal);
+      return await cluster.getCached<T>(`${path}?${query}project=${encodeURIComponent(project)}`, signal, maxAgeMs);
     } catch (error) {
       // The network may have been deleted since it was listed.
       if (codeOf(error) !== 'not_found') failure = error;

@@ -13,8 +13,13 @@ export const isPoolError = (error: unknown): boolean => ['timeout', 'unavailable
 /** Only pool errors are cached, because each request to a hanging pool leaves a stuck process on the server. */
 export const poolErrorTtlMs = (error: unknown): number => (isPoolError(error) ? maxAge.list : 0);
 
+/** The list of a standalone server includes the status of the pools, which changes without an event. */
 export const listPools = (cluster: LxdCluster, signal: AbortSignal): Promise<readonly StoragePool[]> =>
-  withPerPoolFallback(cluster, cluster.getCached(`${PATH}?recursion=1`, signal), signal);
+  withPerPoolFallback(
+    cluster,
+    cluster.getCached(`${PATH}?recursion=1`, signal, cluster.isClustered ? undefined : maxAge.list),
+    signal,
+  );
 
 /**
  * Returns the pool with its status and configuration on a member. In a cluster, the list has a pool as `Created` even if the member

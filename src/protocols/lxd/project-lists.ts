@@ -1,11 +1,12 @@
 import { codeOf } from '../../engine/errors.ts';
+import { maxAge } from './ages.ts';
 import type { Project } from './api.ts';
 import { parseBoolean } from './limits.ts';
 
 /** The part of `LxdCluster` that reads projects and their lists. */
 export interface ProjectReader {
   projects(signal: AbortSignal): Promise<readonly Project[]>;
-  getCached<T>(path: string, signal: AbortSignal): Promise<T>;
+  getCached<T>(path: string, signal: AbortSignal, maxAgeMs?: number): Promise<T>;
 }
 
 /** Object types for which a project either has its own objects or uses those of the `default` project. */
@@ -35,7 +36,8 @@ export async function listInProject<T>(
 ): Promise<readonly T[] | undefined> {
   try {
     const path = `/1.0/${feature}?recursion=1&project=${encodeURIComponent(project)}`;
-    return await cluster.getCached<readonly T[]>(path, signal);
+    // A cluster sends no event when it creates a network, or fails to.
+    return await cluster.getCached<readonly T[]>(path, signal, feature === 'networks' ? maxAge.list : undefined);
   } catch (error) {
     // The `default` project cannot be deleted, so there `not_found` means that the server does not support the list.
     if (codeOf(error) === 'not_found' && project !== 'default') return undefined;

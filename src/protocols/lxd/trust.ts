@@ -1,6 +1,6 @@
 import { SourceError } from '../../engine/errors.ts';
 import { describeIdentity, type Identity } from '../tls/identity.ts';
-import { type ServerName, serverTitles } from './api.ts';
+import { type ServerInfo, type ServerName, serverTitles } from './api.ts';
 import type { ServerOptions } from './server.ts';
 
 const trustCommands: Readonly<Record<ServerName, string>> = {
@@ -42,3 +42,7 @@ export function checkServerType<T extends { readonly server: string }>(
   const advice = expected && isKnown ? `: it belongs under "sources: ${actual}:"` : '';
   throw new SourceError('unsupported', `the server is "${actual}", not "${expected ?? 'lxd'}"${advice}`);
 }
+
+/** A server that is reached over the network has this key. One that only has its socket may have no keys at all. */
+export const canReadConfig = ({ config }: ServerInfo, endpoint = ''): boolean =>
+  config?.['core.https_address'] !== undefined || (Boolean(config) && endpoint.startsWith('unix:'));

@@ -42,7 +42,7 @@ function startServer() {
     if (name !== undefined) return withState(name);
     return [...instances.keys()].map(recursion === 2 ? withState : withoutState);
   };
-  const api = { get } as Partial<LxdApi> as LxdApi;
+  const api = { ...({ get } as Partial<LxdApi> as LxdApi), ages: { list: 60_000 }, members: [] };
   const reader = new InstanceReader();
   let starts = 0;
   return {
@@ -112,7 +112,7 @@ test('usage that changes without an event is at most five minutes old', async ()
   usage = 2;
   vi.advanceTimersByTime(300_000);
   const options = { signal, timeoutMs: 1000, onStateFailure: () => undefined };
-  const [instance] = await reader.read({ ...api, get } as LxdApi, options);
+  const [instance] = await reader.read({ ...api, get } as typeof api, options);
   expect(instance?.state?.memory?.usage).toBe(2);
 });
 
@@ -191,7 +191,7 @@ test('a project with unreadable states does not affect the list', async () => {
   const failed: string[] = [];
   const onFailure = (project: string) => void failed.push(project);
   const options = { signal, timeoutMs: 1000, onFailure, onStateFailure: () => undefined };
-  const listed = await reader.read({ ...api, get } as LxdApi, options);
+  const listed = await reader.read({ ...api, get } as typeof api, options);
   expect([listed.map(({ name }) => name), failed]).toEqual([['a', 's'], []]);
 });
 

@@ -8,7 +8,7 @@ export interface FeedOptions {
   readonly connect: (signal: AbortSignal) => Promise<WebSocket>;
   readonly onEvent: (event: LxdEvent) => void;
   /** Called after every successful connection, to catch up on the events that were missed before it. */
-  readonly onConnected: (signal: AbortSignal) => Promise<void>;
+  readonly onConnected: (signal: AbortSignal, isReconnect: boolean) => Promise<void>;
 }
 
 const MIN_RETRY_MS = 250;
@@ -64,7 +64,7 @@ export class EventFeed {
       try {
         const streamEnd = receiveEvents(await connect(signal), onEvent, signal);
         // Errors are ignored, because the next scrape reads the same data again.
-        if (!signal.aborted) void onConnected(signal).catch(() => undefined);
+        if (!signal.aborted) void onConnected(signal, this.#wasAccepted).catch(() => undefined);
         this.isConnected = true;
         this.#wasAccepted = true;
         this.failure = undefined;

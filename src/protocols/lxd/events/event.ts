@@ -35,8 +35,11 @@ export type LxdEvent =
       readonly at: number;
     }
   | {
-      /** With `change`, the operation changes an instance. LXD 5.0 only lists those of the default project. */
-      readonly kind: 'change' | 'failure';
+      /**
+       * With `change`, the operation changes an instance. LXD 5.0 only lists those of the default project.
+       * With `image`, it changes images. LXD 5.0 can delete one without a lifecycle event.
+       */
+      readonly kind: 'change' | 'failure' | 'image';
       readonly failures?: readonly Failure[];
       readonly at: number;
     };
@@ -51,6 +54,9 @@ const readOnlyActions = /^instance-(?:console|exec|file|log|metadata)|-retrieved
 
 /** Whether the action can change the instance list or an instance's state. */
 export const canChangeInstance = ({ action }: { readonly action: string }): boolean => !readOnlyActions.test(action);
+
+/** Whether the event can come with a change of any cached response. */
+export const isChange = (event: LxdEvent): boolean => event.kind !== 'lifecycle' || !readOnlyActions.test(event.action);
 
 /** Lifecycle actions, and the paths whose responses they change. */
 const changedLists: readonly (readonly [action: RegExp, paths: RegExp])[] = [
@@ -84,6 +90,7 @@ export function decodeEvent(text: string): LxdEvent | undefined {
 }
 
 function decodeOperation(operation: Operation, at: number): Exclude<LxdEvent, { kind: 'lifecycle' }> | undefined {
+  if (operation.status === 'Success' && / images?$/.test(operation.description)) return { kind: 'image', at };
   const maintenance = maintenanceOf(operation);
   if (!maintenance) return changesInstance(operation) ? { kind: 'change', at } : undefined;
   const { id, status } = operation;

@@ -96,7 +96,7 @@ export class Journal {
       return;
     }
     for (const failure of event.failures ?? []) this.#addFailure(failure);
-    if (event.kind !== 'failure') this.lastChangeAt = event.at;
+    if (event.kind === 'change' || event.kind === 'maintenance') this.lastChangeAt = event.at;
     if (event.kind !== 'maintenance') return;
     const { at, id, maintenance, stopping, succeeded } = event;
     const { kind, member } = maintenance;

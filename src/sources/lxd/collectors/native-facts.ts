@@ -24,6 +24,19 @@ export function readInstanceReads(text: Buffer, metricPrefix: string): ReadonlyM
   return reads;
 }
 
+/** CPU time that each instance has used, by `PROJECT/NAME`. */
+export function readInstanceCpuSeconds(text: Buffer, metricPrefix: string): ReadonlyMap<string, number> {
+  const samples = readSamples(text, `${metricPrefix}cpu_seconds_total`, 'counter');
+  const seconds = new Map<string, number>();
+  for (const { labels, name, project, value } of samples.values()) {
+    const key = `${project}/${name}`;
+    // Whole milliseconds, so that the sum does not depend on the order of the samples.
+    const totalMs = Math.round(1000 * value) + Math.round(1000 * (seconds.get(key) ?? 0));
+    if (labels.get('mode') !== 'idle') seconds.set(key, totalMs / 1000);
+  }
+  return seconds;
+}
+
 const ignoredTypes = new RegExp(`^(${IGNORED_FILESYSTEM_TYPES})$`);
 
 /**

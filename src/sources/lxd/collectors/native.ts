@@ -11,7 +11,13 @@ import type { MemoryFacts } from '../facts.ts';
 import type { DiskFacts, HostStorageFacts } from '../limit-facts.ts';
 import { itemTimeoutMs, type MemberCollector } from './collector.ts';
 import { readHostStorage, readRebootRequired } from './host-facts.ts';
-import { readCarriers, readInstanceFilesystems, readInstanceMemory, readInstanceReads } from './native-facts.ts';
+import {
+  readCarriers,
+  readInstanceCpuSeconds,
+  readInstanceFilesystems,
+  readInstanceMemory,
+  readInstanceReads,
+} from './native-facts.ts';
 import { allowedLabelsOf, type FamilyScope, type NativeRules, scopeOfFamily } from './native-families.ts';
 import { ReadRates } from './read-rates.ts';
 
@@ -40,15 +46,11 @@ export const native: MemberCollector = {
   scope: 'member',
   metrics: [impossibleSamples, refusedSamples, trimmedSamples],
   async collect(input) {
-    const { client, emit, signal } = input;
+    const { client, emit } = input;
     const relay = new NativeRelay(input);
-    try {
-      await relay.forward(signal);
-    } catch (error) {
-      if (codeOf(error) !== 'forbidden') throw error;
-      await emitByProject(input, relay);
-    }
-    if (await lacksInstances(client, relay, signal)) await emitMissingInstances(input, relay);
+    const read = relayAll(input, relay);
+    client.activity.track(read.then(() => relay.cpuSeconds));
+    await read;
     const labels = { source: client.cluster.server, member: client.name };
     emit(impossibleSamples, labels, relay.impossible);
     emit(refusedSamples, labels, relay.refused);
@@ -64,6 +66,17 @@ export const native: MemberCollector = {
     };
   },
 };
+
+async function relayAll(input: CollectInput<LxdMember, LxdConfig>, relay: NativeRelay): Promise<void> {
+  const { client, signal } = input;
+  try {
+    await relay.forward(signal);
+  } catch (error) {
+    if (codeOf(error) !== 'forbidden') throw error;
+    await emitByProject(input, relay);
+  }
+  if (await lacksInstances(client, relay, signal)) await emitMissingInstances(input, relay);
+}
 
 const ratesByMember = new WeakMap<LxdMember, ReadRates>();
 
@@ -110,6 +123,7 @@ class NativeRelay {
   packagesNeedReboot = false;
   readonly memory: MemoryFacts[] = [];
   readonly reads = new Map<string, number>();
+  readonly cpuSeconds = new Map<string, number>();
   readonly filesystems: DiskFacts[] = [];
   carriers: ReadonlyMap<string, boolean> = new Map();
   hostStorage: HostStorageFacts | undefined;
@@ -159,6 +173,7 @@ class NativeRelay {
     this.hasInstances ||= text.includes('",project="');
     this.memory.push(...readInstanceMemory(text, prefix));
     for (const [name, bytes] of readInstanceReads(text, prefix)) this.reads.set(name, bytes);
+    for (const [name, seconds] of readInstanceCpuSeconds(text, prefix)) this.cpuSeconds.set(name, seconds);
     this.filesystems.push(...readInstanceFilesystems(text, prefix));
   }
 
