@@ -1,6 +1,6 @@
 import { codeOf } from '../../engine/errors.ts';
 import type { Memo } from '../memo.ts';
-import { maxAge } from './ages.ts';
+import { maxAge, maxAgeAfter } from './ages.ts';
 import type { NetworkPort, Resources } from './api.ts';
 import { type NetworkState, networkNamesOf } from './network-api.ts';
 
@@ -61,7 +61,7 @@ interface Host {
     isHostNameOfInstance(member: string, device: string, signal: AbortSignal): Promise<boolean>;
   };
   get<T>(path: string, signal: AbortSignal): Promise<T>;
-  resources(signal: AbortSignal): Promise<Resources>;
+  resources(signal: AbortSignal, maxAgeMs: number): Promise<Resources>;
   forgetResources(): void;
 }
 
@@ -78,6 +78,8 @@ export class HostDevices {
   readonly #readings = new Map<string, Reading>();
   /** When a bond last lost or regained its carrier. */
   #bondChangedAt = Number.NEGATIVE_INFINITY;
+  /** When a read last used the carrier of a port, or found a new device, which could be a port. */
+  #portNeededAt = Number.NEGATIVE_INFINITY;
 
   constructor(member: Host) {
     this.#member = member;
@@ -100,7 +102,7 @@ export class HostDevices {
 
   async #ports({ onResourcesError, signal }: DeviceReadOptions): Promise<Ports> {
     try {
-      const { network } = await this.#member.resources(signal);
+      const { network } = await this.#member.resources(signal, maxAgeAfter(this.#portNeededAt));
       const ports = network.cards?.flatMap((card) => card.ports ?? []) ?? [];
       const isFrozen = this.#member.cluster.frozenRelease !== undefined;
       return new Map(ports.map((port) => [port.id, isFrozen ? { id: port.id, address: port.address ?? '' } : port]));
@@ -112,6 +114,7 @@ export class HostDevices {
 
   async #readDevice(name: string, walk: Walk): Promise<HostDevice> {
     const port = walk.ports?.get(name);
+    if (port && this.#member.cluster.frozenRelease === undefined) this.#portNeededAt = performance.now();
     const isLower = walk.above.length > 0;
     if (isLower && port?.address && port.link_detected !== undefined) return { name, kind: 'port', port, lower: [] };
     const reading = await this.#readState(name, walk, isLower);
@@ -151,6 +154,7 @@ export class HostDevices {
 
   #store(name: string, state: NetworkState): Reading {
     const [at, last] = [performance.now(), this.#readings.get(name)];
+    if (!last) this.#portNeededAt = at;
     if (last && last.state.bond?.mii_state !== state.bond?.mii_state) {
       this.#bondChangedAt = at;
       this.#member.forgetResources();

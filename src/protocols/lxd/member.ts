@@ -134,8 +134,8 @@ export class LxdMember {
   }
 
   /** Costs LXD at least 0.1 s of CPU time. */
-  resources(signal: AbortSignal): Promise<Resources> {
-    return this.memo.read('resources', maxAge.list, () => this.get<Resources>('/1.0/resources', signal));
+  resources(signal: AbortSignal, maxAgeMs = this.cluster.ages.resources): Promise<Resources> {
+    return this.memo.read('resources', maxAgeMs, () => this.get<Resources>('/1.0/resources', signal));
   }
 
   forgetResources(): void {

@@ -8,7 +8,7 @@ import type { LxdMember } from '../../../protocols/lxd/member.ts';
 import type { LxdConfig } from '../config.ts';
 import type { LxdFacts } from '../facts.ts';
 
-/** The response is cached for a minute. */
+/** The response is cached for up to five minutes. */
 const decoded = new WeakMap<object, readonly HostDisk[]>();
 
 /** The drives of a member, for the collector `hosts`. */

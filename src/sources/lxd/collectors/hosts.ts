@@ -34,11 +34,12 @@ export const hosts: MemberCollector = {
     const { client, clock, config, emit, reportItemError, signal } = input;
     await client.checkReachable(signal);
     const deadline = withTimeout(signal, itemTimeoutMs(config));
+    const stateRead = readState(client, clock, deadline);
     // The used memory comes from `/1.0/resources`, because the member state counts the page cache as used (sysinfo(2)
     // does not report the cache).
     const [stateResult, resourcesResult] = await Promise.allSettled([
-      readState(client, clock, deadline),
-      client.resources(deadline),
+      stateRead,
+      readResources(client, stateRead, deadline),
     ]);
     const state = stateResult.status === 'fulfilled' ? stateResult.value : undefined;
     const resources = resourcesResult.status === 'fulfilled' ? resourcesResult.value : undefined;
@@ -87,6 +88,14 @@ const loadPerCpu = (load: number | undefined, cpus: number): Pick<HostFacts, 'lo
   load === undefined || cpus === 0 ? {} : { loadPerCpu: Math.round((10 * load) / cpus) / 10 };
 
 type SystemState = MemberState['sysinfo'];
+
+/** Reads them once a minute if they are the only source of the load, as on a standalone Incus. */
+async function readResources(client: LxdMember, stateRead: Promise<SystemState | undefined>, signal: AbortSignal) {
+  const resources = await client.resources(signal);
+  if (!resources?.load || client.cluster.frozenRelease !== undefined) return resources;
+  const state = await stateRead.catch(() => undefined);
+  return state?.load_averages ? resources : client.resources(signal, maxAge.list);
+}
 
 /** Returns undefined if the server is standalone or, like LXD 5.0, lacks the API extension cluster_member_state. */
 async function readState(client: LxdMember, clock: Clock, signal: AbortSignal): Promise<SystemState | undefined> {

@@ -174,7 +174,12 @@ test('a member that does not respond is an error, although its resources are cac
   };
   vi.useFakeTimers({ toFake: ['performance'] });
   try {
-    const client = new LxdMember({ name: 'm1', url: '', cluster: {}, api: { get } } as never);
+    const client = new LxdMember({
+      name: 'm1',
+      url: '',
+      cluster: { ages: { resources: 300_000 } },
+      api: { get },
+    } as never);
     const read = async (): Promise<unknown> => {
       const { signal } = new AbortController();
       await client.checkReachable(signal);
