@@ -14,6 +14,7 @@ export const MEMBERS_URL = '/1.0/cluster/members?recursion=1';
 export class AnyServer implements LxdApi {
   readonly #configured: readonly LxdServer[];
   readonly #responseTimes = new ResponseTimes();
+  readonly #answeredAt = new WeakMap<LxdServer, number>();
   /** Address of the server that answered last. */
   protected preferredEndpoint: string | undefined;
 
@@ -73,7 +74,9 @@ export class AnyServer implements LxdApi {
       this.#candidates(),
       (candidate) => this.#responseTimes.measure(url, send(candidate)),
       Math.max(this.#responseTimes.hedgeDelayMs(url), this.#responseTimes.hedgeDelayMs(MEMBERS_URL)),
+      (candidate) => this.#answeredAt.get(candidate),
     );
+    this.#answeredAt.set(server, performance.now());
     this.preferredEndpoint = server.endpoint;
     return response;
   }

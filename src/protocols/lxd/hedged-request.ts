@@ -13,11 +13,13 @@ type Outcome<S, T> = { readonly server: S } & ({ readonly response: T } | { read
  * Tries the servers in turn, starting the next one when the previous one fails or has not answered in time. Returns
  * the first successful response, or throws the error of the first server. The delay doubles with each server, so that a
  * slow request does not go to all members of a large cluster at once.
+ * @param answeredAt when a server last answered any request. The delay restarts then, as this request may be in a queue.
  */
 export async function requestHedged<S, T>(
   servers: readonly S[],
   send: (server: S) => Promise<T>,
   hedgeDelayMs = HEDGE_DELAY_MS,
+  answeredAt?: (server: S) => number | undefined,
 ): Promise<{ readonly server: S; readonly response: T }> {
   const pending = new Map<S, Promise<Outcome<S, T>>>();
   const untried = [...servers];
@@ -27,7 +29,9 @@ export async function requestHedged<S, T>(
     const next = untried.shift();
     if (next !== undefined) pending.set(next, settle(next, send));
     const settled = Promise.race(pending.values());
-    const outcome = await (untried.length > 0 ? waitAtMost(settled, delayMs) : settled);
+    const outcome = await (untried.length > 0
+      ? waitForSilence(settled, delayMs, () => answeredAt?.(next as S))
+      : settled);
     if (!outcome) {
       delayMs *= 2;
       continue;
@@ -38,6 +42,16 @@ export async function requestHedged<S, T>(
     if (outcome.server === servers[0]) firstError = outcome.error;
   }
   throw firstError;
+}
+
+async function waitForSilence<T>(work: Promise<T>, ms: number, answeredAt: () => number | undefined) {
+  let remainingMs = ms;
+  while (remainingMs > 0) {
+    const result = await waitAtMost(work, remainingMs);
+    if (result) return result;
+    remainingMs = (answeredAt() ?? Number.NEGATIVE_INFINITY) + ms - performance.now();
+  }
+  return undefined;
 }
 
 /** Records the duration of slow requests, such as a list of thousands of instances, to increase their hedge delay. */
