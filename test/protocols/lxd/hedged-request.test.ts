@@ -90,3 +90,18 @@ test('waits longer for a request that was slow before', async () => {
     vi.useRealTimers();
   }
 });
+
+test('counts the delay from the last answer of the server to any request', async () => {
+  vi.useFakeTimers();
+  try {
+    const { contacted, send } = createServers();
+    const answeredAt = performance.now() + 1000;
+    void requestHedged(['mute', 'good'], send, 1500, () => answeredAt);
+    await vi.advanceTimersByTimeAsync(2499);
+    expect(contacted).toEqual(['mute']);
+    await vi.advanceTimersByTimeAsync(1);
+    expect(contacted).toEqual(['mute', 'good']);
+  } finally {
+    vi.useRealTimers();
+  }
+});
