@@ -10,6 +10,7 @@ import { yieldIfNeeded } from './engine/event-loop.ts';
 import { type FactsView, factsView } from './engine/insight.ts';
 import type { Emit } from './engine/metric.ts';
 import { ScrapeHistory } from './engine/scrape-history.ts';
+import { exposedTexts } from './engine/snapshot.ts';
 import type { DiscoveredAddress } from './engine/source.ts';
 import type { DescribedTarget } from './engine/source-runtime.ts';
 import type { TargetView } from './engine/target.ts';
@@ -24,10 +25,11 @@ import { createProcessRegistry } from './telemetry/process-metrics.ts';
 import { emitTarget, type ProcessErrors, renderSelfMetrics } from './telemetry/self-metrics.ts';
 import { Assessment, type AssessmentSettings } from './verdict/assessment.ts';
 import { listDiagnoses } from './verdict/diagnoses.ts';
+import { AlertSamples } from './verdict/evidence/alert-samples.ts';
 import { neededSources } from './verdict/preflight/coverage.ts';
 import type { Preflight } from './verdict/preflight/preflight.ts';
 import { UpdateSchedule } from './verdict/update-schedule.ts';
-import type { Verdict } from './verdict/verdict.ts';
+import { findingsOf, type Verdict } from './verdict/verdict.ts';
 
 export interface AppOptions extends ReloadOptions {
   readonly config: Config;
@@ -84,6 +86,7 @@ export class App {
   #oldPoolsClosed: Promise<unknown> = Promise.resolve();
   readonly #assessment: Assessment;
   readonly #updates: UpdateSchedule;
+  readonly #alertSamples = new AlertSamples();
   readonly #scrapes = new ScrapeHistory(LOOKBACK_MS);
 
   constructor(options: AppOptions) {
@@ -166,7 +169,7 @@ export class App {
     const view = await this.#pool.probe(source, address, module, deadline);
     const buffer = new SampleBuffer();
     emitTarget(buffer.emit, view);
-    return expose([buffer.seal(), ...(view.snapshot?.texts ?? [])]);
+    return expose([buffer.seal(), ...exposedTexts(view.snapshot)]);
   }
 
   /** Addresses for the service discovery of Prometheus. */
@@ -321,10 +324,16 @@ export class App {
     await yieldIfNeeded();
     const processErrors = this.#options.processErrors?.();
     const isDemo = this.demo !== undefined;
+    const texts = new Map([
+      ...views.map(({ snapshot, source, target }) => [`${source} ${target}`, exposedTexts(snapshot)] as const),
+      ...insights.map(({ insight, text }) => [insight, text ? [text] : []] as const),
+    ]);
+    const kept =
+      evaluation && this.#alertSamples.missingIn(texts, findingsOf(evaluation.verdict), this.#clock.monotonic());
     const chunks = expose([
       renderSelfMetrics({ views, insights, reload: this.#reloader.state, isDemo, processErrors, conclusions }),
-      ...views.flatMap((view) => view.snapshot?.texts ?? []),
-      ...insights.flatMap((insight) => insight.text ?? []),
+      ...[...texts.values()].flat(),
+      ...(kept ?? []),
     ]);
     return includesSelf ? [...chunks, Buffer.from(await this.registry.metrics())] : chunks;
   }

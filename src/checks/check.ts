@@ -41,6 +41,10 @@ export interface WatchedTarget {
   readonly denied: readonly string[];
   /** Set if a target that has recently answered is down because of a timeout. */
   readonly timeout?: NonNullable<Fault['timeout']>;
+  /** For each collector, the names of its facts that may lack entries. */
+  readonly shortLists?: ReadonlyMap<string, readonly string[]>;
+  /** The age of the last facts of failed collectors, while these are in use. */
+  readonly keptAgesMs?: ReadonlyMap<string, number>;
   /** Age of the target's data. */
   readonly ageSeconds: number;
 }

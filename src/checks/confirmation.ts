@@ -20,8 +20,16 @@ export const pastOf = (input: CheckInput): Past => ({
   isComplete: input.previousFindings?.every(({ isPending }) => !isPending) ?? false,
 });
 
-/** Adds the first wait that is not over. If it does not depend on causes, later checks already see the lower state. */
-export function beginWait(finding: Finding, past: Past, settles: readonly Settling[] = []): Finding {
+/**
+ * Adds the first wait that is not over. If it does not depend on causes, later checks already see the lower state.
+ * @param readAtMs the time of its facts, which confirm nothing that is due later
+ */
+export function beginWait(
+  finding: Finding,
+  past: Past,
+  settles: readonly Settling[] = [],
+  readAtMs: number = past.input.nowMs,
+): Finding {
   if (settles.length === 0 || !mayWait(finding, past) || lacksCollector(finding)) return finding;
   const { nowMs } = past.input;
   const { sinceMs = nowMs, wait: previous } = past.previous.get(findingKey(finding)) ?? {};
@@ -29,7 +37,7 @@ export function beginWait(finding: Finding, past: Past, settles: readonly Settli
   const wait = settles
     .flatMap((settling) => settling(finding, circumstances) ?? [])
     .filter(({ isForChange }) => isForChange || !finding.isCertain)
-    .find(({ afterMs, ageSeconds = 0 }) => nowMs - 1000 * ageSeconds - sinceMs < afterMs);
+    .find(({ afterMs, ageSeconds = 0 }) => Math.min(readAtMs, nowMs - 1000 * ageSeconds) - sinceMs < afterMs);
   if (!wait) return finding;
   return wait.includesEffects ? { ...finding, wait } : lower(finding, wait);
 }

@@ -68,8 +68,8 @@ export interface Fault {
   readonly planned?: 'running' | 'absent';
   /** Until when the work is taken to go on without a further sign of it, in milliseconds since the epoch. */
   readonly plannedUntilMs?: number;
-  /** The fault rests on a timeout: the age of that result, and how long the source reuses it. See `ifItRepeats`. */
-  readonly timeout?: { readonly ageSeconds?: number | undefined; readonly cachedMs?: number };
+  /** The fault rests on a timeout: the age of that result. See `ifItRepeats`. */
+  readonly timeout?: { readonly ageSeconds?: number | undefined } | undefined;
   /** The evidence shows that the fault will not pass by itself, so it only waits for a change. */
   readonly isCertain?: boolean;
   /** Clients notice this fault. Once it is confirmed, its `possibleCauses` only wait for a change. */
@@ -78,6 +78,8 @@ export interface Fault {
   readonly isPending?: boolean;
   /** Start of the fault as the system reports it, in milliseconds since the epoch. */
   readonly sinceMs?: number;
+  /** Set if the last reads have neither shown the fault nor its end (evidence.ts). */
+  readonly oldEvidence?: OldEvidence | undefined;
   /** Overrides the check's `part`. */
   readonly part?: ClusterPart;
 }
@@ -100,6 +102,16 @@ export interface Finding extends Omit<Fault, 'thing'> {
   readonly isUnconfirmed?: true;
   readonly wait?: Wait;
   readonly ifConfirmed?: Pick<Fault, 'state' | 'text' | 'brief' | 'affectsAll'>;
+}
+
+/** The facts of a finding that are not current. */
+export interface OldEvidence {
+  /** When they were last read, in milliseconds since the epoch. */
+  readonly readAtMs: number;
+  /** Ids of the targets and collectors that have failed since. */
+  readonly unread: readonly string[];
+  /** They are older than `stale_after`. */
+  readonly isExpired: boolean;
 }
 
 /** How long a finding waits for its confirmation. */

@@ -1,7 +1,9 @@
+import { groupBy } from '../engine/list-at.ts';
 import { merge } from '../engine/merge.ts';
 import { type CheckInput, runCheck } from './check.ts';
 import { beginWait, confirmByEffects, pastOf, shareWaits } from './confirmation.ts';
 import type { FaultDefinition } from './definition.ts';
+import { type Evidence, keepUnrefuted, needsEvidence, withoutSuperseded } from './evidence.ts';
 import type { Finding } from './finding.ts';
 import { componentFaults } from './hardware/components.ts';
 import { driveFaults } from './hardware/drives.ts';
@@ -153,14 +155,21 @@ export const checkNames: readonly string[] = faults.flatMap(({ check, name }) =>
 const worseFaults = new Map(faults.flatMap(({ explains, name }) => (explains ? [[explains, name]] : [])));
 
 /** Runs all checks. */
-export function findFaults(input: CheckInput): readonly Finding[] {
+export function findFaults(input: CheckInput, evidence?: Evidence): readonly Finding[] {
   const findings: Finding[] = [];
   const past = pastOf(input);
   const context = merge(input, { check: '', findings });
+  const previousByCheck = groupBy(input.previousFindings ?? [], ({ check }) => check);
   for (const { check, name, settles } of faults) {
     const supersededBy = worseFaults.get(name);
-    for (const finding of check ? runCheck(check, { ...context, check: name }) : [])
-      findings.push(beginWait(supersededBy ? { ...finding, supersededBy } : finding, past, settles));
+    const found = (check ? runCheck(check, { ...context, check: name }) : []).map((fault) => {
+      const finding = supersededBy ? { ...fault, supersededBy } : fault;
+      const oldEvidence = needsEvidence(finding) && !finding.oldEvidence ? evidence?.ofFound(finding) : undefined;
+      return beginWait(oldEvidence ? { ...finding, oldEvidence } : finding, past, settles, oldEvidence?.readAtMs);
+    });
+    const previous = previousByCheck.get(name);
+    for (const finding of evidence && previous ? keepUnrefuted(found, previous, evidence) : found)
+      findings.push(finding);
   }
-  return shareWaits(confirmByEffects(findings), past);
+  return shareWaits(confirmByEffects(withoutSuperseded(findings)), past);
 }

@@ -33,7 +33,7 @@ export const NEXT_READ_MS = 200;
 
 /** A finding that rests on a `timeout` is `unknown` until a later read finds it again. */
 export const ifItRepeats: Settling = ({ timeout }) =>
-  timeout && { afterMs: (timeout.cachedMs ?? 0) + NEXT_READ_MS, ageSeconds: timeout.ageSeconds ?? 0, state: 'unknown' };
+  timeout && { afterMs: NEXT_READ_MS, ageSeconds: timeout.ageSeconds ?? 0, state: 'unknown' };
 
 /** Time in which a change reaches all layers: LXD or Incus, OVN with its tunnels, the routers, and Ceph. */
 const SETTLE_MS = 30_000;
@@ -51,10 +51,11 @@ const observeWork = oncePerView((facts) => {
 /**
  * For a check that compares layers, or sees intermediate states while something is created, stopped, moved or deleted.
  */
-export const afterAChange: Settling = (_, { facts, hasPast, nowMs, previous }) => {
+export const afterAChange: Settling = ({ oldEvidence }, { facts, hasPast, nowMs, previous }) => {
   const { ageSeconds, isRunning, lastChangeAtMs } = observeWork(facts);
   const isWorking = isRunning || nowMs - 1000 * ageSeconds - lastChangeAtMs < SETTLE_MS;
-  if (!hasPast || !(isWorking || previous?.isForChange)) return undefined;
+  // Old facts of one layer may be from before a change.
+  if (!hasPast || !(isWorking || oldEvidence || previous?.isForChange)) return undefined;
   return { afterMs: SETTLE_MS, ageSeconds, state: 'info', isForChange: true, includesEffects: true };
 };
 

@@ -16,7 +16,9 @@ export const targetSettings = (
   timeout: duration().prefault(timeout).describe('Timeout of one cycle, which reads the whole target.'),
   stale_after: duration()
     .prefault(stale_after)
-    .describe('The metrics of a target are no longer exposed if they are older than this.'),
+    .describe(
+      'Maximum age of the last values of a target or of a list that cannot be read. Their faults are then unknown.',
+    ),
   max_series: z
     .int()
     .min(1)

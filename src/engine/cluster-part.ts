@@ -23,6 +23,8 @@ export interface SourceProfile {
   unreachableAlert(target: string): FaultName;
   /** Whether a daemon answers although its target is down. Then a check of the source replaces `unreachableAlert`. */
   hasAnswered?(facts: object): boolean;
+  /** False if the facts only report that the system is silent or out of date. They then end no finding. */
+  isCurrent?(facts: object): boolean;
   /** Maps a kind of monitored object, such as `osd` or `session`, to the UID of its dashboard. */
   readonly dashboards: Readonly<Record<string, string>>;
 }

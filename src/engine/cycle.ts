@@ -1,11 +1,10 @@
 import { setMaxListeners } from 'node:events';
 import { raceAbort } from './abort.ts';
 import { cleanTexts } from './clean-text.ts';
-import { codeOf, describeError, SourceError } from './errors.ts';
+import { codeOf, describeError, OutOfServiceError, SourceError } from './errors.ts';
 import { protectReservedNames } from './reserved-names.ts';
-import type { CollectorOutcome, Snapshot } from './snapshot.ts';
+import { type CollectorOutcome, type CollectorRead, failedRead, type Snapshot, withReads } from './snapshot.ts';
 import type { Collector, Io, TargetSettings } from './source.ts';
-import type { Families } from './text/family-text.ts';
 import { SampleBuffer } from './text/sample-buffer.ts';
 import { SeriesLimit, type SeriesLimitSettings } from './text/series-limit.ts';
 
@@ -28,19 +27,20 @@ export async function runCycle<Client>(
   const results = await Promise.all(
     collectors.map((collector) => runCollector(collector, input, limit, deadline.signal)),
   );
+  const reads = results.map(({ read }) => read);
   // If a collector failed, keep the timer, so that it aborts any requests that the collector left running.
-  if (results.every(({ families }) => families)) deadline.clear();
+  if (reads.every(({ families }) => families)) deadline.clear();
   const takenAt = clock.monotonic();
-  return {
+  const snapshot = {
     source: source.name,
     target: spec.name,
     takenAt,
     durationSeconds: (takenAt - startedAt) / 1000,
     outcomes: results.map(({ outcome }) => outcome),
     droppedSeries: limit.droppedSeries,
-    texts: results.flatMap(({ families }) => families ?? []),
-    facts: Object.assign({}, ...results.map(({ facts }) => facts)),
+    texts: reads.flatMap(({ families }) => families ?? []),
   };
+  return withReads(snapshot, reads);
 }
 
 function startDeadline(timeoutMs: number): { readonly signal: AbortSignal; clear(): void } {
@@ -54,9 +54,7 @@ function startDeadline(timeoutMs: number): { readonly signal: AbortSignal; clear
 
 interface CollectorResult {
   readonly outcome: CollectorOutcome;
-  /** Absent if the collector threw. */
-  readonly families?: Families;
-  readonly facts?: object | undefined;
+  readonly read: CollectorRead;
 }
 
 type FailedItem = { readonly item: string; readonly error: unknown };
@@ -69,7 +67,7 @@ async function runCollector<Client>(
 ): Promise<CollectorResult> {
   const { clock, log, settings, spec } = input;
   const buffer = new SampleBuffer(limit);
-  const failedItems: FailedItem[] = [];
+  const { failedItems, reportItemError, reportUnread, unreadOf } = trackItems();
   const startedAt = clock.monotonic();
   const baseOutcome = () => ({
     collector: collector.name,
@@ -79,8 +77,6 @@ async function runCollector<Client>(
   });
   try {
     const family = protectReservedNames(input.source.collectors, collector, buffer.family);
-    const reportItemError = (item: string, error: unknown): void =>
-      void failedItems.push({ item, error: asProtocolError(error) });
     const { client } = spec;
     const work = collector.collect({
       client,
@@ -89,18 +85,43 @@ async function runCollector<Client>(
       emit: buffer.emit,
       family,
       reportItemError,
+      reportUnread,
       log,
       clock,
     });
     // All names of monitored systems enter here, and as labels in `emit`.
-    const facts = cleanTexts(await withinDeadline(work, signal, settings.timeout));
+    const facts = cleanTexts(await withinDeadline(work, signal, settings.timeout)) ?? {};
     for (const name of buffer.nonNumericMetrics)
-      reportItemError(name, new SourceError('protocol', 'the value is not a number'));
-    return { outcome: { ...baseOutcome(), ...describeFailedItems(failedItems) }, families: buffer.seal(), facts };
+      reportItemError(name, new SourceError('protocol', 'the value is not a number'), []);
+    const { entryKeys = {}, name } = collector;
+    const read = { collector: name, entryKeys, facts, families: buffer.seal(), ...unreadOf(facts) };
+    return { outcome: { ...baseOutcome(), ...describeFailedItems(failedItems) }, read };
   } catch (thrown) {
     const error = asProtocolError(thrown);
-    return { outcome: { ...baseOutcome(), failure: { code: codeOf(error), message: describeError(error) } } };
+    const failure = { code: codeOf(error), message: describeError(error) };
+    const read = error instanceof OutOfServiceError ? { ...failedRead(collector), unread: [] } : failedRead(collector);
+    return { outcome: { ...baseOutcome(), failure }, read };
   }
+}
+
+/** Collects the items that a collector reports as unread. */
+function trackItems() {
+  const failedItems: FailedItem[] = [];
+  const unreadItems: { readonly item: string; readonly shortLists: readonly string[] | undefined }[] = [];
+  const reportUnread = (item: string, shortLists?: readonly string[]): void =>
+    void unreadItems.push({ item, shortLists });
+  return {
+    failedItems,
+    reportUnread,
+    reportItemError(item: string, error: unknown, shortLists?: readonly string[]): void {
+      failedItems.push({ item, error: asProtocolError(error) });
+      if (!(error instanceof OutOfServiceError)) reportUnread(item, shortLists);
+    },
+    unreadOf: (facts: object) => ({
+      unread: [...new Set(unreadItems.map(({ item }) => item))],
+      shortLists: [...new Set(unreadItems.flatMap(({ shortLists }) => shortLists ?? Object.keys(facts)))],
+    }),
+  };
 }
 
 /** A TypeError in a collector usually means that a field of the response is missing or has an unexpected type. */

@@ -33,6 +33,13 @@ export class SourceError extends Error {
   }
 }
 
+/** The system has answered that the item does not work. So its last values are wrong, and are not kept. */
+export class OutOfServiceError extends SourceError {
+  constructor(cause: unknown) {
+    super(codeOf(cause), describeError(cause));
+  }
+}
+
 /** Maps the `name` or `code` of errors from Node, OpenSSL, zlib and undici to the error codes of rackwatch. */
 const codesByName: readonly (readonly [ErrorCode, RegExp])[] = [
   ['timeout', /^(TimeoutError|ETIMEDOUT|UND_ERR_(CONNECT|HEADERS|BODY)_TIMEOUT)$/],

@@ -25,8 +25,25 @@ export interface TargetFacts<F extends object> {
   /** Whether the target answered in its last cycle. The facts may be older. */
   readonly up: boolean;
   readonly ageSeconds: number;
-  /** A field is absent if its collector is disabled or failed. */
+  /** All that is known, also from incomplete and earlier reads. An absent field is unknown. */
   readonly facts: Partial<F>;
+  /** The names of the facts that may lack entries. Use `completeFacts`. */
+  readonly shortLists?: readonly string[] | undefined;
+  /** The names of the facts that are from an earlier cycle, fully or in part. */
+  readonly oldLists?: readonly string[] | undefined;
+}
+
+/** The facts that the last cycle has read to their end. Only they show that something does not exist. */
+export function completeFacts<F extends object>({
+  facts,
+  oldLists = [],
+  shortLists = [],
+  up,
+}: TargetFacts<F>): Partial<F> {
+  if (!up) return {};
+  const others = [...oldLists, ...shortLists];
+  if (others.length === 0) return facts;
+  return Object.fromEntries(Object.entries(facts).filter(([name]) => !others.includes(name))) as Partial<F>;
 }
 
 export interface TargetReachability {
@@ -84,7 +101,18 @@ function createFactsView(views: readonly TargetView[]): FactsView {
   const factsBySource = new Map<string, TargetFacts<object>[]>();
   const reachabilityBySource = new Map<string, TargetReachability[]>();
   for (const { ageSeconds = 0, isOutdated, lastCycle, snapshot, source, target, up } of views) {
-    if (snapshot) listAt(factsBySource, source).push({ source, target, up, ageSeconds, facts: snapshot.facts });
+    const shortLists = snapshot?.reads?.flatMap((read) => read.shortLists);
+    const oldLists = snapshot?.reads?.flatMap((read) => read.oldLists ?? []);
+    if (snapshot)
+      listAt(factsBySource, source).push({
+        source,
+        target,
+        up,
+        ageSeconds,
+        facts: snapshot.facts,
+        oldLists,
+        shortLists,
+      });
     if (lastCycle && !isOutdated) listAt(reachabilityBySource, source).push({ target, up });
   }
   return {

@@ -1,4 +1,5 @@
 import type { ErrorCode } from './errors.ts';
+import type { KeysByList } from './kept-facts.ts';
 import type { Families } from './text/family-text.ts';
 
 /** The result of one collector in one cycle, without its samples. */
@@ -23,6 +24,37 @@ export interface Failure {
 /** Whether samples of the collector are exposed: it succeeded, or failed only for some items. */
 export const isExposed = ({ failure, partial }: CollectorOutcome): boolean => !failure || partial === true;
 
+/** Stands for all items of a collector that has failed. */
+export const ALL_ITEMS = '*';
+
+/** What one collector has read in one cycle, and what not. */
+export interface CollectorRead {
+  readonly collector: string;
+  readonly facts: object;
+  /** Absent if the collector has failed. */
+  readonly families?: Families;
+  /** The names of the items that it has not read. */
+  readonly unread: readonly string[];
+  /** The names of the facts that may lack entries for that reason. */
+  readonly shortLists: readonly string[];
+  /** See `Collector.entryKeys`. */
+  readonly entryKeys: KeysByList;
+  /** If `facts` include those of earlier cycles: when the oldest were read, in milliseconds of the monotonic clock. */
+  readonly keptAt?: number;
+  /** The names of these facts. */
+  readonly oldLists?: readonly string[];
+}
+
+export const hasFailed = ({ unread }: Pick<CollectorRead, 'unread'>): boolean => unread.includes(ALL_ITEMS);
+
+export const failedRead = ({ entryKeys = {}, name }: { name: string; entryKeys?: KeysByList }): CollectorRead => ({
+  collector: name,
+  facts: {},
+  unread: [ALL_ITEMS],
+  shortLists: [],
+  entryKeys,
+});
+
 /** The immutable result of one cycle of one target. */
 export interface Snapshot {
   readonly source: string;
@@ -35,8 +67,25 @@ export interface Snapshot {
   readonly droppedSeries?: number;
   /** The samples of every successful collector. */
   readonly texts: readonly Families[];
+  /** The last samples of what the cycle has not read. They are exposed, but are no new values. */
+  readonly keptTexts?: readonly Families[];
+  /** The facts of all `reads`. */
   readonly facts: object;
+  readonly reads?: readonly CollectorRead[];
 }
 
-export const countSeries = ({ texts }: Snapshot): number =>
-  texts.flatMap((families) => [...families.values()]).reduce((sum, { series }) => sum + series, 0);
+export const withReads = (snapshot: Omit<Snapshot, 'facts'>, reads: readonly CollectorRead[]): Snapshot => ({
+  ...snapshot,
+  reads,
+  facts: Object.assign({}, ...reads.map(({ facts }) => facts)),
+});
+
+export const exposedTexts = (snapshot: Snapshot | undefined): readonly Families[] => [
+  ...(snapshot?.texts ?? []),
+  ...(snapshot?.keptTexts ?? []),
+];
+
+export const countSeries = (snapshot: Snapshot): number =>
+  exposedTexts(snapshot)
+    .flatMap((families) => [...families.values()])
+    .reduce((sum, { series }) => sum + series, 0);

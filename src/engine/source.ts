@@ -3,6 +3,7 @@ import type { z } from 'zod';
 import type { Clock } from './clock.ts';
 import type { SourceProfile } from './cluster-part.ts';
 import type { ErrorCode } from './errors.ts';
+import type { EntryKeys } from './kept-facts.ts';
 import type { Emit, Metric } from './metric.ts';
 import type { OpenFamily } from './text/family-text.ts';
 
@@ -18,8 +19,13 @@ export interface CollectInput<Client, Config = unknown> {
   /** Aborts at the timeout of the cycle. */
   readonly signal: AbortSignal;
   readonly emit: Emit;
-  /** Reports that one item could not be read. Other samples are exposed, and the collector counts as failed. */
-  readonly reportItemError: (item: string, error: unknown) => void;
+  /** Like `reportUnread`, and the collector counts as failed. */
+  readonly reportItemError: (item: string, error: unknown, shortLists?: readonly string[]) => void;
+  /**
+   * Reports that one item was not read. The rest is used, and what is missing keeps its last value until `stale_after`.
+   * @param shortLists the names of the facts that may lack entries for this reason. Default: all of this collector.
+   */
+  readonly reportUnread: (item: string, shortLists?: readonly string[]) => void;
   /** Opens a metric family, to pass through a target's own Prometheus metrics. See `regroupText`. */
   readonly family: OpenFamily;
   readonly log: Logger;
@@ -35,6 +41,8 @@ export interface Collector<Client, Facts extends object, Config = unknown> {
   /** The kind of target on which the collector runs, such as `cluster`. Only set if the source has several kinds. */
   readonly scope?: string;
   readonly metrics: readonly Metric<string>[];
+  /** With these keys, a list keeps the last entries of unread items, and the last values of fields that are `undefined`. */
+  readonly entryKeys?: EntryKeys<Facts>;
   /** False if the collector succeeds even when the target is down, for example to report the outage. Default: true. */
   readonly provesReachable?: boolean;
   /** Returns false if there is nothing to read. The collector is then skipped, and cannot mark a dead target as up. */

@@ -1,9 +1,10 @@
 import { waitAtMost } from './clock.ts';
 import { runCycle } from './cycle.ts';
 import { codeOf, describeError, type ErrorCode } from './errors.ts';
+import { type KeptRead, keepUnread, withKept } from './kept-reads.ts';
 import { merge } from './merge.ts';
 import { ScrapeHistory } from './scrape-history.ts';
-import { isExposed, type Snapshot } from './snapshot.ts';
+import { type CollectorRead, failedRead, isExposed, type Snapshot, withReads } from './snapshot.ts';
 import type { AnySource, Collector, Io, TargetSettings, TargetSpec } from './source.ts';
 
 export interface TargetInput extends Io {
@@ -17,18 +18,26 @@ export interface TargetInput extends Io {
 export interface TargetView {
   readonly source: string;
   readonly target: string;
-  /** The last snapshot in which a collector succeeded. Absent if it is older than `stale_after`. */
+  /** The last cycle in which a collector succeeded, with the last values of what it lacks. Nothing is older than `maxAgeMs`. */
   readonly snapshot?: Snapshot;
   /** The result of the last cycle, successful or not. */
   readonly lastCycle?: Snapshot;
   readonly up: boolean;
   readonly ageSeconds?: number;
+  /** `stale_after`. */
+  readonly maxAgeMs?: number;
   /** Age of `lastCycle`, if it has failed. */
   readonly failureAgeSeconds?: number;
   /** Set if no cycle has ended within `stale_after`, because nobody asked for one. `up` is then out of date. */
   readonly isOutdated?: true;
   readonly isEmpty?: true;
   readonly errorCounts: ReadonlyMap<string, ReadonlyMap<ErrorCode, number>>;
+}
+
+/** The age of the oldest facts of a collector, or that of the snapshot. */
+export function ageMsOf({ ageSeconds = 0, snapshot }: TargetView, read?: CollectorRead): number {
+  const keptMs = snapshot && read?.keptAt !== undefined ? snapshot.takenAt - read.keptAt : 0;
+  return Math.round(1000 * ageSeconds + keptMs);
 }
 
 /** How long a scrape waits for a target whose last cycle timed out. */
@@ -44,7 +53,8 @@ export class Target {
   readonly #input: TargetInput;
   readonly #collectors: readonly Collector<unknown, object>[];
   readonly #errorCounts = new Map<string, Map<ErrorCode, number>>();
-  #exposedSnapshot: Snapshot | undefined;
+  #exposed: { readonly cycle: Snapshot; readonly kept: readonly KeptRead[]; readonly snapshot: Snapshot } | undefined;
+  #kept: readonly KeptRead[] = [];
   #lastCycle: Snapshot | undefined;
   #runningCycle: Promise<void> | undefined;
   #startedAt = Number.NEGATIVE_INFINITY;
@@ -88,15 +98,24 @@ export class Target {
       source: source.name,
       target: this.name,
       errorCounts: this.#errorCounts,
+      maxAgeMs: settings.stale_after,
       ...(this.#lastCycle ? { lastCycle: this.#lastCycle } : {}),
       ...(this.#isOutdated() ? { isOutdated: true } : {}),
       ...(this.#input.spec.isEmpty?.() ? { isEmpty: true } : {}),
       ...(failed ? { failureAgeSeconds: (clock.monotonic() - failed.takenAt) / 1000 } : {}),
       up: this.#lastCycle !== undefined && !failed,
     };
-    const ageMs = clock.monotonic() - (this.#exposedSnapshot?.takenAt ?? Number.NEGATIVE_INFINITY);
-    if (!this.#exposedSnapshot || ageMs >= settings.stale_after) return view;
-    return merge(view, { snapshot: this.#exposedSnapshot, ageSeconds: ageMs / 1000 });
+    if (!this.#exposed || !this.#isRecent(this.#exposed.cycle)) return view;
+    const { cycle, kept } = this.#exposed;
+    if (!kept.every(this.#isRecent)) this.#expose(cycle, kept.filter(this.#isRecent));
+    return merge(view, { snapshot: this.#exposed.snapshot, ageSeconds: (clock.monotonic() - cycle.takenAt) / 1000 });
+  }
+
+  readonly #isRecent = ({ takenAt }: { readonly takenAt: number }): boolean =>
+    this.#input.clock.monotonic() - takenAt < this.#input.settings.stale_after;
+
+  #expose(cycle: Snapshot, kept: readonly KeptRead[]): void {
+    this.#exposed = { cycle, kept, snapshot: withKept(cycle, kept) };
   }
 
   #isTooEarly(): boolean {
@@ -106,8 +125,7 @@ export class Target {
   }
 
   #isOutdated(): boolean {
-    const { clock, settings } = this.#input;
-    return this.#lastCycle !== undefined && clock.monotonic() - this.#lastCycle.takenAt >= settings.stale_after;
+    return this.#lastCycle !== undefined && !this.#isRecent(this.#lastCycle);
   }
 
   #maxWaitMs(deadline: number): number {
@@ -126,10 +144,12 @@ export class Target {
     } catch (error) {
       snapshot = this.#createFailedSnapshot(error);
     }
+    this.#kept = keepUnread(this.#kept, this.#lastCycle, snapshot).filter(this.#isRecent);
     this.#lastCycle = snapshot;
     for (const { collector, failure } of snapshot.outcomes) if (failure) this.#countError(collector, failure.code);
-    // After a failed cycle, the old values stay exposed until `stale_after`.
-    if (snapshot.outcomes.some(isExposed)) this.#exposedSnapshot = snapshot;
+    // After a failed cycle, the old values stay exposed until `stale_after`. A collector that reports the silence of
+    // its target replaces them.
+    if (snapshot.outcomes.some(isExposed)) this.#expose(snapshot, hasAnswered(snapshot) ? this.#kept : []);
     this.#runningCycle = undefined;
     this.#logFailures(snapshot);
   }
@@ -155,7 +175,8 @@ export class Target {
     const { clock, log, source } = this.#input;
     log.error({ err: error }, 'unexpected error in a collection cycle');
     const takenAt = clock.monotonic();
-    return { source: source.name, target: this.name, takenAt, durationSeconds: 0, outcomes, texts: [], facts: {} };
+    const snapshot = { source: source.name, target: this.name, takenAt, durationSeconds: 0, outcomes, texts: [] };
+    return withReads(snapshot, this.#collectors.map(failedRead));
   }
 
   #countError(collector: string, code: ErrorCode): void {

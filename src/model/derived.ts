@@ -7,12 +7,14 @@ import { rememberedTargets } from './probes/remembered.ts';
 import { probeTargets } from './probes/targets.ts';
 
 /** What each source learns from the facts of the others, by its name. */
-export const deriveForSources = (
+export function deriveForSources(
   facts: FactsView,
   earlier: MemberNames,
   remembered: Remembered,
-): ReadonlyMap<string, Derived> =>
-  new Map<string, Derived>([
+): ReadonlyMap<string, Derived> {
+  const restored = rememberedTargets(facts, remembered);
+  return new Map<string, Derived>([
     ...[...matchMembers(facts, earlier)].map(([source, members]) => [source, { members }] as const),
-    [probesFacts.source, { targets: probeTargets(facts) ?? rememberedTargets(facts, remembered) }],
+    [probesFacts.source, { targets: probeTargets(facts, restored) ?? restored }],
   ]);
+}

@@ -1,22 +1,22 @@
 import type { FactsView } from '../engine/insight.ts';
 import { groupBy, listAt } from '../engine/list-at.ts';
 import { type InstanceFacts, lxdFacts } from '../sources/lxd/facts.ts';
-import { knownList } from './known-list.ts';
+import { completeList, knownList } from './known-list.ts';
 import { oncePerView } from './once-per-view.ts';
 
 /** Latest list of all instances; undefined if LXD has never returned one. */
 export const knownInstances = oncePerView((facts) => knownList(facts, lxdFacts, 'instances'));
 
-/** Whether `knownInstances` is from the last cycle. */
-export const readsInstances = (facts: FactsView): boolean =>
-  facts.of(lxdFacts).some((target) => target.up && target.facts.instances);
+/** All instances of the cluster. Undefined if the list is old or incomplete, or if projects may be hidden. */
+export const allInstances = oncePerView((facts) =>
+  hasHiddenProjects(facts) ? undefined : completeList(facts, lxdFacts, 'instances'),
+);
+
+export const hasHiddenProjects = (facts: FactsView): boolean =>
+  facts.of(lxdFacts).some((target) => target.facts.isRestricted);
 
 /** False while instances are unlisted, or on a member that has not answered since rackwatch started. */
-export const knowsAllDevices = oncePerView(
-  (facts): boolean =>
-    !facts.of(lxdFacts).some((target) => target.facts.instancesPartial) &&
-    knownInstances(facts)?.some(lacksDevices) === false,
-);
+export const knowsAllDevices = oncePerView((facts): boolean => allInstances(facts)?.some(lacksDevices) === false);
 
 export const lacksDevices = ({ configUnknown, lastKnownState }: InstanceFacts): boolean =>
   configUnknown === true && lastKnownState === undefined;

@@ -4,7 +4,7 @@ import { type InstanceFacts, lxdFacts, type NetworkFacts } from '../sources/lxd/
 import type { GatewayFacts } from '../sources/ovn/facts.ts';
 import { ovnFacts, type PortFacts, type RouterFacts } from '../sources/ovn/facts.ts';
 import { instancesByUuid } from './index-of-instances.ts';
-import { currentList, knownList } from './known-list.ts';
+import { completeList, currentList, knownList } from './known-list.ts';
 import { oncePerView } from './once-per-view.ts';
 import { canonicalAddress } from './routes/prefix.ts';
 
@@ -111,3 +111,13 @@ export const gatewaysByNetwork = oncePerView(
       }),
     ),
 );
+
+/** Whether the instances, and the networks with their forwards and load balancers, are current and complete. */
+export const knowsNetworks = oncePerView(
+  (facts): boolean =>
+    completeList(facts, lxdFacts, 'instances') !== undefined &&
+    completeList(facts, lxdFacts, 'networks')?.every(areListenersKnown) === true,
+);
+
+export const areListenersKnown = ({ forwards, loadBalancers }: NetworkFacts): boolean =>
+  forwards !== undefined && loadBalancers !== undefined;

@@ -1,4 +1,4 @@
-import type { FactsOf, FactsView, TargetFacts } from '../engine/insight.ts';
+import { completeFacts, type FactsOf, type FactsView, type TargetFacts } from '../engine/insight.ts';
 
 /** The keys of facts that are lists. */
 type ListKey<F> = { [K in keyof F]: F[K] extends readonly unknown[] ? K : never }[keyof F];
@@ -25,6 +25,16 @@ export const currentList = <F extends object, K extends ListKey<F>>(
     key,
   ) ?? [];
 
+/** Like `knownList`, but undefined unless the lists are current and complete. Only this shows that something is gone. */
+export function completeList<F extends object, K extends ListKey<F>>(
+  facts: FactsView,
+  source: FactsOf<F>,
+  key: K,
+): readonly Item<F[K]>[] | undefined {
+  const targets = facts.of(source).filter((target) => target.facts[key]);
+  return targets.every((target) => completeFacts(target)[key]) ? concatLists(targets, key) : undefined;
+}
+
 function concatLists<F extends object, K extends ListKey<F>>(
   targets: readonly TargetFacts<F>[],
   key: K,
@@ -37,3 +47,7 @@ function concatLists<F extends object, K extends ListKey<F>>(
   // Many times faster than `flat`.
   return lists.length > 1 ? ([] as Item<F[K]>[]).concat(...lists) : lists[0];
 }
+
+/** Whether a source has been asked, and has not returned the list within its maximum age. */
+export const isUnknownList = <F extends object>(facts: FactsView, source: FactsOf<F>, key: ListKey<F>): boolean =>
+  facts.reachability(source).length > 0 && !knownList(facts, source, key);

@@ -9,7 +9,7 @@ import type {
 } from '../sources/lxd/facts.ts';
 import { lxdFacts } from '../sources/lxd/facts.ts';
 import { isRunning } from './cluster-view.ts';
-import { instanceName, knownInstances, knowsAllDevices, readsInstances } from './index-of-instances.ts';
+import { instanceName, knownInstances, knowsAllDevices } from './index-of-instances.ts';
 import { networksByName } from './index-of-networks.ts';
 import type { Inventory } from './inventories/things.ts';
 import { currentList, knownList } from './known-list.ts';
@@ -133,7 +133,7 @@ export type Doubt = 'hidden' | 'outside' | 'silent' | 'stopped';
 export function doubtAbout(facts: FactsView, listener: Listener, address: string, hasSeen: HasSeen): Doubt | undefined {
   const { network } = listener;
   const family = familyOf(address);
-  if (!readsInstances(facts) || !knowsAllDevices(facts)) return 'hidden';
+  if (!knowsAllDevices(facts)) return 'hidden';
   const former = formerHolders(facts, listener, address, hasSeen);
   if (!former && mayBeOutside(facts, network, address)) return 'outside';
   const candidates = (attachmentsByNetwork(facts).get(keyOf(network)) ?? []).filter((one) => {

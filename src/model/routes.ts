@@ -1,5 +1,6 @@
 import type { FactsView } from '../engine/insight.ts';
 import { type FrrRoutes, frrFacts } from '../sources/frr/facts.ts';
+import { changeFacts, changeTargets } from './changed-facts.ts';
 import { families } from './routes/announcements.ts';
 import { type Audit, auditDestination, auditTable, type RouteAudit } from './routes/audit.ts';
 import { type Plan, type PlanOptions, planRoutes } from './routes/plan.ts';
@@ -56,3 +57,9 @@ function requestPrefixes({ prefixes, prefixesByFamily }: Plan, { complete, reque
   const [incompleteFamily, ...others] = families.filter((candidate) => !complete.includes(candidate));
   if (incompleteFamily) request(others.length > 0 ? prefixes : prefixesByFamily[incompleteFamily]);
 }
+
+/** For facts that are only assumed: their audit does not change which prefixes the routers are asked for. */
+export const withoutRequests = (facts: FactsView): FactsView =>
+  changeTargets(facts, frrFacts, (router) =>
+    changeFacts(router, ({ routes }) => (routes ? { routes: { ...routes, request: () => undefined } } : {})),
+  );

@@ -1,5 +1,6 @@
 import type { z } from 'zod';
 import type { CheckInput } from '../checks/check.ts';
+import { findFaults } from '../checks/index.ts';
 import type { Limits } from '../checks/template.ts';
 import { toWatchedTarget } from '../checks/watching/targets.ts';
 import type { ExpectationsConfig } from '../config/expectations.ts';
@@ -21,7 +22,7 @@ import { membersByName } from '../model/index-of-members.ts';
 import { listLayers } from '../model/layers.ts';
 import type { FailureImpact } from '../model/next-failure/next-failure.ts';
 import { type Progress, shiftProgress, trackProgress } from '../model/progress.ts';
-import { routeFaults } from '../model/routes.ts';
+import { routeFaults, withoutRequests } from '../model/routes.ts';
 import type { ServerMembers } from '../model/survival/server-members.ts';
 import { osdLosses } from '../model/survival/storage.ts';
 import { listLosses } from '../model/survival.ts';
@@ -30,6 +31,8 @@ import { settle } from './acceptances/settle.ts';
 import { AcceptanceStore } from './acceptances/store.ts';
 import { AcceptedAlerts } from './accepted-alerts.ts';
 import { EventList } from './events/event-list.ts';
+import { EvidenceOfReads, type Sightings } from './evidence/evidence.ts';
+import { withReachabilityOf } from './evidence/gaps.ts';
 import { Expectations, type ExpectationsOptions, type KnownThings } from './expectations/expectations.ts';
 import type { Observation } from './expectations/learner.ts';
 import { LastVerdict } from './last-verdict.ts';
@@ -78,6 +81,7 @@ export class Assessment {
   readonly #writesStateFile: boolean;
   #settings: AssessmentSettings;
   #previousVerdict: PreviousVerdict | undefined;
+  #sightings: Sightings = new Map();
   #progress: Progress = new Map();
 
   constructor(settings: AssessmentSettings, options: AssessmentOptions) {
@@ -115,7 +119,7 @@ export class Assessment {
 
   #preview(views: readonly TargetView[], nowMs: number): Evaluation {
     const input = this.#createInput(views, nowMs, this.#expectations.preview(this.#observation(views, nowMs)));
-    return { input, verdict: this.#judge(input).verdict };
+    return { input, verdict: this.#judge(input, views).verdict };
   }
 
   /** Runs the checks after a read. Updates the expectations, the history, the previous verdict and their files. */
@@ -124,12 +128,13 @@ export class Assessment {
     const known = { missing: this.#expectations.missing(), hasSeen: this.#expectations.hasSeen };
     const input = this.#createInput(views, nowMs, known);
     const { state_file } = this.#settings.expectations;
-    const { added, previous, verdict } = this.#judge(input);
+    const { added, previous, sightings, verdict } = this.#judge(input, views);
     this.#progress = input.progress;
     this.#acceptances.add(state_file, added, nowMs);
     // After a restart, keep using the verdict from the file as `previous` until all targets have been read.
     const isRestarting = previous !== this.#previousVerdict && input.targets.some(({ isPending }) => isPending);
     if (!isRestarting) this.#previousVerdict = verdict;
+    this.#sightings = sightings;
     if (this.#writesStateFile) {
       this.#seenFaults.update(
         state_file,
@@ -145,17 +150,38 @@ export class Assessment {
   }
 
   /** Computes the verdict, and the lines that it adds to the acceptances. */
-  #judge(input: CheckInput) {
+  #judge(input: CheckInput, views: readonly TargetView[]) {
     const { nowMs, targets } = input;
     const { state_file } = this.#settings.expectations;
     const previous = this.#previousVerdict ?? this.#verdictFile.read(state_file, nowMs);
     const acceptances = this.#acceptances.read(state_file);
-    const draft = computeVerdict(input, previous, acceptances);
     const previousFindings = previous ? findingsOf(previous) : [];
+    const evidence = new EvidenceOfReads({
+      views,
+      nowMs,
+      profiles: this.#settings.profiles,
+      past: { atMs: previous?.atMs ?? nowMs, findings: previousFindings, sightings: this.#sightings },
+      findWith: (other) => findFaults({ ...this.#withOtherFacts(input, other), previousFindings }),
+    });
+    const draft = computeVerdict(input, previous, acceptances, evidence);
     const added = settle(acceptances, { findings: findingsOf(draft), previousFindings, targets, nowMs });
     const verdict =
-      added.entries.length === 0 ? draft : computeVerdict(input, previous, this.#acceptances.read(state_file, added));
-    return { added, previous, verdict };
+      added.entries.length === 0
+        ? draft
+        : computeVerdict(input, previous, this.#acceptances.read(state_file, added), evidence);
+    return { added, previous, verdict, sightings: evidence.sightingsOf(findingsOf(verdict)) };
+  }
+
+  #withOtherFacts(input: CheckInput, views: readonly TargetView[]): CheckInput {
+    const { nowMs } = input;
+    const { hasSeen, missing } = this.#expectations.preview(this.#observation(views, nowMs));
+    const assumed = withoutRequests(this.#events.complete(factsView(views), nowMs));
+    const facts = withReachabilityOf(input.facts, assumed);
+    return { ...input, facts, missing, ...this.#services(facts, nowMs, hasSeen), ...this.#routeFaults(facts) };
+  }
+
+  #routeFaults(facts: FactsView) {
+    return this.#withConfig(routes, (config) => routeFaults(facts, config)) ?? { missingRoutes: [] };
   }
 
   #observation(views: readonly TargetView[], nowMs: number): Observation {
@@ -189,7 +215,7 @@ export class Assessment {
       progress: trackProgress(this.#progress, facts, nowMs),
       ...this.#services(facts, nowMs, known.hasSeen),
       servers: this.serverMembers,
-      ...(this.#withConfig(routes, (config) => routeFaults(facts, config)) ?? { missingRoutes: [] }),
+      ...this.#routeFaults(facts),
     };
   }
 

@@ -1,5 +1,6 @@
 import { expressionsOf, sourcesOf, sourcesOfAlert } from '../checks/alert-inputs.ts';
 import type { FaultDefinition } from '../checks/definition.ts';
+import { faults as allFaults } from '../checks/index.ts';
 import { type MetricNames, metricNamesIn } from '../checks/metric-names.ts';
 import type { InputName } from '../model/not-verified/item.ts';
 import type { Feature } from '../model/not-verified/setup.ts';
@@ -43,3 +44,5 @@ function declares(fault: FaultDefinition, { name, source }: Feature): boolean {
   const collectors = fault.collectors ?? fault.check?.needs?.collectors ?? [];
   return collectors.includes(name) && sourcesOfFault(fault).includes(source);
 }
+
+export const shippedFaults = indexFaults(allFaults);

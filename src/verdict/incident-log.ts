@@ -73,7 +73,7 @@ export class IncidentLog {
       const { causeKeys = [], fromMs } = open.entry;
       const explaining = causeKeys.map((key) => effectOf.get(key)).find((incident) => incident !== undefined);
       // An effect that was seen before its cause leaves no entry. An older fault keeps its own.
-      if (explaining) return !isSameEvent(fromMs, explaining);
+      if (explaining) return !isSameEvent(fromMs, explaining) || !explains(explaining, open.entry);
       if (endMs !== undefined && !this.#isRipple(open, endMs)) this.#end(open, interval, endMs);
       return endMs === undefined;
     });
@@ -139,11 +139,15 @@ const isSameEvent = (fromMs: number, { cause }: Incident): boolean => Math.abs(c
 
 /** Whether an incident explains an entry that has just begun, or is the same fault of another thing. */
 function continues(entry: LogEntry, incident: Incident): boolean {
-  const { cause, effects } = incident;
+  const { cause } = incident;
   if (!isSameEvent(entry.fromMs, incident)) return false;
   const isSameFault = cause.check === entry.check && cause.plural !== undefined && !isAbsence(cause);
-  return isSameFault || effects.some(({ key }) => entry.causeKeys?.includes(key));
+  return isSameFault || explains(incident, entry);
 }
+
+/** A failed read is only the reason why a fault is unknown. */
+const explains = ({ effects }: Incident, { causeKeys }: LogEntry): boolean =>
+  effects.some(({ key, oldEvidence }) => causeKeys?.includes(key) && !oldEvidence?.isExpired);
 
 function continueEntry(open: OpenEntry, incidents: readonly Incident[], interval: Interval): true {
   const now = summarize(incidents);

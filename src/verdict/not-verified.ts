@@ -2,7 +2,6 @@ import { sourcesOf } from '../checks/alert-inputs.ts';
 import type { CheckInput, WatchedTarget } from '../checks/check.ts';
 import type { FaultDefinition } from '../checks/definition.ts';
 import { enumerate, plural } from '../checks/finding.ts';
-import { faults as allFaults } from '../checks/index.ts';
 import { groupBy } from '../engine/list-at.ts';
 import { currentList } from '../model/known-list.ts';
 import type { NotVerified } from '../model/not-verified/item.ts';
@@ -11,7 +10,7 @@ import type { Feature } from '../model/not-verified/setup.ts';
 import { listNotVerified } from '../model/not-verified.ts';
 import { listUnreported } from '../model/unreported.ts';
 import { cephFacts, KEYRING_REMEDY } from '../sources/ceph/facts.ts';
-import { type FaultIndex, type Faults, indexFaults, sourcesOfFault } from './fault-index.ts';
+import { type FaultIndex, type Faults, shippedFaults, sourcesOfFault } from './fault-index.ts';
 
 export interface NotVerifiedItem extends Omit<NotVerified, 'input'> {
   /** The faults that can go unnoticed. */
@@ -24,8 +23,6 @@ interface Gap extends Omit<NotVerified, 'input' | 'subject'> {
   readonly input?: NotVerified['input'];
   readonly faults: Faults;
 }
-
-const shippedFaults = indexFaults(allFaults);
 
 /** The faults that apply to this cluster and lack an input, with one item per remedy. */
 export function listAllNotVerified(input: CheckInput, index = shippedFaults): readonly NotVerifiedItem[] {

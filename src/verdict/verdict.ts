@@ -1,5 +1,6 @@
 import { findCauses } from '../checks/causes.ts';
 import type { CheckInput, WatchedTarget } from '../checks/check.ts';
+import type { Evidence } from '../checks/evidence.ts';
 import {
   affectsState,
   capitalized,
@@ -75,10 +76,12 @@ export function shiftVerdict(verdict: PreviousVerdict, stepMs: number): Previous
     ...dated,
     sinceMs: dated.sinceMs + stepMs,
   });
+  const shiftFinding = ({ oldEvidence: old, ...finding }: DatedFinding): DatedFinding =>
+    shift({ ...finding, oldEvidence: old && { ...old, readAtMs: old.readAtMs + stepMs } });
   return {
     ...shift(verdict),
     atMs: (verdict.atMs ?? 0) + stepMs,
-    parts: verdict.parts.map((part) => ({ ...shift(part), findings: part.findings.map(shift) })),
+    parts: verdict.parts.map((part) => ({ ...shift(part), findings: part.findings.map(shiftFinding) })),
   };
 }
 
@@ -87,10 +90,15 @@ export function computeVerdict(
   input: CheckInput,
   previous?: PreviousVerdict,
   acceptances: AcceptanceList = new Map(),
+  evidence?: Evidence,
 ): Verdict {
   const { nowMs, targets } = input;
   const previousFindings = previous ? findingsOf(previous) : [];
-  const faults = addStartTimes(findFaults(previous ? { ...input, previousFindings } : input), previous, nowMs);
+  const faults = addStartTimes(
+    findFaults(previous ? { ...input, previousFindings } : input, evidence),
+    previous,
+    nowMs,
+  );
   const findings = addCausesAndAcceptances(faults, acceptances, { nowMs, previousFindings });
   const monitoredParts = new Set<ClusterPart>([
     'watching',

@@ -22,7 +22,7 @@ const device = (id: string, more = {}) => ({ id, member: 'a', daemons: ['osd.5']
 
 const cluster = (disks: object[], components: object[] = [], drives: object[] = [], up = true): ObservedCluster => ({
   lxd: [{ target: 'a', facts: { drives: decodeDisks(disks) } }],
-  bmc: [{ target: 'a', facts: { member: 'a', powerOn: true, componentsComplete: true, components } }],
+  bmc: [{ target: 'a', facts: { member: 'a', powerOn: true, components } }],
   ceph: [{ facts: { staleReasons: [], drives, osds: [{ id: '5', member: 'a', up, in: true }] } }],
 });
 

@@ -65,7 +65,13 @@ function targetOf({ settings = {}, spec = {} }: Options = {}) {
 }
 
 test('a target is empty before its first cycle', () => {
-  expect(targetOf().target.view()).toEqual({ source: 's', target: 't', up: false, errorCounts: new Map() });
+  expect(targetOf().target.view()).toEqual({
+    source: 's',
+    target: 't',
+    up: false,
+    errorCounts: new Map(),
+    maxAgeMs: expect.any(Number),
+  });
 });
 
 test('a read waits for the cycle and returns its result', async () => {

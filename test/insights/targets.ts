@@ -7,6 +7,8 @@ export interface ObservedTarget {
   readonly target?: string;
   readonly up?: boolean;
   readonly facts: object;
+  /** The names of the facts that were not read completely. */
+  readonly shortLists?: readonly string[] | undefined;
 }
 
 /** Facts of several targets by source. */
@@ -15,7 +17,13 @@ export type ObservedCluster = Readonly<Record<string, readonly ObservedTarget[]>
 export function viewOf(observed: ObservedCluster): FactsView {
   return {
     of: ({ source }) =>
-      (observed[source] ?? []).map(({ facts, target = source, up = true }) => ({ target, up, ageSeconds: 0, facts })),
+      (observed[source] ?? []).map(({ facts, shortLists, target = source, up = true }) => ({
+        target,
+        up,
+        ageSeconds: 0,
+        facts,
+        shortLists,
+      })),
     reachability: ({ source }) => (observed[source] ?? []).map(({ target = source, up = true }) => ({ target, up })),
   };
 }

@@ -15,7 +15,9 @@ test('each unreported value is a series', () => {
 
 test('the status page lists it once, with the command that enables it', () => {
   const text = textOf(renderAt('/monitoring', observed));
-  expect(text).toContain('How full <each> OSD is ceph does not report it with its settings. Fix: ceph config set a b');
+  expect(text).toContain(
+    'How full <each> OSD is Reason: ceph does not report it with its settings Fix: ceph config set a b',
+  );
   expect(text.match(/how full/gi)).toHaveLength(1);
   expect(renderAt('/monitoring', {})).not.toContain('does not report');
 });

@@ -99,7 +99,7 @@ describe.each([
     });
   const cluster = (instances: readonly object[], statuses = {}) => ({
     lxd: [
-      ...(lxd({ networks, networksComplete: true, instances: undefined }, statuses)['lxd'] ?? []),
+      ...(lxd({ networks, instances: undefined }, statuses)['lxd'] ?? []),
       { target: 'instances', facts: { instances } },
     ],
   });

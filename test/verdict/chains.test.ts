@@ -59,7 +59,7 @@ describe('routes', () => {
 
   test('are gone with the last provider', () => {
     const pass = watch();
-    const complete = { rolesComplete: true, bgpInstances: [{ vrf: 'default', families: [] }] };
+    const complete = { bgpInstances: [{ vrf: 'default', families: [] }] };
     pass({ frr: [router('r1', {}, complete), router('r2', {}, complete)] });
     const shutDown = (name: string) =>
       router(name, { adminDown: true, established: false, families: { ipv4: false } }, complete);
@@ -234,11 +234,6 @@ describe('a timeout is unknown until it repeats', () => {
   ];
 
   test.each([
-    [
-      'a storage pool',
-      lxd({ failedPools: [{ name: 'hdd', timeoutCachedMs: 60_000 }] }),
-      ['unknown', 'unknown', 'broken'],
-    ],
     ['a DNS server', { dns: [{ facts: { server } }] }, ['unknown', 'broken', 'broken']],
     [
       'servers of OVN',

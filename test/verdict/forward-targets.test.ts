@@ -30,7 +30,7 @@ const outcomeOf = (verdict: Verdict) =>
 const moved = guest('web', NEW);
 
 test('a target has its ports', () => {
-  expect(balancerOf('new').loadBalancers[0]?.targets).toEqual([
+  expect(balancerOf('new').loadBalancers?.[0]?.targets).toEqual([
     {
       address: NEW,
       ports: {
@@ -65,7 +65,7 @@ test.each([
   ['a stopped instance with a fixed address', cluster([guest('web', undefined, { 'ipv4.address': OLD })]), 'ok'],
   ['a stopped instance', cluster([guest('web')]), 'not verified'],
   ['an instance without an agent', cluster([guest('vm', NEW, {}, { state: { processes: -1 } })]), 'not verified'],
-  ['hidden projects', cluster([], forwardTo(OLD), { instancesPartial: true }), 'not verified'],
+  ['hidden projects', cluster([], forwardTo(OLD), { isRestricted: true }), 'not verified'],
   ['the host', cluster([], forwardTo('10.94.0.1')), 'not verified'],
   ['external interfaces', cluster([], forwardTo(OLD, { 'bridge.external_interfaces': 'eth1' })), 'not verified'],
 ])('a target with %s', (_, observed, outcome) => {

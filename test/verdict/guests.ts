@@ -28,6 +28,7 @@ export const guest = (name: string, address?: string, device = {}, more = {}) =>
 
 export const network = (listeners: object, config = {}) =>
   readNetworkFacts({
+    failures: new Map(),
     project: 'default',
     network: {
       name: 'n',

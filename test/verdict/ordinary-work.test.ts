@@ -34,8 +34,8 @@ const instance = (name: string, more: object = {}) => ({
   ...more,
 });
 const stopped = { state: 'stopped', lastPowerRunning: false };
-const cluster = (lxd: object, ovn: object = {}): ObservedCluster => ({
-  lxd: [{ target: 'cluster', facts: { networksComplete: true, ...lxd } }],
+const cluster = (lxd: object, ovn: object = {}, shortLists: string[] = []): ObservedCluster => ({
+  lxd: [{ target: 'cluster', facts: { ...lxd }, shortLists }],
   ovn: [{ facts: ovn }],
 });
 const withGateways = (...numbers: number[]) => ({
@@ -115,13 +115,13 @@ test('the gateway of a deleted network is forgotten, and that of a listed one is
   expect(missingAfter(unnamed, cluster({ networks: networks.slice(0, 1) }, withGateways(3)))).toEqual([]);
   const deleted = { networks: networks.slice(0, 1) };
   expect(missingAfter(before, gone, cluster(deleted, withGateways(3)))).toEqual([]);
-  expect(missingAfter(before, cluster({ ...deleted, networksComplete: false }, withGateways(3)))).toHaveLength(1);
+  expect(missingAfter(before, cluster(deleted, withGateways(3), ['networks']))).toHaveLength(1);
 });
 
 test('deleted pools and managed bridges are forgotten, and other links are missing', () => {
   const link = (device: string) => ({ device, member: 'm1', role: 'bridge', up: true, ports: [] });
   const host = (devices: string[], networks: object[], pools: object[]) =>
-    cluster({ links: devices.map(link), linksComplete: true, networks, pools });
+    cluster({ links: devices.map(link), networks, pools });
   const bridge = network('br0', 3, { project: 'default', kind: 'bridge', uplink: undefined });
   const states = [
     // The list of networks can be older or newer than the links.

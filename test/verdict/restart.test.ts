@@ -64,7 +64,7 @@ test.each([
 test('a verdict for a page reports a thing that is gone, but neither learns nor forgets anything', () => {
   const server = (...names: readonly string[]): ObservedCluster => {
     const fans = names.map((name) => ({ name, number: name, health: 'ok', hasSpeed: true }));
-    return { bmc: [{ target: 'a', facts: { powerOn: true, fans, fansComplete: true } }] };
+    return { bmc: [{ target: 'a', facts: { powerOn: true, fans } }] };
   };
   const assessment = start();
   const missingIn = (verdict: Verdict) =>

@@ -53,5 +53,5 @@ export const provider = (more: object = {}) => ({
 
 export const router = (target: string, peer: object = {}, more: object = {}) => ({
   target,
-  facts: { peers: [provider(peer)], peersComplete: true, ...more },
+  facts: { peers: [provider(peer)], ...more },
 });

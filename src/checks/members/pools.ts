@@ -7,7 +7,7 @@ import { defineFault, type FaultDefinition } from '../definition.ts';
 import { dependingOn, type Fault, ofMember } from '../finding.ts';
 import { ratioLimit } from '../limit.ts';
 import { heldAs, heldLxd } from '../recordings.ts';
-import { afterAChange, ifItRepeats } from '../settling.ts';
+import { afterAChange } from '../settling.ts';
 import { delay, type Limit, promql, template } from '../template.ts';
 import { percent } from '../units.ts';
 
@@ -21,7 +21,7 @@ export const poolFields = ({ member, name }: { readonly name: string; readonly m
 
 const storagePoolUnavailable = defineFault({
   name: 'StoragePoolUnavailable',
-  settles: [ifItRepeats, afterAChange],
+  settles: [afterAChange],
   check: {
     part: 'members',
     needs: {
@@ -29,7 +29,7 @@ const storagePoolUnavailable = defineFault({
       collectors: ['shared-storage', 'local-storage'],
       subject: 'the state of the storage pools',
     },
-    find: forEachTarget(lxdFacts, ({ failedPools = [] }, { ageSeconds, facts }) =>
+    find: forEachTarget(lxdFacts, ({ failedPools = [] }, { facts }) =>
       failedPools.map((pool) => {
         const fields = poolFields(pool);
         const isOnCeph = knownList(facts, lxdFacts, 'pools')?.some(
@@ -43,7 +43,6 @@ const storagePoolUnavailable = defineFault({
           state: 'broken',
           text: `the storage pool ${fields.name} cannot be used`,
           isOutOfService: true,
-          ...(pool.timeoutCachedMs !== undefined && { timeout: { ageSeconds, cachedMs: pool.timeoutCachedMs } }),
         };
       }),
     ),

@@ -10,6 +10,7 @@ import { defineFault, type FaultDefinition, mutedWithMember } from '../definitio
 import { enumerate, type Fault, ofMember } from '../finding.ts';
 import { amountLimit, inWords } from '../limit.ts';
 import { fromFindings, held, heldAs } from '../recordings.ts';
+import { ifItRepeats } from '../settling.ts';
 import { cluster, delay, promql, template } from '../template.ts';
 import { noVswitch } from './datapath.ts';
 import { listServersWithoutQuorum } from './ovn-databases.ts';
@@ -30,18 +31,25 @@ const ovnChassisBehind = defineFault({
   check: {
     part: 'network',
     needs: { source: ovnFacts, collectors: ['chassis'], subject: 'the state of the chassis' },
-    find: forEachTarget(ovnFacts, ({ chassis = [], newestConfigAtSeconds, stalledControllers = [] }, { nowMs }) => {
-      const behind = new Set(chassisBehind(chassis, nowMs, newestConfigAtSeconds));
-      return [
-        ...chassis
-          .filter(({ chassis: id, stale }) => behind.has(id) && !stale)
-          .map(({ chassis: id, member }) => describeBehind(member, 'does not apply the newest configuration', id)),
-        ...stalledControllers.map(({ member, sinceMs }) => ({
-          ...describeBehind(member, 'does not bind new ports'),
-          sinceMs,
-        })),
-      ];
-    }),
+    find: forEachTarget(
+      ovnFacts,
+      ({ chassis = [], newestConfigAtSeconds, stalledControllers = [] }, { check, nowMs, previousFindings = [] }) => {
+        const behind = new Set(chassisBehind(chassis, nowMs, newestConfigAtSeconds));
+        // Each change restarts the delay. A chassis that works lacks only the newest one.
+        for (const { chassis: id, configLag = 0, member } of chassis)
+          if (configLag > 1 && previousFindings.some((one) => one.check === check && one.name === (member || id)))
+            behind.add(id);
+        return [
+          ...chassis
+            .filter(({ chassis: id, stale }) => behind.has(id) && !stale)
+            .map(({ chassis: id, member }) => describeBehind(member, 'does not apply the newest configuration', id)),
+          ...stalledControllers.map(({ member, sinceMs }) => ({
+            ...describeBehind(member, 'does not bind new ports'),
+            sinceMs,
+          })),
+        ];
+      },
+    ),
   },
   alert: {
     file: 'ovn',
@@ -174,16 +182,18 @@ function judgeTraffic(
 
 const ovnControllerCutOff = defineFault({
   name: 'OvnControllerCutOff',
+  settles: [ifItRepeats],
   explains: 'OvnChassisBehind',
   check: {
     part: 'network',
-    find: forEachTarget(ovnFacts, ({ vswitch = noVswitch }, { facts }) => {
+    find: forEachTarget(ovnFacts, ({ vswitch = noVswitch }, { ageSeconds, facts, previousFindings }) => {
       const { controller = 'connected', member } = vswitch;
       if (controller === 'connected') return [];
       const southbound = currentList(facts, ovnFacts, 'databases').filter(({ db }) => db === 'southbound');
       return [
         {
           ...judgeTraffic(vswitch, facts),
+          timeout: previousFindings && controller === 'silent' ? { ageSeconds } : undefined,
           thing: thingOf('controller', member),
           name: member,
           ...ofMember(member),

@@ -5,6 +5,7 @@ import { defineFault, type FaultDefinition, mutedWithMember } from '../definitio
 import type { Fault } from '../finding.ts';
 import { amountLimit } from '../limit.ts';
 import { fromFindings, held, heldAs } from '../recordings.ts';
+import { ifItRepeats } from '../settling.ts';
 import { delay, promql, template } from '../template.ts';
 import { listServersWithoutQuorum } from './ovn-databases.ts';
 
@@ -66,9 +67,10 @@ export const northdStatusTexts: Readonly<Record<string, string>> = {
 
 const ovnNorthdCutOff = defineFault({
   name: 'OvnNorthdCutOff',
+  settles: [ifItRepeats],
   check: {
     part: 'network',
-    find: forEachTarget(ovnFacts, ({ databases = [], northd }) =>
+    find: forEachTarget(ovnFacts, ({ databases = [], northd }, { ageSeconds, previousFindings }) =>
       northd && (!northd.connected || northd.status === 'paused')
         ? [
             {
@@ -77,6 +79,7 @@ const ovnNorthdCutOff = defineFault({
               name: 'ovn-northd',
               text: `the ovn-northd on the host of rackwatch ${northdStatusTexts[northd.status] ?? 'is not connected to both databases'}`,
               dependsOn: listServersWithoutQuorum(databases),
+              timeout: previousFindings && northd.status === 'silent' ? { ageSeconds } : undefined,
             },
           ]
         : [],

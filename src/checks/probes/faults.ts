@@ -1,4 +1,5 @@
 import { instanceName, knownInstances } from '../../model/index-of-instances.ts';
+import { knowsNetworks } from '../../model/index-of-networks.ts';
 import type { PlacedProbe } from '../../model/probes/probes.ts';
 import { listProbes, reasonOf } from '../../model/probes/probes.ts';
 import { partOf, thingId, thingOf } from '../../model/things.ts';
@@ -71,13 +72,14 @@ export const findProbeFaults: Find = (context) => {
   return faults.filter(({ check }) => check === context.check);
 };
 
-/** No outage begins before the first read of all sources, nor for an old failure while the instances are unknown. */
-function mayHaveUnreadCause({ owner, passedAtMs, thing }: PlacedProbe, context: CheckContext): boolean {
+/** No outage begins before the first read of all sources, nor for an old failure while its instances are unknown. */
+function mayHaveUnreadCause({ instances, owner, passedAtMs, thing }: PlacedProbe, context: CheckContext): boolean {
   const { facts, nowMs, previousFindings = [], targets } = context;
   if (previousFindings.some((one) => one.check === 'ProbeFailing' && one.thing === thing.id)) return false;
   if (targets.some(({ isOutdated, isPending }) => isPending && !isOutdated)) return true;
   const isOld = passedAtMs === undefined ? Boolean(owner) : nowMs - passedAtMs > RECENT_MS;
-  return isOld && facts.reachability(lxdFacts).length > 0 && !knownInstances(facts);
+  const isUnplaced = !knownInstances(facts) || (instances.length === 0 && !knowsNetworks(facts));
+  return isOld && facts.reachability(lxdFacts).length > 0 && isUnplaced;
 }
 
 const describeLosses = (probe: PlacedProbe): Fault => ({

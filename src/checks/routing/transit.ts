@@ -1,3 +1,4 @@
+import { completeFacts } from '../../engine/insight.ts';
 import { thingId, thingOf } from '../../model/things.ts';
 import { missingThing } from '../../model/things-of-facts.ts';
 import { type FrrFacts, frrFacts } from '../../sources/frr/facts.ts';
@@ -58,15 +59,15 @@ const bgpTransitLost = defineFault({
 /** Routers had providers, and now none has one: bgpd does not run, has lost its configuration, or shuts them all down. */
 function findNoProviders({ facts, hasSeen, missing }: CheckInput): readonly Fault[] {
   const routers = facts.of(frrFacts);
-  const hasNoProvider = ({ daemons, peers, peersComplete, rolesComplete }: Partial<FrrFacts>) =>
+  const hasNoProvider = ({ daemons, peers }: Partial<FrrFacts>) =>
     daemons?.some(({ name, up }) => name === 'bgpd' && !up) ||
-    (peersComplete && rolesComplete && !peers?.some(({ adminDown, role }) => role === 'transit' && !adminDown));
+    peers?.every(({ adminDown, role }) => role !== 'transit' || adminDown);
   const hadProviders = facts
     .reachability(frrFacts)
     .filter(({ target }) => hasSeen({ source: 'frr', target, kind: 'bgp_role', name: 'default transit' }));
   // A router that does not answer may still have its providers.
   const isGone = ({ target }: { readonly target: string }) =>
-    routers.some((router) => router.target === target && router.up && hasNoProvider(router.facts));
+    routers.some((router) => router.target === target && hasNoProvider(completeFacts(router)));
   if (hadProviders.length === 0 || !hadProviders.every(isGone) || !routers.every(isGone)) return [];
   return [
     {

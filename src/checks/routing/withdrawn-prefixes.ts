@@ -1,4 +1,5 @@
 import { groupBy } from '../../engine/list-at.ts';
+import { knowsNetworks } from '../../model/index-of-networks.ts';
 import {
   ADVERTISED_PREFIX,
   prefixName,
@@ -6,6 +7,7 @@ import {
   splitPrefixName,
   withProvider,
 } from '../../model/inventories/advertised-things.ts';
+import type { KnownThing } from '../../model/inventories/things.ts';
 import { isPrefixIdle } from '../../model/routes/owners.ts';
 import { instancesByPrefix } from '../../model/routes/plan.ts';
 import { contains, familyOf, parsePrefix } from '../../model/routes/prefix.ts';
@@ -17,12 +19,14 @@ import { defaultRoutes, frrFacts } from '../../sources/frr/facts.ts';
 import type { CheckInput } from '../check.ts';
 import type { Fault } from '../finding.ts';
 import { enumerate } from '../finding.ts';
+import { RECENT_MS } from '../watching/silent-servers.ts';
 import { titleOf } from './sessions.ts';
 export const outageThing = (vrf: string, direction: Direction, family: string): Thing =>
   thingOf('route', 'providers', vrf, direction, family);
 
 /** The prefixes that a router no longer advertises to some providers or to all, unless that is intended. */
-export function listWithdrawals({ facts, hasSeen, missing }: CheckInput) {
+export function listWithdrawals(input: CheckInput) {
+  const { facts, hasSeen, missing } = input;
   const routers = facts.of(frrFacts).filter(({ up }) => up);
   return missing.flatMap((thing) => {
     const { facts: router } = routers.find(({ target }) => target === thing.target) ?? {};
@@ -31,6 +35,7 @@ export function listWithdrawals({ facts, hasSeen, missing }: CheckInput) {
     const isInTable = peer !== undefined || (vrf === 'default' ? hasValidPath(router, prefix) : undefined);
     if (isPrefixIdle(facts, prefix, thing.of?.name, isInTable === true)) return [];
     const name = prefixName(prefix, vrf);
+    if (wasExplainedByLxd(thing, isInTable, input)) return [];
     const formerReceivers = (router.peers ?? []).filter(
       (other) =>
         other.role === 'transit' &&
@@ -48,6 +53,20 @@ export function listWithdrawals({ facts, hasSeen, missing }: CheckInput) {
     if (!isOutage && !isInTable && instancesByPrefix(facts).has(prefix)) return [];
     return { router: thing.target, name, prefix, vrf, isInTable, isOutage, formerReceivers };
   });
+}
+
+/** An old loss without a finding had a reason in LXD, such as a stopped instance. A failed read does not make it a fault. */
+function wasExplainedByLxd(
+  { missingSinceMs = 0, name, of }: KnownThing,
+  isInTable: boolean | undefined,
+  input: CheckInput,
+): boolean {
+  const { facts, nowMs, previousFindings = [] } = input;
+  if (isInTable || of?.name !== 'lxd' || knowsNetworks(facts) || nowMs - missingSinceMs < RECENT_MS) return false;
+  const { prefix } = splitPrefixName(name);
+  return !previousFindings.some(
+    ({ items, thing }) => thing === thingId('prefix', name, 'advertised') || items?.includes(prefix),
+  );
 }
 
 type Withdrawal = ReturnType<typeof listWithdrawals>[number];

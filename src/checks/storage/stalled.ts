@@ -81,7 +81,7 @@ function findEvidence(
     slowOsds.length > 0 &&
     writes &&
     ceph.completedWrites === writes.value &&
-    input.nowMs - writes.sinceMs > limitMs / 2
+    input.nowMs - 1000 * input.ageSeconds - writes.sinceMs > limitMs / 2
   )
     return { text: 'operations are waiting, and none has been completed' };
   return undefined;

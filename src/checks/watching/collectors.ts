@@ -13,6 +13,7 @@ const describeFailedCollectors = ({
   ageSeconds,
   denied,
   failed,
+  keptAgesMs,
   partial,
   profile,
   refused,
@@ -29,8 +30,14 @@ const describeFailedCollectors = ({
     name: `${source} ${target} ${collector}`,
     labels: { source, target, collector },
     text: `${profile.title} ${target}: the collector "${collector}" failed`,
+    ...describeKept(keptAgesMs?.get(collector)),
     ...(timedOut.includes(collector) && { timeout: { ageSeconds } }),
   }));
+
+const describeKept = (ageMs: number | undefined): Pick<Fault, 'details'> =>
+  ageMs === undefined
+    ? {}
+    : { details: [`rackwatch uses its last values, which are ${Math.round(ageMs / 1000)} s old.`] };
 
 const rackwatchCollectorFailing = defineFault({
   name: 'RackwatchCollectorFailing',

@@ -1,6 +1,6 @@
 import type { ClusterPart, SourceProfile } from '../../engine/cluster-part.ts';
 import { isPinMismatch } from '../../engine/errors.ts';
-import type { TargetView } from '../../engine/target.ts';
+import { ageMsOf, type TargetView } from '../../engine/target.ts';
 import type { WatchedTarget } from '../check.ts';
 
 const unknownSource: SourceProfile = {
@@ -22,6 +22,8 @@ export const toWatchedTarget =
       failures.flatMap(({ collector, failure }) => (codes.includes(failure?.code ?? '') ? collector : []));
     const profile = profiles.get(source) ?? unknownSource;
     const message = failures.find(({ failure }) => failure?.code === 'tls')?.failure?.message;
+    const incomplete = snapshot?.reads?.filter(({ unread }) => unread.length > 0) ?? [];
+    const kept = incomplete.filter(({ keptAt }) => keptAt !== undefined);
     return {
       source,
       target,
@@ -37,6 +39,8 @@ export const toWatchedTarget =
       refused: withCode('forbidden', 'unsupported'),
       denied: withCode('forbidden'),
       ageSeconds,
+      shortLists: new Map(incomplete.map(({ collector, shortLists }) => [collector, shortLists])),
+      keptAgesMs: new Map(kept.map((read) => [read.collector, ageMsOf(view, read)])),
       ...(!up && snapshot && withCode('timeout').length > 0 && { timeout: { ageSeconds: failureAgeSeconds } }),
     };
   };

@@ -74,6 +74,8 @@ export interface FindingResponse {
   readonly isAbsent?: boolean | undefined;
   readonly isPending?: boolean | undefined;
   readonly isUnconfirmed?: true | undefined;
+  /** Set while its facts cannot be read: when they were last read. */
+  readonly lastReadAtMs?: number | undefined;
   readonly isMaintenance?: true | undefined;
 }
 
@@ -138,5 +140,6 @@ const toFindingResponse = (finding: DatedFinding): FindingResponse => ({
   isAbsent: finding.isOutOfService,
   isPending: finding.isPending,
   isUnconfirmed: finding.isUnconfirmed,
+  lastReadAtMs: finding.oldEvidence?.readAtMs,
   isMaintenance: finding.isMaintenance,
 });

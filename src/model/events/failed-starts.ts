@@ -4,7 +4,7 @@ import type { InstanceFacts } from '../../sources/lxd/facts.ts';
 import { lxdFacts } from '../../sources/lxd/facts.ts';
 import { changeFacts, changeTargets } from '../changed-facts.ts';
 import { isRunning } from '../cluster-view.ts';
-import { instanceName, instancesByName, instancesByUuid } from '../index-of-instances.ts';
+import { allInstances, instanceName, instancesByName, instancesByUuid } from '../index-of-instances.ts';
 import { expectsRunning } from '../instances.ts';
 import type { Message } from './event.ts';
 
@@ -59,7 +59,7 @@ function hasEnded(start: FailedStart, facts: FactsView, nowMs: number): boolean 
   if (!list) return false;
   const isLater = nowMs - 1000 * list.ageSeconds > start.noticedAtMs + LIST_DELAY_MS;
   const instance = instancesByName(facts).get(start.instance);
-  if (!instance) return isLater && !list.facts.instancesPartial;
+  if (!instance) return isLater && allInstances(facts) !== undefined;
   const { lastUsedAt = 0, neverStarted = false, uuid = start.uuid } = instance;
   const isReplaced = uuid !== (start.uuid ?? uuid) || (neverStarted && !start.isNew);
   return isReplaced || Math.round(1000 * lastUsedAt) > start.atMs || (isLater && isRunning(instance));

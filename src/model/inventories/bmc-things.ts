@@ -16,16 +16,15 @@ const removableKinds: readonly ComponentKind[] = ['drive', 'memory', 'processor'
  * marks as absent counts as missing, except for power supplies, which the alert BmcPsuRemoved covers.
  */
 export const bmcThings = createLister(bmcFacts, (facts, view) => {
-  const { components, componentsComplete, fans, fansComplete, member, powerOn } = facts;
-  const { powerSupplies, powerSuppliesComplete, unreadSensors, unreadSupplies } = facts;
+  const { components, fans, member, powerOn } = facts;
+  const { powerSupplies, unreadSensors, unreadSupplies } = facts;
   if (!powerOn) return [];
   return [
-    powerSupplies &&
-      powerSuppliesComplete && {
-        kind: 'power_supply',
-        things: powerSupplies.map((supply) => ({ name: componentName(supply), member, slot: supply.id })),
-        unread: isAmong(unreadSupplies, powerSupplies),
-      },
+    powerSupplies && {
+      kind: 'power_supply',
+      things: powerSupplies.map((supply) => ({ name: componentName(supply), member, slot: supply.id })),
+      unread: isAmong(unreadSupplies, powerSupplies),
+    },
     powerSupplies && {
       kind: INSTALLED_SUPPLY,
       things: powerSupplies
@@ -40,15 +39,14 @@ export const bmcThings = createLister(bmcFacts, (facts, view) => {
       unread: 'others',
     },
     // A fan is only expected once it has reported a speed, because a fan header may be unused.
-    fans &&
-      fansComplete && {
-        kind: 'fan',
-        things: fans.flatMap(({ name, number, hasSpeed }) =>
-          hasSpeed ? [{ name: componentName({ id: number, name }), member }] : [],
-        ),
-        unread: isAmong(unreadSensors),
-      },
-    ...(components && componentsComplete ? removableKinds.map((kind) => listComponents(kind, facts, view)) : []),
+    fans && {
+      kind: 'fan',
+      things: fans.flatMap(({ name, number, hasSpeed }) =>
+        hasSpeed ? [{ name: componentName({ id: number, name }), member }] : [],
+      ),
+      unread: isAmong(unreadSensors),
+    },
+    ...(components ? removableKinds.map((kind) => listComponents(kind, facts, view)) : []),
   ];
 });
 

@@ -2,9 +2,11 @@ import { isIPv4 } from 'node:net';
 import type { FactsView } from '../../engine/insight.ts';
 import { type Direction, defaultRoutes, type FrrFacts, type FrrPeer } from '../../sources/frr/facts.ts';
 import type { InstanceFacts, LxdFacts, NicFacts } from '../../sources/lxd/facts.ts';
-import { isRunning, viewCluster } from '../cluster-view.ts';
+import { lxdFacts } from '../../sources/lxd/facts.ts';
+import { isRunning } from '../cluster-view.ts';
 import { instanceName, instancesByUuid } from '../index-of-instances.ts';
 import { networkProjectLookup, networksByName } from '../index-of-networks.ts';
+import { completeList } from '../known-list.ts';
 import { families } from '../routes/announcements.ts';
 import { familyOf } from '../routes/prefix.ts';
 import { ADVERTISED_PREFIX, listAdvertised, splitPrefixName } from './advertised-things.ts';
@@ -36,7 +38,7 @@ export const addressSlots = (instance: InstanceFacts) =>
   instance.nics.flatMap((nic) => families.map((family) => ({ nic, family, name: addressName(instance, nic, family) })));
 
 /** The address families that running instances have on their interfaces. */
-export function listAddresses({ instances, instancesPartial }: Partial<LxdFacts>): Inventory | undefined {
+export function listAddresses({ instances, isRestricted }: Partial<LxdFacts>): Inventory | undefined {
   if (!instances) return undefined;
   const isRead = (instance: InstanceFacts) => isRunning(instance) && instance.reportsAddresses === true;
   const things = instances.filter(isRead).flatMap((instance) =>
@@ -47,7 +49,7 @@ export function listAddresses({ instances, instancesPartial }: Partial<LxdFacts>
   const namesOf = (list: readonly InstanceFacts[]) =>
     list.flatMap((instance) => addressSlots(instance).map(({ name }) => name));
   // The interfaces of an instance on a silent member may be unknown.
-  if (!instancesPartial && !instances.some(({ configUnknown }) => configUnknown))
+  if (!isRestricted && !instances.some(({ configUnknown }) => configUnknown))
     return { kind: ADDRESS, things, unread: namesOf(instances.filter((instance) => !isRead(instance))) };
   const read = new Set(namesOf(instances.filter(isRead)));
   return { kind: ADDRESS, things, unread: (name) => !read.has(name) };
@@ -55,7 +57,7 @@ export function listAddresses({ instances, instancesPartial }: Partial<LxdFacts>
 
 /** Whether the instance or its interface was deleted or replaced, or its network no longer has the address family. */
 export function isAddressRemoved({ name, of: owner }: KnownThing, facts: FactsView): boolean {
-  const { instances } = viewCluster(facts);
+  const instances = completeList(facts, lxdFacts, 'instances');
   const instance = owner?.name
     ? instancesByUuid(facts).get(owner.name)
     : instances?.find((other) => name.startsWith(`${instanceName(other)} `));
@@ -73,7 +75,7 @@ export const sessionRoutesName = ({ name, vrf }: Pick<FrrPeer, 'name' | 'vrf'>, 
 /** The routes that a router exchanges with its providers, and installs in its kernel. */
 export function listRoutes(router: Partial<FrrFacts>, view: FactsView): readonly Inventory[] {
   const { peers } = router;
-  if (!peers || !router.peersComplete) return [];
+  if (!peers) return [];
   const prefixes = listAdvertised(router, view);
   return [
     listSessionRoutes(peers, 'received'),

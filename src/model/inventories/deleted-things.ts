@@ -5,7 +5,7 @@ import { viewCluster } from '../cluster-view.ts';
 import { instanceName } from '../index-of-instances.ts';
 import { networkNames, networksByName, unnamedNetworks } from '../index-of-networks.ts';
 import { isStoppedOnPurpose } from '../instances.ts';
-import { knownList } from '../known-list.ts';
+import { completeList, knownList } from '../known-list.ts';
 import { oncePerView } from '../once-per-view.ts';
 import { isPrefixDeleted } from '../routes/owners.ts';
 import { ADVERTISED_PREFIX, splitPrefixName } from './advertised-things.ts';
@@ -30,7 +30,7 @@ export function isDeleted(thing: KnownThing, facts: FactsView): boolean {
   if (instance === undefined) return false;
   const view = viewCluster(facts);
   const listed = view.instances?.find((candidate) => instanceName(candidate) === instanceName(instance));
-  return listed ? isStoppedOnPurpose(listed, view) : view.instances !== undefined;
+  return listed ? isStoppedOnPurpose(listed, view) : completeList(facts, lxdFacts, 'instances') !== undefined;
 }
 
 /**
@@ -40,8 +40,7 @@ export function isDeleted(thing: KnownThing, facts: FactsView): boolean {
 const isNetworkDeleted = (network: string | undefined, facts: FactsView): boolean =>
   networksWithoutGateway(facts)?.every(({ name, project }) => network && network !== `${project}/${name}`) ?? false;
 
-const hasAllNetworks = (facts: FactsView): boolean =>
-  facts.of(lxdFacts).some((target) => target.up && target.facts.networksComplete);
+const hasAllNetworks = (facts: FactsView): boolean => completeList(facts, lxdFacts, 'networks') !== undefined;
 
 /** Networks with an uplink that LXD lists and OVN does not have. Undefined if the list is incomplete. */
 const networksWithoutGateway = oncePerView((facts): readonly NetworkFacts[] | undefined => {

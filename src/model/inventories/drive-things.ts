@@ -1,4 +1,4 @@
-import type { FactsView } from '../../engine/insight.ts';
+import { completeFacts, type FactsView } from '../../engine/insight.ts';
 import { groupBy } from '../../engine/list-at.ts';
 import { lxdFacts } from '../../sources/lxd/facts.ts';
 import type { Drive, DriveLabel } from '../drives/drives.ts';
@@ -24,8 +24,9 @@ const recall = (thing: KnownThing, field: 'serial' | 'bay' | 'path' | 'part' | '
 
 /** The drives of a host, except for removable ones and those that have only the name of a device. */
 export const hostDriveThings: Lister = (facts) =>
-  facts.of(lxdFacts).flatMap(({ facts: { drives }, source = lxdFacts.source, target: member, up }) => {
-    if (!up || !drives) return [];
+  facts.of(lxdFacts).flatMap((read) => {
+    const { source = lxdFacts.source, target: member } = read;
+    if (!completeFacts(read).drives) return [];
     const joined = drivesByMember(facts).get(member) ?? [];
     const ofHost = joined.flatMap(({ reports }) => reports.find((report) => report.source === source) ?? []);
     const things = joined.flatMap((drive): ListedThing[] => {

@@ -13,14 +13,13 @@ export const frrThings = createLister(frrFacts, (facts, view) => [
   ...bgpThings(facts),
   ...listRoutes(facts, view),
   facts.forwarding && listForwarded(facts),
-  facts.vrrp && facts.vrrpComplete && { kind: 'vrrp_address', things: vrrpThings(facts.vrrp) },
+  facts.vrrp && { kind: 'vrrp_address', things: vrrpThings(facts.vrrp) },
   facts.ospfAdjacentInterfaces && {
     kind: 'ospf_adjacency',
     things: facts.ospfAdjacentInterfaces.map((name) => ({ name, of: daemonId('ospfd') })),
   },
   facts.bfdSessions &&
     facts.peers &&
-    facts.peersComplete &&
     facts.bfdSessions.every(isIdentified) && {
       kind: 'bfd_session',
       things: staticSessions(facts.bfdSessions, facts.peers).map((session) => ({
@@ -69,8 +68,8 @@ function staticSessions(sessions: FrrFacts['bfdSessions'], peers: FrrFacts['peer
 
 /** Excludes dynamic peers (`bgp listen range`), which come and go in normal operation. */
 function bgpThings(facts: Partial<FrrFacts>): readonly Inventory[] {
-  const { bgpInstances, exchangedFamilies = new Set(), peers, peersComplete, rolesComplete } = facts;
-  if (!bgpInstances || !peers || !peersComplete) return [];
+  const { bgpInstances, exchangedFamilies = new Set(), peers } = facts;
+  if (!bgpInstances || !peers) return [];
   const staticPeers = peers.filter(({ dynamic }) => !dynamic);
   const configuredFamilies = staticPeers.flatMap((peer) => {
     const unicast = Object.keys(peer.families).map((afi) => `${afi}/unicast`);
@@ -97,7 +96,7 @@ function bgpThings(facts: Partial<FrrFacts>): readonly Inventory[] {
       unread,
       restoredNames: exchangedFamilies,
     },
-    ...(rolesComplete ? [{ kind: 'bgp_role', things: rolesOf(staticPeers) }] : []),
+    { kind: 'bgp_role', things: rolesOf(staticPeers) },
   ];
 }
 

@@ -14,12 +14,12 @@ import { switchThings } from './switch-things.ts';
 import { createLister, type ListedThing, type Lister } from './things.ts';
 
 /** Members, storage pools, configured network links, and addresses of instances. */
-export const lxdThings = createLister(lxdFacts, ({ links, linksComplete, members, pools, ...others }, view) => [
+export const lxdThings = createLister(lxdFacts, ({ links, members, pools, ...others }, view) => [
   listAddresses(others),
   others.networks && listHeldTargets(view),
   members && { kind: 'member', things: members.map(({ name }) => ({ name })) },
   pools && { kind: 'storage_pool', things: pools.map(({ name }) => ({ name })) },
-  links && linksComplete && { kind: 'link', things: links.map((link) => toLinkThing(link, view)) },
+  links && { kind: 'link', things: links.map((link) => toLinkThing(link, view)) },
 ]);
 
 /** A managed bridge belongs to its network, and disappears with it. */

@@ -3,9 +3,9 @@ import type { InstanceFacts } from '../../sources/lxd/facts.ts';
 import { type ProbeResult, type ProbeTarget, probesFacts } from '../../sources/probes/facts.ts';
 import { isRunning } from '../cluster-view.ts';
 import { instancesByAddress, knownInstances, lacksDevices } from '../index-of-instances.ts';
+import { knowsNetworks } from '../index-of-networks.ts';
 import { holderName } from '../listeners.ts';
 import { listCandidates } from '../probes/targets.ts';
-import { knowsNetworks } from '../routes/owners.ts';
 import { createLister } from './things.ts';
 
 export const ANSWERED_PORT = 'answered_port';

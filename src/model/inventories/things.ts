@@ -1,4 +1,4 @@
-import type { FactsOf, FactsView, TargetFacts } from '../../engine/insight.ts';
+import { completeFacts, type FactsOf, type FactsView } from '../../engine/insight.ts';
 
 /** A component, peer or other item of a target. */
 export interface ListedThing {
@@ -48,7 +48,7 @@ export type Lister = (facts: FactsView) => readonly TargetInventories[];
 
 /**
  * Creates a lister from a function that returns the inventories of one target, or undefined or false for each
- * inventory that is unknown. Results are cached until the facts of the target change.
+ * inventory that is unknown. The function gets no list that is old or incomplete. Results are cached until the facts of the target change.
  */
 export function createLister<F extends object>(
   source: FactsOf<F>,
@@ -59,10 +59,11 @@ export function createLister<F extends object>(
     view
       .of(source)
       .filter(({ up }) => up)
-      .map(({ facts, source: name = source.source, target }: TargetFacts<F>) => {
+      .map((read) => {
+        const { facts, source: name = source.source, target } = read;
         const cached = cache.get(facts);
         if (cached?.target === target) return cached;
-        const inventories = list(facts, view).filter((inventory) => typeof inventory === 'object');
+        const inventories = list(completeFacts(read), view).filter((inventory) => typeof inventory === 'object');
         const targetInventories = { source: name, target, inventories };
         cache.set(facts, targetInventories);
         return targetInventories;

@@ -1,4 +1,5 @@
 import type { FactsView, HasSeen } from '../../engine/insight.ts';
+import { completeFacts } from '../../engine/insight.ts';
 import { groupBy } from '../../engine/list-at.ts';
 import { frrFacts } from '../../sources/frr/facts.ts';
 import { lxdFacts } from '../../sources/lxd/facts.ts';
@@ -32,14 +33,12 @@ export function instancesNotVerified(facts: FactsView): readonly NotVerified[] {
     remedy: 'allow the identity to view all projects',
     input: 'all-instances' as const,
   };
-  const isPartial = facts.of(lxdFacts).some((target) => target.up && target.facts.instancesPartial);
+  const isPartial = facts.of(lxdFacts).some((target) => target.up && target.facts.isRestricted);
   return [...(length > 0 ? [withoutAgent] : []), ...(isPartial ? [hidden] : [])];
 }
 
 export function routingNotVerified(facts: FactsView): readonly NotVerified[] {
-  const routers = facts
-    .of(frrFacts)
-    .filter((target) => target.up && target.facts.rolesComplete && target.facts.peers?.length);
+  const routers = facts.of(frrFacts).filter((target) => completeFacts(target).peers?.length);
   if (routers.length === 0 || routers.some((target) => target.facts.peers?.some(({ role }) => role === 'transit')))
     return [];
   return [
@@ -93,7 +92,7 @@ export function routersNotVerified(facts: FactsView, hasSeen: HasSeen): readonly
 }
 
 const doubts: Readonly<Record<Doubt, readonly [reason: string, remedy: string]>> = {
-  hidden: ['not all instances of the network can be read', 'allow the identity to view all projects'],
+  hidden: ['not all instances of the network can be read', 'let rackwatch read the instances of all projects'],
   outside: ['a device that is no instance may have the address', 'test the service with a probe; this line stays'],
   silent: [
     'a running instance of the network does not report its addresses',

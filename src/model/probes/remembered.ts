@@ -1,19 +1,21 @@
 import type { FactsView } from '../../engine/insight.ts';
 import { lxdFacts } from '../../sources/lxd/facts.ts';
 import { MAX_PROBES, matchesWildcard, type ProbeTarget, probesFacts } from '../../sources/probes/facts.ts';
+import { knowsNetworks } from '../index-of-networks.ts';
 import { ANSWERED_PORT } from '../inventories/probe-things.ts';
 import type { Remembered } from '../inventories/things.ts';
+import { thingId } from '../things.ts';
 import { matchesTarget, selectionOf } from './targets.ts';
 
 /**
- * The ports that have answered before, if the probes start while LXD is silent. Their protocols are not stored, so they
- * only get a connection.
+ * The ports that have answered before, if the probes start while a list of LXD cannot be read. Their protocols are not
+ * stored, so they only get a connection.
  */
 export function rememberedTargets(facts: FactsView, remembered: Remembered): readonly ProbeTarget[] | undefined {
-  const ofLxd = facts.reachability(lxdFacts);
+  const asked = facts.reachability(lxdFacts).filter(({ target }) => target === 'cluster' || target === 'instances');
   const results = facts.of(probesFacts).find(({ target }) => target === 'derived')?.facts.results;
-  if (results?.length !== 0 || ofLxd.length === 0 || ofLxd.some(({ up }) => up)) return undefined;
-  const { exclude_projects, exclude_targets } = selectionOf(facts);
+  const { derived, exclude_projects, exclude_targets } = selectionOf(facts);
+  if (!derived || results?.length || asked.length < 2 || knowsNetworks(facts)) return undefined;
   const targets = new Map<string, ProbeTarget>();
   for (const stored of remembered(ANSWERED_PORT)) {
     const [, name, address, port, owner] = /^(\[?(\S+?)\]?:(\d+)) (.+)$/.exec(stored) ?? [];
@@ -21,7 +23,8 @@ export function rememberedTargets(facts: FactsView, remembered: Remembered): rea
     const isExcluded =
       exclude_targets.some((pattern) => matchesTarget(pattern, { name, publication: { address } })) ||
       exclude_projects.some((pattern) => matchesWildcard(`*.${pattern}.*`, owner));
-    if (!isExcluded) targets.set(name, { name, protocol: 'tcp', host: address, port: Number(port), owner });
+    const isProxied = owner.startsWith(thingId('instance', ''));
+    if (!isExcluded) targets.set(name, { name, protocol: 'tcp', host: address, port: Number(port), owner, isProxied });
   }
   return targets.size > 0 ? [...targets.values()].slice(0, MAX_PROBES) : undefined;
 }

@@ -1,6 +1,6 @@
 import type { FactsView } from '../../engine/insight.ts';
 import { groupBy, listAt } from '../../engine/list-at.ts';
-import { type InstanceFacts, lxdFacts, type PortRange } from '../../sources/lxd/facts.ts';
+import { type InstanceFacts, lxdFacts, type NetworkFacts, type PortRange } from '../../sources/lxd/facts.ts';
 import {
   MAX_PROBES,
   matchesWildcard,
@@ -10,11 +10,14 @@ import {
   probesFacts,
 } from '../../sources/probes/facts.ts';
 import { knownInstances } from '../index-of-instances.ts';
+import { areListenersKnown, knowsNetworks } from '../index-of-networks.ts';
 import { isInService } from '../instances.ts';
-import { knownList } from '../known-list.ts';
+import { completeList, knownList } from '../known-list.ts';
 import { projectsWithoutAddress } from '../listeners.ts';
 import { oncePerView } from '../once-per-view.ts';
 import { canonicalAddress, contains, hostInUrl, parsePrefix } from '../routes/prefix.ts';
+import { partOf, thingId } from '../things.ts';
+import { instanceThing } from '../things-of-facts.ts';
 import type { PortMapping, Publication } from './published.ts';
 import { isRoutable, listPublications, mappingsOf, targetPortOf } from './published.ts';
 
@@ -152,9 +155,36 @@ export const listCandidates = oncePerView((facts): readonly Candidate[] => {
     });
 });
 
-/** Undefined while LXD does not answer. The probes then go on, and show whether clients notice. */
-export function probeTargets(facts: FactsView): readonly ProbeTarget[] | undefined {
+/**
+ * Undefined while LXD does not answer. The probes then go on, and show whether clients notice.
+ * @param earlier they go on if their list is unknown. Default: the running probes.
+ */
+export function probeTargets(
+  facts: FactsView,
+  earlier: readonly ProbeTarget[] = knownList(facts, probesFacts, 'results') ?? [],
+): readonly ProbeTarget[] | undefined {
   if (!selectionOf(facts).derived || !knownInstances(facts) || !knownList(facts, lxdFacts, 'networks'))
     return undefined;
-  return listCandidates(facts).flatMap(({ obstacle, target }) => (!obstacle && target) || []);
+  const listed = listCandidates(facts).flatMap(({ obstacle, target }) => (!obstacle && target) || []);
+  return knowsNetworks(facts) ? listed : [...listed, ...unlistedTargets(facts, earlier)].slice(0, MAX_PROBES);
+}
+
+/** The probes whose forward, load balancer or instance would be in a list that is unknown. */
+function unlistedTargets(facts: FactsView, earlier: readonly ProbeTarget[]): readonly ProbeTarget[] {
+  const names = new Set(listCandidates(facts).map(({ name }) => name));
+  const networks = knownList(facts, lxdFacts, 'networks') ?? [];
+  const listenersOf = ({ name, project }: NetworkFacts) => thingId('listener', project, name, '');
+  const unread = networks.filter((network) => !areListenersKnown(network)).map(listenersOf);
+  const read = [
+    ...networks.filter(areListenersKnown).map(listenersOf),
+    ...(knownInstances(facts) ?? []).map((instance) => partOf(instanceThing(instance), '').id),
+    ...(completeList(facts, lxdFacts, 'networks') ? [thingId('listener', '')] : []),
+    ...(completeList(facts, lxdFacts, 'instances') ? [thingId('instance', '')] : []),
+  ];
+  const isIn = (lists: readonly string[], owner: string) => lists.some((start) => owner.startsWith(start));
+  const targets: ProbeTarget[] = [];
+  for (const { host, isProxied = false, name, owner, port, protocol } of earlier)
+    if (owner && !names.has(name) && (isIn(unread, owner) || !isIn(read, owner)))
+      targets.push({ name, protocol, host, port, owner, isProxied });
+  return targets;
 }

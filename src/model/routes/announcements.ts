@@ -41,8 +41,8 @@ export function announcementsOfNetwork(network: NetworkFacts, hasPeers: boolean,
     );
   const announcements = [
     ...families.flatMap((family) => announceSubnet(network, family)),
-    ...announceListeners(network.forwards, 'forward'),
-    ...announceListeners(network.loadBalancers, 'load_balancer'),
+    ...announceListeners(network.forwards ?? [], 'forward'),
+    ...announceListeners(network.loadBalancers ?? [], 'load_balancer'),
   ];
   // Incus 6.0.4 and later skip a bridge without peers of its own when they start it. Incus 6.0.2 announces it.
   const isOptional = isIncus && network.kind === 'bridge' && !network.hasBgpPeers;

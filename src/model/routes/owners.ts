@@ -1,9 +1,8 @@
 import type { FactsView } from '../../engine/insight.ts';
 import type { FrrFacts, RouteOrigin } from '../../sources/frr/facts.ts';
-import { lxdFacts } from '../../sources/lxd/facts.ts';
 import { isRunning, viewCluster } from '../cluster-view.ts';
-import { knownInstances, lacksDevices, readsInstances } from '../index-of-instances.ts';
-import { networksByName } from '../index-of-networks.ts';
+import { knownInstances, lacksDevices } from '../index-of-instances.ts';
+import { knowsNetworks, networksByName } from '../index-of-networks.ts';
 import { memberThatMoves, reportedPhase } from '../maintenance.ts';
 import { oncePerView } from '../once-per-view.ts';
 import { origins } from './announcements.ts';
@@ -20,15 +19,6 @@ function destinationsIn(facts: FactsView, text: string): readonly Destination[] 
   const outer = parsePrefix(text);
   return planOf(facts).destinations.filter(({ prefix }) => contains(outer, prefix));
 }
-
-export const knowsNetworks = oncePerView((facts): boolean =>
-  facts
-    .of(lxdFacts)
-    .some(
-      ({ facts: { networks, networksComplete }, up }) =>
-        up && readsInstances(facts) && networksComplete && !networks?.some(({ isPartlyRead }) => isPartlyRead),
-    ),
-);
 
 /** Undefined if it is not known at present: LXD may have dropped a route that a router still has. */
 export function ownerOfPrefix(

@@ -3,7 +3,7 @@ import { groupBy, listAt } from '../../engine/list-at.ts';
 import { type InstanceFacts, lxdFacts, type NetworkFacts } from '../../sources/lxd/facts.ts';
 import { knownInstances, knowsAllDevices } from '../index-of-instances.ts';
 import { apiHostOf, membersByName } from '../index-of-members.ts';
-import { networksByName } from '../index-of-networks.ts';
+import { knowsNetworks, networksByName } from '../index-of-networks.ts';
 import { knownList } from '../known-list.ts';
 import { oncePerView } from '../once-per-view.ts';
 import {
@@ -72,7 +72,8 @@ export function planRoutes(facts: FactsView, { expect, ignore, origins }: PlanOp
     });
   const groups = groupBy(announcements, ({ prefix }) => prefix.text);
   const destinations = [...groups.values()].map(toDestination);
-  const isInReservedRange = knowsAllDevices(facts) ? coveredBy(reservedPrefixesOf(networks)) : () => false;
+  const isInReservedRange =
+    knowsAllDevices(facts) && knowsNetworks(facts) ? coveredBy(reservedPrefixesOf(networks)) : () => false;
   const prefixes = destinations.map(({ prefix }) => prefix);
   const prefixesOfFamily = (family: Prefix['family']) =>
     prefixes.filter((prefix) => prefix.family === family).map(({ text }) => text);

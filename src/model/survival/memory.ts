@@ -1,7 +1,7 @@
 import type { FactsView } from '../../engine/insight.ts';
 import { listAt } from '../../engine/list-at.ts';
 import { type HostFacts, type InstanceFacts, lxdFacts } from '../../sources/lxd/facts.ts';
-import { instanceName, knownInstances } from '../index-of-instances.ts';
+import { allInstances, instanceName, knownInstances } from '../index-of-instances.ts';
 import { hostsByMember, membersByName, onlineMembers } from '../index-of-members.ts';
 import { knownList } from '../known-list.ts';
 import { oncePerView } from '../once-per-view.ts';
@@ -30,8 +30,7 @@ export const memoryLosses = oncePerView((facts): readonly Loss[] => {
   )
     return [];
   const isOptimistic =
-    facts.of(lxdFacts).some((target) => target.facts.instancesPartial) ||
-    [...hosts.values()].some(({ memoryUsedBytes }) => memoryUsedBytes === undefined);
+    !allInstances(facts) || [...hosts.values()].some(({ memoryUsedBytes }) => memoryUsedBytes === undefined);
   const needs = memoryNeedsOf(facts);
   const onlineHosts = candidates.map(({ name }) => withUsedMemory(hosts.get(name) as HostFacts, facts));
   return members.flatMap((member): Loss[] => {

@@ -34,8 +34,9 @@ export class ControlSocket implements ControlChannel {
           ),
         );
     } catch (error) {
-      // Other errors, such as missing permissions, do not mean that the daemon is unresponsive.
-      if (signal.aborted || !['connect', 'timeout'].includes(codeOf(error))) throw error;
+      // Other errors, such as missing permissions, do not mean that the daemon is unresponsive, nor does any error
+      // after an answer.
+      if (signal.aborted || responses.length > 0 || !['connect', 'timeout'].includes(codeOf(error))) throw error;
       return { silence: describeError(error), ...(codeOf(error) === 'timeout' && { hasTimedOut: true }) };
     }
     return { text: responses.join('\n') };

@@ -49,10 +49,10 @@ async function refreshIncomplete(cluster: LxdCluster, project: string, network: 
 
 /**
  * Reads the forwards, load balancers and peers of a network. A list is undefined if it is unreadable, or if the server
- * or the type of network does not support it. `failure` is the last error of these requests.
+ * or the type of network does not support it. `failures` has the errors by resource.
  */
 async function readNetwork(cluster: LxdCluster, project: string, network: Network, signal: AbortSignal) {
-  let failure: unknown;
+  const failures = new Map<string, unknown>();
   const read = async <T>(resource: string, query = ''): Promise<T | undefined> => {
     const path = `/1.0/networks/${encodeURIComponent(network.name)}/${resource}`;
     // The health of backends changes without an event.
@@ -61,7 +61,7 @@ async function readNetwork(cluster: LxdCluster, project: string, network: Networ
       return await cluster.getCached<T>(`${path}?${query}project=${encodeURIComponent(project)}`, signal, maxAgeMs);
     } catch (error) {
       // The network may have been deleted since it was listed.
-      if (codeOf(error) !== 'not_found') failure = error;
+      if (codeOf(error) !== 'not_found') failures.set(resource, error);
       return undefined;
     }
   };
@@ -78,10 +78,10 @@ async function readNetwork(cluster: LxdCluster, project: string, network: Networ
   ]);
   const balancersWithState = cluster.hasExtension('network_load_balancer_state') ? (loadBalancers ?? []) : [];
   const backends = await readBackends(balancersWithState, pools, read);
-  return { project, network, forwards, loadBalancers, peers, backends, failure };
+  return { project, network, forwards, loadBalancers, peers, backends, failures };
 }
 
-/** Reads a resource of the network; undefined after an error, which `ListedNetwork.failure` reports. */
+/** Reads a resource of the network; undefined after an error, which `ListedNetwork.failures` reports. */
 type ReadResource = <T>(resource: string) => Promise<T | undefined>;
 
 /** Incus reports backend health per load balancer, and LXD per backend pool. */

@@ -7,8 +7,8 @@ import type { LxdApi } from './server.ts';
 
 const PATH = '/1.0/storage-pools';
 
-/** Whether the error comes from the pool itself, not from the connection or a missing permission. */
-export const isPoolError = (error: unknown): boolean => ['timeout', 'unavailable'].includes(codeOf(error));
+/** Whether the error may come from the pool itself, not from the connection or a missing permission. */
+const isPoolError = (error: unknown): boolean => ['timeout', 'unavailable'].includes(codeOf(error));
 
 /** Only pool errors are cached, because each request to a hanging pool leaves a stuck process on the server. */
 export const poolErrorTtlMs = (error: unknown): number => (isPoolError(error) ? maxAge.list : 0);
@@ -23,13 +23,17 @@ export const listPools = (cluster: LxdCluster, signal: AbortSignal): Promise<rea
 
 /**
  * Returns the pool with its status and configuration on a member. In a cluster, the list has a pool as `Created` even if the member
- * could not mount it. After an error, the listed status remains.
+ * could not mount it. The listed status remains if the identity or the server does not allow this request.
  */
 export async function withStatusOn(member: LxdMember, pool: StoragePool, signal: AbortSignal): Promise<StoragePool> {
   if (!member.cluster.isClustered || pool.status !== 'Created') return pool;
   const path = `${PATH}/${encodeURIComponent(pool.name)}`;
   const request = () => member.get<StoragePool>(path, signal, { target: member.name });
-  const local = await member.memo.read(path, maxAge.list, request, () => maxAge.list).catch(() => pool);
+  const local = await member.memo
+    .read(path, maxAge.list, request, () => maxAge.list)
+    .catch((error: unknown) => {
+      if (!['forbidden', 'not_found', 'unsupported'].includes(codeOf(error))) throw error;
+    });
   return {
     ...pool,
     ...(local?.config && { config: local.config }),
@@ -52,7 +56,10 @@ export async function withPerPoolFallback(
     if (codeOf(error) !== 'unavailable') throw error;
     const urls = await api.get<readonly string[]>(PATH, signal);
     const names = urls.flatMap((url) => /\/storage-pools\/([^/?]+)/.exec(url)?.[1] ?? []).map(decodeURIComponent);
-    return (await Promise.all(names.map((name) => readPool(api, name, signal)))).flat();
+    const pools = (await Promise.all(names.map((name) => readPool(api, name, signal)))).flat();
+    // Without any pool, none has caused the error.
+    if (pools.length === 0) throw error;
+    return pools;
   }
 }
 

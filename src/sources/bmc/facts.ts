@@ -23,8 +23,6 @@ export interface BmcFacts {
   /** Maximum power consumption that the BMC has recorded, or the current consumption if it records none. */
   readonly peakWatts: number;
   readonly powerSupplies: readonly PowerSupply[];
-  /** Whether all supplies were readable. If false, a supply that is not in the list may still exist. */
-  readonly powerSuppliesComplete: boolean;
   /** Names of power supplies, sensors and components whose IPMI sensor has not answered. They may still exist. */
   readonly unreadSupplies: readonly string[];
   readonly unreadSensors: readonly string[];
@@ -33,8 +31,6 @@ export interface BmcFacts {
   readonly fans: readonly FanFacts[];
   /** Names of the discrete sensors of fans that report a failure. */
   readonly failedFans: readonly string[];
-  /** Whether all sensors were readable. If false, a fan that is not in `fans` may still exist. */
-  readonly fansComplete: boolean;
   /** Asserted states of redundancy sensors, named as in the IPMI specification, e.g. `fully_redundant`. */
   readonly redundancies: readonly { readonly sensor: string; readonly kind: string; readonly state: string }[];
   /** Asserted states of discrete sensors, named as in the IPMI specification, e.g. `uncorrectable_ecc`. */
@@ -53,8 +49,6 @@ export interface BmcFacts {
   readonly faultySensors: readonly FaultySensor[];
   /** Drives, memory, processors and other components with a health state. */
   readonly components: readonly Component[];
-  /** Whether all components were readable. */
-  readonly componentsComplete: boolean;
 }
 
 export interface FaultySensor

@@ -1,12 +1,12 @@
 import { loadTrustOptions } from '../../config/http-access.ts';
 import type { Clock } from '../../engine/clock.ts';
-import type { Collector } from '../../engine/source.ts';
+import type { CollectInput, Collector } from '../../engine/source.ts';
 import type { InventoryPool } from '../../protocols/ipmi/inventory.ts';
 import { udpTransport } from '../../protocols/ipmi/transport.ts';
 import type { Secret } from '../../protocols/secret.ts';
 import type { BmcConfig, BmcTargetConfig } from './config.ts';
 import type { BmcFacts } from './facts.ts';
-import { type Bmc, omitUndefined, type ReportItemError } from './hardware/hardware.ts';
+import { type Bmc, omitUndefined, type ReportUnread } from './hardware/hardware.ts';
 import { IpmiBmc } from './hardware/ipmi-bmc.ts';
 import { RedfishBmc } from './hardware/redfish-bmc.ts';
 
@@ -22,20 +22,15 @@ export interface BmcTarget {
 
 export type BmcCollector = Collector<BmcTarget, BmcFacts>;
 
-/** Tracks whether a collector has read all items of a list. An error sets `isComplete` to false, and `unread` has the names of single items. */
-export function trackCompleteness(reportItemError: ReportItemError) {
-  const state = {
-    isComplete: true,
-    unread: [] as readonly string[],
-    reportUnread: (names: readonly string[]) => {
-      state.unread = names;
-    },
-    reportItemError: (item: string, error: unknown) => {
-      state.isComplete = false;
-      reportItemError(item, error);
-    },
+/** Collects the names of unread sensors, which leave the rest of their list complete. */
+export function trackUnread(reportUnread: CollectInput<BmcTarget>['reportUnread']) {
+  const names: string[] = [];
+  const report: ReportUnread = (unread) => {
+    if (unread === 'others') return reportUnread('the rest of the list');
+    names.push(...unread);
+    for (const name of unread) reportUnread(name, []);
   };
-  return state;
+  return { names, report };
 }
 
 interface SharedContext {

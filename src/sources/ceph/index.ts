@@ -25,6 +25,7 @@ export const ceph = defineSource({
     healthyTexts: { storage: 'Ceph is healthy.' },
     unreachableAlert: () => 'CephSilent',
     hasAnswered: ({ mons }: Partial<CephFacts>) => mons?.mons.some(({ reachable }) => reachable) ?? false,
+    isCurrent: ({ staleReasons = [] }: Partial<CephFacts>) => staleReasons.length === 0,
     dashboards: {
       osd: 'rackwatch-ceph',
       mds: 'rackwatch-ceph',

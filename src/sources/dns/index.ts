@@ -14,6 +14,7 @@ export const dns = defineSource<typeof dnsConfig, DnsClient | DnsDiscovery, DnsF
     title: 'DNS',
     healthyTexts: { services: 'All DNS servers answer.' },
     unreachableAlert: () => 'TargetSilent',
+    isCurrent: ({ server }: Partial<DnsFacts>) => server?.hasAnswered !== false,
     dashboards: { dns: 'rackwatch-dns' },
   },
   configSchema: dnsConfig,

@@ -13,18 +13,12 @@ export interface FrrFacts {
   /** BGP instances by VRF with their address families: `ipv4/unicast`, `l2vpn/evpn`. */
   readonly bgpInstances: readonly { readonly vrf: string; readonly families: readonly string[] }[];
   readonly peers: readonly FrrPeer[];
-  /** Whether all BGP data were readable. Otherwise, a peer that is not in the list may still exist. */
-  readonly peersComplete: boolean;
-  /** Whether all roles are known. Some depend on the peer group, which only `show bgp neighbors` reports. */
-  readonly rolesComplete: boolean;
   /** Families that were ever negotiated: `default 192.0.2.1 ipv4/unicast`. Includes those in the state file. */
   readonly exchangedFamilies: Set<string>;
   /** Peers from a `bgp listen range` seen since rackwatch started, except transit providers: `default 192.0.2.9`. */
   readonly dynamicPeers: ReadonlySet<string>;
   readonly bfdSessions: readonly FrrBfdSession[];
   readonly vrrp: readonly FrrVirtualRouter[];
-  /** Whether all VRRP data were readable. */
-  readonly vrrpComplete: boolean;
   /** VRF and name of each interface with a full OSPF adjacency: `default eth1`. */
   readonly ospfAdjacentInterfaces: readonly string[];
   readonly routes: FrrRoutes;

@@ -20,6 +20,7 @@ export const haproxy = defineSource<typeof haproxyConfig, ServiceClient | Servic
     title: 'HAProxy',
     healthyTexts: { services: 'All load balancers are working.' },
     unreachableAlert: () => 'HaproxyDown',
+    isCurrent: ({ answers }: Partial<HaproxyFacts>) => answers !== false,
     dashboards: { balancer: 'rackwatch-haproxy', backend: 'rackwatch-haproxy' },
   },
   configSchema: haproxyConfig,

@@ -68,8 +68,8 @@ export interface LxdFacts extends LimitFacts, HostDriveFacts, HostNetworkFacts, 
   /** Instances that stopped by themselves. Only known if rackwatch received the event. */
   readonly endedInstances: readonly EndedInstanceFacts[];
   readonly instances: readonly InstanceFacts[];
-  /** Set if `instances` is incomplete, because some are unreadable or the client is restricted to some projects. */
-  readonly instancesPartial: true;
+  /** Set if the rights of the client may hide projects. */
+  readonly isRestricted: true;
   /**
    * Memory usage including caches, in the order of `instances`; undefined for stopped instances. It is a separate fact,
    * because it changes more often than `instances`.
@@ -87,8 +87,6 @@ export interface LxdFacts extends LimitFacts, HostDriveFacts, HostNetworkFacts, 
   readonly networks: readonly NetworkFacts[];
   /** Time of the last change of an instance, network, project or pool by a user, an evacuation or a restore. */
   readonly lastChangeAtMs: number;
-  /** Whether `networks` contains those of all projects. */
-  readonly networksComplete: boolean;
   /** Peerings between OVN networks, in the state created, pending or errored. */
   readonly networkPeers: readonly NetworkPeerFacts[];
   /** Only on member targets. */
@@ -177,8 +175,6 @@ export interface FailedPoolFacts {
   readonly name: string;
   /** Missing for shared pools. */
   readonly member?: string;
-  /** Set if the request has timed out: the time for which that result is reused, in milliseconds. */
-  readonly timeoutCachedMs?: number;
 }
 
 export interface HostFacts {

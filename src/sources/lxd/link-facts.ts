@@ -2,8 +2,6 @@
 export interface HostNetworkFacts {
   /** The links that the configuration selects. */
   readonly links: readonly LinkFacts[];
-  /** Whether `links` has every link that the configuration selects; false if one was unreadable. */
-  readonly linksComplete: boolean;
   /** Bonds below these links that are not selected themselves, with the role of the first link above them. */
   readonly lowerBonds: readonly LinkFacts[];
   /** Names of all ports, bonds, VLANs and networks. */

@@ -16,12 +16,11 @@ export interface NetworkFacts {
   readonly up?: boolean;
   /** Set while it is being created (status `Pending` or `Errored`), and after its creation has failed. */
   readonly isIncomplete?: true;
-  /** Set if its forwards, load balancers or peers could not all be read. */
-  readonly isPartlyRead?: true;
   /** Set if external interfaces or tunnels connect it to devices that are no instances. */
   readonly isExtended?: true;
-  readonly forwards: readonly ListenerFacts[];
-  readonly loadBalancers: readonly ListenerFacts[];
+  /** Undefined if unknown, like `loadBalancers`. */
+  readonly forwards: readonly ListenerFacts[] | undefined;
+  readonly loadBalancers: readonly ListenerFacts[] | undefined;
 }
 
 export interface NetworkPeerFacts {

@@ -21,6 +21,7 @@ export const nsd = defineSource<typeof nsdConfig, ServiceClient | ServiceDiscove
     title: 'NSD',
     healthyTexts: { services: 'All name servers are working.' },
     unreachableAlert: () => 'NsdDown',
+    isCurrent: ({ answers }: Partial<NsdFacts>) => answers !== false,
     dashboards: { 'name-server': 'rackwatch-dns' },
   },
   configSchema: nsdConfig,

@@ -1,6 +1,7 @@
 import type { WatchedTarget } from '../../checks/check.ts';
 import { enumerate } from '../../checks/finding.ts';
 import type { FactsView } from '../../engine/insight.ts';
+import { hasHiddenProjects } from '../../model/index-of-instances.ts';
 import { membersByName } from '../../model/index-of-members.ts';
 import { knownList } from '../../model/known-list.ts';
 import type { Layer } from '../../model/layers.ts';
@@ -29,6 +30,18 @@ const neededCollectors: Readonly<Record<string, readonly string[]>> = {
 /** Collectors that may hide a voter, a pool or an OSD if they fail for a single item. */
 const neededCompletely: ReadonlySet<string> = new Set(['members', 'osds', 'pools']);
 
+/** Further lists in which an unread entry may be the reason for a no. */
+const neededLists: ReadonlySet<string> = new Set([
+  ...['networks', 'links', 'uplinks', 'failedPools', 'failedNetworks', 'placementGroups'],
+  ...['raftServers', 'peers', 'vrrp'],
+]);
+
+/** Collectors with such lists, which are only needed if the rights allow them. */
+const neededIfAllowed: readonly string[] = ['local-storage', 'local-networks'];
+
+/** The last values of any other collector may be the basis of a yes. */
+const unusedCollectors: readonly string[] = ['images', 'certificates', 'buckets', 'volumes', 'software', 'truths'];
+
 /** The sources that a yes depends on. */
 export const neededSources: readonly string[] = Object.keys(neededCollectors);
 
@@ -50,18 +63,18 @@ const unknownMembers = unknown({
   remedy: 'configure the source lxd or incus, with the right to list the members',
 });
 
-function judgeLists({ facts, targets }: Cluster): readonly Outcome[] {
+function judgeLists({ facts }: Cluster): readonly Outcome[] {
   const common = { check: 'TargetSilent', thing: 'cluster' } as const;
   const unread = (['instances', 'pools', 'networks'] as const).filter((key) => !knownList(facts, lxdFacts, key));
   if (unread.length > 0) {
     const remedy = 'enable or repair the collectors instances, shared-storage and networks';
     return [unknown({ ...common, text: `the ${enumerate(unread)} of the cluster are unknown`, remedy })];
   }
-  const incomplete = facts.of(lxdFacts).find((target) => target.facts.instancesPartial);
-  if (!incomplete) return [];
-  return targets.some(({ partial, target }) => target === incomplete.target && partial.includes('instances'))
-    ? [unknown({ ...common, text: 'some instances are unreadable', remedy: 'see rackwatch doctor' })]
-    : [note('the certificate of rackwatch is restricted, so instances of other projects are not considered')];
+  if (facts.of(lxdFacts).some((target) => target.up && target.shortLists?.includes('instances')))
+    return [unknown({ ...common, text: 'some instances are unreadable', remedy: 'see rackwatch doctor' })];
+  return hasHiddenProjects(facts)
+    ? [note('the certificate of rackwatch is restricted, so instances of other projects are not considered')]
+    : [];
 }
 
 /** A configured source can still lack these facts: a collector is disabled, or a database is not listed. */
@@ -110,23 +123,34 @@ function isNeeded(reboot: Reboot, watched: WatchedTarget): boolean {
   return !isHostDown(facts, host) && ['stops', 'unknown'].includes(fateOf(reboot, host));
 }
 
-function judgeTarget({ failed, isPending, partial, source, target, up }: WatchedTarget): readonly Outcome[] {
+/** The collectors that have not read what a yes needs. */
+function listUnread({ failed, keptAgesMs, partial, refused, shortLists, source }: WatchedTarget): readonly string[] {
+  const isShort = (collector: string) => shortLists?.get(collector)?.some((list) => neededLists.has(list));
+  const needed = [...failed, ...partial.filter((collector) => neededCompletely.has(collector))];
+  const others = [...failed.filter((collector) => neededIfAllowed.includes(collector)), ...partial.filter(isShort)];
+  return [
+    ...needed.filter((collector) => neededCollectors[source]?.includes(collector)),
+    ...others.filter((collector) => !refused.includes(collector)),
+    ...[...(keptAgesMs?.keys() ?? [])].filter((collector) => !unusedCollectors.includes(collector)),
+  ];
+}
+
+function judgeTarget(watched: WatchedTarget): readonly Outcome[] {
+  const { isPending, source, target, up } = watched;
   const name = source === target ? source : `${source} ${target}`;
   const remedy = 'wait until rackwatch reads it; rackwatch doctor shows the error';
   if (!up || isPending) {
     const text = `${name} ${isPending ? 'has not been read yet' : 'does not answer'}`;
     return [unknown({ check: 'TargetSilent', thing: thingId('target', source, target), text, remedy })];
   }
-  return [...failed, ...partial.filter((collector) => neededCompletely.has(collector))]
-    .filter((collector) => neededCollectors[source]?.includes(collector))
-    .map((collector) =>
-      unknown({
-        check: 'RackwatchCollectorFailing',
-        thing: thingId('collector', source, target, collector),
-        text: `${name} did not return ${collector.replaceAll('-', ' ')}`,
-        remedy,
-      }),
-    );
+  return [...new Set(listUnread(watched))].map((collector) =>
+    unknown({
+      check: 'RackwatchCollectorFailing',
+      thing: thingId('collector', source, target, collector),
+      text: `${name} did not return ${collector.replaceAll('-', ' ')}`,
+      remedy,
+    }),
+  );
 }
 
 /** @param failures why a source has not returned new data after the question, by source name */

@@ -25,7 +25,20 @@ export function listUnread(facts: FactsView): readonly Thing[] {
   const namesOfSilent = (source: FactsOf<object>) =>
     facts.reachability(source).flatMap(({ target, up }) => (up ? [] : target));
   const all = (kinds: readonly ThingKind[], ...keys: string[]) => kinds.map((kind) => thingOf(kind, ...keys));
+  const old = <F extends object>(source: FactsOf<F>, list: keyof F & string) =>
+    facts
+      .of(source)
+      .filter(({ oldLists }) => oldLists?.includes(list))
+      .map(({ target }) => target);
   return [
+    ...old(lxdFacts, 'instances').map(() => thingOf('instance')),
+    ...old(lxdFacts, 'networks').map(() => thingOf('network')),
+    ...old(lxdFacts, 'links').map((member) => thingOf('link', member)),
+    ...old(ovnFacts, 'gateways').map(() => thingOf('gateway')),
+    ...old(frrFacts, 'peers').map((router) => thingOf('session', router)),
+    ...old(switchFacts, 'ports').map((name) => thingOf('port', name)),
+    ...old(bmcFacts, 'powerSupplies').map((member) => thingOf('supply', member)),
+    ...old(bmcFacts, 'fans').map((member) => thingOf('fan', member)),
     ...namesOfSilent(lxdFacts).flatMap((target) => {
       if (target === 'instances') return thingOf('instance');
       return target === 'cluster' ? all(['voter', 'network']) : all(['voter', 'link'], target);

@@ -73,15 +73,12 @@ export const answerOfBmcs = (servers: readonly Server[], { members }: Members): 
         powerOn,
         chassisFaults,
         powerSupplies: supplies,
-        powerSuppliesComplete: true,
-        fansComplete: true,
         redundancies: [],
         fans: readFans,
         faultySensors: readFans.flatMap(({ health, name, number }) =>
           health === 'critical' ? [{ name, number, health, thresholds: {} }] : [],
         ),
         components,
-        componentsComplete: true,
         worstSensorState: isCritical || !powerOn ? 'critical' : 'ok',
       },
     };

@@ -188,7 +188,6 @@ const answerOfMember = (member: Member): Answer<LxdFacts> => ({
     host: { member: member.name, cpus: 16, memoryTotalBytes: 2 ** 37, memoryUsedBytes: 2 ** 34, loadPerCpu: 0.1 },
     boot: { member: member.name, at: NOW_SECONDS - 7 * DAY_SECONDS },
     links: member.links.map((link) => describeLink(link, member)),
-    linksComplete: true,
     failedPools: member.failedPools.map((name) => ({ name, member: member.name })),
   },
 });

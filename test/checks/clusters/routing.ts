@@ -83,9 +83,6 @@ export const answerOfRouters = (
       version: '10.2.1',
       daemons,
       bfdSessions: [],
-      peersComplete: true,
-      rolesComplete: true,
-      vrrpComplete: true,
       bgpInstances: [{ vrf: 'default', families: ['ipv4/unicast', 'ipv6/unicast'] }],
       peers: peers.map((peer) => describePeer(peer, members)),
       vrrp: vrrp.map(({ address, ...virtual }) => ({

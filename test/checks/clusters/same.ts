@@ -67,13 +67,10 @@ const addHealthy = (observed: ObservedCluster): ObservedCluster => {
     powerOn: true,
     worstSensorState: 'ok',
     powerSupplies,
-    powerSuppliesComplete: true,
     chassisFaults: [],
     redundancies: [],
     fans: [],
-    fansComplete: true,
     components: [],
-    componentsComplete: true,
   };
   const components = [{ kind: 'supply', name: 'PS1', health: 'ok' }];
   return {

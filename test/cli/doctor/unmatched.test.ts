@@ -24,7 +24,7 @@ const view = (source: string, target: string, facts: object, { families = [] as 
 const member = (name: string) => ({ name, url: '', status: 'online', roles: [] });
 const rack = [
   view('lxd', 'cluster', { members: [member('abydos'), member('langara')] }, { families: ['lxd_cpu_seconds_total'] }),
-  view('lxd', 'abydos', { devices: ['bond0', 'bond0.50', 'eno1'], links: [], linksComplete: true }),
+  view('lxd', 'abydos', { devices: ['bond0', 'bond0.50', 'eno1'], links: [] }),
   view('ceph', 'cluster', { pools: [{ name: 'lxd-ssd' }], osds: [{ id: '0', member: '', host: 'node1' }] }),
 ];
 

@@ -2,10 +2,10 @@ import { expect, test } from 'vitest';
 import { frrThings } from '../../../src/model/inventories/frr-things.ts';
 import { ovnThings } from '../../../src/model/inventories/index.ts';
 import type { Inventory, Lister } from '../../../src/model/inventories/things.ts';
-import { factsOf } from '../../insights/facts.ts';
+import { viewOf } from '../../insights/targets.ts';
 
-const listed = (lister: Lister, source: string, facts: object): readonly Inventory[] =>
-  lister(factsOf({ [source]: facts }))[0]?.inventories ?? [];
+const listed = (lister: Lister, source: string, facts: object, ...shortLists: string[]): readonly Inventory[] =>
+  lister(viewOf({ [source]: [{ facts: { ...facts }, shortLists }] }))[0]?.inventories ?? [];
 const names = (inventories: readonly Inventory[]) =>
   Object.fromEntries(inventories.map(({ kind, things }) => [kind, things.map(({ name }) => name)]));
 
@@ -41,11 +41,8 @@ const router = {
     peer('2001:db8::1', { families: { ipv4: true, ipv6: true } }),
     peer('2001:db8::2', { families: { ipv6: false }, unusedFamilies: ['ipv4/unicast'], established: false }),
   ],
-  peersComplete: true,
   exchangedFamilies: new Set(['default 192.0.2.1 ipv4/unicast', 'default 192.0.2.77 ipv4/unicast']),
-  rolesComplete: true,
   vrrp: [{ vrid: 1, interface: 'v10', addresses: ['10.0.0.1'] }],
-  vrrpComplete: true,
   bfdSessions: [bfd('192.0.2.1'), bfd('192.0.2.9'), bfd('fe80::aa', 'eth1')],
   ospfAdjacentInterfaces: ['default eth1'],
 };
@@ -69,11 +66,9 @@ test('a router: a stopped daemon exists, one that is no longer monitored does no
 });
 
 test('incompletely read lists are not expected, and nothing in them is missing', () => {
-  const inventories = listed(frrThings, 'frr', { ...router, peersComplete: false, vrrpComplete: false });
+  const inventories = listed(frrThings, 'frr', router, 'peers', 'vrrp');
   expect(Object.keys(names(inventories))).toEqual(['daemon', 'ospf_adjacency']);
   expect(listed(frrThings, 'frr', {})).toEqual([]);
-  // The group of a peer can determine its role, so roles are incomplete until the details of all peers are known.
-  expect(names(listed(frrThings, 'frr', { ...router, rolesComplete: false }))).not.toHaveProperty('bgp_role');
 });
 
 test('a virtual router on two interfaces of a router is identified by interface as well', () => {

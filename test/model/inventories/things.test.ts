@@ -4,10 +4,10 @@ import { cephThings } from '../../../src/model/inventories/ceph-things.ts';
 import { lxdThings } from '../../../src/model/inventories/index.ts';
 import { switchThings } from '../../../src/model/inventories/switch-things.ts';
 import type { Inventory, Lister } from '../../../src/model/inventories/things.ts';
-import { factsOf } from '../../insights/facts.ts';
+import { viewOf } from '../../insights/targets.ts';
 
-const listed = (lister: Lister, source: string, facts: object): readonly Inventory[] =>
-  lister(factsOf({ [source]: facts }))[0]?.inventories ?? [];
+const listed = (lister: Lister, source: string, facts: object, ...shortLists: string[]): readonly Inventory[] =>
+  lister(viewOf({ [source]: [{ facts: { ...facts }, shortLists }] }))[0]?.inventories ?? [];
 
 /** Expected things by kind, with their member. */
 const namesByKind = (inventories: readonly Inventory[]) =>
@@ -23,7 +23,6 @@ const server = {
     { name: 'PS', id: '10.1', isPresent: true },
     { name: 'PS', id: '10.2', isPresent: false },
   ],
-  powerSuppliesComplete: true,
   components: [
     part('drive', 'Disk 0', 'Disk.Bay.0'),
     part('drive', 'Disk 1', 'Disk.Bay.1', 'critical'),
@@ -31,12 +30,10 @@ const server = {
     part('memory', 'A1', 'A1'),
     part('system', 'whole', '1'),
   ],
-  componentsComplete: true,
   fans: [
     { name: 'FAN1', number: '65', health: 'critical', hasSpeed: true },
     { name: 'FAN2', number: '66', health: 'absent', hasSpeed: false },
   ],
-  fansComplete: true,
 };
 
 test("servers: power supplies, fans and components by the BMC's own key. A failed drive exists, an absent one does not", () => {
@@ -58,20 +55,18 @@ test('nothing is missing if a server is off or was read incompletely', () => {
   expect(listed(bmcThings, 'bmc', { ...server, powerOn: false })).toEqual([]);
   const { powerOn: _, ...unknown } = server;
   expect(listed(bmcThings, 'bmc', unknown)).toEqual([]);
-  const incomplete = { ...server, powerSuppliesComplete: false };
-  expect(Object.keys(namesByKind(listed(bmcThings, 'bmc', incomplete)))).not.toContain('power_supply');
+  expect(Object.keys(namesByKind(listed(bmcThings, 'bmc', server, 'powerSupplies')))).not.toContain('power_supply');
   // A supply that disappears from the list is only reported as a missing `power_supply`.
-  for (const facts of [server, incomplete])
-    expect(listed(bmcThings, 'bmc', facts)).toContainEqual(
-      expect.objectContaining({ kind: 'installed_power_supply', unread: 'others' }),
-    );
-  expect(Object.keys(namesByKind(listed(bmcThings, 'bmc', { ...server, componentsComplete: false })))).toEqual([
+  expect(listed(bmcThings, 'bmc', server)).toContainEqual(
+    expect.objectContaining({ kind: 'installed_power_supply', unread: 'others' }),
+  );
+  expect(Object.keys(namesByKind(listed(bmcThings, 'bmc', server, 'components')))).toEqual([
     'power_supply',
     'installed_power_supply',
     'reporting_power_supply',
     'fan',
   ]);
-  expect(Object.keys(namesByKind(listed(bmcThings, 'bmc', { ...server, fansComplete: false })))).not.toContain('fan');
+  expect(Object.keys(namesByKind(listed(bmcThings, 'bmc', server, 'fans')))).not.toContain('fan');
 });
 
 const daemon = (name: string, member: string) => ({ name, member });
@@ -142,14 +137,13 @@ test('LXD: members and pools, and the links of a member if all of them were read
     members: [{ name: 'abydos' }, { name: 'langara' }],
     pools: [{ name: 'local' }],
     links: [{ device: 'bond0', member: 'abydos' }],
-    linksComplete: true,
   };
   expect(namesByKind(listed(lxdThings, 'lxd', facts))).toEqual({
     member: ['abydos @', 'langara @'],
     storage_pool: ['local @'],
     link: ['bond0 @abydos'],
   });
-  expect(Object.keys(namesByKind(listed(lxdThings, 'lxd', { ...facts, linksComplete: false })))).not.toContain('link');
+  expect(Object.keys(namesByKind(listed(lxdThings, 'lxd', facts, 'links')))).not.toContain('link');
 });
 
 test('switches: installed power supplies and fans, and none while they are unreadable', () => {

@@ -119,7 +119,7 @@ test('memory: the last member has no other one', () => {
 });
 
 test('memory: with restricted access to instances, only a negative result is certain', () => {
-  const partial = { target: 'other', facts: { instancesPartial: true } };
+  const partial = { target: 'other', facts: { isRestricted: true } };
   const lossesWith = (used: number) => memberLosses({ lxd: [...lxd(three, [instance('a', used)]).lxd, partial] });
   expect(lossesWith(30)).toEqual({});
   expect(Object.keys(lossesWith(90))).toEqual(['a memory']);

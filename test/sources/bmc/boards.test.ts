@@ -47,9 +47,13 @@ async function board(
   const reportsOf = (matches: (sensor: Sensor) => boolean) =>
     read.flatMap(({ report, sensor }) => (matches(sensor) ? report : []));
   const scan = { sensors: [...reportsOf(() => true), ...others], skipped: {}, unread };
-  const input = { client: { member: 'a', bmc: { sensors: async () => scan } }, emit: () => undefined };
+  const input = {
+    reportUnread: () => undefined,
+    client: { member: 'a', bmc: { sensors: async () => scan } },
+    emit: () => undefined,
+  };
   const facts = {
-    ...{ member: 'a', powerOn: true, powerSuppliesComplete: true, componentsComplete: true },
+    ...{ member: 'a', powerOn: true },
     ...(await sensorCollector.collect(input as never)),
     powerSupplies: toPowerSupplies(reportsOf(isPowerSupplySensor)),
     components: reportsOf(isComponentSensor).flatMap((report) => toComponent(report) ?? []),
@@ -123,7 +127,7 @@ describe('a power supply with five sensors, as on boards of ASUS', () => {
       isPresent: true,
       hasFailed: false,
     }));
-    pass({ bmc: [{ target: 'a', facts: { member: 'a', powerOn: true, powerSuppliesComplete: true, powerSupplies } }] });
+    pass({ bmc: [{ target: 'a', facts: { member: 'a', powerOn: true, powerSupplies } }] });
     expect(pass(await asus()).sentence).toBe('All is well.');
   });
 });

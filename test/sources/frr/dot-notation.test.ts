@@ -86,7 +86,7 @@ test('an unreadable BGP instance is an error that names it, and other instances 
   const { facts, failures, text } = await frr.scrape();
   expect(failures).toMatchObject({ 'b/bgp': { code: 'protocol', message: expect.stringContaining('VRF RED') } });
   expect(new Page(text).value('frr_bgp_peer_state', { vrf: 'default', peer: '10.0.10.2' })).toBe(1);
-  expect(facts[0]?.peersComplete).toBe(false);
+  expect(facts[0]?.peers?.map(({ vrf }) => vrf)).not.toContain('RED');
 });
 
 test('an address family with an invalid summary does not affect others', async () => {

@@ -17,11 +17,11 @@ export interface WatchedDemo {
   readonly app: App;
   readonly state: RackState;
   /** Reads every target, waits for the slow and silent ones too, and returns `/metrics`. Keep two minutes between calls. */
-  scrape(): Promise<string>;
+  scrape(some?: readonly string[]): Promise<string>;
   /** Accepts the findings for a day, and returns `/metrics` with the values of the last scrape. */
   accept(findings: readonly Finding[]): Promise<string>;
-  /** Returns `/metrics` within the timeout of a scrape. */
-  render(): Promise<string>;
+  /** Returns `/metrics` within the timeout of a scrape. @param some the sources to read. Default: all. */
+  render(some?: readonly string[]): Promise<string>;
   restart(): Promise<void>;
   close(): Promise<void>;
 }
@@ -31,12 +31,15 @@ const MIN_AGE = '100s';
 
 export interface DemoOptions {
   /** The sources to configure. By default, all. */
-  readonly only?: readonly string[];
+  readonly only?: readonly string[] | undefined;
+  /** Further keys of a source. */
+  keysOf?(source: string): object;
   readonly minAge?: string;
   readonly writesStateFile?: boolean;
 }
 
 export async function watchDemo({
+  keysOf,
   minAge = MIN_AGE,
   only,
   writesStateFile = false,
@@ -48,7 +51,7 @@ export async function watchDemo({
     sources: Object.fromEntries(
       Object.entries({ ...rack.sources, probes: rack.probes.config })
         .filter(([name]) => only?.includes(name) ?? true)
-        .map(([name, keys]) => [name, { ...keys, min_age: minAge }]),
+        .map(([name, keys]) => [name, { ...keys, min_age: minAge, ...keysOf?.(name) }]),
     ),
     insights: only ? {} : rack.insights,
     expectations: { state_file: stateFile },
@@ -63,7 +66,10 @@ export async function watchDemo({
       log: createLogger('silent'),
     });
   let app = start();
-  const render = async () => Buffer.concat(await finish(app.scrape(app.deadline()))).toString('utf8');
+  const render = async (some?: readonly string[]) => {
+    const filter = { sources: some ? [...some, 'rackwatch'] : [], targets: [] };
+    return Buffer.concat(await finish(app.scrape(app.deadline(), filter))).toString('utf8');
+  };
   return {
     get app() {
       return app;
@@ -74,11 +80,17 @@ export async function watchDemo({
     },
     render,
     state: rack.state,
-    scrape: async () => {
+    scrape: async (some) => {
       const startedAt = performance.now();
-      await finish(app.read(app.deadline()));
-      await passTimeUntil(() => app.views().every(({ lastCycle }) => lastCycle && lastCycle.takenAt >= startedAt));
-      return render();
+      const isRead = (untilMs = Number.POSITIVE_INFINITY) =>
+        app
+          .views()
+          .filter(({ source }) => some?.includes(source) ?? true)
+          .every(({ lastCycle }) => lastCycle && lastCycle.takenAt >= startedAt && lastCycle.takenAt <= untilMs);
+      const text = await (some ? render(some) : finish(app.read(app.deadline())));
+      if (text && isRead(startedAt)) return text;
+      await passTimeUntil(isRead);
+      return render(some);
     },
     accept: (findings) => {
       const untilMs = Date.now() + DAY_MS;

@@ -24,7 +24,7 @@ describe('a failed start', () => {
   test('is not ended by a list from before it, by a list that lacks a project, or by a new name', () => {
     const { read } = observe();
     read(web({ state: 'running' }, failedStart));
-    read(lxd({ instancesPartial: true }));
+    read(lxd({ isRestricted: true }));
     expect(read(web()).findings).toMatchObject(down);
     expect(read(web({ name: 'renamed' })).findings).toMatchObject(down);
   });

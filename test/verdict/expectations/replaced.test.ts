@@ -9,7 +9,7 @@ const drive = (name: string, id: string) => ({ kind: 'drive', name, id, health: 
 function missingAfter(...lists: readonly (readonly object[])[]): string[] {
   const memory = new ThingMemory();
   for (const [nowMs, components] of lists.entries()) {
-    const facts = { member: 'abydos', powerOn: true, components, componentsComplete: true };
+    const facts = { member: 'abydos', powerOn: true, components };
     for (const { inventories, source, target } of bmcThings(factsOf({ bmc: facts })))
       for (const { kind, things } of inventories) memory.learn({ source, target, kind }, things, nowMs);
   }

@@ -40,7 +40,7 @@ export const cluster = ({
   selection,
   statuses,
 }: Setup = {}) => ({
-  ...lxd({ instances, networks: [network({ forwards })], networksComplete: true, ...facts }, statuses),
+  ...lxd({ instances, networks: [network({ forwards })], ...facts }, statuses),
   probes: [
     {
       target: results.some((result) => 'owner' in result && !result.owner) ? 'configured' : 'derived',

@@ -1,6 +1,6 @@
+import { knowsNetworks } from '../../../model/index-of-networks.ts';
 import { knownList } from '../../../model/known-list.ts';
 import { listCandidates, matchesTarget, selectionOf } from '../../../model/probes/targets.ts';
-import { knowsNetworks } from '../../../model/routes/owners.ts';
 import { matchesWildcard } from '../../../protocols/wildcard.ts';
 import { lxdFacts } from '../../../sources/lxd/facts.ts';
 import type { DoctorInput } from '../input.ts';

@@ -1,6 +1,6 @@
 import { type Emit, emitKnown, emitState, gauge, info, type Metric } from '../../../engine/metric.ts';
 import { type Component, type ComponentKind, componentHealthStates } from '../hardware/hardware.ts';
-import { type BmcCollector, trackCompleteness } from '../target.ts';
+import { type BmcCollector, trackUnread } from '../target.ts';
 
 const healthGauge = <const L extends string>(metric: string, label: L, description: string) => ({
   label,
@@ -47,11 +47,12 @@ export const components: BmcCollector = {
   name: 'components',
   help: 'Health of drives, memory, CPUs, controllers, volumes, chassis and the system, if the BMC reports it.',
   metrics: [...Object.values(healthMetrics).map(({ metric }) => metric), nicLink, firmware, lifeLeft, driveInfo],
-  async collect({ client: { bmc, member }, emit, reportItemError, signal }) {
-    const missing = trackCompleteness(reportItemError);
-    const componentList = await bmc.components(signal, missing.reportItemError, missing.reportUnread);
+  entryKeys: { components: ['kind', 'id'] },
+  async collect({ client: { bmc, member }, emit, reportItemError, reportUnread, signal }) {
+    const unread = trackUnread(reportUnread);
+    const componentList = await bmc.components(signal, reportItemError, unread.report);
     for (const component of componentList) emitComponent(emit, member, component);
-    return { components: componentList, componentsComplete: missing.isComplete, unreadComponents: missing.unread };
+    return { components: componentList, unreadComponents: unread.names };
   },
 };
 

@@ -1,5 +1,5 @@
 import { emitKnown, gauge } from '../../../engine/metric.ts';
-import { type BmcCollector, trackCompleteness } from '../target.ts';
+import { type BmcCollector, trackUnread } from '../target.ts';
 
 /** `id` is the identifier that the BMC assigns. It is needed because the name in `psu` is not always unique. */
 const labels = ['member', 'psu', 'id'] as const;
@@ -34,14 +34,15 @@ export const powerSupplies: BmcCollector = {
   name: 'power-supplies',
   help: 'State of each power supply, and its power if the BMC reports it.',
   metrics: Object.values(metrics),
-  async collect({ client: { bmc, member }, emit, reportItemError, signal }) {
-    const missing = trackCompleteness(reportItemError);
-    const supplies = await bmc.powerSupplies(signal, missing.reportItemError, missing.reportUnread);
+  entryKeys: { powerSupplies: ['id'] },
+  async collect({ client: { bmc, member }, emit, reportItemError, reportUnread, signal }) {
+    const unread = trackUnread(reportUnread);
+    const supplies = await bmc.powerSupplies(signal, reportItemError, unread.report);
     for (const supply of supplies) {
       const labelValues = { member, psu: supply.name, id: supply.id };
       for (const [property, metric] of Object.entries(metrics))
         emitKnown(emit, metric, labelValues, supply[property as keyof typeof metrics]);
     }
-    return { powerSupplies: supplies, powerSuppliesComplete: missing.isComplete, unreadSupplies: missing.unread };
+    return { powerSupplies: supplies, unreadSupplies: unread.names };
   },
 };

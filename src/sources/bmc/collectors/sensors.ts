@@ -1,7 +1,7 @@
 import { type Emit, emitState, gauge } from '../../../engine/metric.ts';
 import type { BmcFacts, FaultySensor } from '../facts.ts';
 import { healthStates, type Quantity, type SensorReport } from '../hardware/hardware.ts';
-import { type BmcCollector, trackCompleteness } from '../target.ts';
+import { type BmcCollector, trackUnread } from '../target.ts';
 
 const labels = ['member', 'sensor', 'number'] as const;
 
@@ -46,9 +46,11 @@ export const sensors: BmcCollector = {
   name: 'sensors',
   help: 'All sensors with readings, thresholds and states.',
   metrics: [...Object.values(quantityMetrics), inlet, otherValue, thresholdValue, sensorState, discreteState, skipped],
-  async collect({ client: { bmc, member }, emit, reportItemError, signal }) {
-    const missing = trackCompleteness(reportItemError);
-    const scan = await bmc.sensors(signal, missing.reportItemError);
+  entryKeys: { fans: ['name', 'number'] },
+  async collect({ client: { bmc, member }, emit, reportItemError, reportUnread, signal }) {
+    const unread = trackUnread(reportUnread);
+    const scan = await bmc.sensors(signal, reportItemError);
+    unread.report(scan.unread ?? []);
     for (const sensor of scan.sensors) emitSensor(emit, member, sensor);
     const inletValues = scan.sensors.flatMap(({ isInlet, value }) => (isInlet && value !== undefined ? [value] : []));
     if (inletValues.length > 0) emit(inlet, { member }, Math.min(...inletValues));
@@ -56,8 +58,7 @@ export const sensors: BmcCollector = {
     return {
       ...readFacts(scan.sensors),
       ...airTemperature(scan.sensors, inletValues),
-      fansComplete: missing.isComplete,
-      unreadSensors: scan.unread ?? [],
+      unreadSensors: unread.names,
     };
   },
 };

@@ -93,7 +93,8 @@ export interface SensorReport {
   readonly states: readonly { readonly name: string; readonly isAsserted: boolean }[];
 }
 
-export type ReportUnread = (names: readonly string[]) => void;
+/** With `others`, the list was not read to its end. */
+export type ReportUnread = (names: readonly string[] | 'others') => void;
 
 export interface SensorScan {
   readonly sensors: readonly SensorReport[];

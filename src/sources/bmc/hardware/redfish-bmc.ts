@@ -1,4 +1,5 @@
 import type { Clock } from '../../../engine/clock.ts';
+import { codeOf } from '../../../engine/errors.ts';
 import { clockOffsetSeconds } from '../../../protocols/clock-offset.ts';
 import { RedfishConnection, type RedfishOptions } from '../../../protocols/redfish/connection.ts';
 import { EventLogs } from '../../../protocols/redfish/event-log.ts';
@@ -7,6 +8,7 @@ import { PacedConnection } from '../../../protocols/redfish/paced-connection.ts'
 import { RedfishReader } from '../../../protocols/redfish/reader.ts';
 import { objectOf, pathOf, type Resource, textOf } from '../../../protocols/redfish/resource.ts';
 import { type Area, type RedfishTree, walk } from '../../../protocols/redfish/walk.ts';
+import type { ReportUnread } from './hardware.ts';
 import {
   type Bmc,
   type BmcCertificate,
@@ -150,13 +152,21 @@ export class RedfishBmc implements Bmc {
     return log && { ...log, recent: this.#recent.list(), ...(this.#recent.isUncertain && { isUncertain: true }) };
   }
 
-  async components(signal: AbortSignal, reportItemError: ReportItemError = throwItemError): Promise<Component[]> {
+  async components(
+    signal: AbortSignal,
+    reportItemError: ReportItemError = throwItemError,
+    reportUnread?: ReportUnread,
+  ): Promise<Component[]> {
     const { startedAt, tree } = await this.#walk(signal);
     reportUnreadable(tree, ['systems'], reportItemError);
     const now = () => this.#clock.monotonic();
     // Leaves time for components even after a slow walk, so that they are read completely over several cycles.
     const deadline = Math.min(now() + this.#cycleMs / 3, startedAt + COMPONENT_DEADLINE_RATIO * this.#cycleMs);
-    return this.#componentWalk.read(tree, this.#reader, signal, reportItemError, { now, deadline });
+    const onSkip = () => reportUnread?.('others');
+    // An unread chassis hides its drives. The other collectors report its error.
+    if (tree.unreadable.some(({ area, error }) => area === 'chassis' && codeOf(error) !== 'forbidden')) onSkip();
+    for (const { path } of tree.unreadable) reportUnread?.([path]);
+    return this.#componentWalk.read(tree, this.#reader, signal, reportItemError, { now, deadline, onSkip });
   }
 
   /** Reads the Manager resource again, because the offset depends on the request time, which a walk does not record. */

@@ -44,13 +44,13 @@ export class ComponentWalk {
   /** Root requests of the last tree that had no unreadable resources. */
   #lastRootRequests: readonly ComponentRequest[] = [];
 
-  /** @param time the clock, and the deadline after which no request is started */
+  /** @param time the clock, the deadline after which no request is started, and a callback for a component left unread */
   async read(
     tree: RedfishTree,
     reader: RedfishReader,
     signal: AbortSignal,
     reportItemError: ReportItemError,
-    time: { readonly now: () => number; readonly deadline: number },
+    time: { readonly now: () => number; readonly deadline: number; onSkip(): void },
   ): Promise<Component[]> {
     const results = new Map<string, Result>();
     let queue = [...this.#rootRequests(tree)];
@@ -62,7 +62,10 @@ export class ComponentWalk {
         const mayRequest = !timedOutKinds.has(request.kind) && time.now() < time.deadline;
         const read = () => requestComponent(request, reader, signal, time.now());
         const result = await this.#readOrReuse(request, mayRequest, read, time.now());
-        if (!result) continue;
+        if (!result) {
+          time.onSkip();
+          continue;
+        }
         results.set(pathKeyOf(request.path), result);
         queue.push(...result.requests);
         if (result.error === undefined) continue;

@@ -23,7 +23,10 @@ export function mergeDuplicates(components: readonly ListedComponent[]): Compone
   // SimpleStorage lists the backplane as a drive. Its healthy entries are dropped if Storage has the same subsystem.
   const isInNewerStorage = (component: ListedComponent) => {
     const storageId = component.kind === 'controller' ? component.id : parentIdOf(component);
-    return components.some(({ id, isSimpleStorage }) => !isSimpleStorage && id.startsWith(`${storageId}.`));
+    return components.some(
+      ({ id, isSimpleStorage, kind }) =>
+        !isSimpleStorage && storageKinds.includes(kind) && id.startsWith(`${storageId}.`),
+    );
   };
   const isRelevant = (component: ListedComponent) =>
     !component.isSimpleStorage || isUnhealthy(component) || !isInNewerStorage(component);

@@ -42,6 +42,7 @@ export const bfd: FrrCollector = {
   provesReachable: false,
   help: 'BFD sessions and their counters, which are read once a minute. This collector requires the vty command `enable`.',
   metrics: [sessionCount, ...Object.values(sessionMetrics), ...Object.values(sessionCounters), packets],
+  entryKeys: { bfdSessions: ['vrf', 'peer', 'interface', 'name'] },
   async collect({ client, signal, emit, reportItemError }) {
     const { router } = client;
     const peers = await router.readJsonIfRunning(showBfdPeers, signal);
@@ -55,7 +56,7 @@ export const bfd: FrrCollector = {
     const readCounters = async () => parseBfdCounters(await router.readJson(showBfdCounters, signal));
     const counters = await router
       .readCached('bfdd', 'counters', signal, readCounters)
-      .catch((error: unknown) => void reportItemError('counters of the sessions', error));
+      .catch((error: unknown) => void reportItemError('counters of the sessions', error, []));
     const { sessions, unread } = parseBfdSessions(peers, counters);
     for (const { item, error } of unread) reportItemError(item, error);
     emit(sessionCount, { router: client.name }, sessions.length + unread.length);
@@ -69,7 +70,6 @@ export const bfd: FrrCollector = {
       emitKnown(emit, packets, merge(labels, { direction: 'received' }), session.counters.packetsReceived);
       emitKnown(emit, packets, merge(labels, { direction: 'sent' }), session.counters.packetsSent);
     }
-    // Returns no facts if a session cannot be parsed. Otherwise, that session would be reported as missing.
-    return unread.length === 0 ? { bfdSessions: sessions } : undefined;
+    return { bfdSessions: sessions };
   },
 };

@@ -111,13 +111,13 @@ export const bgp: FrrCollector = {
     ...[...Object.values(messageCounters), ...Object.values(establishedMetrics)],
     ...[sessionState, ...Object.values(sessionMetrics), establishedAt, queueDepth],
   ],
-  async collect({ client, clock, config, signal, emit, reportItemError }) {
-    if (!(await client.router.isEnabled('bgpd', signal)))
-      return { bgpInstances: [], peers: [], peersComplete: true, rolesComplete: true };
+  entryKeys: { bgpInstances: ['vrf'], peers: ['vrf', 'name'] },
+  async collect({ client, clock, config, signal, emit, reportItemError, reportUnread }) {
+    if (!(await client.router.isEnabled('bgpd', signal))) return { bgpInstances: [], peers: [] };
     const view = await client.bgp.readView(signal);
     const neighbors = config.collectors.neighbors === false ? undefined : await client.bgp.readNeighbors(signal);
     for (const { item, error } of view.unread) reportItemError(item, error);
-    if (view.startTimeError) reportItemError('start of bgpd', view.startTimeError);
+    if (view.startTimeError) reportItemError('start of bgpd', view.startTimeError, []);
     emitKnown(emit, startTime, { router: client.name }, view.startedAt);
     for (const { family, instances } of view.families) {
       const { afi, safi } = family;
@@ -132,15 +132,14 @@ export const bgp: FrrCollector = {
       emitPeer(emit, client.name, entry, clock.now());
       if (entry.peer.dynamic && entry.role !== 'transit') client.dynamicPeers.add(entry.id);
     }
+    // Roles depend on the details of the peers. If these are disabled or unreadable, the summary determines the role.
+    const isPending = ({ instance, neighbor, peer }: PeerFamily) =>
+      neighbors && !neighbor && !neighbors.isUnreadable(instance.vrf, peer);
+    if (peerFamilies.some(isPending)) reportUnread('roles of the peers', ['peers']);
     await yieldIfNeeded();
     return {
       bgpInstances: listInstances(view),
       peers: toPeerFacts(peerFamilies),
-      peersComplete: view.unread.length === 0,
-      // False until all peers' details are read. If they are disabled or unreadable, the summary determines the role.
-      rolesComplete: peerFamilies.every(
-        ({ instance, neighbor, peer }) => !neighbors || neighbor || neighbors.isUnreadable(instance.vrf, peer),
-      ),
       exchangedFamilies: client.exchangedFamilies,
       dynamicPeers: client.dynamicPeers,
     };

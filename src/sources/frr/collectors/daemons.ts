@@ -19,9 +19,10 @@ export const daemons: FrrCollector = {
   name: 'daemons',
   help: 'Version, and state of the daemons according to watchfrr.',
   metrics: [versionInfo, zebraUp, daemonUp, readingConfig],
-  async collect({ client, config, signal, emit }) {
+  async collect({ client, config, signal, emit, reportUnread }) {
     const { name: router } = client;
     const watchdog = await client.router.readWatchdog(signal);
+    if (!watchdog) reportUnread('watchfrr', []);
     for (const daemon of watchdog?.daemons ?? []) emit(daemonUp, { router, daemon: daemon.name }, daemon.up ? 1 : 0);
     emitKnown(emit, readingConfig, { router }, watchdog?.readingConfiguration);
     const { mainDaemon } = client.router;

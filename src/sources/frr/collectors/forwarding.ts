@@ -16,7 +16,7 @@ export const forwarding: FrrCollector = {
   help: 'Whether the kernel forwards IPv4 and IPv6, according to zebra.',
   metrics: [enabled],
   provesReachable: false,
-  async collect({ client: { name, router }, signal, emit }) {
+  async collect({ client: { name, router }, signal, emit, reportUnread }) {
     if (!(await router.isEnabled('zebra', signal))) return undefined;
     const read = async (afi: Afi): Promise<FrrForwarding> => {
       const text = await router.readText(showForwarding(afi), signal).then(firstLine, async (error: unknown) => {
@@ -28,6 +28,7 @@ export const forwarding: FrrCollector = {
       });
       const state = /^ip(?:v6)? forwarding is (on|off)$/i.exec(text)?.[1];
       if (state) emit(enabled, { router: name, afi }, Number(state === 'on'));
+      else reportUnread(afi, []);
       return { afi, isOn: state ? state === 'on' : undefined, text };
     };
     return { forwarding: await Promise.all(afis.map(read)) };

@@ -24,21 +24,16 @@ export const ospf: FrrCollector = {
   async collect({ client, signal, emit, reportItemError }) {
     const vrfs = readObject(await client.router.readJsonIfRunning(showOspfInterfaces, signal), 'the VRFs');
     const ospfAdjacentInterfaces: string[] = [];
-    let isComplete = true;
-    const reportFailure = (item: string, error: unknown) => {
-      isComplete = false;
-      reportItemError(item, error);
-    };
     for (const [vrf, instance] of Object.entries(vrfs)) {
-      const interfaces = await readItem(`VRF ${vrf}`, reportFailure, () => listInterfaces(instance));
+      const interfaces = await readItem(`VRF ${vrf}`, reportItemError, () => listInterfaces(instance));
       for (const [iface, value] of interfaces ?? [])
-        await readItem(`VRF ${vrf}, interface ${iface}`, reportFailure, () => {
+        await readItem(`VRF ${vrf}, interface ${iface}`, reportItemError, () => {
           const details = readObject(value, 'the interface');
           emitInterface(emit, { router: client.name, vrf, iface }, details);
           if (countIn(details, 'nbrAdjacentCount')) ospfAdjacentInterfaces.push(`${vrf} ${iface}`);
         });
     }
-    return isComplete ? { ospfAdjacentInterfaces } : undefined;
+    return { ospfAdjacentInterfaces };
   },
 };
 

@@ -14,7 +14,7 @@ export const prefixes: FrrCollector = {
   name: 'prefixes',
   help: 'Paths to configured prefixes and to those that the route audit checks, and the prefixes that providers get. Large tables are never read completely.',
   metrics: [paths],
-  async collect({ client, config, signal, emit }) {
+  async collect({ client, config, signal, emit, reportUnread }) {
     if (!(await client.router.isEnabled('bgpd', signal))) return undefined;
     const { complete: completeFamilies, routes } = await client.routes.read(await client.bgp.readView(signal), signal);
     // A prefix without an entry has no paths if the whole table was read. Otherwise its paths are unknown.
@@ -32,6 +32,8 @@ export const prefixes: FrrCollector = {
       ),
     );
     const advertisements = await readAdvertisements(client, config, routes, signal);
+    for (const { afi, peer, prefixes: sent, vrf } of advertisements)
+      if (!sent) reportUnread(`${afi} routes to ${peer} in ${vrf}`, []);
     // The route audit (src/model/routes/) calls `request` to set the prefixes that later cycles read.
     return {
       advertisedTo,

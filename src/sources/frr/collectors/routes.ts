@@ -30,6 +30,7 @@ export const routes: FrrCollector = {
   name: 'routes',
   help: 'Routes in the RIB and the kernel by protocol, address family and VRF. Read once a minute because zebra counts them by walking the table.',
   metrics: [...Object.values(tableMetrics), ...Object.values(protocolMetrics)],
+  entryKeys: { installedRoutes: ['vrf', 'afi'] },
   async collect({ client, signal, emit, reportItemError }) {
     if (!(await client.router.isEnabled('zebra', signal))) return undefined;
     const installedRoutes: FrrFacts['installedRoutes'][number][] = [];

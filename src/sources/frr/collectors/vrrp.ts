@@ -33,15 +33,14 @@ export const vrrp: FrrCollector = {
   provesReachable: false,
   help: 'VRRP state, priority and transitions by virtual router and address family, and the carrier of its interface.',
   metrics: [state, carrier, ...Object.values(metrics)],
-  async collect({ client, signal, emit, reportItemError }) {
+  entryKeys: { vrrp: ['interface', 'vrid', 'afi'] },
+  async collect({ client, signal, emit, reportItemError, reportUnread }) {
     const { routers, unread } = parseVrrp(await client.router.readJsonIfRunning(showVrrp, signal));
     for (const { item, error } of unread) reportItemError(item, error);
     const devices = await readDevices(client, routers, signal);
+    for (const [name, device] of devices) if (!device) reportUnread(`carrier of ${name}`, []);
     for (const router of routers) emitRouter(emit, client.name, router, devices.get(router.interface)?.hasCarrier);
-    return {
-      vrrp: routers.map((router) => toFacts(router, devices.get(router.interface))),
-      vrrpComplete: unread.length === 0,
-    };
+    return { vrrp: routers.map((router) => toFacts(router, devices.get(router.interface))) };
   },
 };
 

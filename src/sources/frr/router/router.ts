@@ -1,4 +1,4 @@
-import { codeOf, SourceError } from '../../../engine/errors.ts';
+import { codeOf, OutOfServiceError, SourceError } from '../../../engine/errors.ts';
 import { Memo } from '../../../protocols/memo.ts';
 import { WARNING_STATUS } from '../../../protocols/vty/codec.ts';
 import { type Command, type Daemon, daemons, showVersion, showWatchfrr } from '../../../protocols/vty/commands.ts';
@@ -75,7 +75,7 @@ export class Router {
   }
 
   readBuild(daemon: Daemon, signal: AbortSignal): Promise<Build> {
-    return this.#transport.readBuild(daemon, signal);
+    return this.#transport.readBuild(daemon, signal).catch((error: unknown) => this.#rethrow(daemon, error, signal));
   }
 
   /** State of the daemons according to watchfrr; undefined if watchfrr is unreachable. */
@@ -145,6 +145,13 @@ export class Router {
     return this.#transport.close();
   }
 
+  /** A daemon that watchfrr reports as down has lost its sessions and routes. */
+  async #rethrow(daemon: Daemon, error: unknown, signal: AbortSignal): Promise<never> {
+    const mayBeDown = daemon !== 'watchfrr' && !['timeout', 'closed', 'auth', 'tls'].includes(codeOf(error));
+    const watchdog = mayBeDown ? await this.readWatchdog(signal).catch(() => undefined) : undefined;
+    throw watchdog?.daemons.some(({ name, up }) => name === daemon && !up) ? new OutOfServiceError(error) : error;
+  }
+
   #answeredIn(cycle: AbortSignal): Set<Daemon> {
     return this.#replies.perCycle(cycle, 'answered', () => new Set());
   }
@@ -156,7 +163,9 @@ export class Router {
       const { name, version } = await this.readBuild(command.daemon, signal);
       if (!isAtLeast(version, OLDEST_SUPPORTED))
         throw new SourceError('unsupported', `FRR ${name} is too old: rackwatch requires 7.5 or later`);
-      const reply = await this.#transport.run(command, signal);
+      const reply = await this.#transport
+        .run(command, signal)
+        .catch((error: unknown) => this.#rethrow(command.daemon, error, signal));
       if (reply.status > WARNING_STATUS)
         throw new SourceError('unsupported', `FRR ${name} does not support ${command.text}: ${firstLine(reply.text)}`);
       answered.add(command.daemon);

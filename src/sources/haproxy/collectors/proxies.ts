@@ -58,7 +58,7 @@ export const proxies: Collector<ServiceClient, HaproxyFacts> = {
     ...processFamilies.map(({ metric }) => metric),
     ...columnFamilies.map(({ metric }) => metric),
   ],
-  async collect({ client: { channel, service }, clock, emit, log, signal }) {
+  async collect({ client: { channel, service }, clock, emit, log, reportUnread, signal }) {
     const { hasTimedOut, silence, text } = await channel.ask(signal);
     emit(up, service, text === undefined ? 0 : 1);
     if (text === undefined) {
@@ -77,6 +77,8 @@ export const proxies: Collector<ServiceClient, HaproxyFacts> = {
     const loaded = known.update(reply.certificates, status, clock.monotonic());
     for (const { expiresAt, file, subject } of loaded.certificates)
       emit(certificateExpiry, merge(service, { file, subject }), expiresAt);
+    for (const file of [loaded.unreadCertificates ?? []].flat()) reportUnread(`certificate ${file}`, []);
+    if (status.failedReloads === undefined) reportUnread('reloads', []);
     emitProcess(status, service, emit);
     for (const row of status.rows) emitProxy(row, service, emit);
     const servers = status.rows.filter(({ kind }) => kind === 'server');

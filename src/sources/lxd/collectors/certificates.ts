@@ -23,6 +23,7 @@ export const certificates: ClusterCollector = {
   help: 'Expiry of the certificates of the cluster, of rackwatch, of the trust store and of identities.',
   scope: 'cluster',
   metrics: [expiry],
+  entryKeys: { certificates: ['kind', 'name', 'fingerprint'] },
   async collect({ client, config, emit, reportItemError, signal }) {
     const facts = new Map<string, CertificateFacts>();
     const [previous, parsed] = [parsedByClient.get(client), new Map<string, Parsed>()];

@@ -46,7 +46,7 @@ export const hosts: MemberCollector = {
     if (!state && resourcesResult.status === 'rejected') throw resourcesResult.reason;
     if (stateResult.status === 'rejected') {
       if (isConnectionError(stateResult.reason)) throw stateResult.reason;
-      reportItemError('state of the member', stateResult.reason);
+      reportItemError('state of the member', stateResult.reason, []);
     }
     if (resourcesResult.status === 'rejected') reportItemError('resources of the member', resourcesResult.reason);
     const member = client.name;

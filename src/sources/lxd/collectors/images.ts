@@ -22,6 +22,7 @@ export const images: ClusterCollector = {
   help: 'Number, size and newest automatic update of the images of each project.',
   scope: 'cluster',
   metrics: [imageCount, totalSize, lastUpdateTime],
+  entryKeys: { imageUpdates: ['project'] },
   async collect({ client, config, emit, reportItemError, signal }) {
     const imageUpdates: { project: string; at: number }[] = [];
     await readEach({

@@ -71,6 +71,13 @@ export const instances: ClusterCollector = {
   help: 'Instances of all projects: state, location, limits, processes, disk usage, snapshots.',
   scope: 'instances',
   metrics: Object.values(metrics),
+  entryKeys: {
+    instances: labels,
+    snapshotDeadlines: labels,
+    copies: labels,
+    disks: [...labels, 'mountOrDevice'],
+    attachments: ['instance', 'device'],
+  },
   async collect({ client, clock, config, emit, reportItemError, signal }) {
     const { info: server } = await client.topology(signal);
     const serverName = server.environment?.server_name ?? '';
@@ -84,18 +91,15 @@ export const instances: ClusterCollector = {
     const standbyProjects = new Set(
       projects?.filter(({ replica_mode: mode }) => mode === 'standby').map(({ name }) => name),
     );
-    let isPartial = await isRestrictedClient(client, server, projects, signal);
-    const reportMissing = (item: string, error: unknown) => {
-      isPartial = true;
-      reportItemError(item, error);
-    };
+    let isRestricted = await isRestrictedClient(client, server, projects, signal);
     const listedInstances = await client.instances.read(client, {
       signal,
       timeoutMs: itemTimeoutMs(config),
-      onFailure: (project, error) => reportMissing(`project ${project}`, error),
-      onStateFailure: (instance, error) => reportItemError(`state of instance ${keyOf(instance)}`, error),
+      onFailure: (project, error) => reportItemError(`project ${project}`, error),
+      onStateFailure: (instance, error) =>
+        reportItemError(`state of instance ${keyOf(instance)}`, error, ['snapshotDeadlines', 'copies', 'disks']),
       onRestriction: () => {
-        isPartial = true;
+        isRestricted = true;
       },
     });
     const { instances: schedules } = client.schedules;
@@ -123,7 +127,7 @@ export const instances: ClusterCollector = {
         facts.push(instanceFacts);
         memoryUsedBytes.push(instance.state?.memory?.usage || undefined);
       } catch (error) {
-        reportMissing(`instance ${keyOf(instance)}`, error);
+        reportItemError(`instance ${keyOf(instance)}`, error);
       }
       await yieldIfNeeded();
     }
@@ -135,7 +139,7 @@ export const instances: ClusterCollector = {
       copies: copies.filter((known) => known !== undefined),
       attachments,
       disks: listedInstances.flatMap(readDisks),
-      ...(isPartial ? { instancesPartial: true } : {}),
+      ...(isRestricted && { isRestricted }),
     };
   },
 };

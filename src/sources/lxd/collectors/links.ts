@@ -29,6 +29,7 @@ export const links: MemberCollector = {
   scope: 'member',
   metrics: [receivedBytes, sentBytes, receivedPackets, sentPackets, up, mtu, speed, bondLegs, bondLegsUp],
   isNeeded: (config) => config.links.length > 0,
+  entryKeys: { links: ['device'], lowerBonds: ['device'] },
   async collect({ client, config, emit, reportItemError, signal }) {
     await client.checkReachable(signal);
     const devices = await client.devices.names(signal);
@@ -48,15 +49,14 @@ export const links: MemberCollector = {
       },
       onFailure: ({ name }, error) => reportItemError(`link ${name}`, error),
     });
-    if (resourcesErrors.length > 0) reportItemError('carrier and speed of the ports', resourcesErrors[0]);
+    if (resourcesErrors.length > 0) reportItemError('carrier and speed of the ports', resourcesErrors[0], []);
     const read = results.flat();
     const lowerBonds = findLowerBonds(read, selected);
     for (const bond of lowerBonds) {
       emitLegs(emit, bond);
       if (bond.up === false) emit(up, { member: bond.member, device: bond.device, role: bond.role }, 0);
     }
-    const linksComplete = results.length === selected.length;
-    return { links: read.map(({ link }) => link), linksComplete, lowerBonds, devices };
+    return { links: read.map(({ link }) => link), lowerBonds, devices };
   },
 };
 

@@ -37,6 +37,7 @@ export const localNetworks: MemberCollector = {
   scope: 'member',
   metrics: [up],
   isNeeded: ({ collectors }) => collectors['networks'] !== false,
+  entryKeys: { uplinks: ['network'], failedNetworks: ['project', 'name'] },
   async collect({ client, config, emit, reportItemError, signal }) {
     await client.checkReachable(signal);
     if (!client.cluster.canListInstances) throw new SourceError('forbidden', 'the identity can only read /1.0/metrics');

@@ -22,6 +22,7 @@ export const members: ClusterCollector = {
   help: 'Members of the cluster with their state and roles.',
   scope: 'cluster',
   metrics: [memberInfo, memberStatus, memberRole],
+  entryKeys: { members: ['name'] },
   async collect({ client, emit, reportItemError, signal }) {
     const topology = await client.topology(signal);
     if (topology.memberError) reportItemError('a member', topology.memberError);

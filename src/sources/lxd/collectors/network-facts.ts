@@ -7,8 +7,9 @@ import { knownFacts, type ListenerFacts, type NetworkFacts, type NetworkFamilyFa
 import type { ListenerTargetFacts, PortRange, ProxyFacts } from '../network-facts.ts';
 
 /** https://documentation.ubuntu.com/lxd/latest/reference/networks/ lists the keys of each network type. */
-export function readNetworkFacts({ failure, forwards, loadBalancers, network, project }: ListedNetwork): NetworkFacts {
+export function readNetworkFacts({ failures, forwards, loadBalancers, network, project }: ListedNetwork): NetworkFacts {
   const config = network.config ?? {};
+  const unlessFailed = (list: string): NetworkListener[] | undefined => (failures.has(list) ? undefined : []);
   return {
     project,
     name: network.name,
@@ -17,15 +18,14 @@ export function readNetworkFacts({ failure, forwards, loadBalancers, network, pr
       uplink: network.type === 'ovn' ? readSetting(config['network']) : undefined,
       dhcpRanges: hasDhcp(network) ? readRanges(config['ipv4.dhcp.ranges']) : undefined,
       up: network.status && network.status !== 'Unknown' ? network.status === 'Created' : undefined,
-      isPartlyRead: failure ? true : undefined,
       isExtended: isExtended(network) || undefined,
       isIncomplete: isIncomplete(network) || undefined,
     }),
     ipv4: readFamily(config, 'ipv4'),
     ipv6: readFamily(config, 'ipv6'),
     hasBgpPeers: hasBgpPeers(config),
-    forwards: (forwards ?? []).map(readListener),
-    loadBalancers: (loadBalancers ?? []).map((balancer) => ({
+    forwards: (forwards ?? unlessFailed('forwards'))?.map(readListener),
+    loadBalancers: (loadBalancers ?? unlessFailed('load-balancers'))?.map((balancer) => ({
       ...readListener(balancer),
       ...(balancer.ports?.length === 0 ? { hasNoPorts: true } : {}),
     })),

@@ -35,11 +35,12 @@ export const networks: ClusterCollector = {
   help: 'Managed networks of all projects with their forwards, load balancers, backends and peers.',
   scope: 'cluster',
   metrics: [networkInfo, up, forwardCount, loadBalancerCount, ...backendMetrics, peerState, integrationInfo],
+  entryKeys: { networks: ['project', 'name'], networkPeers: ['project', 'network', 'name'] },
   async collect({ client, config, emit, reportItemError, signal }) {
     const facts: NetworkFacts[] = [];
     const timeoutMs = itemTimeoutMs(config);
     const integrationsPromise = emitIntegrations(client, emit, signal, timeoutMs).catch((error: unknown) =>
-      reportItemError('network integrations', error),
+      reportItemError('network integrations', error, []),
     );
     const projects = await projectsWithFeature(client, 'networks', signal);
     const networksByProject = await readEach({
@@ -52,7 +53,8 @@ export const networks: ClusterCollector = {
     const listedNetworks = networksByProject.flat();
     for (const entry of listedNetworks) {
       const item = `network ${entry.project}/${entry.network.name}`;
-      if (entry.failure) reportItemError(item, entry.failure);
+      for (const [resource, error] of entry.failures)
+        reportItemError(`${resource} of ${item}`, error, resource === 'peers' ? ['networkPeers'] : []);
       try {
         facts.push(emitNetwork(emit, entry));
       } catch (error) {
@@ -63,8 +65,7 @@ export const networks: ClusterCollector = {
     const networkPeers = listedNetworks.flatMap(({ network, peers, project }) =>
       (peers ?? []).map(({ name, status }) => ({ project, network: network.name, name, state: status.toLowerCase() })),
     );
-    const networksComplete = networksByProject.length === projects.length && facts.length === listedNetworks.length;
-    return { networks: facts, networksComplete, networkPeers };
+    return { networks: facts, networkPeers };
   },
 };
 

@@ -22,6 +22,7 @@ export const projects: ClusterCollector = {
   help: 'Limits and usage of each project.',
   scope: 'cluster',
   metrics: [limit, usage],
+  entryKeys: { projectUse: ['project', 'resource'], placementGroups: ['project', 'name'] },
   async collect({ client, config, emit, reportItemError, signal }) {
     const listedProjects = await client.projects(signal);
     const projectUse: ProjectUseFacts[] = [];
@@ -40,11 +41,12 @@ export const projects: ClusterCollector = {
         }
       },
       onFailure(project, error) {
-        if (hasLimits(project) || !isMissingRootDisk(error)) reportItemError(`project ${project.name}`, error);
+        if (hasLimits(project) || !isMissingRootDisk(error))
+          reportItemError(`project ${project.name}`, error, ['projectUse']);
       },
     });
     const placementGroups = await readPlacementGroups(client, signal).catch((error: unknown) => {
-      reportItemError('placement groups', error);
+      reportItemError('placement groups', error, ['placementGroups']);
       return [];
     });
     return { placementGroups, projectUse, projects: listedProjects.map(readProject) };

@@ -1,16 +1,10 @@
-import { codeOf, SourceError } from '../../../engine/errors.ts';
+import { codeOf, describeError, OutOfServiceError, SourceError } from '../../../engine/errors.ts';
 import { type Emit, emitKnown, gauge } from '../../../engine/metric.ts';
 import type { CollectInput } from '../../../engine/source.ts';
 import { maxAge } from '../../../protocols/lxd/ages.ts';
 import type { FullStorageVolume, PoolResources, StoragePool } from '../../../protocols/lxd/api.ts';
 import type { MemberContext } from '../../../protocols/lxd/member.ts';
-import {
-  isPoolError,
-  listPools,
-  poolErrorTtlMs,
-  withPerPoolFallback,
-  withStatusOn,
-} from '../../../protocols/lxd/pool-list.ts';
+import { listPools, poolErrorTtlMs, withPerPoolFallback, withStatusOn } from '../../../protocols/lxd/pool-list.ts';
 import { readEach } from '../../../protocols/lxd/read-each.ts';
 import { newestCreatedAt } from '../../../protocols/lxd/snapshot-schedule.ts';
 import { fullVolumeExtension, listMemberVolumes, listSharedVolumes } from '../../../protocols/lxd/volume-list.ts';
@@ -47,11 +41,14 @@ const newestVolumeBackup = gauge('lxd_volume_newest_backup_timestamp_seconds', {
 
 const metrics = [up, size, used, inodesTotal, inodesUsed, volumeUsed, volumeSize, newestVolumeBackup];
 
+const entryKeys = { failedPools: ['name'], poolUse: ['name'], volumeUse: ['project', 'pool', 'name'] } as const;
+
 export const sharedStorage: ClusterCollector = {
   name: 'shared-storage',
   help: 'Size and usage of shared storage pools, read once a minute because the server queries Ceph.',
   scope: 'cluster',
   metrics,
+  entryKeys,
   async collect(input) {
     const { client, signal } = input;
     await client.topology(signal);
@@ -84,12 +81,16 @@ const cephPoolFacts = ({ config, name, used_by: urls = [] }: StoragePool) => ({
   }),
 });
 
+/** The status of a pool that may not be mounted. An error of it counts, and its size does not. */
+const UNREAD = 'Unread';
+
 /** Reads each member directly, because LXD would wait ten seconds for an offline one. */
 export const localStorage: MemberCollector = {
   name: 'local-storage',
   help: 'Size and usage of local storage pools, read once a minute.',
   scope: 'member',
   metrics,
+  entryKeys,
   async collect(input) {
     const { client, signal } = input;
     await client.checkReachable(signal);
@@ -98,9 +99,12 @@ export const localStorage: MemberCollector = {
     // A single member can also fail to mount a shared pool, which causes a warning.
     const hasWarning = client.cluster.isClustered && client.cluster.hasWarning('Storage pool unavailable', client.name);
     const deadline = withTimeout(signal, itemTimeoutMs(input.config) / 2);
-    const onMember = await Promise.all(
-      pools.filter((pool) => isLocal(pool) || hasWarning).map((pool) => withStatusOn(client, pool, deadline)),
-    );
+    const readStatus = (pool: StoragePool) =>
+      withStatusOn(client, pool, deadline).catch((error: unknown): StoragePool => {
+        input.reportItemError(`status of storage pool ${pool.name}`, error);
+        return { ...pool, status: UNREAD };
+      });
+    const onMember = await Promise.all(pools.filter((pool) => isLocal(pool) || hasWarning).map(readStatus));
     const usage = await emitPools(input, {
       cluster: client.cluster,
       pools: onMember.filter((pool) => isLocal(pool) || pool.status === 'Unavailable'),
@@ -159,25 +163,26 @@ async function emitUsage(
       const path = `/1.0/storage-pools/${encodeURIComponent(pool)}/resources`;
       const resources = await readResources(path, itemSignal).catch(ignoreMissing);
       // Some drivers without a size, such as cephobject, report 0.
-      if (!resources?.space.total) return;
+      if (!resources?.space.total || status === UNREAD) return;
       emitPool(emit, { pool, driver, member }, resources);
       const usedRatio = Math.max(usedRatioOf(resources.space), usedRatioOf(resources.inodes));
       poolUse.push({ name: pool, driver, ...memberField, usedRatio });
     },
     onFailure({ driver, name: pool }, error) {
-      if (isPoolError(error)) {
+      if (isFaultOfPool(error)) {
         emit(up, { pool, driver, member }, 0);
-        failedPools.push({
-          name: pool,
-          ...memberField,
-          ...(codeOf(error) === 'timeout' && { timeoutCachedMs: poolErrorTtlMs(error) }),
-        });
-      }
-      reportItemError(`storage pool ${pool}`, error);
+        failedPools.push({ name: pool, ...memberField });
+        reportItemError(`storage pool ${pool}`, new OutOfServiceError(error));
+      } else reportItemError(`storage pool ${pool}`, error, ['failedPools', 'poolUse']);
     },
   });
   return { failedPools, poolUse };
 }
+
+/** A timeout, also one within the server, and a busy database say nothing about the pool. */
+const isFaultOfPool = (error: unknown): boolean =>
+  codeOf(error) === 'unavailable' &&
+  !/answered 50[24]|deadline exceeded|database is locked|begin transaction/i.test(describeError(error));
 
 const usedRatioOf = ({ total, used = 0 }: { readonly used?: number; readonly total: number } = { total: 0 }): number =>
   total > 0 ? used / total : 0;
@@ -229,7 +234,7 @@ async function emitVolumes(
         emitKnown(emit, newestVolumeBackup, volumeLabels, newestCreatedAt(backups ?? []));
       }
     },
-    onFailure: ({ name }, error) => reportItemError(`volumes of storage pool ${name}`, error),
+    onFailure: ({ name }, error) => reportItemError(`volumes of storage pool ${name}`, error, ['volumeUse']),
   });
   return volumeUse;
 }

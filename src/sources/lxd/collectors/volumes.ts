@@ -26,7 +26,8 @@ export const volumes: ClusterCollector = {
   help: 'Snapshots of custom volumes and their schedules. Requires the API extension storage_volumes_created_at, which LXD 5.0 lacks.',
   scope: 'cluster',
   metrics: [snapshotCount, newestSnapshot, deadlineGauge],
-  async collect({ client, clock, config, emit, reportItemError, signal }) {
+  entryKeys: { snapshotDeadlines: ['project', 'pool', 'name', 'member'] },
+  async collect({ client, clock, config, emit, reportItemError, reportUnread, signal }) {
     const { info, members } = await client.topology(signal);
     if (!info.api_extensions.includes('storage_volumes_created_at')) return undefined;
     const volumeLists = await readEach({
@@ -40,9 +41,10 @@ export const volumes: ClusterCollector = {
           volumeLabels: labelsOf(poolScope.pool.name, volume),
         })),
       onFailure({ member, pool }, error) {
+        const item = `volumes of storage pool ${pool.name}${member ? ` on ${member.name}` : ''}`;
         // The member's own target already reports that the member does not answer.
-        if (member && isConnectionError(error)) return;
-        reportItemError(`volumes of storage pool ${pool.name}${member ? ` on ${member.name}` : ''}`, error);
+        if (member && isConnectionError(error)) reportUnread(item);
+        else reportItemError(item, error);
       },
     });
     const entries = new Map(

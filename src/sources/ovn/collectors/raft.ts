@@ -73,11 +73,12 @@ export const raft: OvnCollector = {
   // A local northd does not prove that the databases are reachable.
   provesReachable: false,
   isNeeded: ({ unixctl }) => Object.values(unixctl).some((path) => path !== undefined),
+  entryKeys: { raftServers: ['db'] },
   async collect({ client, emit, reportItemError, signal }) {
     const [northd, ...statuses] = await Promise.all([
-      client.readNorthdStatus(signal).catch((error: unknown) => reportItemError('ovn-northd', error)),
+      client.readNorthdStatus(signal).catch((error: unknown) => reportItemError('ovn-northd', error, [])),
       ...databaseNames.map((db) =>
-        client.readClusterStatus(db, signal).catch((error: unknown) => reportItemError(db, error)),
+        client.readClusterStatus(db, signal).catch((error: unknown) => reportItemError(db, error, ['raftServers'])),
       ),
     ]);
     const raftServers = databaseNames.flatMap((db, index) => {

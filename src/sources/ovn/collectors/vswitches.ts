@@ -59,7 +59,7 @@ export const vswitches: VswitchCollector = {
     ...[lookups, ...Object.values(datapathGauges), controllerConnected, computations],
   ],
   isNeeded: (config) => config.vswitches.length > 0,
-  async collect({ client, emit, reportItemError, signal }) {
+  async collect({ client, emit, reportItemError, reportUnread, signal }) {
     const { member } = client;
     const vswitch = await client.read(signal);
     const failedInterfaces = findFailedInterfaces(vswitch);
@@ -69,6 +69,7 @@ export const vswitches: VswitchCollector = {
       client.readVswitchd(signal).catch((error: unknown) => reportItemError('ovs-vswitchd', error)),
       client.readControllerStatus(signal).catch((error: unknown) => reportItemError('ovn-controller', error)),
     ]);
+    if (vswitchd?.problem === 'silent') reportUnread('ovs-vswitchd');
     const datapaths = vswitchd?.datapaths ?? [];
     for (const datapath of datapaths) {
       const labels = { member, datapath: datapath.name };

@@ -95,21 +95,23 @@ export class VswitchClient {
   async readVswitchd(signal: AbortSignal): Promise<VswitchdStatus | undefined> {
     const { vswitchd } = this.#options;
     if (vswitchd === undefined) return undefined;
+    let upcalls: string;
     try {
-      const datapaths = await this.#readDatapaths(vswitchd, signal);
-      this.#hasVswitchdAnswered = true;
-      return { datapaths };
+      // Only this command tests whether the daemon runs. The others take long on a busy host.
+      upcalls = await this.#runControl(vswitchd, 'upcall/show', [], signal);
     } catch (error) {
       const problem = stateAfterError(vswitchd, error);
       // A socket that has never existed may be a wrong path in the configuration.
       if (problem === 'stopped' && !this.#hasVswitchdAnswered) throw error;
       return { datapaths: [], problem };
     }
+    this.#hasVswitchdAnswered = true;
+    return { datapaths: await this.#readDatapaths(vswitchd, upcalls, signal) };
   }
 
-  async #readDatapaths(vswitchd: string, signal: AbortSignal): Promise<readonly Datapath[]> {
+  async #readDatapaths(vswitchd: string, upcalls: string, signal: AbortSignal): Promise<readonly Datapath[]> {
     const run = (command: string, ...args: string[]) => this.#runControl(vswitchd, command, args, signal);
-    const limits = parseFlowLimits(await run('upcall/show'));
+    const limits = parseFlowLimits(upcalls);
     return Promise.all(
       parseDatapaths(await run('dpctl/show')).map(async (datapath) => {
         // Only userspace datapaths report their tracked connections. For the kernel datapath, these commands fail.
@@ -130,8 +132,8 @@ export class VswitchClient {
     const run = (command: string) => this.#runControl(controller, command, [], signal);
     const answers = await Promise.all([
       run('connection-status'),
-      // Requires OVN 21.06 or later.
-      run('inc-engine/show-stats').catch(ignoreCommandError),
+      // Requires OVN 21.06 or later. Only the first command tests whether the daemon runs.
+      run('inc-engine/show-stats').catch(() => undefined),
     ]).catch((error: unknown) => stateAfterError(controller, error));
     if (typeof answers === 'string') return { state: answers, ...parseComputations('') };
     const [connection, engineStats = ''] = answers;

@@ -45,6 +45,7 @@ export const results: Collector<ProbeGroup, ProbesFacts, ProbesConfig & TargetSe
   name: 'results',
   help: 'Result, phases and certificate of each probe.',
   metrics: Object.values(metrics),
+  entryKeys: { results: ['name'] },
   async collect({ client: { probes, send }, clock, config, emit, reportItemError }) {
     // The scrape that starts a round keeps this process busy, which would count as latency. It waits for the first round.
     if (probes.some(({ last }) => last)) await pause(Math.min(config.min_age / 10, shareOf(config.timeout)));

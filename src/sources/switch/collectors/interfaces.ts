@@ -47,6 +47,7 @@ export const interfaces: SwitchCollector<SwitchConfig> = {
   name: 'interfaces',
   help: 'State, speed, traffic and errors of all interfaces, with the names of the MIB objects as metric names.',
   metrics: [...portMetrics.map(({ metric }) => metric), errDisabled, portInfo, missingRows],
+  entryKeys: { ports: ['ifName'] },
   async collect({ client, config: { roles }, emit, reportItemError, signal }) {
     const interfaceTable = await client.interfaces(signal);
     const { all: allPorts } = interfaceTable;

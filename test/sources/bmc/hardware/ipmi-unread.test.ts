@@ -49,6 +49,7 @@ function inputOf(unread: number): Input {
     signal: deadline(),
     emit: () => undefined,
     reportItemError,
+    reportUnread: (_: string, shortLists?: readonly string[]) => expect(shortLists).toEqual([]),
     lost,
     unread,
   } as unknown as Input;
@@ -64,7 +65,7 @@ test.each([
   async (_, unread, expected) => {
     const input = inputOf(unread);
     const facts = { ...(await powerSupplies.collect(input)), ...(await components.collect(input)) };
-    expect(facts).toMatchObject({ ...expected, powerSuppliesComplete: true, componentsComplete: true });
+    expect(facts).toMatchObject({ ...expected });
     expect(input.lost).toEqual([]);
   },
 );

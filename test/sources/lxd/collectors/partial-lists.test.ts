@@ -54,7 +54,7 @@ test('a project whose page fails does not affect those of others', async () => {
 test('the list of instances is marked as incomplete if other projects are hidden or unreadable', async () => {
   const [list, briefList] = ['/1.0/instances?recursion=2', '/1.0/instances?recursion=1'];
   const lists = { [`${list}&project=web`]: [], [`${list}&project=lab`]: [], [`${briefList}&project=web`]: [] };
-  expect((await collectOnce(cluster)).facts['instances']?.instancesPartial).toBeUndefined();
+  expect((await collectOnce(cluster)).facts['instances']?.isRestricted).toBeUndefined();
   for (const answers of [
     // A newer server does not report the restriction.
     {},
@@ -65,7 +65,7 @@ test('the list of instances is marked as incomplete if other projects are hidden
       ...{ [`${briefList}&all-projects=true`]: 500, [`${briefList}&project=lab`]: 500 },
     },
   ])
-    expect((await collectOnce({ ...restricted, ...answers })).facts['instances']?.instancesPartial).toBe(true);
+    expect((await collectOnce({ ...restricted, ...answers })).facts['instances']?.isRestricted).toBe(true);
 });
 
 test('an invalid list of projects does not affect instances, and a failed state is named', async () => {

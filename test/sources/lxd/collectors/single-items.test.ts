@@ -155,7 +155,7 @@ test('a host whose resources fail keeps its state and links, and vice versa', as
   expect(result).toContain('lxd_cluster_member_memory_total_bytes{member="m1"} 16000');
   expect(result).toContain('lxd_cluster_member_uptime_seconds{member="m1"} 3600');
   expect(result.join()).not.toContain('memory_used');
-  expect(withoutResources.facts['m1']).toMatchObject({ boot: { member: 'm1' }, linksComplete: true });
+  expect(withoutResources.facts['m1']).toMatchObject({ boot: { member: 'm1' } });
   expect(withoutResources.facts['m1']?.host).not.toHaveProperty('memoryUsedBytes');
   expect(lines(withoutResources.page, 'lxd_link_bond_legs_up')).toEqual([]);
   expect(lines(withoutResources.page, 'lxd_link_up')).toContain(
