@@ -36,8 +36,9 @@ function renderIncidents(incidents: Status['incidents'], nowMs: number): readonl
   if (incidents.length === 0) return [];
   const rows = incidents.slice(0, MAX_INCIDENTS).flatMap(({ cause, effects, sinceMs, title, ...incident }) => {
     const explained = effects.length > 0 ? ` (explains ${plural(effects.length, 'other finding')})` : '';
+    const age = cause.lastReadAtMs ? ` (last read ${formatAge(nowMs - cause.lastReadAtMs)} ago)` : '';
     return [
-      [stateWord(incident), formatAge(nowMs - sinceMs), `${plainText(title)}${explained}`],
+      [stateWord(incident), formatAge(nowMs - sinceMs), `${plainText(title)}${age}${explained}`],
       ['', '', `${shellWord(cause.check)} ${shellWord(cause.thing)}`],
     ];
   });

@@ -65,6 +65,12 @@ m2      Broken  offline  0 of 2 running
 `);
 });
 
+test('shows the age of evidence that could not be read again', () => {
+  const cause = { check: 'MemberOffline', thing: 'server.m2', lastReadAtMs: NOW_MS - 120_000 };
+  const text = renderStatus(statusOf({ incidents: [incident('m2', { cause })] }), NOW_MS);
+  expect(text).toContain('m2 is offline (last read 2 min ago)');
+});
+
 test('a large cluster fits on one screen, with the faulty servers first and without control characters', () => {
   const names = Array.from({ length: 200 }, (_, index) => `m${index}\u001b[2J\n`);
   const servers = names.map((name, index) => server(name, index === 150 ? { state: 'degraded' } : {}));

@@ -5,6 +5,7 @@ import { formatDay } from '../../verdict/acceptances/acceptance.ts';
 import { acceptCommand, suggestedDay } from '../../verdict/acceptances/command.ts';
 import { lookOf } from '../../verdict/states/looks.ts';
 import { usePage } from '../context.ts';
+import { formatDuration } from '../format.ts';
 import { relativeTo, urlOf, urlOfThing } from '../urls.ts';
 import { Card, joined, Link, Mark, Since } from './basics.tsx';
 
@@ -55,6 +56,18 @@ export function Accept({ finding }: OfFinding) {
 /** Details longer than this, such as a list of fifty instances, are collapsed. */
 const MAX_DETAIL_LENGTH = 200;
 
+/** Shown if the last reads have neither found one of these faults nor its end. */
+export function EvidenceAge({ of }: { readonly of: readonly DatedFinding[] }) {
+  const { atMs } = usePage();
+  const old = of.find(({ oldEvidence }) => oldEvidence)?.oldEvidence;
+  if (!old) return null;
+  return (
+    <p class="soft">
+      Last read {formatDuration(atMs - old.readAtMs)} ago. <Link to="monitoring">Later reads have failed.</Link>
+    </p>
+  );
+}
+
 /** The hint, and the messages of the monitored system. */
 export const Details = ({ finding: { details = [] }, hint }: OfFinding & { readonly hint: string | undefined }) => (
   <>
@@ -81,8 +94,9 @@ function FindingRow({ finding }: OfFinding) {
       <Mark look={lookOf(finding)} />
       <div class="text">
         <Link to={urlOfThing(facts, finding)}>{text}</Link> <Since atMs={sinceMs} />
+        <EvidenceAge of={[finding]} />
         {acceptedUntilMs !== undefined && <p class="soft">Accepted until {formatDay(acceptedUntilMs)}</p>}
-        {causing && (
+        {causing && causing.text !== text && (
           <p class="soft">
             Cause: <Link to={urlOfThing(facts, causing)}>{causing.text}</Link>
           </p>
@@ -172,6 +186,7 @@ export function Effects({ findings }: { readonly findings: readonly DatedFinding
         <div class="text">
           {group.length === 1 ? link(first, first.text) : `${group.length} ${first.plural}`}
           {group.length > 1 && <p class="soft">{joined([...names, rest], ', ')}</p>}
+          <EvidenceAge of={group} />
         </div>
         <Link class="soft" to={urlOf('runbooks', first.check)} aria-label={`Runbook of ${first.check}`}>
           Runbook

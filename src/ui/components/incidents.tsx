@@ -10,7 +10,7 @@ import { partNames } from '../looks.ts';
 import { urlOfThing } from '../urls.ts';
 import { Link, Since, State } from './basics.tsx';
 import { EventRows } from './events.tsx';
-import { Accept, Details, Effects, FindingRows, RunbookLink } from './findings.tsx';
+import { Accept, Details, Effects, EvidenceAge, FindingRows, RunbookLink } from './findings.tsx';
 
 /** An id that is stable and safe for any key, so that an update keeps a card and what is open in it. */
 const idOf = (key: string): string => `incident-${Buffer.from(key).toString('base64url')}`;
@@ -43,6 +43,7 @@ function IncidentCard({ group }: { readonly group: readonly Incident[] }) {
             <State look={look} /> <Since atMs={Math.min(...causes.slice(0, 1000).map(({ sinceMs }) => sinceMs))} />
             {worstEffect && ` · ${worstEffect}`}
           </p>
+          <EvidenceAge of={first.state === 'unknown' ? [...causes, ...effects] : causes} />
           {group.length === 1 && <Details finding={first.cause} hint={hintOf(first)} />}
           {group.length > 1 && first.cause.hint && causes.every(({ hint }) => hint === first.cause.hint) && (
             <p>{first.cause.hint}.</p>

@@ -1,5 +1,8 @@
 import { plural } from '../../checks/finding.ts';
+import { areListenersKnown } from '../../model/index-of-networks.ts';
+import { isUnknownList } from '../../model/known-list.ts';
 import { thingOf } from '../../model/things.ts';
+import { lxdFacts } from '../../sources/lxd/facts.ts';
 import { WHOLE } from '../../usage/measures.ts';
 import { Empty, Link } from '../components/basics.tsx';
 import { Chart, Charts, trafficLines } from '../components/chart.tsx';
@@ -27,6 +30,7 @@ import { ItemTable } from '../tables/items.tsx';
 import {
   linkColumns,
   linkRows,
+  listenAddressesOf,
   networkColumns,
   networkRows,
   networksOf,
@@ -41,7 +45,10 @@ export const networks: View = (page) => {
   const ovn = ovnItems(page.facts, page.app.assessment.serverMembers);
   const body = (
     <>
-      <Heading title="Network" note={plural(rows.length, 'network')}>
+      <Heading
+        title="Network"
+        note={isUnknownList(page.facts, lxdFacts, 'networks') ? 'networks not read' : plural(rows.length, 'network')}
+      >
         <Filter hint="Name or address" />
         <Ranges dashboard={{ kind: 'link' }} />
       </Heading>
@@ -74,12 +81,13 @@ export const network: View = (page) => {
   const row = networkRows(page).find(({ id }) => id === `${page.params['project']}/${page.params['name']}`);
   if (!row) return undefined;
   const { gateway, id, network: facts, status } = row;
-  const listeners = [...facts.forwards, ...facts.loadBalancers].map(({ address }) => address);
+  const listeners = listenAddressesOf(facts);
   const description = [
     facts.kind,
     subnetsOf(facts).join(', '),
     facts.uplink && `uplink ${facts.uplink}`,
     listeners.length > 0 && `listens on ${listeners.slice(0, 6).join(', ')}`,
+    !areListenersKnown(facts) && 'forwards and load balancers not read',
     gateway && `${gateway.network} in OVN`,
   ];
   const thing = thingOf('network', facts.project, facts.name);

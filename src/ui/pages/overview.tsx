@@ -80,7 +80,7 @@ function tables(page: Page) {
       <div class="columns">
         <Table
           title={isOld ? 'Last known instances' : 'Busiest instances'}
-          rows={busiestInstances(page)}
+          rows={isOld ? listInstances(page).slice(0, MAX_ROWS).map(toInstanceRow) : busiestInstances(page)}
           columns={[instances.name, ...(isOld ? [instances.state, instances.server] : usage)]}
           limit={MAX_ROWS}
           aside={<More to="instances">All {formatCount(instanceCount)}</More>}

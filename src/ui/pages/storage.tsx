@@ -1,7 +1,9 @@
 import { plural } from '../../checks/finding.ts';
 import { mayHoldData } from '../../model/ceph-layout.ts';
+import { isUnknownList } from '../../model/known-list.ts';
 import { thingOf } from '../../model/things.ts';
 import { listOutlooks, listPoolSpaces } from '../../report/spaces.ts';
+import { lxdFacts } from '../../sources/lxd/facts.ts';
 import { WHOLE } from '../../usage/measures.ts';
 import { Empty, Link } from '../components/basics.tsx';
 import { Chart, Charts } from '../components/chart.tsx';
@@ -36,18 +38,24 @@ export const storage: View = (page) => {
   const size = page.usage.now('osdSize', WHOLE);
   const outlooks = listOutlooks(page.records.archive, listPoolSpaces(page.usage, 'pool'), page.atMs);
   const fullIn = forecastColumn(page, ({ ids }: PoolRow) => outlooks.find(({ id }) => ids.includes(id)));
+  const isUnread = isUnknownList(page.facts, lxdFacts, 'pools');
   const body = (
     <>
       <Heading
         title="Storage"
-        note={[plural(pools.length, 'pool'), ...(osds.length > 0 ? [plural(osds.length, 'OSD')] : [])].join(', ')}
+        note={[
+          isUnread ? 'pools not read' : plural(pools.length, 'pool'),
+          ...(osds.length > 0 ? [plural(osds.length, 'OSD')] : []),
+        ].join(', ')}
       >
         <Filter hint="Name" />
         <StorageTabs />
         <Ranges dashboard={{ kind: 'monitor' }} />
       </Heading>
       <Faults of={({ part, subject }) => part === 'storage' || subject.kind === 'pool' || subject.kind === 'drive'} />
-      {pools.length + osds.length === 0 && <Empty>No source reports a storage pool.</Empty>}
+      {pools.length + osds.length === 0 && (
+        <Empty>{isUnread ? 'The list of storage pools is unknown.' : 'No source reports a storage pool.'}</Empty>
+      )}
       <Table
         title="Storage pools"
         rows={pools}

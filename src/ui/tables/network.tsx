@@ -64,13 +64,11 @@ export function networkRows({ facts, states }: Page): readonly NetworkRow[] {
 export const subnetsOf = ({ ipv4, ipv6 }: NetworkFacts): readonly string[] =>
   [ipv4.address, ipv6.address].flatMap((one) => one ?? []);
 
+export const listenAddressesOf = ({ forwards = [], loadBalancers = [] }: NetworkRow['network']): readonly string[] =>
+  [...forwards, ...loadBalancers].map(({ address }) => address);
+
 export const textOfNetwork = ({ id, network }: NetworkRow): string =>
-  [
-    id,
-    network.kind,
-    ...subnetsOf(network),
-    ...[...network.forwards, ...network.loadBalancers].map(({ address }) => address),
-  ].join(' ');
+  [id, network.kind, ...subnetsOf(network), ...listenAddressesOf(network)].join(' ');
 
 export const networkColumns = (page: Page): readonly Column<NetworkRow>[] => [
   nameColumn(({ network: { name, project } }) => ({ name, note: project, url: urlOf('networks', project, name) })),
