@@ -5,7 +5,7 @@ import { BaseSequencer, type TestSpecification } from 'vitest/node';
  */
 const FIRST = [
   ...['e2e/rolling-reboot', 'e2e/rack', 'ceph/preflight', 'incus/cluster', 'ceph/releases', 'services/servers'],
-  ...['reboot/lxd', 'reboot/incus6', 'reboot/incus7'],
+  ...['reads/lxd', 'reads/others', 'reboot/lxd', 'reboot/incus6', 'reboot/incus7'],
   ...['first-steps/lxd', 'first-steps/incus', 'agreement/first-half', 'agreement/second-half'],
   ...['alerts/agreement', 'alerts/disturbed-scrapes', 'checks/demo-scenarios'],
   ...['packaging/debian-package', 'ceph/drills', 'lxd/cluster', 'frr/newer', 'incus/rights', 'frr/cluster'],

@@ -1,0 +1,3 @@
+import { cases, testFailedReads } from '../../verdict/failed-reads/cases.ts';
+
+testFailedReads(cases.filter(([source]) => source === 'lxd'));

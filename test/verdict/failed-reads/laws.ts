@@ -1,0 +1,80 @@
+import { type DatedFinding, labelSetsOf } from '../../../src/checks/finding.ts';
+import { metricNamesIn } from '../../../src/checks/metric-names.ts';
+import { groupBy } from '../../../src/engine/list-at.ts';
+import type { Preflight } from '../../../src/verdict/preflight/preflight.ts';
+import { rules } from '../../alerts/shipped.ts';
+
+/** What a user sees after one read. */
+export interface Observation {
+  readonly isOk: boolean;
+  /** Without those about the monitoring. */
+  readonly findings: readonly DatedFinding[];
+  readonly preflights: readonly Preflight[];
+  /** The series of `/metrics`. */
+  readonly series: ReadonlySet<string>;
+}
+
+/** `brief`: the last good answer is within `stale_after`. `lasting`: it may be older. `over`: all is read again. */
+export type Phase = 'brief' | 'lasting' | 'over';
+
+export const isFault = ({ state }: DatedFinding): boolean => state === 'broken' || state === 'degraded';
+
+/** Returns a function that lists the laws that an observation breaks. The cluster has not changed since `before`. */
+export function prepareLaws(before: Observation): (now: Observation, phase: Phase) => readonly string[] {
+  const faults = before.findings.filter(isFault);
+  const families = groupBy([...before.series], familyOf);
+  const alertInputs = faults.flatMap((fault) => seriesOfAlert(fault, families));
+  const probes = families.get('rackwatch_probe_success') ?? [];
+  return (now, phase) => [
+    ...faults.flatMap((fault) => checkFault(fault, now, phase)),
+    ...now.findings
+      .filter((finding) => isFault(finding) && !before.findings.some(({ key }) => key === finding.key))
+      .map(({ check, thing }) => `${check} has begun for ${thing}`),
+    ...before.preflights.flatMap((preflight, index) => checkPreflight(preflight, now.preflights[index] as Preflight)),
+    ...[...probes, ...(phase === 'lasting' ? [] : alertInputs)]
+      .filter((one) => !now.series.has(one))
+      .map((one) => `${one} is missing`),
+    ...(phase === 'over' && before.isOk && !now.isOk ? ['the state has not recovered'] : []),
+  ];
+}
+
+const familyOf = (series: string): string => series.replace(/\{.*/, '');
+
+/** The series that the alert of a fault reads about its thing. A gap in one restarts its delay. */
+function seriesOfAlert(fault: DatedFinding, families: ReadonlyMap<string, readonly string[]>): readonly string[] {
+  const names = metricNamesIn(expressionOf(fault.check));
+  const labels = Object.entries({ member: fault.member, ...labelSetsOf(fault)[0] }).filter(([, value]) => value);
+  const isOfThing = (series: string) => {
+    const shared = labels.filter(([label]) => series.includes(`{${label}=`) || series.includes(`,${label}=`));
+    return (
+      (shared.length > 0 || labels.length === 0) &&
+      shared.every(([label, value]) => series.includes(`${label}="${value}"`))
+    );
+  };
+  // The findings have a law of their own.
+  const read = [...families.keys()].filter((name) => names.has(name) && !name.startsWith('rackwatch_finding'));
+  return read.flatMap((name) => families.get(name) ?? []).filter(isOfThing);
+}
+
+/** The PromQL of an alert, and that of the recording rules that it reads. */
+function expressionOf(alert: string): string {
+  const { expr = '' } = rules.find((rule) => rule.alert === alert) ?? {};
+  const names = metricNamesIn(expr);
+  return [expr, ...rules.filter(({ record }) => record && names.has(record)).map((rule) => rule.expr)].join(' ');
+}
+
+function checkFault({ check, key, sinceMs, state }: DatedFinding, { findings }: Observation, phase: Phase): string[] {
+  const current = findings.find((finding) => finding.key === key);
+  if (!current) return [`${check} has ended`];
+  if (current.sinceMs !== sinceMs || current.isUnconfirmed) return [`${check} has restarted`];
+  const isExpected = current.state === state || (phase === 'lasting' && current.state === 'unknown');
+  return isExpected ? [] : [`${check} is ${current.state}`];
+}
+
+/** A cluster with many faults has many reasons for a no. Each could be the only one, so only a new one may replace it. */
+function checkPreflight(before: Preflight, now: Preflight): readonly string[] {
+  const idsOf = ({ reasons }: Preflight) => reasons.map(({ check, thing }) => `${check} ${thing}`);
+  if (idsOf(now).some((id) => !idsOf(before).includes(id))) return [];
+  const lost = before.reasons.filter(({ check, thing }) => !idsOf(now).includes(`${check} ${thing}`));
+  return lost.map(({ check }) => `preflight has lost the reason ${check}`);
+}
