@@ -62,7 +62,9 @@ describeLab(['ovn', 'promtool'], () => {
       southbound: socketPath(1, 'sb.ctl'),
       northd: socketPath(1, 'northd.ctl'),
     };
-    rackwatch = await startRackwatch({ sources: { ovn: { ...ovnSource(), unixctl, min_age: '0s' } } });
+    rackwatch = await startRackwatch({
+      sources: { ovn: { ...ovnSource(), unixctl, min_age: '0s', stale_after: '10s' } },
+    });
   });
   afterAll(async () => {
     await rackwatch?.stop();
@@ -168,15 +170,16 @@ describeLab(['ovn', 'promtool'], () => {
     await kill(serverPid(feeding, 'nb'));
   });
 
-  test('the quorum is lost: outdated data is not exposed', async () => {
+  test('the quorum is lost: the remaining server is not read, and the last values expire', async () => {
     await kill(serverPid(2, 'nb'));
     await kill(serverPid(3, 'nb'));
-    const page = await rackwatch.scrapeUntil(
+    const first = await rackwatch.scrapeUntil(
       'the remaining server has no connection to the cluster',
       (p) => p.value('ovn_db_connected', serverLabels('nb', 1)) === 0,
     );
+    expect(first.value('rackwatch_collector_success', { source: 'ovn', collector: 'networks' })).toBe(0);
+    const page = await rackwatch.scrapeUntil('the last values have expired', (p) => p.find('ovn_nb_cfg').length === 0);
     expect(valuesOf(page, 'ovn_db_up', 'nb')).toEqual([1, 0, 0]);
-    expect(page.find('ovn_nb_cfg')).toEqual([]);
     expect(page.find('ovn_network_switches')).toEqual([]);
     expect(page.find('ovn_gateway_unbound')).toHaveLength(4);
     expect(page.value('rackwatch_collector_success', { source: 'ovn', collector: 'networks' })).toBe(0);
