@@ -5,7 +5,7 @@ import { setImmediate } from 'node:timers/promises';
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { Journal } from '../../../src/archive/journal.ts';
+import { archiveLimits, Journal } from '../../../src/archive/journal.ts';
 import type { Observation } from '../../../src/archive/uptime-recorder.ts';
 import { ValueFiles } from '../../../src/archive/values.ts';
 import { DAY_MS, HOUR_MS } from '../../../src/checks/units.ts';
@@ -102,7 +102,9 @@ test.each(clusters)('13 months at $times times the reference cluster', async ({ 
     .readdirSync(folder, { recursive: true, encoding: 'utf8' })
     .reduce((sum, name) => sum + fs.statSync(join(folder, name)).size, 0);
   const keptDays = (Date.now() - (records.archive?.fromMs ?? 0)) / DAY_MS;
-  expect([keptDays > 397, keptDays < 414]).toEqual([true, true]);
+  expect(keptDays).toBeGreaterThan(397);
+  // The folder of this week is older than the simulated ones, so its creation has deleted none.
+  expect(keptDays).toBeLessThan((archiveLimits.weeks + 1) * 7);
 
   for (const [url, days, maxFiles] of pages) {
     const files = listReads(() => renderRecords(url, records));
