@@ -26,6 +26,11 @@ export const intendedDifferences: readonly Row[] = [
     'A check without its facts makes its part unknown. RackwatchCollectorFailing notifies.',
   ],
   [
+    /^only finding BgpSessionDown \S+ \(unknown, caused by MemberInMaintenance\)/,
+    'two-in-maintenance',
+    'The router that reported the fault has stopped. After `stale_after`, the finding is unknown, and its alert ends.',
+  ],
+  [
     /^only finding InstanceDown \S+ \(\w+, caused by (BmcPoweredOff|EvacuatedMemberUnreachable|HealedMemberStillPowered)\)/,
     'member-dies',
     'The page lists the instances of a member that does not answer. Only the alert of the member notifies.',
