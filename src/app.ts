@@ -242,7 +242,7 @@ export class App {
   }
 
   deriveInsights(): Promise<readonly InsightResult[]> {
-    return this.#assessment.deriveInsights({ facts: this.facts(), nowMs: this.#now() });
+    return this.#assessment.deriveInsights(this.#assessment.preview(this.#pool.views(), this.#now()));
   }
 
   /** Whether every configured target has been read at least once. If not, reads the targets and checks again. */
@@ -309,7 +309,6 @@ export class App {
     const includesSelf =
       filter.targets.length === 0 && (filter.sources.length === 0 || filter.sources.includes(SELF_SOURCE));
     if (!includesSelf) this.#updates.soon();
-    // The checks and the insights get the same list of views, because the facts are cached per list.
     const [allViews, nowMs] = [this.#pool.views(), this.#now()];
     const evaluation = includesSelf ? this.#updates.run(() => this.#assessment.update(allViews, nowMs)) : undefined;
     const conclusions = evaluation && {
@@ -320,7 +319,7 @@ export class App {
       rebootReadiness: await this.#assessment.rebootAnswers.recent(evaluation),
       emitExpectations: (emit: Emit) => this.#assessment.emitExpectations(emit),
     };
-    const insights = includesSelf ? await this.#assessment.deriveInsights({ facts: factsView(allViews), nowMs }) : [];
+    const insights = evaluation ? await this.#assessment.deriveInsights(evaluation) : [];
     await yieldIfNeeded();
     const processErrors = this.#options.processErrors?.();
     const isDemo = this.demo !== undefined;

@@ -52,7 +52,7 @@ groups:
           verdict: &verdict >-
             {{ $cluster := $labels.cluster }}{{ range printf "topk(1, rackwatch_verdict{cluster=%q, part='cluster'} == 1)" $cluster | query -}}
             {{ if eq .Labels.state "ok" }}rackwatch finds no outage in the cluster{{ else if eq .Labels.state "unknown" }}The state of the cluster is unknown{{ else }}The cluster is {{ .Labels.state }}
-            {{- range printf "count(max by (thing) (rackwatch_finding{cluster=%q, check='InstanceDown', state='broken'}))" $cluster | query }}, with {{ .Value }} instance{{ if ne .Value 1.0 }}s{{ end }} down{{ end }}
+            {{- range printf "max(rackwatch_verdict_instances_down{cluster=%q}) > 0" $cluster | query }}, with {{ .Value }} instance{{ if ne .Value 1.0 }}s{{ end }} down{{ end }}
             {{- range printf "topk(1, count by (cause_thing) (rackwatch_finding_cause_info{cluster=%q, cause_thing=~'(server|instance|osd|link|supply)[.].+'} and on (cluster, check, thing) rackwatch_finding{state=%q}))" $cluster .Labels.state | query }}
             {{- range printf "topk(1, rackwatch_finding{cluster=%q, thing=%q})" $cluster .Labels.cause_thing | query }}, mainly because of {{ if match "Maintenance|Evacuated" .Labels.check }}the maintenance of {{ end }}{{ .Labels.name }}{{ end }}{{ end }}{{ end }}.
             {{- end }}
@@ -311,7 +311,7 @@ groups:
         keep_firing_for: 7m # longer than ProbeLosingRequests, which it mutes
         labels: { severity: critical, component: services }
         annotations:
-          summary: Clients cannot use {{ $labels.name }}
+          summary: Clients cannot use {{ range printf "topk(1, last_over_time(rackwatch_alert_diagnosis_info{cluster=%q, thing=%q, title!=''}[5m]))" $labels.cluster $labels.thing | query }}{{ .Labels.title }}{{ else }}{{ $labels.name }}{{ end }}
           description: >-
             {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='ProbeFailing', cluster=%q, thing=%q})" $labels.cluster $labels.thing | query -}}
             {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
@@ -330,7 +330,7 @@ groups:
         keep_firing_for: 5m
         labels: { severity: none, component: services }
         annotations:
-          summary: Another fault affects {{ $labels.name }}
+          summary: Another fault affects {{ range printf "topk(1, last_over_time(rackwatch_alert_diagnosis_info{cluster=%q, thing=%q, title!=''}[5m]))" $labels.cluster $labels.thing | query }}{{ .Labels.title }}{{ else }}{{ $labels.name }}{{ end }}
           description: >-
             {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='ProbePathCut', cluster=%q, thing=%q})" $labels.cluster $labels.thing | query -}}
             {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
@@ -348,7 +348,7 @@ groups:
         keep_firing_for: 5m
         labels: { severity: warning, component: services, maintenance: expected }
         annotations:
-          summary: "{{ $labels.name }} keeps losing requests"
+          summary: "{{ range printf \"topk(1, last_over_time(rackwatch_alert_diagnosis_info{cluster=%q, thing=%q, title!=''}[5m]))\" $labels.cluster $labels.thing | query }}{{ .Labels.title }}{{ else }}{{ $labels.name }}{{ end }} keeps losing requests"
           description: >-
             {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='ProbeLosingRequests', cluster=%q, thing=%q})" $labels.cluster $labels.thing | query -}}
             {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}

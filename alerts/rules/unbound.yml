@@ -52,7 +52,7 @@ groups:
           verdict: &verdict >-
             {{ $cluster := $labels.cluster }}{{ range printf "topk(1, rackwatch_verdict{cluster=%q, part='cluster'} == 1)" $cluster | query -}}
             {{ if eq .Labels.state "ok" }}rackwatch finds no outage in the cluster{{ else if eq .Labels.state "unknown" }}The state of the cluster is unknown{{ else }}The cluster is {{ .Labels.state }}
-            {{- range printf "count(max by (thing) (rackwatch_finding{cluster=%q, check='InstanceDown', state='broken'}))" $cluster | query }}, with {{ .Value }} instance{{ if ne .Value 1.0 }}s{{ end }} down{{ end }}
+            {{- range printf "max(rackwatch_verdict_instances_down{cluster=%q}) > 0" $cluster | query }}, with {{ .Value }} instance{{ if ne .Value 1.0 }}s{{ end }} down{{ end }}
             {{- range printf "topk(1, count by (cause_thing) (rackwatch_finding_cause_info{cluster=%q, cause_thing=~'(server|instance|osd|link|supply)[.].+'} and on (cluster, check, thing) rackwatch_finding{state=%q}))" $cluster .Labels.state | query }}
             {{- range printf "topk(1, rackwatch_finding{cluster=%q, thing=%q})" $cluster .Labels.cause_thing | query }}, mainly because of {{ if match "Maintenance|Evacuated" .Labels.check }}the maintenance of {{ end }}{{ .Labels.name }}{{ end }}{{ end }}{{ end }}.
             {{- end }}

@@ -11,6 +11,13 @@ import { type Comment, cluster, type Text, template } from './template.ts';
 export interface FaultDefinition {
   /** Name of the alert and of the check: `BmcPsuFailed`. */
   readonly name: FaultName;
+  /** What the owner has to do about its findings: `Replace the disk(s) NAME`. Each fault with a check has one. */
+  readonly action?: string;
+  /**
+   * Replaces the text of its findings in labels: `NAME is nearly full`. Required if that text has a measured value, or
+   * words of the monitored system other than names.
+   */
+  readonly stableText?: string;
   /** Plain words for "What is not monitored": `full system disks`. Faults without them are counted there. */
   readonly subject?: string;
   /** By default, a fault applies if its source is configured. */

@@ -1,6 +1,7 @@
 import type { ClusterPart } from '../engine/cluster-part.ts';
 import type { FaultName } from '../engine/fault-names.ts';
 import { listAt } from '../engine/list-at.ts';
+import type { SharedStep } from '../model/paths/path.ts';
 import type { Thing } from '../model/things.ts';
 import { idsOfWholes, thingId } from '../model/things.ts';
 
@@ -26,9 +27,11 @@ export interface Fault {
   readonly thing: Thing;
   /** Display name of the thing: `osd.5 of langara`. */
   readonly name: string;
+  /** Replaces `name` in texts, if that says too little: `192.0.2.1:80 of web/www`. */
+  readonly title?: string;
   /**
-   * A clause without a full stop, subject first: `osd.5 of langara is down`. Words of the monitored system stand after a
-   * colon, in parentheses or in quotes, which keeps them out of labels (verdict/diagnoses.ts).
+   * A clause without a full stop, subject first: `osd.5 of langara is down`. It can become a label, unless its
+   * definition has a `stableText`.
    */
   readonly text: string;
   /** Plural form of `text`, shown after a count: `instances are down`. If unset, each fault is listed separately. */
@@ -37,6 +40,12 @@ export interface Fault {
   readonly brief?: string;
   /** An outage that all instances or all clients notice. Headlines name it first. */
   readonly affectsAll?: boolean;
+  /** The step of the paths that it cuts while it is `broken`. Not needed if the step is that of its own thing. */
+  readonly cuts?: SharedStep | undefined;
+  /** Limits `cuts` to the ports of some members, or to some OVN networks, source prefixes or Ceph pools. */
+  readonly cutsOnly?: readonly string[] | undefined;
+  /** For a lost quorum: their members, or else their own names. */
+  readonly missingVoters?: readonly string[] | undefined;
   /** The cluster member that the thing belongs to. */
   readonly member?: string;
   /**
@@ -144,6 +153,8 @@ export interface DatedFinding extends Finding {
   /** When an operator's acceptance expires, in milliseconds since the epoch. Accepted faults affect no part's state. */
   readonly acceptedUntilMs?: number;
 }
+
+export const titleOf = ({ name, title }: Pick<Fault, 'name' | 'title'>): string => title ?? name;
 
 export const labelSetsOf = ({ labels = {} }: Pick<Fault, 'labels'>): readonly Labels[] =>
   Array.isArray(labels) ? labels : [labels as Labels];

@@ -5,6 +5,7 @@ import { beginWait, confirmByEffects, pastOf, shareWaits } from './confirmation.
 import type { FaultDefinition } from './definition.ts';
 import { type Evidence, keepUnrefuted, needsEvidence, withoutSuperseded } from './evidence.ts';
 import type { Finding } from './finding.ts';
+import { enumerate, titleOf } from './finding.ts';
 import { componentFaults } from './hardware/components.ts';
 import { driveFaults } from './hardware/drives.ts';
 import { eventLogFaults } from './hardware/event-log.ts';
@@ -151,6 +152,15 @@ export const faults: readonly FaultDefinition[] = [
 export const faultsWithoutPromql = faults.filter(({ alert }) => alert.expr === fromFindings);
 
 export const checkNames: readonly string[] = faults.flatMap(({ check, name }) => (check ? [name] : []));
+
+const byName = new Map(faults.map((fault) => [fault.name, fault]));
+
+/** A text of the definition, with the things of its findings in place of `NAME`, and `(s)` in their number. */
+export function fillIn(field: 'action' | 'stableText', findings: readonly [Finding, ...Finding[]]): string | undefined {
+  const titles = [...new Set(findings.map(titleOf))];
+  const text = byName.get(findings[0].check)?.[field];
+  return text?.replace('(s)', titles.length > 1 ? 's' : '').replace('NAME', () => enumerate(titles));
+}
 
 const worseFaults = new Map(faults.flatMap(({ explains, name }) => (explains ? [[explains, name]] : [])));
 

@@ -1,83 +1,42 @@
-import type { PathFaults, Step, StepKind } from '../model/paths/path.ts';
+import { groupBy } from '../engine/list-at.ts';
+import type { PathFaults, Step } from '../model/paths/path.ts';
 import { contains, parsePrefix } from '../model/routes/prefix.ts';
-import { type Thing, type ThingKind, thingId, thingOf } from '../model/things.ts';
-import type { Finding } from './finding.ts';
+import { type Thing, thingOf } from '../model/things.ts';
+import type { DatedFinding, Finding } from './finding.ts';
 
-type Outage = Parameters<PathFaults['outage']>[0];
+type Judged = Finding & Pick<DatedFinding, 'isMaintenance'>;
 
-const isCephCheck = ({ subject: { keys, kind } }: Finding, name: string): boolean =>
-  kind === 'ceph' && keys[1] === name;
+const worstOf = (findings: readonly Finding[]): Finding | undefined =>
+  findings.find(({ state }) => state === 'broken') ?? findings.find(({ state }) => state === 'degraded');
 
-/** A quota only stops the pool that has it. Other faults may include a pool whose name is unknown. */
-function stopsPool(finding: Finding, cephPool: string | undefined): boolean {
-  const { affects = [] } = finding;
-  if (affects.length === 0) return !isCephCheck(finding, 'MDS_READ_ONLY');
-  if (cephPool === undefined) return !isCephCheck(finding, 'POOL_FULL');
-  return affects.some(({ thing }) => thing === thingId('cephpool', cephPool));
-}
-
-/** Which findings of the state `broken` report each outage. */
-const outages: Readonly<Record<Outage, (finding: Finding, scope: string | undefined) => boolean>> = {
-  quorum: ({ check }) => check === 'CephQuorumLost',
-  writes: (finding, cephPool) =>
-    finding.subject.kind === 'ceph' &&
-    finding.affectsAll === true &&
-    finding.check !== 'CephQuorumLost' &&
-    stopsPool(finding, cephPool),
-  filesystem: (finding) => finding.subject.kind === 'filesystem' || isCephCheck(finding, 'MDS_READ_ONLY'),
-  routers: ({ check }) => ['VrrpMasterCount', 'BgpRoutesNotInstalled', 'RouterNotForwarding'].includes(check),
-  providers: ({ affectsAll, check, subject }, address = '') =>
-    check === 'BgpTransitLost' ||
-    (check === 'BgpTransitWithoutRoutes' &&
-      (affectsAll ?? contains(parsePrefix(subject.keys[0] ?? ''), parsePrefix(address)))),
-};
-
-/** The kinds of things whose findings report that a step is down. */
-const thingsOfSteps: Partial<Record<StepKind, readonly ThingKind[]>> = {
-  port: ['nic'],
-  network: ['network'],
-  tunnel: ['tunnel'],
-  gateway: ['gateway'],
-  uplink: ['gateway', 'link'],
-  route: ['prefix'],
-  monitors: ['ceph'],
-  cephPool: ['cephpool'],
-};
+const covers = ({ cutsOnly }: Finding, scope: string): boolean =>
+  cutsOnly?.some((own) => own === scope || contains(parsePrefix(own), parsePrefix(scope))) ?? true;
 
 /**
  * Gives the model of paths the findings that it asks for. An accepted fault still cuts a path.
  * @param findingsAbout returns the findings about a thing and its parts
  */
 export function faultsForPaths(
-  findings: readonly Finding[],
-  findingsAbout: (thing: Thing) => readonly Finding[],
+  findings: readonly Judged[],
+  findingsAbout: (thing: Thing) => readonly Judged[],
 ): PathFaults {
-  const broken = findings.filter(({ state, subject }) => state === 'broken' && subject.kind !== 'instance');
-  const unsettled = new Set(findings.flatMap(({ isUnconfirmed, subject }) => (isUnconfirmed ? subject.kind : [])));
-  for (const { subject } of broken) unsettled.delete(subject.kind);
-  // Only checks decide what is a fault, so no path is cut while all is well.
-  const isWell = findings.every(({ state }) => state === 'info');
+  const outages = findings.filter(({ state }) => state === 'broken');
+  const byStep = groupBy(outages, ({ cuts }) => cuts);
+  // The address families of a port are its parts. Those of a network are other members.
+  const ownFindings = (thing: Thing) =>
+    findingsAbout(thing).filter((finding) => thing.kind === 'nic' || finding.thing === thing.id);
   return {
-    about(kind, ...keys) {
-      const thing = thingOf(kind, ...keys);
-      // The address families of a port are its parts. Those of a network are other members.
-      const own = findingsAbout(thing).filter((finding) => kind === 'nic' || finding.thing === thing.id);
-      return own.find(({ state }) => state === 'broken') ?? own.find(({ state }) => state === 'degraded');
+    about: (kind, ...keys) => worstOf(ownFindings(thingOf(kind, ...keys))),
+    cutting: (step, scope = '') => byStep.get(step)?.find((finding) => covers(finding, scope)),
+    ofStep({ kind, things = [] }) {
+      const own = things.flatMap(ownFindings);
+      if (kind === 'server') return worstOf(own.filter(({ isOutOfService }) => isOutOfService));
+      // The sources see at different times that a gateway has left a server that reboots.
+      return worstOf(own.filter(({ isMaintenance, planned }) => !planned && !isMaintenance));
     },
-    outage: (of, scope) => broken.find((finding) => outages[of](finding, scope)),
-    isSettling: (step) => isWell || (thingsOfSteps[step] ?? []).some((kind) => unsettled.has(kind)),
   };
 }
 
-/** A step that is down by its facts alone names no finding. */
-export function faultsOfStep<F extends Finding>(
-  { findings }: { readonly findings: readonly F[] },
-  { fault, keys, kind }: Step,
-  { member }: { readonly member: string },
-): readonly F[] {
-  if (fault) return [fault as F];
-  const kinds = kind === 'gateway' ? ['server'] : kind === 'tunnel' || kind === 'uplink' ? thingsOfSteps[kind] : [];
-  return findings.filter(
-    ({ planned, subject }) => !planned && kinds?.includes(subject.kind) && subject.keys.includes(keys?.[0] ?? member),
-  );
-}
+/** The findings that cut these steps. The model returns those that `faultsForPaths` has given it. */
+export const faultsOfCuts = <F extends Finding>(steps: readonly Step[]): readonly F[] =>
+  steps.filter(({ state }) => state === 'down').map(({ fault }) => fault as F);

@@ -4,12 +4,13 @@ import type { ServerResponse } from '../http/responses/servers.ts';
 import type { VerdictResponse } from '../http/responses/verdict.ts';
 import { shellWord } from '../verdict/acceptances/command.ts';
 import { stateWord } from '../verdict/describe.ts';
+import { describeCounts } from '../verdict/states/counts.ts';
 import { alignColumns } from './layout.ts';
 
 export type Status = VerdictResponse & { readonly servers: readonly ServerResponse[] };
 
 /** With these limits, the text has at most 24 lines. */
-const MAX_INCIDENTS = 5;
+const MAX_INCIDENT_ROWS = 10;
 const MAX_SERVERS = 6;
 
 export function renderStatus(status: Status, nowMs: number): string {
@@ -23,7 +24,8 @@ export function renderStatus(status: Status, nowMs: number): string {
   ];
   const sections = [
     [`${stateWord(status)}: ${plainText(status.headline)}`, ...(notes.length > 0 ? [notes.join('. ')] : [])],
-    renderIncidents(status.incidents, nowMs),
+    // A running rackwatch before 0.6.0 has no groups.
+    renderIncidents(status.groups ?? status.incidents, nowMs),
     renderServers(status.servers),
   ];
   return sections
@@ -34,18 +36,29 @@ export function renderStatus(status: Status, nowMs: number): string {
 
 function renderIncidents(incidents: Status['incidents'], nowMs: number): readonly string[] {
   if (incidents.length === 0) return [];
-  const rows = incidents.slice(0, MAX_INCIDENTS).flatMap(({ cause, effects, sinceMs, title, ...incident }) => {
-    const explained = effects.length > 0 ? ` (explains ${plural(effects.length, 'other finding')})` : '';
-    const age = cause.lastReadAtMs ? ` (last read ${formatAge(nowMs - cause.lastReadAtMs)} ago)` : '';
-    return [
-      [stateWord(incident), formatAge(nowMs - sinceMs), `${plainText(title)}${age}${explained}`],
-      ['', '', `${shellWord(cause.check)} ${shellWord(cause.thing)}`],
-    ];
-  });
-  const rest = incidents.length - MAX_INCIDENTS;
+  const rows: (readonly string[])[] = [];
+  let rest = incidents.length;
+  for (const incident of incidents) {
+    const own = rowsOfIncident(incident, nowMs);
+    if (rows.length + own.length > MAX_INCIDENT_ROWS) break;
+    rows.push(...own);
+    rest--;
+  }
   return [
     ...alignColumns([['INCIDENT', 'FOR', 'CAUSE, and its name for: rackwatch accept NAME --until DATE'], ...rows]),
     ...(rest > 0 ? [`and ${plural(rest, 'more incident')}`] : []),
+  ];
+}
+
+function rowsOfIncident(incident: Status['incidents'][number], nowMs: number): readonly (readonly string[])[] {
+  const { affected, cause, causes = [], hint, sinceMs, title, where } = incident;
+  const age = cause.lastReadAtMs ? ` (last read ${formatAge(nowMs - cause.lastReadAtMs)} ago)` : '';
+  const details = [where && `On ${where}.`, hint && `${hint}.`, affected && `Affected: ${affected}.`].filter(Boolean);
+  const others = causes.length > 1 ? ` (and ${causes.length - 1} more)` : '';
+  const lines = [plainText(details.join(' ')), `${shellWord(cause.check)} ${shellWord(cause.thing)}${others}`];
+  return [
+    [stateWord(incident), formatAge(nowMs - sinceMs), `${plainText(title)}${age}`],
+    ...lines.filter(Boolean).map((line) => ['', '', line]),
   ];
 }
 
@@ -61,7 +74,7 @@ function renderServers(servers: Status['servers']): readonly string[] {
       plainText(name),
       stateWord(server),
       answers || status === 'offline' ? plainText(status) : `${plainText(status)}, no answer`,
-      instances ? `${instances.running} of ${instances.total} running` : 'unknown',
+      instances ? describeCounts(instances) : 'unknown',
     ]);
   const rest = ordered.slice(MAX_SERVERS);
   return [

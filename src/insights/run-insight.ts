@@ -4,6 +4,12 @@ import { merge } from '../engine/merge.ts';
 import type { Failure } from '../engine/snapshot.ts';
 import type { Families } from '../engine/text/family-text.ts';
 import { SampleBuffer } from '../engine/text/sample-buffer.ts';
+import type { PathFaults } from '../model/paths/path.ts';
+
+export interface JudgedInput extends InsightInput {
+  /** The findings on the same facts, for an insight about paths. */
+  readonly pathFaults?: PathFaults;
+}
 
 export interface InsightResult {
   readonly insight: string;
@@ -16,7 +22,7 @@ export interface InsightResult {
 }
 
 /** Runs an insight. If it throws, only the samples of this insight are lost. */
-export function runInsight(insight: AnyInsight, input: Omit<InsightInput, 'emit'>): InsightResult {
+export function runInsight(insight: AnyInsight, input: Omit<JudgedInput, 'emit'>): InsightResult {
   const buffer = new SampleBuffer();
   const startedAt = performance.now();
   const commonFields = () => ({

@@ -2,14 +2,13 @@ import type { FactsView, HasSeen } from '../engine/insight.ts';
 import { bmcFacts } from '../sources/bmc/facts.ts';
 import { cephFacts } from '../sources/ceph/facts.ts';
 import { frrFacts } from '../sources/frr/facts.ts';
-import { lxdFacts } from '../sources/lxd/facts.ts';
+import { type InstanceFacts, lxdFacts } from '../sources/lxd/facts.ts';
 import { ovnFacts } from '../sources/ovn/facts.ts';
 import { backendsOf } from './backends.ts';
 import { isFresh, isOsdUp } from './ceph-layout.ts';
 import { isRunning } from './cluster-view.ts';
 import { dnsServers } from './dns.ts';
 import { instancesByUuid } from './index-of-instances.ts';
-import { isInService } from './instances.ts';
 import { currentList } from './known-list.ts';
 import { listProbes } from './probes/probes.ts';
 
@@ -18,27 +17,43 @@ function count<T>(
   items: readonly T[],
   isGood: (item: T) => unknown,
   [plural, singular]: readonly [string, string],
+  suffix = '',
 ): string[] {
   return items.length === 0
     ? []
-    : [`${items.filter(isGood).length} of ${items.length} ${items.length === 1 ? singular : plural}`];
+    : [`${items.filter(isGood).length} of ${items.length} ${items.length === 1 ? singular : plural}${suffix}`];
 }
 
-/** The links of the chains in docs/chains.md for which there are current facts. */
-export function listVerified(facts: FactsView, hasSeen: HasSeen): readonly string[] {
+/**
+ * The links of the chains in docs/chains.md for which there are current facts. No total omits what has failed.
+ * @param conditionOf returns the availability of an instance
+ */
+export function listVerified(
+  facts: FactsView,
+  hasSeen: HasSeen,
+  conditionOf: (instance: InstanceFacts) => string | undefined,
+): readonly string[] {
   const instances = currentList(facts, lxdFacts, 'instances').filter(
-    (instance) => isRunning(instance) || isInService(instance),
+    (instance) => isRunning(instance) || conditionOf(instance) !== 'stopped',
   );
-  const withInterfaces = instances.filter(({ nics, reportsAddresses }) => reportsAddresses && nics.length > 0);
+  const expected = new Set(instances);
+  const runningUuids = new Set(instances.filter(isRunning).map(({ uuid }) => uuid));
+  const withInterfaces = instances.filter((one) => (one.reportsAddresses || !isRunning(one)) && one.nics.length > 0);
+  const affected = instances.filter((instance) => isRunning(instance) && conditionOf(instance) === 'down');
+  const silentRouters = facts
+    .reachability(frrFacts)
+    .filter(({ up }) => !up)
+    .map(({ target }) => target);
+  const ofRouters = silentRouters.length > 0 ? `, without those of ${silentRouters.join(', ')}` : '';
   const ceph = facts.of(cephFacts).flatMap((target) => (target.up && isFresh(target.facts) ? target.facts : []));
   const ports = currentList(facts, ovnFacts, 'ports').filter(({ instanceUuid, state }) => {
     const instance = instancesByUuid(facts).get(instanceUuid);
-    return instance && isRunning(instance) && state !== 'disabled';
+    return instance && expected.has(instance) && state !== 'disabled';
   });
   const sessions = currentList(facts, frrFacts, 'peers').filter(({ adminDown }) => !adminDown);
   const providers = sessions.filter(({ role }) => role === 'transit');
   const probes = listProbes({ facts, hasSeen }).filter(
-    ({ condition }) => condition === 'passes' || condition === 'fails',
+    ({ condition }) => condition !== 'idle' && condition !== 'unreached',
   );
   return [
     ...count(currentList(facts, lxdFacts, 'members'), ({ status }) => status === 'online', [
@@ -46,8 +61,13 @@ export function listVerified(facts: FactsView, hasSeen: HasSeen): readonly strin
       'server is online',
     ]),
     ...count(facts.reachability(bmcFacts), ({ up }) => up, ['BMCs answer', 'BMC answers']),
-    ...count(instances, isRunning, ['instances run', 'instance runs']),
-    ...count(withInterfaces, ({ nics }) => nics.some(({ addresses }) => addresses.length > 0), [
+    ...count(
+      instances,
+      isRunning,
+      ['instances run', 'instance runs'],
+      affected.length > 0 ? `, ${affected.length} of them affected by a fault` : '',
+    ),
+    ...count(withInterfaces, (one) => isRunning(one) && one.nics.some(({ addresses }) => addresses.length > 0), [
       'instances have an address',
       'instance has an address',
     ]),
@@ -61,19 +81,22 @@ export function listVerified(facts: FactsView, hasSeen: HasSeen): readonly strin
       ({ inactivePgs }) => inactivePgs === 0,
       ['Ceph pools serve all data', 'Ceph pool serves all data'],
     ),
-    ...count(ports, ({ chassis, state }) => chassis !== undefined && state === 'up', [
-      'OVN ports are bound and up',
-      'OVN port is bound and up',
-    ]),
+    ...count(
+      ports,
+      ({ chassis, instanceUuid, state }) => chassis !== undefined && state === 'up' && runningUuids.has(instanceUuid),
+      ['OVN ports are bound and up', 'OVN port is bound and up'],
+    ),
     ...count(currentList(facts, ovnFacts, 'gateways'), ({ active }) => active, [
       'networks have a gateway',
       'network has a gateway',
     ]),
-    ...count(sessions, ({ established }) => established, ['BGP sessions are up', 'BGP session is up']),
-    ...count(providers, ({ withRoutes }) => withRoutes?.received.length && withRoutes.advertised.length, [
-      'sessions with providers exchange routes',
-      'session with a provider exchanges routes',
-    ]),
+    ...count(sessions, ({ established }) => established, ['BGP sessions are up', 'BGP session is up'], ofRouters),
+    ...count(
+      providers,
+      ({ withRoutes }) => withRoutes?.received.length && withRoutes.advertised.length,
+      ['sessions with providers exchange routes', 'session with a provider exchanges routes'],
+      ofRouters,
+    ),
     ...count(dnsServers(facts), ({ server }) => server.hasAnswered, ['DNS servers answer', 'DNS server answers']),
     ...count(backendsOf(facts), ({ servers }) => servers.some(({ isUp }) => isUp), [
       'backends have a server',

@@ -1,4 +1,5 @@
 import { affectsState, type DatedFinding, enumerate, type Finding } from '../checks/finding.ts';
+import { fillIn } from '../checks/index.ts';
 import { DAY_MS } from '../checks/units.ts';
 import type { FaultName } from '../engine/fault-names.ts';
 import type { FactsView } from '../engine/insight.ts';
@@ -6,8 +7,8 @@ import { groupBy } from '../engine/list-at.ts';
 import { thingOf } from '../model/things.ts';
 import { listRebootNeeds } from '../model/upkeep.ts';
 import { formatDay } from '../verdict/acceptances/acceptance.ts';
-import { describeIncident } from '../verdict/describe.ts';
-import { hintOf } from '../verdict/diagnoses.ts';
+import { faultKey } from '../verdict/clauses.ts';
+import { describeIncident } from '../verdict/description.ts';
 import type { Incident } from '../verdict/incidents.ts';
 import type { LatestResult } from '../verdict/records.ts';
 import type { Look } from '../verdict/states/looks.ts';
@@ -45,42 +46,38 @@ export function listTasks(result: LatestResult, { certificates, outlooks }: Upke
     ...ofQuietFindings(result),
   ];
   const timeOf = ({ dueMs, when }: Task) => dueMs ?? (when === 'now' ? 0 : Number.MAX_VALUE);
-  return tasks.sort((a, b) => timeOf(a) - timeOf(b));
+  tasks.sort((a, b) => timeOf(a) - timeOf(b));
+  // One action can repair several faults.
+  return [...groupBy(tasks, (task) => `${task.text} ${timeOf(task)}`).values()].map((same) => ({
+    ...(same[0] as Task),
+    detail: same.map(({ detail }) => detail).join('; '),
+  }));
 }
 
 /** One task for each cause, or for the same fault of several things. A maintenance is being done already. */
 function ofIncidents({ input, verdict }: LatestResult, certificates: readonly Expiry[]): readonly Task[] {
-  const faults = verdict.incidents.filter(
+  const faults = verdict.groups.filter(
     ({ cause, isMaintenance }) => !isMaintenance && !cause.isPending && !cause.isUnconfirmed,
   );
-  const expiries = new Map(certificates.map(({ expiresAtMs, thing }) => [thing, expiresAtMs]));
-  const keyOf = ({ cause: { check, key, plural, thing }, state }: Incident) =>
-    plural === undefined || expiries.has(thing) ? key : `${check} ${state} ${plural}`;
-  return [...groupBy(faults, keyOf).values()].map((group) => {
-    const [first] = group as [Incident];
-    const causes = group.map(({ cause }) => cause);
-    const { worstEffect } = describeIncident(
-      causes,
-      group.flatMap(({ effects }) => effects),
-    );
-    const dueMs = expiries.get(first.cause.thing) ?? 0;
+  return faults.map((incident) => {
+    const { causes, hint, state, what, worstEffect } = incident;
+    const own = certificates.filter(({ thing }) => causes.some((cause) => cause.thing === thing));
+    const dueMs = own.length > 0 ? Math.min(...own.map(({ expiresAtMs }) => expiresAtMs)) : 0;
     return {
-      ...ofFindings(causes),
-      ...(first.state === 'degraded' && dueMs > input.nowMs ? { when: 'by', dueMs } : { when: 'now' }),
-      look: first.state,
-      detail: [worstEffect, group.length === 1 && hintOf(first)].filter(Boolean).join('. '),
+      ...actionFor(causes),
+      ...(state === 'degraded' && dueMs > input.nowMs ? { when: 'by', dueMs } : { when: 'now' }),
+      look: state,
+      detail: [what, worstEffect, hint].filter(Boolean).join(' · '),
     };
   });
 }
 
-function ofFindings(findings: readonly DatedFinding[]): Pick<Task, 'text' | 'check' | 'about'> {
-  const [first] = findings as readonly [DatedFinding];
-  return {
-    // Other texts can start with a name.
-    text: (findings.length === 1 ? first.text : describeIncident(findings, []).title).replace(/^the /, 'The '),
-    check: first.check,
-    about: first,
-  };
+function actionFor(findings: Incident['causes']): Pick<Task, 'text' | 'check' | 'about'> {
+  const [first] = findings;
+  // The action of a check would repair a fault that it has not seen.
+  const isUnread = first.state === 'unknown' && !['target', 'server'].includes(first.subject.kind);
+  const action = isUnread ? undefined : fillIn('action', findings);
+  return { text: action ?? 'Find out with rackwatch doctor why data are missing', check: first.check, about: first };
 }
 
 /** Accepted faults and notes. */
@@ -93,11 +90,19 @@ function ofQuietFindings({ findings }: LatestResult): readonly Task[] {
       !(one.cause || one.isUnconfirmed || one.isMaintenance) &&
       !(one.state === 'info' && one.acceptedUntilMs),
   );
-  return [...groupBy(quiet, ({ acceptedUntilMs, check }) => `${check} ${acceptedUntilMs}`).values()].map((group) => {
+  return [...groupBy(quiet, (one) => `${faultKey(one)} ${one.acceptedUntilMs}`).values()].map((group) => {
     const dueMs = group[0]?.acceptedUntilMs;
+    const causes = group as [DatedFinding];
+    const { what } = describeIncident({ causes, effects: [], losses: [] });
     return dueMs === undefined
-      ? { ...ofFindings(group), when: 'later', look: 'info', detail: '' }
-      : { ...ofFindings(group), when: 'by', dueMs, look: 'accepted', detail: `accepted until ${formatDay(dueMs)}` };
+      ? { ...actionFor(causes), when: 'later', look: 'info', detail: what }
+      : {
+          ...actionFor(causes),
+          when: 'by',
+          dueMs,
+          look: 'accepted',
+          detail: `${what} · accepted until ${formatDay(dueMs)}`,
+        };
   });
 }
 

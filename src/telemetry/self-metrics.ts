@@ -11,7 +11,7 @@ import type { InsightResult } from '../insights/run-insight.ts';
 import type { AcceptedSeries } from '../verdict/accepted-alerts.ts';
 import type { Diagnosis } from '../verdict/diagnoses.ts';
 import type { Preflight } from '../verdict/preflight/preflight.ts';
-import type { Verdict } from '../verdict/verdict.ts';
+import { listLostInstances, type Verdict } from '../verdict/verdict.ts';
 import { revision, version } from '../version.ts';
 
 const targetLabels = ['source', 'target'] as const;
@@ -86,6 +86,9 @@ const metrics = {
     help: '1 for each layer that the cluster uses, that no source reads, and that `not_monitored` does not list.',
     labels: ['layer'],
   }),
+  instancesDown: gauge('rackwatch_verdict_instances_down', {
+    help: 'Number of instances that are known to have lost a service, without those of accepted faults.',
+  }),
   finding: gauge('rackwatch_finding', {
     help: '1 for each finding, with its state: broken, degraded, unknown, info or accepted.',
     labels: ['check', 'part', 'member', 'thing', 'name', 'state'],
@@ -108,7 +111,7 @@ const metrics = {
   }),
   alertDiagnosis: info('rackwatch_alert_diagnosis_info', {
     help: 'The cause, the first affected instances and a hint, for the notification of a series of an alert.',
-    labels: ['alert', 'cause', 'affected', 'hint', 'thing', ...thingLabelNames],
+    labels: ['alert', 'cause', 'affected', 'hint', 'title', 'thing', ...thingLabelNames],
   }),
   preflightReady: gauge('rackwatch_preflight_ready', {
     help: '1 if the member can be rebooted now.',
@@ -172,6 +175,7 @@ export function renderSelfMetrics(input: SelfMetricsInput): Families {
 function emitCluster(emit: Emit, conclusions: Conclusions): void {
   const { acceptedAlerts, diagnoses, emitExpectations, rebootReadiness, verdict } = conclusions;
   emitVerdict(emit, verdict);
+  emit(metrics.instancesDown, {}, listLostInstances(verdict).length);
   for (const { alert, labels } of acceptedAlerts)
     emit({ ...metrics.alertAccepted, labels: ['alert', ...Object.keys(labels)] }, { alert, ...labels }, 1);
   for (const { labels, ...diagnosis } of diagnoses) {

@@ -114,10 +114,10 @@ export class Assessment {
 
   /** The verdict that `update` would reach now. */
   verdict(views: readonly TargetView[], nowMs: number): Verdict {
-    return this.#preview(views, nowMs).verdict;
+    return this.preview(views, nowMs).verdict;
   }
 
-  #preview(views: readonly TargetView[], nowMs: number): Evaluation {
+  preview(views: readonly TargetView[], nowMs: number): Evaluation {
     const input = this.#createInput(views, nowMs, this.#expectations.preview(this.#observation(views, nowMs)));
     return { input, verdict: this.#judge(input, views).verdict };
   }
@@ -242,7 +242,7 @@ export class Assessment {
     name: string,
     freshnessFailures?: ReadonlyMap<string, string>,
   ): Preflight {
-    const { input, verdict } = this.#preview(views, nowMs);
+    const { input, verdict } = this.preview(views, nowMs);
     const members = [...membersByName(input.facts).keys()];
     const member =
       members.find((known) => known === name) ?? members.find((known) => known.toLowerCase() === name.toLowerCase());
@@ -267,8 +267,8 @@ export class Assessment {
   }
 
   /** Runs the insights. Yields after each one, so that a large cluster does not block the event loop. */
-  async deriveInsights({ facts, nowMs }: InsightFacts): Promise<InsightResult[]> {
-    const input = { facts: this.#events.complete(facts, nowMs), nowMs };
+  async deriveInsights({ input: { facts, nowMs }, verdict }: Evaluation): Promise<InsightResult[]> {
+    const input = { facts, nowMs, pathFaults: verdict.states.pathFaults };
     const results: InsightResult[] = [];
     for (const { config, insight } of this.#settings.insights) {
       results.push(

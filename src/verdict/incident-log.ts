@@ -1,8 +1,7 @@
 import { type Finding, isWorse } from '../checks/finding.ts';
 import { DAY_MS } from '../checks/units.ts';
 import { addAffected } from './affected.ts';
-import { describeIncident } from './describe.ts';
-import type { Incident } from './incidents.ts';
+import { type Incident, mergeIncidents } from './incidents.ts';
 import type { Interval } from './intervals.ts';
 import { extendOutages, type LogEntry, SAME_EVENT_MS, shiftEntry } from './log-entry.ts';
 
@@ -66,7 +65,7 @@ export class IncidentLog {
       .join();
     if (servers !== this.#absences.servers) this.#absences = { servers, changedAtMs: interval.toMs };
     const assigned = this.#assign(incidents.filter(({ cause }) => !cause.isPending));
-    const effectOf = new Map(incidents.flatMap((incident) => incident.effects.map(({ key }) => [key, incident])));
+    const effectOf = new Map(incidents.flatMap((incident) => incident.findings.map(({ key }) => [key, incident])));
     this.#open = this.#open.filter((open) => {
       const own = assigned.get(open);
       if (own) return continueEntry(open, own, interval);
@@ -146,8 +145,8 @@ function continues(entry: LogEntry, incident: Incident): boolean {
 }
 
 /** A failed read is only the reason why a fault is unknown. */
-const explains = ({ effects }: Incident, { causeKeys }: LogEntry): boolean =>
-  effects.some(({ key, oldEvidence }) => causeKeys?.includes(key) && !oldEvidence?.isExpired);
+const explains = ({ findings }: Incident, { causeKeys }: LogEntry): boolean =>
+  findings.some(({ key, oldEvidence }) => causeKeys?.includes(key) && !oldEvidence?.isExpired);
 
 function continueEntry(open: OpenEntry, incidents: readonly Incident[], interval: Interval): true {
   const now = summarize(incidents);
@@ -160,7 +159,7 @@ function continueEntry(open: OpenEntry, incidents: readonly Incident[], interval
   const isPlanned = now.isMaintenance && entry.state === 'unknown';
   const causeKeys = incidents.slice(0, MAX_CAUSE_KEYS).map(({ key }) => key);
   open.hasAbsence ||= incidents.some(({ cause }) => isAbsence(cause));
-  open.keys = new Set(incidents.flatMap(({ effects, key }) => [key, ...effects.map((effect) => effect.key)]));
+  open.keys = new Set(incidents.flatMap(({ findings }) => findings.map(({ key }) => key)));
   const isOwn = ({ faults }: Interval['observations'][number]) =>
     faults?.some(({ key }) => open.keys.has(key)) ?? false;
   const affected = addAffected(entry.affected ?? [], interval, isOwn);
@@ -176,17 +175,15 @@ function continueEntry(open: OpenEntry, incidents: readonly Incident[], interval
 
 /** @param incidents at least one, the worst first */
 function summarize(incidents: readonly Incident[]): Omit<LogEntry, 'fromMs'> {
-  const [{ cause, isMaintenance, state }] = incidents as readonly [Incident];
-  const causes = incidents.map((incident) => incident.cause).filter(({ check }) => check === cause.check);
-  const effects = incidents.flatMap((incident) => incident.effects);
+  const { cause, findings, isMaintenance, state, what, worstEffect } = mergeIncidents(incidents);
   return {
     check: cause.check,
     thing: cause.thing,
-    cause: describeIncident(causes, []).title.slice(0, MAX_TEXT_LENGTH),
-    worstEffect: describeIncident(causes, effects).worstEffect?.slice(0, MAX_TEXT_LENGTH),
+    cause: what.slice(0, MAX_TEXT_LENGTH),
+    worstEffect: worstEffect?.slice(0, MAX_TEXT_LENGTH),
     state,
     isMaintenance,
-    size: incidents.length + effects.length,
+    size: findings.length,
     causeKeys: [incidents[0]?.key ?? ''],
   };
 }

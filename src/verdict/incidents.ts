@@ -1,63 +1,128 @@
 import { affectsState, type DatedFinding, findingKey, rankOf, stateOf, type VerdictState } from '../checks/finding.ts';
 import type { ClusterPart } from '../engine/cluster-part.ts';
-import { groupBy } from '../engine/list-at.ts';
-import { describeIncident } from './describe.ts';
+import { groupBy, listAt } from '../engine/list-at.ts';
+import { faultKey } from './clauses.ts';
+import { type Description, describeIncident, type Story } from './description.ts';
+import { type Availability, isLostInstance } from './states/availability.ts';
 
-/** A finding without a cause, together with the findings that it explains. */
-export interface Incident {
+/** A finding without a cause, or equal ones that have caused one outage, together with all that follows from them. */
+export interface Incident extends Story, Description {
   /** The key of `cause`. */
   readonly key: string;
+  /** The first of `causes`. */
   readonly cause: DatedFinding;
-  /** The worst first, see `worstFirst`. */
-  readonly effects: readonly DatedFinding[];
-  /** The worst state of the cause and its effects. */
+  /** The causes and the effects, the worst first. */
+  readonly findings: readonly DatedFinding[];
+  /** The worst state of its findings, and `broken` if an instance is down. */
   readonly state: VerdictState;
   /** A planned absence that has no outage among its effects. */
   readonly isMaintenance: boolean;
-  /** The cause and its worst effect, without a full stop: `langara is powered off, and 19 instances are down`. */
-  readonly title: string;
-  /** The second half of `title`. Absent if no effect adds to the cause. */
-  readonly worstEffect?: string;
-  /** Start of the first of its findings, in milliseconds since the epoch. */
-  readonly sinceMs: number;
 }
 
 /** The incidents of the findings that affect the state, the worst first. A finding whose cause is not among them is a cause itself. */
-export function listIncidents(findings: readonly DatedFinding[]): readonly Incident[] {
+export function listIncidents(
+  findings: readonly DatedFinding[],
+  availability: readonly Availability[] = [],
+): readonly Incident[] {
   const faults = findings.filter(affectsState);
-  const keys = new Set(faults.map(({ key }) => key));
-  const rootKey = ({ cause, key }: DatedFinding) => (cause && keys.has(findingKey(cause)) ? findingKey(cause) : key);
-  const byRoot = groupBy(faults.toSorted(worstFirst), rootKey);
-  return faults
-    .filter((finding) => rootKey(finding) === finding.key)
-    .map((cause) => {
-      const all = byRoot.get(cause.key) ?? [];
-      return { incident: toIncident(cause, all), worst: all[0] ?? cause };
-    })
-    .toSorted(
-      (a, b) =>
-        Number(a.worst.part === 'watching') - Number(b.worst.part === 'watching') ||
-        rankOf(a.worst.state) - rankOf(b.worst.state) ||
-        Number(a.incident.isMaintenance) - Number(b.incident.isMaintenance) ||
-        byReach(a.worst, b.worst) ||
-        b.incident.effects.length - a.incident.effects.length ||
-        b.incident.sinceMs - a.incident.sinceMs,
-    )
-    .map(({ incident }) => incident);
+  const byKey = new Map(faults.map((fault) => [fault.key, fault]));
+  const rootOf = (finding: DatedFinding) => (finding.cause && byKey.get(findingKey(finding.cause))) ?? finding;
+  const firstOf = joinEqualCauses(faults, rootOf);
+  const losses = new Map<DatedFinding, Availability[]>();
+  for (const loss of availability) {
+    const causes = loss.faults?.filter(affectsState).map((fault) => firstOf(rootOf(fault)));
+    for (const cause of new Set(causes)) listAt(losses, cause).push(loss);
+  }
+  const incidents: Incident[] = [];
+  for (const [cause, own] of groupBy(faults, (fault) => firstOf(rootOf(fault)))) {
+    const others = own.filter((fault) => fault !== cause && rootOf(fault) === fault);
+    incidents.push(toIncident([cause, ...others], own, losses.get(cause) ?? []));
+  }
+  return incidents.sort(worstIncidentFirst);
 }
 
-function toIncident(cause: DatedFinding, all: readonly DatedFinding[]): Incident {
-  const effects = all.filter((finding) => finding !== cause);
-  const ofCluster = all.filter(({ part }) => part !== 'watching');
+/**
+ * An outage has one `cause`, but can have needed several equal faults, such as all sessions with providers. Returns a
+ * function that maps each of those to the same one.
+ */
+function joinEqualCauses(
+  faults: readonly DatedFinding[],
+  rootOf: (finding: DatedFinding) => DatedFinding,
+): (root: DatedFinding) => DatedFinding {
+  const byThing = groupBy(faults, ({ thing }) => thing);
+  const about = (things: readonly string[] = []) => things.flatMap((thing) => byThing.get(thing) ?? []);
+  const joined = new Map<DatedFinding, DatedFinding>();
+  const firstOf = (root: DatedFinding): DatedFinding => {
+    const other = joined.get(root);
+    return other ? firstOf(other) : root;
+  };
+  for (const outage of faults.filter((fault) => fault.state === 'broken' && rootOf(fault) !== fault)) {
+    const first = firstOf(rootOf(outage));
+    const absent = about(outage.dependsOn).filter(({ isOutOfService }) => isOutOfService);
+    for (const candidate of [...absent, ...about(outage.possibleCauses)]) {
+      const other = firstOf(rootOf(candidate));
+      if (other !== first && faultKey(other) === faultKey(first)) joined.set(other, first);
+    }
+  }
+  // Outages that cut the same step, such as the virtual routers of both address families, have no finding as their effect.
+  const cutting = faults.filter((fault) => fault.state === 'broken' && fault.cuts && firstOf(rootOf(fault)) === fault);
+  for (const [first, ...others] of groupBy(cutting, (fault) => `${fault.cuts} ${faultKey(fault)}`).values())
+    for (const other of others) joined.set(other, first as DatedFinding);
+  return firstOf;
+}
+
+function toIncident(causes: Story['causes'], own: readonly DatedFinding[], losses: readonly Availability[]): Incident {
+  const [cause] = causes;
+  const findings = own.toSorted(worstFirst);
+  const roots = new Set(causes);
+  const story = { causes, effects: findings.filter((finding) => !roots.has(finding)), losses };
+  const ofCluster = findings.filter(({ part }) => part !== 'watching');
+  const isOutage = losses.some(isLostInstance);
   return {
     key: cause.key,
     cause,
-    effects,
-    state: stateOf(ofCluster.length > 0 ? ofCluster : all),
-    isMaintenance: all.every(({ isMaintenance }) => isMaintenance),
-    ...describeIncident([cause], effects),
-    sinceMs: effects.reduce((first, { sinceMs }) => Math.min(first, sinceMs), cause.sinceMs),
+    findings,
+    state: isOutage ? 'broken' : stateOf(ofCluster.length > 0 ? ofCluster : findings),
+    isMaintenance: !isOutage && findings.every(({ isMaintenance }) => isMaintenance),
+    ...story,
+    ...describeIncident(story),
   };
+}
+
+/** Describes several incidents as one. Causes of another kind than the first count as effects. @param incidents the worst first */
+export function mergeIncidents(incidents: readonly Incident[]): Incident {
+  const [first] = incidents as readonly [Incident];
+  if (incidents.length === 1) return first;
+  const others = incidents
+    .flatMap(({ causes }) => causes)
+    .filter((cause) => cause !== first.cause && faultKey(cause) === faultKey(first.cause));
+  const findings = incidents.flatMap((incident) => incident.findings);
+  return toIncident([first.cause, ...others], findings, [...new Set(incidents.flatMap(({ losses }) => losses))]);
+}
+
+/** Up to this many incidents without a plural are shown one by one. */
+const MAX_SIMILAR = 2;
+
+/** What a reader sees: the same fault of several things takes one clause, card, row or task. */
+export function groupIncidents(incidents: readonly Incident[]): readonly Incident[] {
+  const byFault = groupBy(incidents, ({ cause, state }) => `${state} ${faultKey(cause)}`);
+  return [...byFault.values()].flatMap((similar) => {
+    if (similar.length > MAX_SIMILAR) return mergeIncidents(similar);
+    return [...groupBy(similar, ({ cause }) => cause.brief ?? cause.plural ?? cause.text).values()].map(mergeIncidents);
+  });
+}
+
+function worstIncidentFirst(a: Incident, b: Incident): number {
+  const [worstOfA = a.cause] = a.findings;
+  const [worstOfB = b.cause] = b.findings;
+  return (
+    Number(worstOfA.part === 'watching') - Number(worstOfB.part === 'watching') ||
+    rankOf(a.state) - rankOf(b.state) ||
+    Number(a.isMaintenance) - Number(b.isMaintenance) ||
+    byReach(worstOfA, worstOfB) ||
+    b.effects.length - a.effects.length ||
+    b.sinceMs - a.sinceMs
+  );
 }
 
 /** Parts by how directly clients notice a fault in them. */

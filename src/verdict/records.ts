@@ -5,7 +5,6 @@ import type { DatedFinding } from '../checks/finding.ts';
 import { describeError } from '../engine/errors.ts';
 import type { TargetView } from '../engine/target.ts';
 import type { SystemEvent } from '../model/events/event.ts';
-import { listProbes, type ProbeCondition } from '../model/probes/probes.ts';
 import type { Measure } from '../usage/measures.ts';
 import { isInMemory, type RangeName, type Trace } from '../usage/ring.ts';
 import { Usage } from '../usage/usage.ts';
@@ -15,10 +14,9 @@ import { HistoryFile } from './history-file.ts';
 import { mergeEntries } from './incident-archive.ts';
 import { Intervals } from './intervals.ts';
 import type { LogEntry } from './log-entry.ts';
-import { type Availability, listAvailability } from './states/availability.ts';
 import { type LastKnown, shiftLastKnown, updateLastKnown } from './states/last-known.ts';
 import { listUnmeasuredPools } from './states/readings.ts';
-import { States } from './states/states.ts';
+import type { States } from './states/states.ts';
 import { causesFirst, findingsOf, type Verdict } from './verdict.ts';
 
 /** The input and the result of one run of the checks. */
@@ -51,7 +49,6 @@ export class Records {
   readonly #log: Logger;
   readonly #file: HistoryFile;
   readonly #intervals = new Intervals();
-  #availability: readonly Availability[] = [];
   #stateFile: string | undefined;
 
   constructor(log: Logger) {
@@ -74,8 +71,7 @@ export class Records {
     });
     const latest = this.#setLatest(result);
     this.lastKnown = updateLastKnown(this.lastKnown, input, () => this.#lastReadMs(latest));
-    this.#availability = this.#attempt('uptime', () => listAvailability(latest, this.#availability)) ?? [];
-    const interval = this.#intervals.next(this.#availability, nowMs);
+    const interval = this.#intervals.next(verdict.availability, nowMs);
     this.history.add(verdict, interval);
     this.archive?.uptime.add(interval, interval.observations);
     this.archive?.incidents.add(this.history.ended);
@@ -123,10 +119,8 @@ export class Records {
   #setLatest(result: Result): LatestResult {
     const { input, verdict } = result;
     const findings = findingsOf(verdict).toSorted(causesFirst);
-    const probes = (...conditions: readonly ProbeCondition[]) =>
-      listProbes(input).flatMap(({ condition, thing }) => (conditions.includes(condition) ? thing : []));
-    const unmeasured = [...listUnmeasuredPools(input.facts, this.usage), ...probes('fails', 'unreached', 'cutOff')];
-    this.latest = { ...result, findings, states: new States(input.facts, findings, unmeasured, probes('idle')) };
+    verdict.states.addUnread(listUnmeasuredPools(input.facts, this.usage));
+    this.latest = { ...result, findings, states: verdict.states };
     return this.latest;
   }
 

@@ -1,11 +1,10 @@
 import { type VerdictState, verdictStates } from '../checks/finding.ts';
 import type { FactsView } from '../engine/insight.ts';
-import { isRunning } from '../model/cluster-view.ts';
 import { knownInstances } from '../model/index-of-instances.ts';
 import { membersByName } from '../model/index-of-members.ts';
 import { thingOf } from '../model/things.ts';
-import { States } from './states/states.ts';
-import { findingsOf, type Verdict } from './verdict.ts';
+import { countInstances, type InstanceCounts } from './states/counts.ts';
+import type { Verdict } from './verdict.ts';
 
 export interface ServerSummary {
   readonly name: string;
@@ -16,12 +15,12 @@ export interface ServerSummary {
   readonly state: VerdictState;
   readonly isMaintenance: boolean;
   /** Absent while the instances are unknown. */
-  readonly instances?: { readonly running: number; readonly total: number };
+  readonly instances?: InstanceCounts;
 }
 
 /** The members of the cluster, each with its state. Empty while their list is unknown. */
 export function summariseServers(facts: FactsView, verdict: Verdict): readonly ServerSummary[] {
-  const states = new States(facts, findingsOf(verdict));
+  const { states } = verdict;
   return [...membersByName(facts).values()].map(({ answers, name, status }) => {
     const look = states.of(thingOf('server', name));
     const isMaintenance = look === 'maintenance';
@@ -33,7 +32,7 @@ export function summariseServers(facts: FactsView, verdict: Verdict): readonly S
       answers,
       state: isMaintenance ? 'degraded' : state,
       isMaintenance,
-      ...(instances && { instances: { running: instances.filter(isRunning).length, total: instances.length } }),
+      ...(instances && { instances: countInstances(instances, states) }),
     };
   });
 }

@@ -22,9 +22,12 @@ import type { Layer } from '../model/layers.ts';
 import { listVerified } from '../model/verified.ts';
 import { type AcceptanceList, covers } from './acceptances/acceptance.ts';
 import { describeIncidents, describeUnreadLayers, stateWord } from './describe.ts';
-import { type Incident, listIncidents } from './incidents.ts';
+import { describeLostInstances } from './description.ts';
+import { groupIncidents, type Incident, listIncidents } from './incidents.ts';
 import { listAllNotVerified, type NotVerifiedItem } from './not-verified.ts';
 import { addStartTimes } from './start-times.ts';
+import { type Availability, conditionsOfInstances, isLostInstance, listAvailability } from './states/availability.ts';
+import { States } from './states/states.ts';
 
 export interface PartVerdict {
   readonly part: ClusterPart;
@@ -52,6 +55,10 @@ export interface Verdict {
   readonly atMs?: number;
   /** The worst first. */
   readonly incidents: readonly Incident[];
+  /** The incidents as readers see them, with one entry for the same fault of several things. */
+  readonly groups: readonly Incident[];
+  readonly states: States;
+  readonly availability: readonly Availability[];
   readonly layers: readonly Layer[];
   /** What was compared, with its numbers: `12 of 12 OSDs are up`. */
   readonly verified: readonly string[];
@@ -64,6 +71,7 @@ export interface Verdict {
 
 /** The fields of a verdict that the next one needs. */
 export interface PreviousVerdict extends Pick<Verdict, 'state' | 'sinceMs' | 'atMs' | 'parts'> {
+  readonly availability?: Verdict['availability'];
   /** Set if it is from before a restart. Its findings may then have the ids of an earlier release. */
   readonly isStored?: true;
 }
@@ -100,6 +108,10 @@ export function computeVerdict(
     nowMs,
   );
   const findings = addCausesAndAcceptances(faults, acceptances, { nowMs, previousFindings });
+  const states = new States(input, findings);
+  const availability = listAvailability({ input, findings, states }, previous?.availability ?? []);
+  const incidents = listIncidents(findings, availability);
+  const groups = groupIncidents(incidents);
   const monitoredParts = new Set<ClusterPart>([
     'watching',
     // The parts that the sources cover, healthy or not.
@@ -108,19 +120,21 @@ export function computeVerdict(
   ]);
   const parts = clusterParts
     .filter((part) => monitoredParts.has(part))
-    .map((part) => computePartVerdict(part, findings, input, previous));
+    .map((part) => computePartVerdict(part, { findings, incidents }, input, previous));
   const state = targets.length === 0 ? 'unknown' : stateOfCluster(parts);
-  const incidents = listIncidents(findings);
   const isMaintenance = state === 'degraded' && isOnlyMaintenance(findings.filter(({ part }) => part !== 'watching'));
   return {
     state,
     isMaintenance,
-    ...describeCluster({ state, isMaintenance, incidents }, input),
+    ...describeCluster({ state, isMaintenance, groups }, input),
     sinceMs: previous?.state === state ? previous.sinceMs : nowMs,
     atMs: nowMs,
     incidents,
+    groups,
+    states,
+    availability,
     layers: input.layers,
-    verified: listVerified(input.facts, input.hasSeen),
+    verified: listVerified(input.facts, input.hasSeen, conditionsOfInstances(availability)),
     notVerified: listAllNotVerified(input),
     parts,
     unwatched: clusterParts.filter((part) => !monitoredParts.has(part)),
@@ -178,24 +192,38 @@ function stateOfCluster(parts: readonly PartVerdict[]): VerdictState {
 
 function computePartVerdict(
   part: ClusterPart,
-  allFindings: readonly DatedFinding[],
+  all: Pick<Verdict, 'incidents'> & { readonly findings: readonly DatedFinding[] },
   { nowMs, targets }: CheckInput,
   previous: PreviousVerdict | undefined,
 ): PartVerdict {
-  const findings = allFindings.filter((finding) => finding.part === part).toSorted(causesFirst);
-  const state = stateOf(findings);
+  const findings = all.findings.filter((finding) => finding.part === part).toSorted(causesFirst);
+  const summary = summarizePart(part, findings, targets);
+  const lost = part === 'instances' ? listLostInstances(all) : [];
+  const state = lost.length > 0 ? 'broken' : summary.state;
   const previousPart = previous?.parts.find((candidate) => candidate.part === part);
-  const summary = { state, isMaintenance: isOnlyMaintenance(findings) };
   return {
     part,
-    ...summary,
-    sentence:
-      state === 'ok'
-        ? describeHealthy(part, targets, findings)
-        : describeFaults(summary, listIncidents(findings)).sentence,
+    state,
+    isMaintenance: lost.length === 0 && summary.isMaintenance,
+    sentence: state === summary.state ? summary.sentence : `${stateWord({ state })}: ${describeLostInstances(lost)}.`,
     sinceMs: previousPart?.state === state ? previousPart.sinceMs : nowMs,
     findings,
   };
+}
+
+/** The instances that are down, unless their faults are accepted. */
+export const listLostInstances = ({ incidents }: Pick<Verdict, 'incidents'>): readonly Availability[] => [
+  ...new Set(incidents.flatMap(({ losses }) => losses.filter(isLostInstance))),
+];
+
+/** What the findings of a part show by themselves. */
+function summarizePart(part: ClusterPart, findings: readonly DatedFinding[], targets: readonly WatchedTarget[]) {
+  const summary = { state: stateOf(findings), isMaintenance: isOnlyMaintenance(findings) };
+  const sentence =
+    summary.state === 'ok'
+      ? describeHealthy(part, targets, findings)
+      : describeFaults(summary, groupIncidents(listIncidents(findings))).sentence;
+  return { ...summary, sentence };
 }
 
 /** Findings without a cause first, then those that are not accepted, then the worst, then the newest. */
@@ -225,15 +253,13 @@ function describeFaults(summary: Summary, incidents: readonly Incident[]): Texts
   return { headline, sentence: `${stateWord(summary)}: ${headline} ${rest}`.trimEnd() };
 }
 
-function describeCluster(verdict: Summary & Pick<Verdict, 'incidents'>, { layers, targets }: CheckInput): Texts {
+function describeCluster(verdict: Summary & Pick<Verdict, 'groups'>, { layers, targets }: CheckInput): Texts {
   const only = (sentence: string) => ({ headline: sentence, sentence });
   if (targets.length === 0) return only('Nothing is watched.');
   const unread = describeUnreadLayers(layers);
   if (verdict.state === 'ok') return only(unread === undefined ? 'All is well.' : `No fault was found, but ${unread}.`);
-  const ofCluster = verdict.incidents.filter(({ cause, effects }) =>
-    [cause, ...effects].some(({ part }) => part !== 'watching'),
-  );
-  const { headline, sentence } = describeFaults(verdict, ofCluster.length > 0 ? ofCluster : verdict.incidents);
+  const ofCluster = verdict.groups.filter(({ findings }) => findings.some(({ part }) => part !== 'watching'));
+  const { headline, sentence } = describeFaults(verdict, ofCluster.length > 0 ? ofCluster : verdict.groups);
   return {
     headline,
     sentence: unread === undefined ? sentence : `${sentence} ${capitalized(unread)}.`,

@@ -55,7 +55,7 @@ test.each([
   const observed = { bmc: [{ target: 'a', facts: { member: 'a', powerOn: true, powerSupplies } }] };
   const verdict = verdictOf(observed, { hasSeen: ({ kind, name }) => seen.includes(kind) && name === 'PS2 (1)' });
   expect(verdict).toMatchObject({ state, notVerified: [{ subject: 'power supplies of a (PS2)' }] });
-  expect(new States(inputOf(observed).facts, []).of(thingOf('supply', 'a', '1'))).toBe('unknown');
+  expect(new States(inputOf(observed), []).of(thingOf('supply', 'a', '1'))).toBe('unknown');
 });
 
 const logged = (fault: LogFault | undefined, logsSensorFaults = true) => ({

@@ -50,17 +50,21 @@ test('shows the headline, the incidents with the names for accept, and the serve
   const offline = { status: 'offline', answers: false, state: 'broken', instances: { running: 0, total: 2 } };
   const status = statusOf({
     ...{ state: 'broken', headline: 'm2 is offline.', layers: [{ title: 'Ceph', coverage: 'unread' }] },
-    ...{ incidents: [incident('m2')], servers: [server('m1'), server('m2', offline)] },
+    ...{
+      incidents: [incident('m2', { affected: 'p/db and p/web' })],
+      servers: [server('m1', { instances: { running: 2, total: 2, affected: 1 } }), server('m2', offline)],
+    },
   });
   expect(renderStatus(status, NOW_MS)).toBe(`Broken: m2 is offline.
 Not read: Ceph
 
 INCIDENT  FOR    CAUSE, and its name for: rackwatch accept NAME --until DATE
-Broken    5 min  m2 is offline (explains 2 other findings)
+Broken    5 min  m2 is offline
+                 Affected: p/db and p/web.
                  MemberOffline server.m2
 
 SERVER  STATE   STATUS   INSTANCES
-m1      OK      online   2 of 2 running
+m1      OK      online   2 of 2 running, 1 of them affected
 m2      Broken  offline  0 of 2 running
 `);
 });

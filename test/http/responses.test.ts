@@ -24,6 +24,7 @@ const verdictWith = <F>(finding: F) =>
     headline: 'An OSD is down.',
     sentence: 'Degraded.',
     incidents: [],
+    groups: [],
     layers: [{ layer: 'ovn', title: 'OVN', evidence: '3 networks', coverage: 'unread' }],
     verified: ['11 of 12 OSDs are up'],
     notVerified: [],

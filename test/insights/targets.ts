@@ -1,6 +1,6 @@
 import type { AnyInsight, FactsView } from '../../src/engine/insight.ts';
 import { expose } from '../../src/engine/text/exposition.ts';
-import { runInsight } from '../../src/insights/run-insight.ts';
+import { type JudgedInput, runInsight } from '../../src/insights/run-insight.ts';
 
 /** Facts of a target, which answers by default. */
 export interface ObservedTarget {
@@ -28,15 +28,20 @@ export function viewOf(observed: ObservedCluster): FactsView {
   };
 }
 
-interface Circumstances {
+interface Circumstances extends Pick<JudgedInput, 'pathFaults'> {
   readonly keys?: object;
   readonly nowMs?: number;
 }
 
 /** Sample lines of an insight with its configuration keys. Throws errors of the insight, and for duplicate series. */
-export function linesOf(insight: AnyInsight, facts: FactsView, { keys = {}, nowMs = 0 }: Circumstances = {}): string[] {
+export function linesOf(
+  insight: AnyInsight,
+  facts: FactsView,
+  { keys = {}, nowMs = 0, ...rest }: Circumstances = {},
+): string[] {
   const config = insight.configSchema?.parse(keys) ?? {};
   const { failure, duplicates, text } = runInsight(insight, {
+    ...rest,
     facts,
     nowMs,
     config,

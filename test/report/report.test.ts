@@ -104,11 +104,11 @@ function busyCluster(): Serving {
 test('the things to do come from findings, forecasts and sources, the most urgent first', () => {
   const { todo } = digestOf(busyCluster().report());
   expect(todo.map(({ text, value }) => `${value}: ${text}`)).toEqual([
-    'now: p/web is down',
-    'now: osd.1 of a is down',
-    'by 26 Dec: The certificate client c5 expires in 5 days',
+    'now: Start p/web',
+    'now: Start or replace osd.1 of a',
+    'by 26 Dec: Renew the certificate client c5',
     'by 2 Jan: Make room in the Ceph pool <b>rbd',
-    'by 10 Jan: The certificate client c20 expires in 20 days',
+    'by 10 Jan: Renew the certificate client c20',
     'later: Reboot b',
   ]);
   expect(todo[3]?.detail).toBe('75.0 GiB of 100 GiB, full in 12 days, at the rate of the last 20 days');

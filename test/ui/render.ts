@@ -11,8 +11,7 @@ import { buildRack } from '../../src/ui/rack/model.ts';
 import { renderLive } from '../../src/ui/render.tsx';
 import { views } from '../../src/ui/routes.ts';
 import { type LatestResult, Records } from '../../src/verdict/records.ts';
-import { States } from '../../src/verdict/states/states.ts';
-import { computeVerdict, findingsOf, type Verdict } from '../../src/verdict/verdict.ts';
+import { computeVerdict, type Verdict } from '../../src/verdict/verdict.ts';
 import { inputOf } from '../checks/judging.ts';
 import type { ObservedCluster } from '../insights/targets.ts';
 
@@ -77,4 +76,4 @@ export function rowsOf(html: string, title: string): string[][] {
 }
 
 export const pictureOf = (facts: FactsView, verdict: Verdict, servers: ServerMembers): Rack =>
-  buildRack({ facts, verdict, states: new States(facts, findingsOf(verdict)) }, servers);
+  buildRack({ facts, verdict, states: verdict.states }, servers);

@@ -271,7 +271,7 @@ test('a stopped MDS or manager is one fault', () => {
   ]);
 });
 
-test('without a quorum of Ceph, its monitors and the storage pools on it are unavailable', () => {
+test('silent monitors explain the lost quorum of Ceph, and the unavailable storage pools on it', () => {
   const mons = ['a', 'b', 'c'].map((name) => ({ name, member: name, reachable: name === 'a', isDown: name !== 'a' }));
   const storage = ceph({ staleReasons: ['no_quorum'], mons: { majority: 2, mons }, managers: [] });
   const pools = [{ name: 'remote', driver: 'ceph', shared: true }];
@@ -283,10 +283,10 @@ test('without a quorum of Ceph, its monitors and the storage pools on it are una
     }),
     ceph: storage,
   });
-  expect(causesOf(cluster())).toEqual(['CephQuorumLost ceph.cluster']);
+  expect(causesOf(cluster())).toEqual(['CephMonitorDown mon.b', 'CephMonitorDown mon.c']);
   expect(causesOf(cluster('b', 'c'))).toEqual(['MemberOffline server.b', 'MemberOffline server.c']);
   // The monitor of c has another fault.
-  expect(causesOf(cluster('b'))).toEqual(['MemberOffline server.b', 'CephQuorumLost ceph.cluster']);
+  expect(causesOf(cluster('b'))).toEqual(['MemberOffline server.b', 'CephMonitorDown mon.c']);
 });
 
 test('a wrong clock explains the warnings of LXD and Ceph', () => {

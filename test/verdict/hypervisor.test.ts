@@ -24,7 +24,7 @@ describe('ovs-vswitchd', () => {
     const { incidents, state } = pass(ovn({ vswitchd: 'silent' }, undefined, { tunnels }));
     expect([state, ...incidents.map(({ cause }) => cause.text)]).toEqual([
       'broken',
-      'Open vSwitch of a does not answer, which cuts off 4 interfaces of instances',
+      'Open vSwitch of a does not answer',
     ]);
   });
 

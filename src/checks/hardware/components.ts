@@ -21,6 +21,7 @@ const findUnhealthyMemory: Find = (context) =>
 
 const bmcPartUnhealthy = defineFault({
   name: 'BmcPartUnhealthy',
+  action: 'Replace NAME',
   check: {
     part: 'hardware',
     find: allOf(
@@ -69,6 +70,7 @@ const systemUnhealthy = heldAs(
 
 const bmcSystemUnhealthy = defineFault({
   name: 'BmcSystemUnhealthy',
+  action: 'Look up the faulty part in the BMC',
   check: {
     part: 'hardware',
     find: findUnhealthyComponents((_, unhealthy) => unhealthy.every(isWholeSystem)),
@@ -96,6 +98,7 @@ const bmcSystemUnhealthy = defineFault({
 
 const bmcChassisFault = defineFault({
   name: 'BmcChassisFault',
+  action: 'Check the chassis and the event log of the server',
   check: {
     part: 'hardware',
     find: allOf(

@@ -3,6 +3,7 @@ import {
   describeDrive,
   driveOfComponent,
   drivesOfDaemon,
+  driveTitle,
   listDrives,
   thingsOfDrive,
 } from '../../model/drives/drives.ts';
@@ -61,6 +62,7 @@ const findDrivesOfBmc = ({ bmc: { components = [] }, owner }: Server, input: Che
       labels: componentLabels(component),
       isEarlyWarning: component.health !== 'critical',
       name,
+      title: drive ? driveTitle(drive) : name,
       text: `${drive ? describeDrive(drive) : `drive ${name}`} ${fault.text}`,
       possibleCauses: [...goneAs(drive, input), ...(drive && !isUnhealthy(component) ? [drive.thing.id] : [])],
     };
@@ -68,6 +70,8 @@ const findDrivesOfBmc = ({ bmc: { components = [] }, owner }: Server, input: Che
 
 const bmcDriveUnhealthy = defineFault({
   name: 'BmcDriveUnhealthy',
+  action: 'Replace the disk(s) NAME',
+  stableText: 'drive NAME is unhealthy',
   limit: minLifeLeft,
   check: {
     part: 'hardware',
@@ -132,6 +136,7 @@ function toFault(drive: Drive, fault: DriveFault, input: CheckInput): Fault {
     thing,
     // It is a label of the alert, so it has nothing that a further source can change.
     name: member ? `${id} of ${member}` : id,
+    title: driveTitle(drive),
     text: `${describeDrive(drive)} ${fault.text}`,
     possibleCauses: [...goneAs(drive, input), ...ofBmc],
     ...(member && { member }),
@@ -152,6 +157,8 @@ const driveAlert = {
 
 const driveFailing = defineFault({
   name: 'DriveFailing',
+  action: 'Replace the disk(s) NAME',
+  stableText: 'drive NAME is failing',
   inputs: ['smart'],
   collectors: ['drives'],
   explains: 'DriveWornOut',
@@ -185,6 +192,8 @@ const maxWear = ratioLimit(0.9, 'Maximum used share of the rated writes of a dri
 
 const driveWornOut = defineFault({
   name: 'DriveWornOut',
+  action: 'Replace the disk(s) NAME',
+  stableText: 'drive NAME is worn',
   inputs: ['smart'],
   collectors: ['drives'],
   limit: maxWear,

@@ -88,6 +88,8 @@ const selEvents = heldAs('bmc_sel_events', 'bmc_sel_events_total');
 
 const bmcLogCritical = defineFault({
   name: 'BmcLogCritical',
+  action: 'Repair the part that the event log names',
+  stableText: 'the BMC has logged a fault',
   check: {
     part: 'hardware',
     find: findLogEntries(criticalFaults),
@@ -123,6 +125,8 @@ const bmcLogCritical = defineFault({
 
 const bmcMemoryErrors = defineFault({
   name: 'BmcMemoryErrors',
+  action: 'Replace the memory module',
+  stableText: 'the BMC has logged memory errors',
   check: {
     // IPMI reports memory errors only in the event log.
     part: 'hardware',

@@ -83,6 +83,8 @@ const findFaultStates: Find = forEachServer((server, { check }) => {
 
 const bmcSensorCritical = defineFault({
   name: 'BmcSensorCritical',
+  action: 'Check NAME',
+  stableText: 'NAME is critical',
   explains: 'BmcSensorWarning',
   check: {
     part: 'hardware',
@@ -117,6 +119,8 @@ const bmcSensorCritical = defineFault({
 
 const bmcSensorWarning = defineFault({
   name: 'BmcSensorWarning',
+  action: 'Check NAME',
+  stableText: 'NAME is out of its range',
   check: {
     part: 'hardware',
     find: findSensors(['noncritical']),
@@ -143,6 +147,7 @@ const bmcSensorWarning = defineFault({
 
 const bmcSensorFault = defineFault({
   name: 'BmcSensorFault',
+  action: 'Look up NAME in the event log',
   check: {
     part: 'hardware',
     find: findFaultStates,

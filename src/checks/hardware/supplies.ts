@@ -54,6 +54,7 @@ const psuFailed = heldAs('bmc_psu_failed', '{__name__=~"bmc_psu_(failed|configur
 
 const bmcPsuFailed = defineFault({
   name: 'BmcPsuFailed',
+  action: 'Replace the power supply NAME',
   inputs: ['bmc-supplies'],
   check: {
     part: 'hardware',
@@ -96,6 +97,7 @@ const psuInputLost = heldAs('bmc_psu_input_lost', '{__name__=~"bmc_psu_(input_lo
 
 const bmcPsuInputLost = defineFault({
   name: 'BmcPsuInputLost',
+  action: 'Check the cable and the feed of the power supply NAME',
   inputs: ['bmc-supplies'],
   check: {
     part: 'hardware',
@@ -123,6 +125,7 @@ const bmcPsuInputLost = defineFault({
 
 const bmcPsuFailurePredicted = defineFault({
   name: 'BmcPsuFailurePredicted',
+  action: 'Replace the power supply NAME',
   inputs: ['bmc-supplies'],
   check: {
     part: 'hardware',
@@ -145,6 +148,7 @@ const bmcPsuFailurePredicted = defineFault({
 
 const bmcPsuRemoved = defineFault({
   name: 'BmcPsuRemoved',
+  action: 'Insert the power supply NAME',
   check: {
     part: 'hardware',
     find: forEachServer(({ bmc, owner, target }, { hasSeen }) =>

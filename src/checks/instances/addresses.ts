@@ -16,6 +16,7 @@ export const ADDRESS_DELAY_SECONDS = 360;
 
 const instanceAddressLost = defineFault({
   name: 'InstanceAddressLost',
+  action: 'Check DHCP for NAME',
   inputs: ['guest-agent'],
   settles: [ifItLasts(ADDRESS_DELAY_SECONDS)],
   check: { part: 'instances', find: findLostAddresses },

@@ -14,6 +14,8 @@ const maxMemoryUsed = ratioLimit(0.97, 'Used memory of an instance without its p
 
 const instanceMemoryExhausted = defineFault({
   name: 'InstanceMemoryExhausted',
+  action: 'Raise the memory limit of NAME',
+  stableText: 'NAME is at its memory limit',
   inputs: ['guest-agent'],
   collectors: ['native'],
   settles: [ifItLasts(180)],

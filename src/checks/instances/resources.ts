@@ -18,6 +18,8 @@ const maxImageDays = amountLimit(45, 'Maximum time since the server last updated
 
 const imagesNotUpdated = defineFault({
   name: 'ImagesNotUpdated',
+  action: 'Check the access to the image server',
+  stableText: 'images have not been updated',
   limit: maxImageDays,
   check: {
     part: 'instances',
@@ -63,6 +65,8 @@ const projectUsedRatio = heldAs(
 
 const projectQuotaNear = defineFault({
   name: 'ProjectQuotaNear',
+  action: 'Raise the limit of the project, or delete something',
+  stableText: 'a project is near its limit',
   limit: maxQuotaUsed,
   check: {
     part: 'instances',
@@ -102,6 +106,7 @@ const snapshotDeadline = heldAs(
 
 const snapshotOverdue = defineFault({
   name: 'SnapshotOverdue',
+  action: 'Create a snapshot of NAME',
   check: {
     part: 'instances',
     find: ({ facts, nowMs }) =>
@@ -145,6 +150,8 @@ const instanceDiskUsedRatio = heldAs('instance_disk_used_ratio', deviceUsed());
 
 const instanceDiskNearlyFull = defineFault({
   name: 'InstanceDiskNearlyFull',
+  action: 'Make room in NAME',
+  stableText: 'a disk of NAME is nearly full',
   limit: maxDiskUsed,
   check: {
     part: 'instances',

@@ -14,6 +14,7 @@ import { findDownInstances, instanceFields } from './stopped.ts';
 
 const instanceDown = defineFault({
   name: 'InstanceDown',
+  action: 'Start NAME',
   inputs: ['all-instances'],
   settles: [afterAChange],
   check: {
@@ -40,6 +41,7 @@ const instanceDown = defineFault({
 
 const instanceDisplaced = defineFault({
   name: 'InstanceDisplaced',
+  action: 'Move NAME back',
   check: {
     part: 'instances',
     find: ({ facts }) =>
@@ -70,6 +72,7 @@ const instanceDisplaced = defineFault({
 
 const instanceWithoutDestination = defineFault({
   name: 'InstanceWithoutDestination',
+  action: 'Allow NAME to run on another server',
   check: {
     part: 'instances',
     find: ({ facts }) =>
@@ -100,16 +103,19 @@ const instanceWithoutDestination = defineFault({
 
 const instanceEndedByItself = defineFault({
   name: 'InstanceEndedByItself',
+  action: 'Read the log, and start NAME',
   collectors: ['events'],
   check: {
     part: 'instances',
     find: ({ facts }) =>
       selfStoppedInstances(viewCluster(facts)).map((instance) => ({
-        state: 'degraded',
+        state: 'broken',
         thing: instanceThing(instance),
         name: instanceName(instance),
         labels: { project: instance.project, name: instance.name },
         text: `${instanceName(instance)} has stopped by itself`,
+        plural: 'instances have stopped by themselves',
+        isOutOfService: true,
         ...ofMember(instance.member),
       })),
   },

@@ -33,11 +33,18 @@ export const instanceFields = (instance: InstanceFacts) => ({
  * is down. If its member has power but does not answer, the instance may still run.
  */
 export function findDownInstances(context: CheckContext): readonly Fault[] {
-  const { check, facts } = context;
+  const { check, facts, previousFindings = [] } = context;
   const view = viewCluster(facts);
   const phases = new Map(view.members?.map((member) => [member.name, phaseOf(member, view)]));
   const wasDownBefore = findEarlierFaults(context);
-  return (view.instances ?? []).flatMap((instance): Fault[] => {
+  const wereDown = new Set(
+    previousFindings.filter((one) => one.isOutOfService || one.check === check).map(({ thing }) => thing),
+  );
+  // The failure of a server does not affect an instance that its owner has stopped.
+  const inUse = view.instances?.filter(
+    (one) => one.lastKnownState !== 'stopped' || wereDown.has(instanceThing(one).id),
+  );
+  return (inUse ?? []).flatMap((instance): Fault[] => {
     const hasPower = powerByMember(facts).get(instance.member) !== false;
     const isKnown = hasKnownState(instance, view);
     if (isKnown && ((hasPower && isRunning(instance)) || !isInService(instance))) return [];
@@ -108,7 +115,7 @@ function shouldHaveMoved(
 function describeLastUnit(
   instance: InstanceFacts,
   { facts, previousFindings = [], targets }: CheckContext,
-): Pick<Fault, 'brief' | 'affectsAll'> | undefined {
+): Pick<Fault, 'brief' | 'affectsAll' | 'cuts'> | undefined {
   const isInstance = (other?: Pick<InstanceFacts, 'name' | 'project'>) =>
     other?.name === instance.name && other.project === instance.project;
   // After a timeout, another one may still work.
@@ -119,7 +126,7 @@ function describeLastUnit(
     source === frrFacts.source &&
     (up || (timeout && !isInstance(routers.get(target)) && isInDoubt(thingOf('target', source, target))));
   if ([...routers.values()].some(isInstance) && !targets.some(mayRoute))
-    return { brief: 'no router is left', affectsAll: true };
+    return { brief: 'no router is left', affectsAll: true, cuts: 'routers' };
   const balancers = facts.of(haproxyFacts).map((target) => target.facts);
   const mayBalance = ({ answers, hasTimedOut, service }: (typeof balancers)[number]) =>
     service && (answers || (hasTimedOut && !isInstance(service) && isInDoubt(programThing('HAProxy', service))));

@@ -18,6 +18,7 @@ export const offlineMembers = recorded(
 
 const memberOffline = defineFault({
   name: 'MemberOffline',
+  action: 'Check the power and the console of NAME',
   // After a fault of the network, Incus can list members that answer as offline for a minute.
   settles: [ifItLasts(90, 'degraded')],
   check: {
@@ -55,6 +56,7 @@ const memberOffline = defineFault({
 
 const bmcPoweredOff = defineFault({
   name: 'BmcPoweredOff',
+  action: 'Read the event log, and power on NAME',
   check: {
     part: 'hardware',
     needs: needsBmc('chassis'),
@@ -91,6 +93,7 @@ const bmcPoweredOff = defineFault({
 
 const healedMemberStillPowered = defineFault({
   name: 'HealedMemberStillPowered',
+  action: 'Power off NAME',
   mutes: [{ faults: ['MemberHealedAway'], equal: ['member'] }],
   check: {
     part: 'members',
@@ -116,6 +119,7 @@ const healedMemberStillPowered = defineFault({
 
 const memberHealedAway = defineFault({
   name: 'MemberHealedAway',
+  action: 'Repair and restore NAME',
   check: {
     part: 'members',
     find: findMemberFaults,
@@ -144,6 +148,7 @@ const memberHealedAway = defineFault({
 
 const memberBlocked = defineFault({
   name: 'MemberBlocked',
+  action: 'Upgrade all servers to the same release',
   check: {
     part: 'members',
     find: findMemberFaults,

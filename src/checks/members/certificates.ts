@@ -71,6 +71,8 @@ const certificateExpiry = heldAs(
 
 const certificateExpiring = defineFault({
   name: 'CertificateExpiring',
+  action: 'Renew the certificate(s) NAME',
+  stableText: 'the certificate NAME must be renewed',
   limit: minDaysLeft,
   otherLimits: { acme: minAcmeDaysLeft },
   check: {
@@ -113,6 +115,8 @@ const memberCertificateExpiry = heldAs(
 
 const certificateExpiresSoon = defineFault({
   name: 'CertificateExpiresSoon',
+  action: 'Renew the certificate(s) NAME',
+  stableText: 'the certificate NAME must be renewed',
   explains: 'CertificateExpiring',
   limit: urgentDaysLeft,
   check: {

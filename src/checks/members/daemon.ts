@@ -22,6 +22,8 @@ const interactiveOperations = oneOf('Executing command', 'Showing console');
 
 const operationHangs = defineFault({
   name: 'OperationHangs',
+  action: 'Check or cancel the operation',
+  stableText: 'an operation hangs',
   limit: maxOperationHours,
   check: {
     part: 'members',
@@ -72,6 +74,8 @@ const MAX_MESSAGES = 5;
 
 const serverWarningActive = defineFault({
   name: 'ServerWarningActive',
+  action: 'Resolve or acknowledge the warning',
+  stableText: 'the server reports a warning',
   check: {
     part: 'members',
     find: forEachTarget(lxdFacts, ({ warnings = [] }, input) =>

@@ -20,6 +20,8 @@ const memberMemoryUsedRatio = heldAs(
 
 const memberMemoryFull = defineFault({
   name: 'MemberMemoryFull',
+  action: 'Free memory on NAME',
+  stableText: 'the memory of NAME is nearly full',
   inputs: ['host-resources'],
   limit: maxMemoryUsed,
   check: {
@@ -64,6 +66,8 @@ const memberClockOffsetSeconds = heldAs(
 
 const memberClockOff = defineFault({
   name: 'MemberClockOff',
+  action: 'Check the time server of NAME',
+  stableText: 'the clock of NAME is off',
   applies: withSeveralServers,
   limit: maxClockOffset,
   check: {

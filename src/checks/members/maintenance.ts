@@ -18,6 +18,7 @@ const memberMaintenance = held('rackwatch_member_maintenance');
 
 const evacuatedMemberUnreachable = defineFault({
   name: 'EvacuatedMemberUnreachable',
+  action: 'Check the console of NAME',
   mutes: [{ faults: ['MaintenanceOverrun'], equal: ['member'] }],
   check: {
     part: 'members',
@@ -52,6 +53,7 @@ const failedMembers = recorded(
 
 const memberInMaintenance = defineFault({
   name: 'MemberInMaintenance',
+  action: 'Finish the maintenance of NAME',
   check: {
     part: 'members',
     find: findMemberFaults,
@@ -122,6 +124,7 @@ const spareNeeded = heldAs(
 
 const severalMembersInMaintenance = defineFault({
   name: 'SeveralMembersInMaintenance',
+  action: 'Restore all evacuated servers but one',
   limit: tooManyInMaintenance,
   check: {
     part: 'members',

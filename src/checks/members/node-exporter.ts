@@ -26,6 +26,8 @@ const hostDiskUsed = heldPerInstance(
 
 const hostDiskNearlyFull = defineFault({
   name: 'HostDiskNearlyFull',
+  action: 'Make room on NAME',
+  stableText: 'NAME is nearly full',
   subject: 'full system disks',
   inputs: ['node-exporter', 'node-filesystem'],
   limit: maxDiskUsed,
@@ -140,6 +142,7 @@ const zpoolNotOnline = heldPerInstance(
 
 const hostZfsPoolUnhealthy = defineFault({
   name: 'HostZfsPoolUnhealthy',
+  action: 'Replace the failed disk of the ZFS pool(s) NAME',
   subject: 'the health of ZFS pools',
   applies: withZfs,
   inputs: ['node-exporter', 'node-zfs'],

@@ -21,6 +21,7 @@ export const poolFields = ({ member, name }: { readonly name: string; readonly m
 
 const storagePoolUnavailable = defineFault({
   name: 'StoragePoolUnavailable',
+  action: 'Repair the storage pool(s) NAME',
   settles: [afterAChange],
   check: {
     part: 'members',
@@ -80,6 +81,8 @@ const localPoolInodesUsedRatio = heldAs(
 
 const storagePoolNearlyFull = defineFault({
   name: 'StoragePoolNearlyFull',
+  action: 'Make room in the storage pool(s) NAME',
+  stableText: 'the storage pool NAME is nearly full',
   limit: nearlyFull,
   check: {
     part: 'members',
@@ -126,6 +129,8 @@ function findFullPools(limit: Limit, state: Fault['state']): FindOnTarget<LxdFac
 
 const storagePoolFull = defineFault({
   name: 'StoragePoolFull',
+  action: 'Make room in the storage pool(s) NAME',
+  stableText: 'the storage pool NAME is full',
   explains: 'StoragePoolNearlyFull',
   mutes: [{ faults: ['StoragePoolNearlyFull'], equal: ['member', 'pool'] }],
   limit: full,

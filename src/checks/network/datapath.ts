@@ -2,7 +2,7 @@ import { thingOf } from '../../model/things.ts';
 import { ovnFacts, type VswitchFacts } from '../../sources/ovn/facts.ts';
 import { forEachTarget } from '../check.ts';
 import { defineFault, type FaultDefinition, mutedWithMember } from '../definition.ts';
-import { ofMember, plural } from '../finding.ts';
+import { ofMember } from '../finding.ts';
 import { countLimit, ratioLimit } from '../limit.ts';
 import { fromFindings, heldAs, heldPerInstance } from '../recordings.ts';
 import { ifItRepeats } from '../settling.ts';
@@ -12,6 +12,7 @@ export const noVswitch: VswitchFacts = { member: '', failedInterfaces: [], uplin
 
 const ovnVswitchDown = defineFault({
   name: 'OvnVswitchDown',
+  action: 'Restart Open vSwitch on NAME',
   collectors: ['vswitches'],
   settles: [ifItRepeats],
   check: {
@@ -20,13 +21,14 @@ const ovnVswitchDown = defineFault({
       const { instancePorts = 0, member, vswitchd } = vswitch;
       if (!vswitchd) return [];
       const problem = vswitchd === 'silent' ? 'does not answer' : 'is not running';
-      const effect = instancePorts > 0 ? `, which cuts off ${plural(instancePorts, 'interface')} of instances` : '';
       return [
         {
           state: instancePorts > 0 ? 'broken' : 'degraded',
           thing: thingOf('vswitch', member),
           name: member,
-          text: `Open vSwitch of ${member} ${problem}${effect}`,
+          text: `Open vSwitch of ${member} ${problem}`,
+          cuts: 'ports',
+          cutsOnly: [member],
           plural: 'hosts have no working Open vSwitch',
           isOutOfService: true,
           ...ofMember(member),
@@ -53,6 +55,7 @@ const ovnVswitchDown = defineFault({
 
 const ovnVswitchPortFailed = defineFault({
   name: 'OvnVswitchPortFailed',
+  action: 'Repair or delete the port(s) NAME',
   collectors: ['vswitches'],
   check: {
     part: 'network',
@@ -98,6 +101,8 @@ const nfConntrackEntriesRatio = heldPerInstance(
 
 const connectionsNearlyFull = defineFault({
   name: 'ConnectionsNearlyFull',
+  action: 'Find the instance with the most connections on NAME',
+  stableText: 'the connection tracking table of NAME is nearly full',
   limit: maxConnections,
   check: {
     part: 'network',

@@ -14,6 +14,7 @@ import { template } from '../template.ts';
 
 const forwardTargetMissing = defineFault({
   name: 'ForwardTargetMissing',
+  action: 'Correct the target of the NAME',
   inputs: ['forward-targets'],
   settles: [ifItLasts(ADDRESS_DELAY_SECONDS)],
   check: {

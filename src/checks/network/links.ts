@@ -86,6 +86,7 @@ const linkUp = heldAs('link_up', '{__name__=~"(lxd|incus|rackwatch)_link_up"}');
 
 const linkDown = defineFault({
   name: 'LinkDown',
+  action: 'Check the cable and the switch port of NAME',
   subject: 'failed network links of the servers',
   inputs: ['port-carrier', 'virtual-carrier'],
   settles: [afterAChange],
@@ -151,6 +152,7 @@ const absentMeshPeer = heldAs(
 
 const meshLinkDown = defineFault({
   name: 'MeshLinkDown',
+  action: 'Check the cable of NAME',
   subject: 'failed network links of the servers',
   applies: withSeveralServers,
   inputs: ['port-carrier', 'virtual-carrier'],
@@ -195,6 +197,7 @@ const linkBondLegsLost = heldMerged(
 
 const bondLegLost = defineFault({
   name: 'BondLegLost',
+  action: 'Check the cables of NAME',
   subject: 'failed network links of the servers',
   inputs: ['port-carrier'],
   check: {
@@ -221,6 +224,7 @@ const bondLegLost = defineFault({
 
 const meshBondLegLost = defineFault({
   name: 'MeshBondLegLost',
+  action: 'Check the cables of NAME',
   subject: 'failed network links of the servers',
   applies: withSeveralServers,
   inputs: ['port-carrier'],

@@ -16,6 +16,7 @@ const networkUp = heldAs('network_up', '{__name__=~"(lxd|incus)_network_(up|memb
 
 const networkUnavailable = defineFault({
   name: 'NetworkUnavailable',
+  action: 'Repair the network(s) NAME',
   settles: [afterAChange],
   check: {
     part: 'network',
@@ -80,6 +81,8 @@ const networkAddressesFreeRatio = heldAs(
 
 const networkAddressesFew = defineFault({
   name: 'NetworkAddressesFew',
+  action: 'Extend the addresses of NAME',
+  stableText: 'NAME has few addresses left',
   limit: minAddressesFree,
   check: {
     part: 'network',
@@ -130,6 +133,7 @@ function findNearlyExhaustedPools({ facts, limits }: CheckInput): readonly Fault
 
 const networkPeerDown = defineFault({
   name: 'NetworkPeerDown',
+  action: 'Connect or delete the peer(s) NAME',
   check: {
     part: 'network',
     find: forEachTarget(lxdFacts, ({ networkPeers = [] }) =>

@@ -27,6 +27,8 @@ const confirmations5m = heldAs(
 
 const ovnChassisBehind = defineFault({
   name: 'OvnChassisBehind',
+  action: 'Check ovn-controller on NAME',
+  stableText: 'ovn-controller of NAME does not apply changes',
   inputs: ['ovn-databases', 'ovn-controller'],
   check: {
     part: 'network',
@@ -90,6 +92,8 @@ function describeBehind(member: string, problem: string, chassis = ''): Fault {
 
 const ovnChassisStale = defineFault({
   name: 'OvnChassisStale',
+  action: 'Delete the leftover chassis',
+  stableText: 'a chassis is a leftover',
   check: {
     part: 'network',
     find: forEachTarget(ovnFacts, ({ chassis = [] }) =>
@@ -122,6 +126,8 @@ const ovnChassisStale = defineFault({
 
 const ovnSystemIdShared = defineFault({
   name: 'OvnSystemIdShared',
+  action: 'Give NAME different system-ids',
+  stableText: 'NAME have the same system-id',
   check: {
     part: 'network',
     find: ({ facts }) =>
@@ -130,7 +136,7 @@ const ovnSystemIdShared = defineFault({
         .map(([id, hosts]) => {
           const name = enumerate(hosts);
           const text = `${name} have the same system-id ${id}, and overwrite each other's chassis`;
-          return { state: 'broken', thing: thingOf('controller', id), name, text };
+          return { state: 'broken', thing: thingOf('controller', id), name, text, cuts: 'ports', cutsOnly: hosts };
         }),
   },
   alert: {
@@ -182,6 +188,7 @@ function judgeTraffic(
 
 const ovnControllerCutOff = defineFault({
   name: 'OvnControllerCutOff',
+  action: 'Check ovn-controller on NAME',
   settles: [ifItRepeats],
   explains: 'OvnChassisBehind',
   check: {
@@ -200,6 +207,8 @@ const ovnControllerCutOff = defineFault({
           possibleCauses: controller === 'disconnected' ? listServersWithoutQuorum(southbound) : [],
           text: `ovn-controller of ${member} ${controllerProblems[controller]}`,
           plural: 'ovn-controllers do not receive changes',
+          cuts: 'ports',
+          cutsOnly: [member],
         },
       ];
     }),

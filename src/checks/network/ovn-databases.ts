@@ -33,6 +33,7 @@ const dbUp = held('ovn_db_up');
 
 const ovnDatabaseServerDown = defineFault({
   name: 'OvnDatabaseServerDown',
+  action: 'Start the database server(s) NAME',
   settles: [ifItRepeats],
   check: {
     part: 'network',
@@ -87,6 +88,7 @@ function findServerFaults(
       state: 'degraded',
       thing: thingOf(db, server),
       name: `${server} (${db})`,
+      title: `${db} on ${memberOf(server) ?? server}`,
       labels: { db, server },
       plural: rule.pluralText,
       isOutOfService: true,
@@ -110,6 +112,7 @@ const raftStatusOf = ({ raftServers = [] }: Partial<OvnFacts>, server: string, d
 
 const ovnDatabaseServerCutOff = defineFault({
   name: 'OvnDatabaseServerCutOff',
+  action: 'Check the network of the database server(s) NAME',
   check: {
     part: 'network',
     find: forEachTarget(ovnFacts, (ovn, input) =>
@@ -142,6 +145,7 @@ const ovnDatabaseServerCutOff = defineFault({
 
 const ovnDatabaseMemberDead = defineFault({
   name: 'OvnDatabaseMemberDead',
+  action: 'Start or remove the dead database server',
   inputs: ['raft-members'],
   check: {
     part: 'network',

@@ -14,6 +14,7 @@ import { cluster, delay, promql, template } from '../template.ts';
 
 const ovnGatewayUnbound = defineFault({
   name: 'OvnGatewayUnbound',
+  action: 'Start ovn-controller on a server that can be the gateway',
   settles: [afterAChange],
   check: {
     part: 'network',
@@ -104,6 +105,7 @@ const ovnGatewayMoving = defineFault({
 
 const ovnNextHopDown = defineFault({
   name: 'OvnNextHopDown',
+  action: 'Check the next hop and its BFD session',
   collectors: ['bfd'],
   check: {
     part: 'network',
@@ -141,6 +143,7 @@ const ovnNextHopDown = defineFault({
 
 const ovnUplinkDown = defineFault({
   name: 'OvnUplinkDown',
+  action: 'Connect the uplink of NAME',
   inputs: ['uplink-carrier'],
   settles: [afterAChange],
   check: {

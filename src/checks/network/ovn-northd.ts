@@ -13,6 +13,7 @@ const sbCfgChanges5m = heldAs('ovn_sb_cfg_changes5m', 'changes(ovn_sb_cfg[5m]) a
 
 const ovnNorthdStuck = defineFault({
   name: 'OvnNorthdStuck',
+  action: 'Restart ovn-northd',
   inputs: ['ovn-databases', 'ovn-northd'],
   check: {
     part: 'network',
@@ -67,6 +68,7 @@ export const northdStatusTexts: Readonly<Record<string, string>> = {
 
 const ovnNorthdCutOff = defineFault({
   name: 'OvnNorthdCutOff',
+  action: 'Check ovn-northd and its connections to the databases',
   settles: [ifItRepeats],
   check: {
     part: 'network',

@@ -17,6 +17,7 @@ import { cluster, delay, promql, template } from '../template.ts';
 
 const ovnPortMisplaced = defineFault({
   name: 'OvnPortMisplaced',
+  action: 'Delete the obsolete interface for NAME',
   settles: [afterAChange],
   check: {
     part: 'network',
@@ -85,6 +86,7 @@ const runningInstance = heldAs('ovn_running_instance', '{__name__=~"(lxd|incus)_
 
 const ovnPortDown = defineFault({
   name: 'OvnPortDown',
+  action: 'Check ovn-controller, then restart the instance',
   settles: [afterAChange],
   check: {
     part: 'network',
@@ -149,6 +151,7 @@ function findMissingPorts({ ports }: Partial<OvnFacts>, { facts }: CheckInput): 
 
 const ovnPortMissing = defineFault({
   name: 'OvnPortMissing',
+  action: 'Check ovn-northd, then restart the instance',
   // The list of instances may be a minute older than the ports.
   settles: [ifItLasts(120)],
   check: { part: 'network', find: forEachTarget(ovnFacts, findMissingPorts) },

@@ -84,6 +84,7 @@ const oneCluster = releasedConstant(1);
 
 const ovnDatabaseSplit = defineFault({
   name: 'OvnDatabaseSplit',
+  action: 'Join the database servers into one cluster',
   limit: oneCluster,
   check: {
     part: 'network',

@@ -15,6 +15,7 @@ const meshLinksBetween = (facts: CheckInput['facts'], member: string, peer: stri
 
 const ovnTunnelDown = defineFault({
   name: 'OvnTunnelDown',
+  action: 'Check the network from NAME',
   applies: withSeveralServers,
   inputs: ['tunnels'],
   settles: [afterAChange],

@@ -7,6 +7,8 @@ import { identifyPort } from './switch-ports.ts';
 
 const switchCableWrong = defineFault({
   name: 'SwitchCableWrong',
+  action: 'Check the cable and the description of NAME',
+  stableText: 'port NAME has a wrong or faulty cable',
   check: {
     part: 'network',
     find: ({ facts }) => findCables(facts).flatMap(findCableFault),

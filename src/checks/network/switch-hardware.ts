@@ -46,6 +46,7 @@ const partHealthy = held('switch_part_healthy');
 
 const switchSupplyFailed = defineFault({
   name: 'SwitchSupplyFailed',
+  action: 'Check the feed of the power supply NAME, or replace it',
   inputs: ['switch-supplies'],
   limit: normalSupply,
   check: {
@@ -101,6 +102,7 @@ const normalFan = releasedConstant(1);
 
 const switchFanFailed = defineFault({
   name: 'SwitchFanFailed',
+  action: 'Replace the fan(s) NAME',
   limit: normalFan,
   check: {
     part: 'network',
@@ -130,6 +132,7 @@ const normalTemperature = releasedConstant(1);
 
 const switchTooWarm = defineFault({
   name: 'SwitchTooWarm',
+  action: 'Check the cooling of the switch',
   limit: normalTemperature,
   check: {
     part: 'network',
@@ -158,6 +161,7 @@ const switchTooWarm = defineFault({
 
 const switchStackRingOpen = defineFault({
   name: 'SwitchStackRingOpen',
+  action: 'Reseat the stack cables of NAME',
   check: {
     part: 'network',
     find: forEachTarget(switchFacts, ({ isRingOpen }, { missing, target }) => {

@@ -26,6 +26,8 @@ const ifOperStatusSeries = held('ifOperStatus');
 
 const switchPortDown = defineFault({
   name: 'SwitchPortDown',
+  action: 'Check the cable at NAME',
+  stableText: 'port NAME has no link',
   check: {
     part: 'network',
     needs: { source: switchFacts, collectors: ['interfaces'], subject: 'the state of the ports' },
@@ -90,6 +92,7 @@ function causesOfPortFault(
 
 const switchHalfDuplex = defineFault({
   name: 'SwitchHalfDuplex',
+  action: 'Enable autonegotiation at NAME',
   check: {
     part: 'network',
     find: forEachTarget(switchFacts, ({ ports = [] }, { target }) =>
@@ -122,6 +125,8 @@ const switchHalfDuplex = defineFault({
 
 const switchPortErrDisabled = defineFault({
   name: 'SwitchPortErrDisabled',
+  action: 'Remove the cause, and enable NAME',
+  stableText: 'the switch has disabled port NAME',
   check: {
     part: 'network',
     find: forEachTarget(switchFacts, ({ ports = [] }, { target }) =>
@@ -158,6 +163,7 @@ const absentNeighbor = heldAs(
 
 const switchLagLegMissing = defineFault({
   name: 'SwitchLagLegMissing',
+  action: 'Check the cable and LACP at NAME',
   check: {
     part: 'network',
     find: forEachTarget(switchFacts, ({ lagPorts = [], ports = [] }, { facts, target }) => {

@@ -35,6 +35,8 @@ const findReadings = (describe: (reading: TransceiverFacts, fibre: Fibre) => str
 
 const switchLightOutOfRange = defineFault({
   name: 'SwitchLightOutOfRange',
+  action: 'Check the fibre at NAME',
+  stableText: 'the light at port NAME is out of its range',
   collectors: ['transceivers'],
   check: {
     part: 'network',
@@ -110,6 +112,8 @@ function describeReceivedLight(
 
 const switchTransceiverFailing = defineFault({
   name: 'SwitchTransceiverFailing',
+  action: 'Replace the transceiver at NAME',
+  stableText: 'the transceiver at port NAME is failing',
   collectors: ['transceivers'],
   check: {
     part: 'network',

@@ -13,7 +13,7 @@ import type { InstanceFacts } from '../../sources/lxd/facts.ts';
 import type { CheckContext } from '../check.ts';
 import { asConfirmed } from '../confirmation.ts';
 import { type Finding, findingKey, indexByThing, rankOf } from '../finding.ts';
-import { faultsForPaths, faultsOfStep } from '../path-faults.ts';
+import { faultsForPaths, faultsOfCuts } from '../path-faults.ts';
 
 /** The findings of the other checks, as if they were confirmed. */
 interface Evidence {
@@ -73,14 +73,12 @@ function faultsOfInstance(evidence: Evidence, probe: PlacedProbe, instance: Inst
     ...pathsToDisks(facts, instance, paths).flatMap((path) => path.steps),
   ];
   return [
-    ...about(instanceThing(instance)).filter(
-      (one) => isOutage(one) || one.isOutOfService || one.check === 'InstanceEndedByItself',
-    ),
+    ...about(instanceThing(instance)).filter((one) => isOutage(one) || one.isOutOfService),
     ...about(thingOf('server', instance.member)).filter(
       (one) => one.isOutOfService && (isOutage(one) || !isRunning(instance)),
     ),
     ...balancer.filter(({ check }) => check === 'HaproxyDown' || check === 'HaproxyFrontendStopped'),
-    ...steps.filter(({ state }) => state === 'down').flatMap((step) => faultsOfStep(evidence, step, instance)),
+    ...faultsOfCuts(steps),
   ];
 }
 
@@ -100,7 +98,7 @@ function faultsOfAddress({ about, findings, paths }: Evidence, probe: PlacedProb
   const hasAddress = ({ subject: { keys, kind } }: Finding) =>
     kind === 'prefix' &&
     (contains(parsePrefix(keys[0] ?? ''), parsePrefix(address)) || (isOutside && keys[1] === 'advertised'));
-  const ofRouters = [paths.outage('routers'), paths.outage('providers', address)] as (Finding | undefined)[];
+  const ofRouters = [paths.cutting('routers', address), paths.cutting('providers', address)] as (Finding | undefined)[];
   return [...ofListener, ...findings.filter(hasAddress).filter(isOutage), ...ofRouters.flatMap((one) => one ?? [])];
 }
 

@@ -3,14 +3,18 @@ import type { FaultDefinition } from '../definition.ts';
 import { defineFault, mutedInMaintenance } from '../definition.ts';
 import { fromFindings } from '../recordings.ts';
 import { ifItRepeats } from '../settling.ts';
-import { delay, template } from '../template.ts';
+import { cluster, delay, template } from '../template.ts';
 import { findCutOffProbes, findProbeFaults, inALaterRound, maxLosses } from './faults.ts';
 
 const alert = { file: 'insights', component: 'services', sources: ['probes'], expr: fromFindings } as const;
 const check = { part: 'services', find: findProbeFaults } as const;
 
+/** The name of the probe with its instances. The range covers the time for which the alert outlasts its finding. */
+const title = template`{{ range printf "topk(1, last_over_time(rackwatch_alert_diagnosis_info{${cluster}=%q, thing=%q, title!=''}[5m]))" $labels.${cluster} $labels.thing | query }}{{ .Labels.title }}{{ else }}{{ $labels.name }}{{ end }}`;
+
 const probeFailing = defineFault({
   name: 'ProbeFailing',
+  action: 'Repair the service(s) NAME',
   inputs: ['probe-route'],
   settles: [inALaterRound],
   explains: 'ProbeLosingRequests',
@@ -21,7 +25,7 @@ const probeFailing = defineFault({
     severity: 'critical',
     for: ['3m', 'longer than the boot of an instance, and than the other sources need to find a cause'],
     keepFiringFor: ['7m', 'longer than ProbeLosingRequests, which it mutes'],
-    summary: 'Clients cannot use {{ $labels.name }}',
+    summary: template`Clients cannot use ${title}`,
     description: template`
       Its probe has failed for ${delay}, and no fault on its path explains that. Check the service itself, then the
       firewall of its server and the MTU. The page Probes shows the path and the step that fails.
@@ -32,6 +36,7 @@ const probeFailing = defineFault({
 
 const probePathCut = defineFault({
   name: 'ProbePathCut',
+  action: 'Repair the path to NAME',
   settles: [inALaterRound],
   check,
   alert: {
@@ -39,7 +44,7 @@ const probePathCut = defineFault({
     severity: 'none',
     comment: ['Notifies nobody, because the alert of the cause names the service.'],
     for: ['3m', 'same as ProbeFailing'],
-    summary: 'Another fault affects {{ $labels.name }}',
+    summary: template`Another fault affects ${title}`,
     description: template`
       The probe of {{ $labels.name }} fails because of a fault on its path, which has an alert of its own. Repair that
       fault. The page Probes shows the path.
@@ -50,6 +55,7 @@ const probePathCut = defineFault({
 
 const probeLosingRequests = defineFault({
   name: 'ProbeLosingRequests',
+  action: 'Check the backends and links behind NAME',
   limit: maxLosses,
   check,
   alert: {
@@ -57,7 +63,7 @@ const probeLosingRequests = defineFault({
     severity: 'warning',
     for: ['10m', `the finding ends after ${LOSS_ROUNDS.clean} rounds without a loss`],
     labels: mutedInMaintenance,
-    summary: '{{ $labels.name }} keeps losing requests',
+    summary: template`${title} keeps losing requests`,
     description: template`
       A part of the requests to {{ $labels.name }} has failed for ${delay}. Clients have to wait or to try again. Look for
       a backend that is down without a health check, a link with errors, or an overloaded service.
@@ -68,6 +74,7 @@ const probeLosingRequests = defineFault({
 
 const probesCutOff = defineFault({
   name: 'ProbesCutOff',
+  action: 'Repair the link, route or resolver of the host of rackwatch',
   settles: [ifItRepeats],
   check: { part: 'watching', find: findCutOffProbes },
   alert: {

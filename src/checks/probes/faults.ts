@@ -2,10 +2,11 @@ import { instanceName, knownInstances } from '../../model/index-of-instances.ts'
 import { knowsNetworks } from '../../model/index-of-networks.ts';
 import type { PlacedProbe } from '../../model/probes/probes.ts';
 import { listProbes, reasonOf } from '../../model/probes/probes.ts';
+import { canonicalAddress } from '../../model/routes/prefix.ts';
 import { partOf, thingId, thingOf } from '../../model/things.ts';
-import { instanceThing } from '../../model/things-of-facts.ts';
 import { lxdFacts } from '../../sources/lxd/facts.ts';
 import { LOSS_ROUNDS } from '../../sources/probes/facts.ts';
+import { servedBy } from '../affected-instances.ts';
 import type { CheckContext, Find } from '../check.ts';
 import { enumerate, type Fault, type Finding, type NamedFault, plural } from '../finding.ts';
 import { countLimit } from '../limit.ts';
@@ -35,14 +36,17 @@ export const inALaterRound: Settling = ({ thing }, circumstances) => {
   return { afterMs: isBooting ? BOOT_MS : NEXT_READ_MS, ageSeconds, state: 'info' };
 };
 
-/** An address alone does not tell which service it is. */
-const titleOf = ({ instances, name, owner }: PlacedProbe): string =>
-  owner && instances.length > 0 ? `${name} of ${enumerate(instances.map(instanceName), 2)}` : name;
+/** An address alone does not tell which service it is. The name of a site does, and its proxies would not. */
+export function probeTitle({ host, instances, name }: PlacedProbe): string {
+  const namesInstances = instances.length === 1 || (instances.length > 1 && canonicalAddress(host) !== undefined);
+  return namesInstances ? `${name} of ${enumerate(instances.map(instanceName), 2)}` : name;
+}
 
-const fieldsOf = ({ instances, name, thing }: PlacedProbe) => ({
-  thing,
-  name,
-  affects: instances.slice(0, 50).map((one) => ({ thing: instanceThing(one).id, name: instanceName(one) })),
+const fieldsOf = (probe: PlacedProbe) => ({
+  thing: probe.thing,
+  name: probe.name,
+  title: probeTitle(probe),
+  affects: servedBy(probe.instances),
 });
 
 /** Reports the probes that fail or lose requests, each in the check that fits its cause. */
@@ -85,7 +89,7 @@ function mayHaveUnreadCause({ instances, owner, passedAtMs, thing }: PlacedProbe
 const describeLosses = (probe: PlacedProbe): Fault => ({
   ...fieldsOf(probe),
   state: 'degraded',
-  text: `${titleOf(probe)} keeps losing requests`,
+  text: `${probeTitle(probe)} keeps losing requests`,
   plural: 'services keep losing requests',
 });
 
@@ -100,12 +104,16 @@ function describeEffect(probe: PlacedProbe, causes: readonly Finding[], { findin
   const isPlanned = ({ check, planned, state }: Finding) =>
     planned || (check === 'InstanceDown' && state === 'degraded');
   const isMaintenance = causes.some(isPlanned) && causes.every(({ state }) => state !== 'broken');
+  const fields = fieldsOf(probe);
+  // A load balancer that reports its dead backend works.
+  const behind = causes.every(({ subject }) => subject.kind === 'backend') ? causes[0]?.affects : undefined;
   return {
-    ...fieldsOf(probe),
+    ...fields,
     ...effect,
+    affects: behind?.length ? behind : fields.affects,
     state: isMaintenance ? 'degraded' : 'broken',
     confirmsCauses: !isCertain,
-    text: `clients cannot use ${probe.name}`,
+    text: `clients cannot use ${probeTitle(probe)}`,
     plural: 'services are unavailable to clients',
     details: [`It ${reasonOf(probe)}.`],
   };
@@ -118,7 +126,7 @@ function describeOutages(probes: readonly PlacedProbe[]): readonly NamedFault[] 
     check: 'ProbeFailing',
     ...fieldsOf(probe),
     state: 'broken',
-    text: `${titleOf(probe)} ${reasonOf(probe)}`,
+    text: `${probeTitle(probe)} ${reasonOf(probe)}`,
     plural: isOfSize
       ? 'services answer small requests, but no large ones'
       : `services${place && ` ${place}`} fail their probes`,

@@ -21,6 +21,8 @@ const quorums: Readonly<Record<QuorumName, { readonly name: string; readonly par
 
 const leaderUnstable = defineFault({
   name: 'LeaderUnstable',
+  action: 'Check the load and the network of NAME',
+  stableText: 'NAME keeps electing a leader',
   limit: maxElections,
   check: {
     // Each finding has the part of its quorum.

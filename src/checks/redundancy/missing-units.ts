@@ -1,4 +1,5 @@
 import type { ClusterPart } from '../../engine/cluster-part.ts';
+import { allAddressesOf } from '../../model/routes/prefix.ts';
 import type { RedundancyRow, ServiceRow } from '../../model/services/rows.ts';
 import { toleratedFailures } from '../../model/services/rows.ts';
 import type { Component } from '../../model/services/service.ts';
@@ -28,8 +29,8 @@ interface ComponentProfile {
   readonly unit: string;
   /** Only set if the plural is irregular. */
   readonly unitPlural?: string;
-  /** The outage if there are too few units, for headlines. */
-  readonly outage?: (names: string) => Pick<Fault, 'brief' | 'affectsAll'>;
+  /** The outage if there are too few units. @param names those of the services, such as address families */
+  readonly outage?: (names: readonly string[]) => Pick<Fault, 'brief' | 'affectsAll' | 'cuts' | 'cutsOnly'>;
 }
 
 const noQuorum = (database: string) => () => ({ brief: `${database} has no quorum` });
@@ -43,7 +44,7 @@ const profiles: Readonly<Record<Component, ComponentProfile>> = {
   ceph_mon: {
     part: 'storage',
     unit: 'Ceph monitor',
-    outage: () => ({ brief: 'Ceph has no quorum', affectsAll: true }),
+    outage: () => ({ brief: 'Ceph has no quorum', affectsAll: true, cuts: 'monitors' }),
   },
   ceph_mgr: { part: 'storage', unit: 'Ceph manager' },
   ceph_mds: { part: 'storage', unit: 'MDS', unitPlural: 'MDS' },
@@ -59,15 +60,22 @@ const profiles: Readonly<Record<Component, ComponentProfile>> = {
     outage: noQuorum("OVN's southbound database"),
   },
   ovn_northd: { part: 'network', unit: 'ovn-northd', unitPlural: 'ovn-northd' },
-  ovn_gateway: { part: 'network', unit: 'gateway chassis', unitPlural: 'gateway chassis' },
-  lxd_voter: { part: 'members', unit: 'database voter' },
+  ovn_gateway: {
+    part: 'network',
+    unit: 'gateway chassis',
+    unitPlural: 'gateway chassis',
+    outage: (networks) => ({ cuts: 'gateway', cutsOnly: networks }),
+  },
+  lxd_voter: { part: 'members', unit: 'database voter', outage: noQuorum('the database of the cluster') },
   vrrp_backup: { part: 'routing', unit: 'VRRP router' },
   bgp_transit: {
     part: 'routing',
     unit: 'transit peer',
     outage: (names) => ({
-      brief: `the cluster has no internet access (${familyTitle(names)})`,
+      brief: `the cluster has no internet access (${familyTitle(enumerate(names))})`,
       affectsAll: true,
+      cuts: 'providers',
+      cutsOnly: names.map(allAddressesOf),
     }),
   },
   anycast_origin: { part: 'routing', unit: 'anycast origin' },
@@ -136,7 +144,7 @@ export const belowMinimum =
       }));
 
 interface Group {
-  readonly rows: RedundancyRow[];
+  readonly rows: ServiceRow[];
   /** Things whose faults explain the missing units. */
   readonly causeIds: string[];
   readonly isUnknown: boolean;
@@ -146,7 +154,7 @@ const namesOf = ({ rows }: Group): readonly string[] => rows.flatMap(({ name }) 
 
 function describeGroup(group: Group): NamedFault {
   const { causeIds, isUnknown, rows } = group;
-  const first = rows[0] as RedundancyRow;
+  const first = rows[0] as ServiceRow;
   const { component, member } = first;
   const names = namesOf(group);
   const titles = rows.flatMap(({ name, title = name }) => title ?? []);
@@ -164,10 +172,18 @@ function describeGroup(group: Group): NamedFault {
     labels: rows.map(labelsOfRow),
     items: names,
     text: describeRow(first, titles),
-    ...(isBroken && !isUnknown && profiles[component].outage?.(enumerate(titles))),
+    missingVoters: isBroken ? missingVoters(first) : undefined,
+    ...(isBroken && !isUnknown && profiles[component].outage?.(names)),
     possibleCauses: causeIds,
     ...(member === undefined ? {} : { member }),
   };
+}
+
+function missingVoters({ service }: ServiceRow): readonly string[] | undefined {
+  if (service.of.condition?.kind !== 'quorum') return undefined;
+  return service.units
+    .filter(({ isReachable, works }) => !works && !isReachable)
+    .map(({ host, name }) => host.member ?? name);
 }
 
 function describeRow(

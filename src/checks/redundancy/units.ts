@@ -16,6 +16,7 @@ const afterAMove = onlyFor(
 
 const redundancyBelowMinimum = defineFault({
   name: 'RedundancyBelowMinimum',
+  action: 'Repair the failed units',
   settles: [afterAMove],
   check: {
     // Each finding has the part of its component.
@@ -50,6 +51,7 @@ const redundancyDesigned = heldAs(
 
 const redundancyExhausted = defineFault({
   name: 'RedundancyExhausted',
+  action: 'Repair the failed units before any maintenance',
   settles: [afterAMove],
   check: {
     // Each finding has the part of its component.

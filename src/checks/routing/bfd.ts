@@ -13,6 +13,7 @@ import { absentPeer } from './sessions.ts';
 
 const bfdSessionDown = defineFault({
   name: 'BfdSessionDown',
+  action: 'Check the BFD session of NAME',
   check: {
     part: 'routing',
     find: forEachTarget(frrFacts, ({ bfdSessions = [] }, { facts, servers = {}, target: router }) => {

@@ -16,6 +16,7 @@ const bgpPeerState = held('frr_bgp_peer_state');
 
 const bgpSessionDown = defineFault({
   name: 'BgpSessionDown',
+  action: 'Check the BGP session of NAME',
   check: {
     part: 'routing',
     find: findFailedSessions(({ role }) => role !== 'transit'),
@@ -78,6 +79,7 @@ const bgpSessionFlapping = defineFault({
 
 const bgpPolicyMissing = defineFault({
   name: 'BgpPolicyMissing',
+  action: 'Add route-maps to the session of NAME',
   check: {
     part: 'routing',
     find: forEachTarget(frrFacts, ({ peers = [] }, { target: router }) =>
@@ -109,6 +111,7 @@ const bgpPolicyMissing = defineFault({
 
 const bgpPrefixLimitHit = defineFault({
   name: 'BgpPrefixLimitHit',
+  action: 'Check the prefixes, then clear the session of NAME',
   check: {
     part: 'routing',
     find: forEachTarget(frrFacts, ({ peers = [] }, { target: router }) =>

@@ -18,6 +18,7 @@ const daemonRestarts30m = heldMerged(
 
 const frrDaemonDown = defineFault({
   name: 'FrrDaemonDown',
+  action: 'Start NAME',
   limit: daemonCrashes,
   check: {
     part: 'routing',

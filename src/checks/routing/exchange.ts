@@ -10,7 +10,7 @@ import {
 } from '../../model/inventories/connectivity-things.ts';
 import { families } from '../../model/routes/announcements.ts';
 import { droppedFamilies } from '../../model/routes/forwarding.ts';
-import { familyOf } from '../../model/routes/prefix.ts';
+import { allAddressesOf, familyOf } from '../../model/routes/prefix.ts';
 import { partOf, thingId, thingOf } from '../../model/things.ts';
 import { sessionThing } from '../../model/things-of-facts.ts';
 import { defaultRoutes, directions, frrFacts } from '../../sources/frr/facts.ts';
@@ -78,6 +78,7 @@ const findEmptySessions = (input: CheckInput): readonly Fault[] =>
 
 const bgpRoutesGone = defineFault({
   name: 'BgpRoutesGone',
+  action: 'Check the route-maps and prefix lists of the session',
   inputs: ['advertised-prefixes'],
   settles: [whenConverged],
   check: {
@@ -119,6 +120,8 @@ function findEmptyDirections(input: CheckInput): readonly Fault[] {
         name: `${routes} are ${lost.direction}`,
         text,
         affectsAll: true,
+        cuts: 'providers',
+        cutsOnly: [allAddressesOf(lost.family)],
       },
     ];
   });
@@ -143,6 +146,8 @@ function findLostDefaultRoutes({ facts, missing }: CheckInput): readonly Fault[]
         name: `${route} is received`,
         text: `no provider sends the ${route}, so the cluster does not reach the internet`,
         affectsAll: true,
+        cuts: 'providers',
+        cutsOnly: [allAddressesOf(family)],
       },
     ];
   });
@@ -150,6 +155,7 @@ function findLostDefaultRoutes({ facts, missing }: CheckInput): readonly Fault[]
 
 const bgpTransitWithoutRoutes = defineFault({
   name: 'BgpTransitWithoutRoutes',
+  action: 'Check the route-maps, then call the provider',
   inputs: ['transit-role', 'advertised-prefixes'],
   settles: [whenConverged],
   check: { part: 'routing', find: allOf(findEmptyDirections, findWithdrawnPrefixes, findLostDefaultRoutes) },
@@ -170,6 +176,7 @@ const bgpTransitWithoutRoutes = defineFault({
 
 const bgpRoutesNotInstalled = defineFault({
   name: 'BgpRoutesNotInstalled',
+  action: 'Check zebra and its route-maps',
   collectors: ['routes'],
   settles: [whenConverged],
   check: {
@@ -186,6 +193,8 @@ const bgpRoutesNotInstalled = defineFault({
             thing: thingOf('route', router, 'kernel', vrf, family),
             name: `${routes} of ${router}`,
             text: `${router} receives ${routes}, but has installed none of them in its kernel`,
+            cuts: 'routers',
+            cutsOnly: [allAddressesOf(family)],
             dependsOn: [thingId('daemon', router, 'zebra')],
           };
         }),
@@ -208,6 +217,7 @@ const bgpRoutesNotInstalled = defineFault({
 
 const routerNotForwarding = defineFault({
   name: 'RouterNotForwarding',
+  action: 'Enable forwarding of NAME',
   inputs: ['ip-forwarding'],
   collectors: ['forwarding'],
   check: {
@@ -218,6 +228,8 @@ const routerNotForwarding = defineFault({
         thing: thingOf('router', router, 'forwarding', afi),
         name: `${familyTitle(afi)} on ${router}`,
         text: `${router} routes ${familyTitle(afi)}, but does not forward it`,
+        cuts: 'routers',
+        cutsOnly: [allAddressesOf(afi)],
         details: [text],
       })),
     ),

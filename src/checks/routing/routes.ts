@@ -12,6 +12,7 @@ import { promql, template } from '../template.ts';
 
 const routeMissing = defineFault({
   name: 'RouteMissing',
+  action: 'Check the BGP session that announces the route',
   settles: [afterAChange],
   check: {
     part: 'routing',
@@ -53,6 +54,7 @@ const routeMissing = defineFault({
 
 const prefixUnreachable = defineFault({
   name: 'PrefixUnreachable',
+  action: 'Check the origin of the route to NAME',
   settles: [afterAChange],
   mutes: [{ faults: ['RouteMissing'], equal: ['prefix'] }],
   check: {
@@ -111,6 +113,7 @@ function describeOrigins(facts: FactsView, prefix: string, missingRoutes: CheckI
 
 const routeUnexpected = defineFault({
   name: 'RouteUnexpected',
+  action: 'Remove the route, or declare it as expected',
   settles: [afterAChange],
   check: {
     part: 'routing',

@@ -77,6 +77,7 @@ function findNoProviders({ facts, hasSeen, missing }: CheckInput): readonly Faul
       text: 'no router has a session with a provider any more',
       brief: 'the cluster has no internet access',
       affectsAll: true,
+      cuts: 'providers',
       possibleCauses: [
         ...routers.map(({ target }) => thingId('daemon', target, 'bgpd')),
         ...missing
@@ -89,6 +90,7 @@ function findNoProviders({ facts, hasSeen, missing }: CheckInput): readonly Faul
 
 const bgpTransitGone = defineFault({
   name: 'BgpTransitGone',
+  action: 'Restore bgpd and its configuration on the routers',
   check: { part: 'routing', find: findNoProviders },
   alert: {
     file: 'frr',
@@ -148,6 +150,7 @@ const bgpTransitPeerDown = defineFault({
 
 const bgpTransitSessionDown = defineFault({
   name: 'BgpTransitSessionDown',
+  action: 'Check the WAN links, then call the provider',
   // BFD fails together with the BGP session that it monitors.
   mutes: [{ faults: ['BfdSessionDown'], equal: ['router', 'vrf', 'peer'] }],
   check: {

@@ -15,6 +15,7 @@ const vrrpMastersWrong = recorded(
 
 const vrrpMasterCount = defineFault({
   name: 'VrrpMasterCount',
+  action: 'Check VRRP and the uplink VLAN of the routers',
   check: {
     part: 'routing',
     needs: { source: frrFacts, collectors: ['vrrp'], subject: 'the state of the virtual addresses' },
@@ -27,6 +28,9 @@ const vrrpMasterCount = defineFault({
           name: `${vrid} (${address})`,
           labels: { vrid: String(vrid), address },
           text: `virtual router ${vrid} (${address}) has ${count === 0 ? 'no master' : `${count} masters`}`,
+          plural: `virtual routers have ${count === 0 ? 'no master' : 'several masters'}`,
+          title: address,
+          cuts: 'routers',
         })),
   },
   alert: {

@@ -113,6 +113,8 @@ export function findWithdrawnPrefixes(input: CheckInput): readonly Fault[] {
     name: `routes to ${name} are advertised`,
     text: `${name} is no longer advertised to any provider`,
     plural: 'prefixes are no longer advertised to any provider',
+    cuts: 'providers',
+    cutsOnly: withdrawals.map(({ prefix }) => prefix),
     ...(byName.size > 1 && { brief: `${enumerate([...byName.keys()])} are no longer advertised to any provider` }),
     details: withdrawals.map(describeReason),
     possibleCauses: withdrawals.flatMap(({ formerReceivers, prefix, router, vrf }) => [

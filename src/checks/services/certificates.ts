@@ -40,6 +40,8 @@ const commonOfAlerts = {
 
 const servedCertificateExpiring = defineFault({
   name: 'ServedCertificateExpiring',
+  action: 'Renew the certificate(s) NAME',
+  stableText: 'the certificate NAME expires soon',
   limit: maxWarningDays,
   otherLimits: { lifetime: minLifetimeLeft },
   check: {
@@ -72,6 +74,8 @@ const servedCertificateExpiring = defineFault({
 
 const servedCertificateInvalid = defineFault({
   name: 'ServedCertificateInvalid',
+  action: 'Replace the certificate(s) NAME',
+  stableText: 'the certificate NAME is not valid',
   check: {
     part: 'services',
     find: ({ facts, nowMs }) =>

@@ -28,6 +28,7 @@ const serviceDown = recorded(
 
 const dnsServiceDown = defineFault({
   name: 'DnsServiceDown',
+  action: 'Restore the DNS service of NAME',
   settles: [ifItRepeats],
   explains: 'DnsOriginDown',
   mutes: [{ faults: ['RedundancyBelowMinimum'], labels: { part: 'anycast_origin' } }],
@@ -123,6 +124,7 @@ const roleOf = (group: string): string => group.replace('resolvers', 'resolver')
 
 const dnsOriginDown = defineFault({
   name: 'DnsOriginDown',
+  action: 'Start the DNS server(s) NAME',
   settles: [ifItRepeats],
   mutes: [{ faults: ['UnboundDown', 'NsdDown'], equal: ['project', 'name'] }],
   check: {
@@ -161,6 +163,8 @@ const anycastServerKnownMin10m = heldAs(
 
 const dnsOriginMismatch = defineFault({
   name: 'DnsOriginMismatch',
+  action: 'Identify the unknown DNS server',
+  stableText: 'an unknown DNS server answers at an anycast address',
   check: {
     part: 'services',
     find: ({ facts }) =>
@@ -198,6 +202,7 @@ const dnsOriginMismatch = defineFault({
 
 const dnsTcpFailing = defineFault({
   name: 'DnsTcpFailing',
+  action: 'Allow DNS over TCP to NAME',
   check: {
     part: 'services',
     find: ({ facts }) =>
@@ -227,6 +232,7 @@ const dnsTcpFailing = defineFault({
 
 const dnsRecursionFailing = defineFault({
   name: 'DnsRecursionFailing',
+  action: 'Check the internet access of NAME',
   check: {
     part: 'services',
     find: ({ facts }) => {

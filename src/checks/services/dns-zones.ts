@@ -18,6 +18,7 @@ import { memberAndDependenciesOf } from './programs.ts';
 
 const dnsAnswerWrong = defineFault({
   name: 'DnsAnswerWrong',
+  action: 'Check the zones of NAME',
   check: {
     part: 'services',
     find: ({ facts }) => dnsServers(facts).flatMap(findWrongAnswers),
@@ -74,6 +75,7 @@ const zoneFields = ({ server, zone }: ServedSerial) => ({
 
 const dnsSerialLag = defineFault({
   name: 'DnsSerialLag',
+  action: 'Transfer the zone(s) NAME',
   check: {
     part: 'services',
     find: ({ facts, nowMs }) =>
@@ -109,6 +111,8 @@ const dnsSerialLag = defineFault({
 
 const dnsSerialWentBack = defineFault({
   name: 'DnsSerialWentBack',
+  action: 'Raise the serial of NAME',
+  stableText: 'the serial of NAME is lower than before',
   check: {
     part: 'services',
     find: ({ facts, nowMs }) =>

@@ -16,6 +16,8 @@ const minSignatureDays = amountLimit(
 
 const dnsSignatureExpiring = defineFault({
   name: 'DnsSignatureExpiring',
+  action: 'Sign the zone(s) NAME again',
+  stableText: 'the signatures of NAME must be renewed',
   limit: minSignatureDays,
   check: {
     part: 'services',
@@ -85,6 +87,7 @@ function findExpiringSignatures({ facts, limits, nowMs }: CheckInput): readonly 
 
 const dnsDelegationBroken = defineFault({
   name: 'DnsDelegationBroken',
+  action: 'Correct the DS record of NAME',
   check: {
     part: 'services',
     find: findBrokenDelegations,

@@ -1,5 +1,6 @@
 import { type Backend, backendsOf } from '../../model/backends.ts';
 import { thingOf } from '../../model/things.ts';
+import { servedBy } from '../affected-instances.ts';
 import {
   defineFault,
   type FaultDefinition,
@@ -21,6 +22,7 @@ const backendLost = heldAs(
 
 const haproxyNoServers = defineFault({
   name: 'HaproxyNoServers',
+  action: 'Start or enable a server of the backend(s) NAME',
   mutes: [{ faults: ['HaproxyServerDown', 'HaproxyErrors'], equal: ['project', 'proxy'] }],
   check: {
     part: 'services',
@@ -76,6 +78,7 @@ function findBackendOutage(backend: Backend): readonly Fault[] {
       name,
       isOutOfService: true,
       text: `${subject} of the backend ${name} ${servers.length === 1 ? 'is' : 'are'} ${state}`,
+      affects: servedBy(servers.map(({ instance }) => instance)),
       dependsOn: isExplained ? servers.flatMap(({ instance }) => dependenciesOf(instance)) : [],
     },
   ];
@@ -97,6 +100,7 @@ function findUnreachableBackends({ servers = [], service }: Balancer, backends: 
 
 const haproxyServerDown = defineFault({
   name: 'HaproxyServerDown',
+  action: 'Start the server(s) NAME',
   check: {
     part: 'services',
     find: ({ facts }) =>
@@ -115,6 +119,7 @@ const haproxyServerDown = defineFault({
               labels: { project, proxy },
               text: `the server ${name} of the backend ${backend} is down`,
               plural: 'servers of backends are down',
+              affects: servedBy([instance]),
               ...(instance && memberAndDependenciesOf(instance)),
             })),
         ),
@@ -149,6 +154,7 @@ const haproxyServerDown = defineFault({
 
 const haproxyAgentSilent = defineFault({
   name: 'HaproxyAgentSilent',
+  action: 'Start the agent that HAProxy asks',
   check: {
     part: 'services',
     find: forEachBalancer(({ servers = [], service }) => {

@@ -12,6 +12,7 @@ import { checkControlChannel, memberAndDependenciesOf } from './programs.ts';
 
 const haproxyDown = defineFault({
   name: 'HaproxyDown',
+  action: 'Start NAME',
   settles: [ifItRepeats],
   check: checkControlChannel('HAProxy', haproxyFacts),
   alert: {
@@ -47,6 +48,7 @@ export const forEachBalancer =
 
 const haproxyFrontendStopped = defineFault({
   name: 'HaproxyFrontendStopped',
+  action: 'Enable the frontend of HAProxy',
   check: {
     part: 'services',
     find: forEachBalancer(findStoppedFrontends),
@@ -106,6 +108,8 @@ const isNearlyFull = ({ limit, sessions = 0 }: Frontend, limits: Limits): boolea
 
 const haproxySessionsNearLimit = defineFault({
   name: 'HaproxySessionsNearLimit',
+  action: 'Raise maxconn, or shorten the timeouts of HAProxy',
+  stableText: 'HAProxy is near its limit of connections',
   limit: maxSessionsUsed,
   check: {
     part: 'services',
@@ -142,6 +146,7 @@ const haproxySessionsNearLimit = defineFault({
 
 const haproxyReloadFailed = defineFault({
   name: 'HaproxyReloadFailed',
+  action: 'Correct the configuration of HAProxy, and reload it',
   check: {
     part: 'services',
     find: forEachBalancer(({ failedReloads = 0, service }) => {
@@ -170,6 +175,8 @@ const maxOldWorkers = countLimit(5, 'Maximum number of HAProxy workers that stil
 
 const haproxyOldWorkers = defineFault({
   name: 'HaproxyOldWorkers',
+  action: 'End the old workers of HAProxy',
+  stableText: 'old workers of HAProxy still run',
   limit: maxOldWorkers,
   check: {
     part: 'services',

@@ -13,6 +13,7 @@ import { checkControlChannel, memberAndDependenciesOf } from './programs.ts';
 
 const nsdDown = defineFault({
   name: 'NsdDown',
+  action: 'Restart NAME',
   settles: [ifItRepeats],
   check: checkControlChannel('NSD', nsdFacts, dnsIdsOf),
   alert: {
@@ -47,6 +48,7 @@ const nsdZoneFields = (service: Service, zone: string) => ({
 
 const nsdCatalogInvalid = defineFault({
   name: 'NsdCatalogInvalid',
+  action: 'Correct the catalog zone',
   check: {
     part: 'services',
     find: forEachTarget(nsdFacts, ({ invalidCatalogs = [], service = noService }) =>
@@ -75,6 +77,7 @@ const nsdCatalogInvalid = defineFault({
 
 const nsdZoneExpired = defineFault({
   name: 'NsdZoneExpired',
+  action: 'Restore the transfer of the zone(s) NAME',
   mutes: [{ faults: ['DnsAnswerWrong'], equal: ['project', 'name', 'zone'] }],
   check: {
     part: 'services',

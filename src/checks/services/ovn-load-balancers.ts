@@ -1,12 +1,13 @@
 import type { FactsView } from '../../engine/insight.ts';
 import { isRunning } from '../../model/cluster-view.ts';
-import { instancesByUuid } from '../../model/index-of-instances.ts';
+import { instanceName, instancesByUuid } from '../../model/index-of-instances.ts';
 import { networkTitle } from '../../model/index-of-networks.ts';
 import { listListeners } from '../../model/listeners.ts';
 import type { Thing } from '../../model/things.ts';
 import { thingOf } from '../../model/things.ts';
 import type { InstanceFacts } from '../../sources/lxd/facts.ts';
 import { type BackendFacts, type OvnFacts, ovnFacts, type VirtualServiceFacts } from '../../sources/ovn/facts.ts';
+import { servedBy } from '../affected-instances.ts';
 import { forEachTarget } from '../check.ts';
 import { defineFault, type FaultDefinition, mutedInMaintenance, networkName } from '../definition.ts';
 import { held, heldAs, heldLxd } from '../recordings.ts';
@@ -41,6 +42,7 @@ const listenersWithStaleTarget = (
 
 const ovnLoadBalancerDown = defineFault({
   name: 'OvnLoadBalancerDown',
+  action: 'Start a backend of NAME',
   settles: [afterAChange],
   check: {
     part: 'services',
@@ -56,6 +58,7 @@ const ovnLoadBalancerDown = defineFault({
           name: `${vip}/${protocol}`,
           labels: { vip, protocol },
           text: `no backend of ${vip}/${protocol} answers its health check`,
+          affects: servedBy(instances),
           // Stopped instances explain the outage only if the instances of all backends are stopped.
           dependsOn: stopped.length < backends.length ? [] : stopped.flatMap(dependenciesOf),
           possibleCauses: listenersWithStaleTarget(facts, network, backends),
@@ -103,20 +106,24 @@ const serviceMonitorState = held('ovn_service_monitor_state');
 
 const ovnBackendDown = defineFault({
   name: 'OvnBackendDown',
+  action: 'Start the service of the backend(s) NAME',
   settles: [afterAChange],
   check: {
     part: 'network',
     find: forEachTarget(ovnFacts, (ovn, { facts }) =>
       (ovn.failedBackends ?? []).map(({ backend, network, protocol, state }) => {
         const instance = findInstance(ovn, facts, { backend, network });
+        const title = instance ? `${backend} of ${instanceName(instance)}` : backend;
         const usesBackend = (service: VirtualServiceFacts) =>
           service.network === network && service.protocol === protocol && service.backends.includes(backend);
         return {
           state: 'degraded',
           thing: thingOf('backend', network, backend, protocol),
           name: backend,
+          title,
+          affects: servedBy([instance]),
           labels: { network, backend, protocol },
-          text: `the backend ${backend} on ${networkTitle(facts, network)} is ${state}`,
+          text: `the backend ${title} on ${networkTitle(facts, network)} is ${state}`,
           plural: 'backends of load balancers are down',
           dependsOn: dependenciesOf(instance),
           possibleCauses: (ovn.virtualServices ?? [])

@@ -9,6 +9,7 @@ import { checkControlChannel } from './programs.ts';
 
 const unboundDown = defineFault({
   name: 'UnboundDown',
+  action: 'Restart NAME',
   settles: [ifItRepeats],
   check: checkControlChannel('unbound', unboundFacts, dnsIdsOf),
   alert: {

@@ -32,6 +32,7 @@ const quorumLost = recorded(
 
 const cephQuorumLost = defineFault({
   name: 'CephQuorumLost',
+  action: 'Start the monitors of Ceph, or repair their network',
   settles: [ifItRepeats],
   check: {
     part: 'storage',
@@ -67,7 +68,10 @@ function findLostQuorum(
   const restsOnTimeout = previousFindings && monitors.some(({ hasTimedOut }) => hasTimedOut);
   const offline = monitors.filter(({ member }) => isMemberDown(facts, member));
   const isExplained = monitors.length - offline.length < (ceph.mons?.majority ?? majorityOf(monitors.length));
-  const dependsOn = isExplained ? offline.map(({ member }) => thingId('server', member)) : [];
+  const silent = monitors.filter(({ reachable }) => reachable === false);
+  const dependsOn = isExplained
+    ? offline.map(({ member }) => thingId('server', member))
+    : silent.filter((monitor) => !offline.includes(monitor)).map(({ name }) => thingId('mon', name));
   const text = 'Ceph has no quorum';
   return [
     {
@@ -76,7 +80,9 @@ function findLostQuorum(
       name: 'Ceph',
       text,
       brief: text,
+      missingVoters: silent.map(({ member, name }) => member || name),
       affectsAll: true,
+      cuts: 'monitors',
       isOutOfService: true,
       dependsOn,
       ...(restsOnTimeout && { timeout: { ageSeconds } }),
@@ -86,6 +92,7 @@ function findLostQuorum(
 
 const cephDataStale = defineFault({
   name: 'CephDataStale',
+  action: 'Check the managers of Ceph',
   settles: [ifItRepeats],
   check: {
     part: 'storage',
@@ -140,6 +147,7 @@ function findStaleData(
 
 const cephMonitorDown = defineFault({
   name: 'CephMonitorDown',
+  action: 'Start or repair the Ceph monitor(s) NAME',
   settles: [ifItRepeats],
   mutes: [{ faults: ['CephHealthWarning'], labels: { maintenance: 'expected' } }],
   check: {
@@ -177,9 +185,9 @@ function findDownMonitors(ceph: Partial<CephFacts>, { ageSeconds, target }: Targ
     .filter(
       ({ hasTimedOut, inQuorum, isDown, reachable }) => (inQuorum ?? reachable) === false || (isDown && hasTimedOut),
     )
-    .map(({ hasTimedOut, inQuorum, member, name }) => ({
-      // If the quorum is lost, that finding explains the faults of the monitors.
-      ...dependingOn(ofMember(member), [thingId('ceph', target)]),
+    .map(({ hasTimedOut, inQuorum, member, name, reachable }) => ({
+      // A lost quorum explains why a monitor that answers is outside of it.
+      ...dependingOn(ofMember(member), reachable === false ? [] : [thingId('ceph', target)]),
       state: 'degraded',
       thing: thingOf('mon', name),
       labels: { mon: name },
@@ -193,6 +201,7 @@ function findDownMonitors(ceph: Partial<CephFacts>, { ageSeconds, target }: Targ
 
 const cephFilesystemDown = defineFault({
   name: 'CephFilesystemDown',
+  action: 'Start an MDS for NAME',
   mutes: [{ faults: ['CephHealthError'] }, { faults: ['RedundancyBelowMinimum'], labels: { part: 'ceph_mds' } }],
   check: {
     part: 'storage',
@@ -225,6 +234,7 @@ function findUnservedFilesystems({ filesystems = [], mdss = [] }: Partial<CephFa
       labels: { filesystem: name },
       name,
       text: `no MDS serves ${name}`,
+      cuts: 'filesystem',
     }));
 }
 
@@ -236,6 +246,7 @@ const conflictTexts: Readonly<Record<string, string>> = {
 
 const cephManagersConflict = defineFault({
   name: 'CephManagersConflict',
+  action: 'Check the managers of Ceph and their addresses',
   check: {
     part: 'storage',
     find: ifFresh(({ conflicts = [] }, { target }) =>

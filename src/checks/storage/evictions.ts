@@ -68,6 +68,7 @@ function hostOf({ address, member }: CephFacts['evictions'][number], facts: Fact
 
 export const cephClientEvicted = defineFault({
   name: 'CephClientEvicted',
+  action: 'Mount CephFS again',
   check: { part: 'storage', find: findEvictedClients },
   alert: {
     file: 'ceph',

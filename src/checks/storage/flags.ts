@@ -21,6 +21,7 @@ const findPausingFlags = ({ health }: Partial<CephFacts>, { target }: TargetInpu
       text: `all clients of Ceph are paused by the flag ${flag}`,
       brief: 'all clients of Ceph are paused',
       affectsAll: true,
+      cuts: 'cephPool',
       // `ceph osd pause` sets both flags.
       possibleCauses: flag === 'pausewr' ? [thingId('ceph', target, 'pauserd')] : [],
     }));
@@ -42,8 +43,9 @@ function inferPause(
   if (!hasUnnamedFlag || !writes || writes.value !== completedWrites || nowMs - writes.sinceMs < PAUSE_MS) return [];
   const thing = thingOf('ceph', target, 'pause');
   if (writes.changesAtMs.length === 0 && !previousFindings.some((finding) => finding.thing === thing.id)) return [];
-  const text = 'Ceph seems to be paused: a flag is set, and no client writes any more';
-  return [{ state: 'broken', thing, name: 'pause', text, brief: 'Ceph seems to be paused', affectsAll: true }];
+  const brief = 'Ceph seems to be paused';
+  const text = `${brief}: a flag is set, and no client writes any more`;
+  return [{ state: 'broken', thing, name: 'pause', text, brief, affectsAll: true, cuts: 'cephPool' }];
 }
 
 const cephOperations = recorded(
@@ -55,6 +57,7 @@ const flagSet = held('rackwatch_ceph_flag_set');
 
 const cephPaused = defineFault({
   name: 'CephPaused',
+  action: 'Unpause Ceph',
   check: {
     part: 'storage',
     find: ifFresh((ceph, input) => [...findPausingFlags(ceph, input), ...inferPause(ceph, input)]),
@@ -109,6 +112,7 @@ const findOtherFlags = ({ health }: Partial<CephFacts>, { facts, target }: Targe
 
 const cephFlagLeftSet = defineFault({
   name: 'CephFlagLeftSet',
+  action: 'Unset the Ceph flag(s) NAME',
   check: {
     part: 'storage',
     find: ifFresh(findOtherFlags),

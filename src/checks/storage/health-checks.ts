@@ -1,6 +1,7 @@
 import { describeCheck } from '../../model/ceph-checks.ts';
 import { mayHoldData } from '../../model/ceph-layout.ts';
 import { listDrives } from '../../model/drives/drives.ts';
+import { UNKNOWN_POOL } from '../../model/paths/path.ts';
 import { thingId, thingOf } from '../../model/things.ts';
 import { missingThing } from '../../model/things-of-facts.ts';
 import type { CephCheckFacts, CephFacts } from '../../sources/ceph/facts.ts';
@@ -59,7 +60,7 @@ export const findHealthFaults =
           ...(oldKeyChecks.matches(check.name) ? { text: describeOldKeys(check) } : {}),
           ...(check.name === 'OSDMAP_FLAGS' && hasOnlyHarmlessFlags(ceph) && { state: 'info' as const }),
           ...(check.name === 'POOL_FULL' ? describeQuotas(ceph) : {}),
-          ...(alert === 'CephWritesRefused' && listFullPools(check, ceph, input)),
+          ...(alert === 'CephWritesRefused' && describeRefusal(check, ceph, input)),
           possibleCauses: [...listRelatedThings(check, ceph, input), ...listIndependentCauses(check, input)],
           dependsOn: listExplainingServers(check, thing.id, ceph, input),
           ...(check.summary === undefined ? {} : { details: describeCheck(check) }),
@@ -155,14 +156,23 @@ function describeOldKeys({ details = [], name }: CephCheckFacts): string {
     : `Ceph accepts old keys (${name})`;
 }
 
-/** The pools that take no writes, if they are known. */
-function listFullPools({ name }: CephCheckFacts, ceph: Ceph, { facts, limits }: TargetInput): Pick<Fault, 'affects'> {
+/** What takes no writes: the file system, the full pools, or all pools if these are not known. */
+function describeRefusal(
+  { name }: CephCheckFacts,
+  ceph: Ceph,
+  { facts, limits }: TargetInput,
+): Pick<Fault, 'affects' | 'cuts' | 'cutsOnly'> {
+  if (name === 'MDS_READ_ONLY') return { cuts: 'filesystem' };
   const { osds = [], pools = [] } = ceph;
   const fullOsds = name === 'OSD_FULL' ? osds.filter((osd) => usedRatio(osd) > osdLimits(ceph, limits).full) : [];
   const full = pools.filter((pool) =>
     name === 'POOL_FULL' ? (pool.usedQuota ?? 0) >= 1 : fullOsds.some((osd) => mayHoldData(pool, osd)),
   );
-  return full.length === 0 ? {} : { affects: listAffectedPools(facts, namesOf(full)).affects };
+  if (full.length === 0) return { cuts: 'cephPool' };
+  const names = namesOf(full);
+  // A quota only stops the pool that has it.
+  const cutsOnly = name === 'POOL_FULL' ? names : [...names, UNKNOWN_POOL];
+  return { cuts: 'cephPool', cutsOnly, affects: listAffectedPools(facts, names).affects };
 }
 
 /** Ceph also raises POOL_FULL for a full OSD. */

@@ -11,6 +11,7 @@ const healthCheckActive = held('rackwatch_ceph_health_check_active');
 
 const cephHealthError = defineFault({
   name: 'CephHealthError',
+  action: 'Look up NAME with ceph health detail',
   check: {
     part: 'storage',
     needs: { source: cephFacts, collectors: ['health'], subject: 'the health of Ceph' },
@@ -67,6 +68,7 @@ const causedByWork = oneOf('OSD(MAP)?_FLAGS', 'UPGRADE_.*', 'HEALTH_WARN');
 
 const cephHealthWarning = defineFault({
   name: 'CephHealthWarning',
+  action: 'Look up NAME with ceph health detail',
   check: {
     part: 'storage',
     find: ifFresh(findHealthFaults('CephHealthWarning')),
@@ -171,6 +173,7 @@ const writesRefused = recorded(
 
 const cephWritesRefused = defineFault({
   name: 'CephWritesRefused',
+  action: 'Find out with ceph health detail what is full or read-only',
   explains: 'CephHealthError',
   mutes: [{ faults: ['CephHealthError'] }],
   check: {

@@ -15,6 +15,8 @@ import { namesOf } from './pools.ts';
 
 const cephSlowOps = defineFault({
   name: 'CephSlowOps',
+  action: 'Check the disk and the network of NAME',
+  stableText: 'NAME has slow operations',
   mutes: [{ faults: ['CephHealthWarning'], labels: { check: 'SLOW_OPS' } }],
   check: {
     part: 'storage',

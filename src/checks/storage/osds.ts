@@ -32,6 +32,7 @@ const forEachOsd = (
 
 const cephOsdDown = defineFault({
   name: 'CephOsdDown',
+  action: 'Start or replace NAME',
   mutes: [{ faults: ['CephHealthWarning'], labels: { maintenance: 'expected' } }],
   check: {
     part: 'storage',
@@ -140,6 +141,8 @@ const osdUsedRatio = held('rackwatch_ceph_osd_used_ratio');
 
 const cephOsdFull = defineFault({
   name: 'CephOsdFull',
+  action: 'Make room on NAME',
+  stableText: 'NAME is full',
   explains: 'CephOsdNearlyFull',
   mutes: [{ faults: ['CephOsdNearlyFull'], equal: ['osd'] }],
   limit: osdFull,
@@ -182,6 +185,8 @@ function describeOsdUsage(osd: CephOsdFacts, limit: number, plural: string): Osd
 
 const cephOsdNearlyFull = defineFault({
   name: 'CephOsdNearlyFull',
+  action: 'Make room on NAME',
+  stableText: 'NAME is nearly full',
   limit: osdNearlyFull,
   check: {
     part: 'storage',

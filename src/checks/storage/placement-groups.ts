@@ -1,4 +1,5 @@
 import { onlineMembers } from '../../model/index-of-members.ts';
+import { UNKNOWN_POOL } from '../../model/paths/path.ts';
 import type { PoolService } from '../../model/services/pools.ts';
 import { hasEnoughLeft } from '../../model/services/remainder.ts';
 import { thingId, thingOf } from '../../model/things.ts';
@@ -17,6 +18,8 @@ import { forEachPool, namesOf } from './pools.ts';
 
 const cephObjectsUnfound = defineFault({
   name: 'CephObjectsUnfound',
+  action: 'Start all OSDs that have run recently',
+  stableText: 'Ceph cannot find some objects',
   mutes: [{ faults: ['CephHealthError'] }],
   check: {
     part: 'storage',
@@ -90,6 +93,8 @@ function lacksOsds(
 
 const cephPgsInactive = defineFault({
   name: 'CephPgsInactive',
+  action: 'Start the OSDs that are down',
+  stableText: 'NAME does not serve all data',
   settles: [ifItIsStuck(PEERING_SECONDS), afterAChange],
   mutes: [{ faults: ['CephHealthError'] }],
   check: {
@@ -181,6 +186,8 @@ function findInactivePgs(
       text,
       isCertain: lacksOsds(health, services.pools),
       affectsAll: true,
+      cuts: 'cephPool',
+      cutsOnly: poolsWithoutCounts.length > 0 ? [...poolsWithoutCounts, UNKNOWN_POOL] : undefined,
       ...listAffectedPools(facts, poolsWithoutCounts),
     },
   ];
@@ -188,6 +195,8 @@ function findInactivePgs(
 
 const cephPgsInconsistent = defineFault({
   name: 'CephPgsInconsistent',
+  action: 'Repair the placement groups of NAME',
+  stableText: 'copies differ in NAME',
   check: {
     part: 'storage',
     find: forEachPool(({ inconsistentPgs = 0, name }) =>

@@ -34,6 +34,8 @@ export const poolQuotaObjectsUsed = heldAs(
 
 const cephPoolNearQuota = defineFault({
   name: 'CephPoolNearQuota',
+  action: 'Raise the quota of the pool(s) NAME, or delete data',
+  stableText: 'the pool NAME is near its quota',
   limit: nearQuota,
   check: {
     part: 'storage',

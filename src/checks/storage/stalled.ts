@@ -15,6 +15,8 @@ const maxBlockedSeconds = amountLimit(120, 'Maximum time for which operations of
 
 const cephWritesStalled = defineFault({
   name: 'CephWritesStalled',
+  action: 'Check the disks and the network of the OSDs',
+  stableText: 'Ceph does not complete writes',
   settles: [ifItLasts(maxBlockedSeconds)],
   limit: maxBlockedSeconds,
   check: { part: 'storage', find: evenIfStale(findStall) },
@@ -47,6 +49,7 @@ function findStall(ceph: Partial<CephFacts>, input: TargetInput): readonly Fault
       text: `Ceph does not complete writes: ${evidence.text}`,
       brief: 'Ceph does not complete writes',
       affectsAll: true,
+      cuts: 'cephPool',
       // These faults block operations as well.
       possibleCauses: [
         ...['', 'pgs', 'pauserd', 'pausewr', 'OSD_FULL', 'POOL_FULL'].map((name) =>

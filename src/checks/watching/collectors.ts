@@ -41,6 +41,7 @@ const describeKept = (ageMs: number | undefined): Pick<Fault, 'details'> =>
 
 const rackwatchCollectorFailing = defineFault({
   name: 'RackwatchCollectorFailing',
+  action: 'Find out with rackwatch doctor why a collector fails',
   settles: [
     onlyFor(([source]) => source === 'lxd' || source === 'incus', afterAChange),
     ifItRepeats,

@@ -22,6 +22,7 @@ import type { Causes } from './unreachable.ts';
 
 const expectedMissing = defineFault({
   name: 'ExpectedMissing',
+  action: 'Restore NAME, or accept the removal',
   inputs: ['drive-list'],
   settles: [onlyFor(([, , kind = '']) => ['gateway', 'link', 'target'].includes(kind), afterAChange)],
   check: {
@@ -104,6 +105,11 @@ function findCausesOfMissing(thing: KnownThing, facts: FactsView): Partial<Cause
         thingId('filesystem', filesystem),
       ),
     };
+  // bgpd registers the BFD sessions of its peers.
+  if (kind === 'bfd_session') {
+    const missing = missingThing({ ...thing, kind: 'daemon', name: 'bgpd' });
+    return { possibleCauses: [missing.id, thingId('daemon', thing.target, 'bgpd')] };
+  }
   if (kind === 'osd') return { possibleCauses: [thingId('osd', thing.name)] };
   // ovn-controller removes its chassis when it stops.
   if (kind === 'chassis') return { possibleCauses: [thingId('controller', member)] };

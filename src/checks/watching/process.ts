@@ -69,6 +69,8 @@ const expectationsSaved = heldPerInstance(
 
 const rackwatchStateNotSaved = defineFault({
   name: 'RackwatchStateNotSaved',
+  action: 'Check the state folder of rackwatch',
+  stableText: 'rackwatch cannot use its state folder',
   check: {
     part: 'watching',
     find: ({ stateErrors: details = [] }) => {
@@ -97,6 +99,8 @@ const rackwatchStateNotSaved = defineFault({
 
 const rackwatchReportNotSent = defineFault({
   name: 'RackwatchReportNotSent',
+  action: 'Check Alertmanager with rackwatch doctor',
+  stableText: 'rackwatch cannot send the weekly report',
   check: {
     part: 'watching',
     find: ({ reportError }) => {

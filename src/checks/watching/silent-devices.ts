@@ -6,6 +6,7 @@ import { findUnreachableTargets } from './unreachable.ts';
 
 const bmcSilent = defineFault({
   name: 'BmcSilent',
+  action: 'Check the network of NAME',
   settles: [ifItRepeats],
   check: {
     part: 'hardware',
@@ -34,6 +35,7 @@ const bmcSilent = defineFault({
 
 const switchDown = defineFault({
   name: 'SwitchDown',
+  action: 'Check the power and the management address of NAME',
   settles: [ifItRepeats],
   check: {
     part: 'network',

@@ -6,6 +6,7 @@ import { findUnreachableTargets } from './unreachable.ts';
 
 const ovnSilent = defineFault({
   name: 'OvnSilent',
+  action: 'Check the database servers of OVN',
   settles: [ifItRepeats],
   check: {
     part: 'network',
@@ -31,6 +32,7 @@ const ovnSilent = defineFault({
 
 const ovnVswitchSilent = defineFault({
   name: 'OvnVswitchSilent',
+  action: 'Check the database of Open vSwitch',
   settles: [ifItRepeats],
   check: {
     part: 'network',

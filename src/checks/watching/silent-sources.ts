@@ -72,6 +72,7 @@ const allSourcesSilent = defineFault({
 
 const targetSilent = defineFault({
   name: 'TargetSilent',
+  action: 'Find out with rackwatch doctor why NAME cannot be read',
   settles: [ifItRepeats],
   check: {
     part: 'watching',
@@ -100,6 +101,7 @@ const targetSilent = defineFault({
 
 const clusterSilent = defineFault({
   name: 'ClusterSilent',
+  action: 'Check the servers and their network',
   settles: [ifItRepeats],
   mutes: [{ faults: ['TargetSilent'], equal: ['source'] }, { faults: ['ProbesCutOff'] }],
   check: {
@@ -133,6 +135,7 @@ const silentMembers: SelectFindings = (findings) =>
 
 const memberSilent = defineFault({
   name: 'MemberSilent',
+  action: 'Check the daemon and the network of NAME',
   settles: [ifItRepeats],
   check: {
     part: 'members',
@@ -159,6 +162,7 @@ const memberSilent = defineFault({
 
 const cephSilent = defineFault({
   name: 'CephSilent',
+  action: 'Check the monitors and managers of Ceph',
   settles: [ifItRepeats],
   check: {
     part: 'storage',
@@ -217,6 +221,7 @@ const absentRouter = heldAs(
 
 const frrRouterSilent = defineFault({
   name: 'FrrRouterSilent',
+  action: 'Check NAME',
   settles: [ifItRepeats],
   check: {
     part: 'routing',

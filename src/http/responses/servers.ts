@@ -7,7 +7,9 @@ export interface ServerResponse {
   readonly answers: boolean;
   readonly state: 'broken' | 'degraded' | 'unknown' | 'ok';
   readonly isMaintenance: boolean;
-  readonly instances?: { readonly running: number; readonly total: number } | undefined;
+  readonly instances?:
+    | { readonly running: number; readonly total: number; readonly affected?: number | undefined }
+    | undefined;
 }
 
 export const toServerResponse = ({

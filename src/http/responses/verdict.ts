@@ -15,6 +15,8 @@ export interface VerdictResponse {
   readonly sinceMs: number;
   /** The worst first. */
   readonly incidents: readonly IncidentResponse[];
+  /** The incidents as the cards show them, with one entry for the same fault of several things. */
+  readonly groups: readonly IncidentResponse[];
   /** The layers that the cluster uses. `unread`: no source reads it, and `not_monitored` does not list it. */
   readonly layers: readonly {
     readonly layer: string;
@@ -39,7 +41,13 @@ interface IncidentResponse {
   readonly worstEffect?: string | undefined;
   readonly sinceMs: number;
   readonly cause: FindingResponse;
-  /** The keys of the findings that the cause explains. */
+  /** The keys of `cause`, and of equal faults of other things. */
+  readonly causes: readonly string[];
+  /** `Description` describes these three texts. */
+  readonly where?: string | undefined;
+  readonly affected?: string | undefined;
+  readonly hint?: string | undefined;
+  /** The keys of all its findings but `cause`. */
   readonly effects: readonly string[];
 }
 
@@ -79,13 +87,14 @@ export interface FindingResponse {
   readonly isMaintenance?: true | undefined;
 }
 
-export const toVerdictResponse = (verdict: Verdict): VerdictResponse => ({
+export const toVerdictResponse = (verdict: Omit<Verdict, 'availability' | 'states'>): VerdictResponse => ({
   state: verdict.state,
   isMaintenance: verdict.isMaintenance,
   headline: verdict.headline,
   sentence: verdict.sentence,
   sinceMs: verdict.sinceMs,
   incidents: verdict.incidents.map(toIncidentResponse),
+  groups: verdict.groups.map(toIncidentResponse),
   layers: verdict.layers.map(({ coverage, evidence, layer, title }) => ({ layer, title, evidence, coverage })),
   verified: verdict.verified,
   notVerified: verdict.notVerified.map(({ alerts, reason, remedy, source, subject }) => ({
@@ -107,7 +116,11 @@ const toIncidentResponse = (incident: Incident): IncidentResponse => ({
   worstEffect: incident.worstEffect,
   sinceMs: incident.sinceMs,
   cause: toFindingResponse(incident.cause),
-  effects: incident.effects.map(({ key }) => key),
+  causes: incident.causes.map(({ key }) => key),
+  where: incident.where,
+  affected: incident.affected || undefined,
+  hint: incident.hint,
+  effects: incident.findings.filter((finding) => finding !== incident.cause).map(({ key }) => key),
 });
 
 const toPartResponse = ({ findings, isMaintenance, part, sentence, sinceMs, state }: PartVerdict): PartResponse => ({

@@ -159,6 +159,10 @@ export function nameWithBay({ bay, component, name }: DriveLabel): string {
   return component && component.name !== name ? `${name} (${component.name})` : name;
 }
 
+/** `WKD3F8K2 in bay 1 of langara` */
+export const driveTitle = (drive: DriveLabel): string =>
+  `${nameWithBay(drive)}${drive.member && ` of ${drive.member}`}`;
+
 /** `drive WKD3F8K2 in bay 1 of langara (osd.5)` */
 export const describeDrive = (drive: DriveLabel): string =>
-  `drive ${nameWithBay(drive)}${drive.member && ` of ${drive.member}`}${drive.daemons.length > 0 ? ` (${drive.daemons.join(', ')})` : ''}`;
+  `drive ${driveTitle(drive)}${drive.daemons.length > 0 ? ` (${drive.daemons.join(', ')})` : ''}`;

@@ -1,5 +1,5 @@
 import type { FactsView } from '../../engine/insight.ts';
-import { frrFacts } from '../../sources/frr/facts.ts';
+import { defaultRoutes, frrFacts } from '../../sources/frr/facts.ts';
 import type { LinkFacts, NetworkFacts } from '../../sources/lxd/facts.ts';
 import { findCables } from '../cables.ts';
 import { currentList } from '../known-list.ts';
@@ -9,8 +9,10 @@ import { auditTable } from '../routes/audit.ts';
 import { planRoutes } from '../routes/plan.ts';
 import { routesOf } from '../routes.ts';
 import { exchangedFamilies } from '../services/routing.ts';
+import { thingOf } from '../things.ts';
+import { linkThing, portThing, sessionThing } from '../things-of-facts.ts';
 import { uplinkOf } from '../uplinks.ts';
-import { type PathFaults, type Step, stateOfUnits, withFaults } from './path.ts';
+import { type PathFault, type PathFaults, type SharedStep, type Step, stateOfUnits, withFaults } from './path.ts';
 
 /** The uplink of an OVN network on the member of its gateway, and the switch behind it. */
 export function uplinkSteps(facts: FactsView, network: string, member: string): readonly Step[] {
@@ -23,7 +25,14 @@ export function uplinkSteps(facts: FactsView, network: string, member: string): 
   if (link && uplink.works && link.up !== undefined) return linkSteps(facts, link);
   const [state, status] = uplink.works ? (['up', 'up'] as const) : (['down', 'no link'] as const);
   return [
-    { kind: 'uplink', name: names.join(', ') || 'none', keys: [member], state, status },
+    {
+      kind: 'uplink',
+      name: names.join(', ') || 'none',
+      keys: [member],
+      things: [thingOf('gateway', network)],
+      state,
+      status,
+    },
     ...switchSteps(facts, member, [...names, ...uplink.lowerDevices]),
   ];
 }
@@ -33,7 +42,8 @@ export function linkSteps(
   facts: FactsView,
   { device, lowerDevices = [], member, ports, up }: LinkFacts,
 ): readonly Step[] {
-  const step = { kind: 'uplink', name: device, keys: [member] } as const;
+  const things = [device, ...lowerDevices].map((name) => linkThing({ member, device: name }));
+  const step = { kind: 'uplink', name: device, keys: [member], things } as const;
   const working = ports.filter((port) => port.up !== false).length;
   const status = ports.length > 1 ? `${working} of ${ports.length} links` : 'up';
   const own: Step =
@@ -54,9 +64,9 @@ function switchSteps(facts: FactsView, member: string, devices: readonly string[
     upCount === cables.length
       ? cables.map(({ ifName }) => ifName).join(', ')
       : `${upCount} of ${cables.length} ports up`;
-  return [
-    { kind: 'switch', name: switches.join(', '), keys: switches, state: stateOfUnits(upCount, cables.length), status },
-  ];
+  const things = cables.map((cable) => portThing(cable.switch, cable.ifName));
+  const state = stateOfUnits(upCount, cables.length);
+  return [{ kind: 'switch', name: switches.join(', '), keys: switches, things, state, status }];
 }
 
 /** Unlike `auditRouters`, this does not change which prefixes the next cycles read. */
@@ -69,10 +79,36 @@ const auditNetworks = oncePerView((facts) => {
     );
 });
 
-/** The return route of a network on the routers, and their providers. Empty without routers. */
-export function routingSteps(facts: FactsView, network: NetworkFacts, faults: PathFaults): readonly Step[] {
+/**
+ * The return route of a network on the routers, and their providers. Empty without routers.
+ * @param network undefined if only OVN knows it
+ */
+export function routingSteps(facts: FactsView, network: NetworkFacts | undefined, faults: PathFaults): readonly Step[] {
+  if (facts.reachability(frrFacts).length === 0) return [];
+  const cutting = (step: SharedStep) =>
+    sourcesOf(network)
+      .map((source) => faults.cutting(step, source))
+      .find(Boolean);
+  const ofRouters = cutting('routers');
+  const steps = [
+    ofRouters && withFaults({ kind: 'routers', name: 'FRR', state: 'up', status: '' }, ofRouters),
+    network && routeStep(facts, network),
+    providerStep(facts, cutting('providers')),
+  ];
+  return steps.filter((step) => step !== undefined);
+}
+
+/** The addresses that the routers see of a network, or all addresses if they are not known. */
+function sourcesOf(network: NetworkFacts | undefined): readonly string[] {
+  const families = network ? [network.ipv4, network.ipv6] : [];
+  const sources = families
+    .map(({ address, nat, natAddress, nexthop }) => (nat ? (natAddress ?? nexthop) : address))
+    .filter((source) => source !== undefined);
+  return sources.length > 0 ? sources : Object.values(defaultRoutes);
+}
+
+function routeStep(facts: FactsView, network: NetworkFacts): Step | undefined {
   const routerCount = facts.reachability(frrFacts).length;
-  if (routerCount === 0) return [];
   const nexthops = [network.ipv4.nexthop, network.ipv6.nexthop];
   const routesByRouter = auditNetworks(facts)
     .map((audit) => routesOf(audit).filter(({ labels }) => nexthops.includes(labels.nexthop)))
@@ -81,39 +117,41 @@ export function routingSteps(facts: FactsView, network: NetworkFacts, faults: Pa
   const all = routesByRouter.flat();
   const prefixes = [...new Set(all.map(({ labels }) => labels.prefix))];
   const lost = prefixes.find((prefix) => all.every(({ labels, missing }) => labels.prefix !== prefix || missing));
-  const route: Step = {
-    kind: 'route',
-    name: lost ?? prefixes[0] ?? '',
-    state: lost ? 'down' : complete < routerCount ? 'degraded' : 'up',
-    status: lost ? 'on no router' : `on ${complete} of ${routerCount} routers`,
-  };
-  const sources = [network.ipv4, network.ipv6].map(({ address, nat, natAddress, nexthop }) =>
-    nat ? (natAddress ?? nexthop) : address,
-  );
-  const outage = faults.outage('routers');
-  return [
-    ...(outage ? [withFaults({ kind: 'routers', name: 'FRR', state: 'up', status: '' }, outage)] : []),
-    ...(prefixes.length > 0 ? [route] : []),
-    ...providerSteps(facts).map((step) =>
-      withFaults(step, ...sources.map((source) => faults.outage('providers', source))),
-    ),
-  ];
+  if (lost) return lostRouteStep(lost);
+  const [name] = prefixes;
+  if (name === undefined) return undefined;
+  const state = complete < routerCount ? 'degraded' : 'up';
+  return { kind: 'route', name, state, status: `on ${complete} of ${routerCount} routers` };
 }
 
-function providerSteps(facts: FactsView): readonly Step[] {
+export const lostRouteStep = (prefix: string): Step => ({
+  kind: 'route',
+  name: prefix,
+  things: [thingOf('prefix', prefix)],
+  state: 'down',
+  status: 'on no router',
+});
+
+/** Undefined for routers that have no providers by design. */
+function providerStep(facts: FactsView, fault: PathFault | undefined): Step | undefined {
   const peers = currentList(facts, frrFacts, 'peers').filter(({ adminDown, role }) => role === 'transit' && !adminDown);
+  const isRead = facts.reachability(frrFacts).every(({ up }) => up);
   if (peers.length === 0) {
-    const isRead = facts.reachability(frrFacts).every(({ up }) => up);
-    return isRead ? [] : [{ kind: 'providers', name: 'BGP', state: 'unknown', status: 'not read' }];
+    if (fault) return { kind: 'providers', name: 'BGP', state: 'down', status: 'no session', fault };
+    return isRead ? undefined : { kind: 'providers', name: 'BGP', state: 'unknown', status: 'not read' };
   }
   const working = peers.filter((peer) => exchangedFamilies(peer).length > 0).length;
   const name = [...new Set(peers.map(({ remoteAs }) => `AS${remoteAs}`))].join(', ');
-  return [
-    {
-      kind: 'providers',
-      name,
-      state: stateOfUnits(working, peers.length),
-      status: `${working} of ${peers.length} sessions`,
-    },
-  ];
+  const status = `${working} of ${peers.length} sessions`;
+  // A router that does not answer may still have its providers.
+  const things = isRead ? transitSessions(facts) : [];
+  return withFaults({ kind: 'providers', name, things, state: stateOfUnits(working, peers.length), status }, fault);
 }
+
+const transitSessions = oncePerView((facts) =>
+  facts
+    .of(frrFacts)
+    .flatMap(({ facts: { peers = [] }, target }) =>
+      peers.filter(({ role }) => role === 'transit').map((peer) => sessionThing(target, peer)),
+    ),
+);

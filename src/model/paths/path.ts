@@ -1,5 +1,6 @@
 import type { FactsView } from '../../engine/insight.ts';
 import { isMemberDown, membersByName, powerByMember } from '../index-of-members.ts';
+import { type Thing, thingOf } from '../things.ts';
 
 /** `idle`: not in use, such as the port of a stopped instance. `unknown`: no source reports it at present. */
 export type StepState = 'up' | 'degraded' | 'down' | 'idle' | 'unknown';
@@ -32,7 +33,9 @@ export interface Step {
   readonly status: string;
   /** The names of the thing that has a page, such as project and network. */
   readonly keys?: readonly string[];
-  /** The finding about this step. */
+  /** The things whose findings report it if its facts show it as down. */
+  readonly things?: readonly Thing[];
+  /** The finding about this step. In a path, each step that is down has one. */
   readonly fault?: PathFault;
 }
 
@@ -48,24 +51,36 @@ export const cutOf = ({ steps }: Path): Step | undefined => steps.find(({ state 
 export interface PathFault {
   readonly state: string;
   readonly text: string;
+  readonly isMaintenance?: true;
 }
+
+/** Steps that many paths share, and that a fault of another thing can cut. */
+export type SharedStep = 'ports' | 'gateway' | 'routers' | 'providers' | 'monitors' | 'cephPool' | 'filesystem';
+
+/** Stands for a Ceph pool whose name is not known, such as that behind CephFS. */
+export const UNKNOWN_POOL = '';
 
 /** The findings, which the model does not know itself. Each function returns the worst one. */
 export interface PathFaults {
-  about(kind: 'nic' | 'network' | 'gateway' | 'pool' | 'cephpool', ...keys: readonly string[]): PathFault | undefined;
-  /** An outage of something that many paths share. @param scope the Ceph pool for `writes`, a source address for `providers` */
-  outage(of: 'quorum' | 'writes' | 'filesystem' | 'routers' | 'providers', scope?: string): PathFault | undefined;
-  /** Whether the faults of such steps still wait for their confirmation. */
-  isSettling(step: StepKind): boolean;
+  about(
+    kind: 'nic' | 'network' | 'gateway' | 'prefix' | 'pool' | 'cephpool',
+    ...keys: readonly string[]
+  ): PathFault | undefined;
+  /** A fault that declares this step in `cuts`. @param scope is compared with its `cutsOnly` */
+  cutting(step: SharedStep, scope?: string): PathFault | undefined;
+  /** A confirmed fault of one of the things of a step. */
+  ofStep(step: Step): PathFault | undefined;
 }
 
-/** A step that is down cuts no path until its fault is confirmed. */
-export const toPath = (name: string, steps: readonly Step[], faults: PathFaults): Path => ({
-  name,
-  steps: steps.map((step) =>
-    step.state === 'down' && !step.fault && faults.isSettling(step.kind) ? { ...step, state: 'unknown' } : step,
-  ),
-});
+/** Only checks decide what is a fault, so a step that is down cuts no path without a confirmed finding. */
+export function toPath(name: string, steps: readonly Step[], faults: PathFaults): Path {
+  const confirm = (step: Step): Step => {
+    if (step.state !== 'down' || step.fault) return step;
+    const fault = faults.ofStep(step);
+    return fault ? { ...step, fault } : { ...step, state: 'unknown' };
+  };
+  return { name, steps: steps.map(confirm) };
+}
 
 const knownSteps = new WeakMap<PathFaults, Map<string, readonly Step[]>>();
 
@@ -96,7 +111,7 @@ export const stateOfUnits = (working: number, expected: number): StepState =>
   working === 0 ? 'down' : working < expected ? 'degraded' : 'up';
 
 export function serverStep(facts: FactsView, member: string): Step {
-  const step = { kind: 'server', name: member, keys: [member] } as const;
+  const step = { kind: 'server', name: member, keys: [member], things: [thingOf('server', member)] } as const;
   if (powerByMember(facts).get(member) === false) return { ...step, state: 'down', status: 'powered off' };
   const known = membersByName(facts).get(member);
   if (known?.status === 'offline' && isMemberDown(facts, member)) return { ...step, state: 'down', status: 'offline' };
@@ -104,3 +119,7 @@ export function serverStep(facts: FactsView, member: string): Step {
     ? { ...step, state: 'up', status: known.status === 'offline' ? 'answers' : known.status }
     : { ...step, state: 'unknown', status: 'not read' };
 }
+
+/** The start of all paths of an instance, which is known even if its devices are not. */
+export const pathToServer = (facts: FactsView, { member }: { readonly member: string }, faults: PathFaults): Path =>
+  toPath(member, [serverStep(facts, member)], faults);

@@ -3,6 +3,7 @@ import { type CephFacts, type CephPoolFacts, cephFacts } from '../../sources/cep
 import { type InstanceFacts, lxdFacts, type StoragePoolFacts } from '../../sources/lxd/facts.ts';
 import { isFresh, isOsdUp, mayHoldData, takesData } from '../ceph-layout.ts';
 import { knownList } from '../known-list.ts';
+import { thingOf } from '../things.ts';
 import {
   type Path,
   type PathFaults,
@@ -11,6 +12,7 @@ import {
   sharedSteps,
   stateOfUnits,
   toPath,
+  UNKNOWN_POOL,
   withFaults,
 } from './path.ts';
 
@@ -55,12 +57,12 @@ function cephSteps(facts: FactsView, { cephPool, driver, name }: Pool, faults: P
   const pool = driver === 'ceph' ? ceph.pools?.find((candidate) => candidate.name === (cephPool ?? name)) : undefined;
   const poolFault = pool && faults.about('cephpool', pool.name);
   return [
-    withFaults(monitorsStep(ceph), faults.outage('quorum')),
+    withFaults(monitorsStep(ceph), faults.cutting('monitors')),
     withFaults(
       cephPoolStep(ceph, pool, cephPool ?? (driver === 'cephfs' ? 'CephFS' : name)),
       poolFault,
-      faults.outage('writes', pool?.name),
-      driver === 'cephfs' ? faults.outage('filesystem') : undefined,
+      faults.cutting('cephPool', pool?.name ?? UNKNOWN_POOL),
+      driver === 'cephfs' ? faults.cutting('filesystem') : undefined,
     ),
     osdsStep(ceph, pool),
   ];
@@ -89,5 +91,6 @@ function osdsStep(ceph: Partial<CephFacts>, pool: CephPoolFacts | undefined): St
   const step = { kind: 'osds', name: pool?.deviceClass ?? 'any class' } as const;
   if (osds.length === 0 || !isFresh(ceph)) return { ...step, state: 'unknown', status: 'not read' };
   const upCount = osds.filter(isOsdUp).length;
-  return { ...step, state: stateOfUnits(upCount, osds.length), status: `${upCount} of ${osds.length} up` };
+  const things = osds.map(({ id }) => thingOf('osd', id));
+  return { ...step, things, state: stateOfUnits(upCount, osds.length), status: `${upCount} of ${osds.length} up` };
 }

@@ -1,13 +1,15 @@
 import type { FactsView } from '../../engine/insight.ts';
 import { groupBy } from '../../engine/list-at.ts';
 import type { InstanceFacts, NetworkFacts, NicFacts } from '../../sources/lxd/facts.ts';
-import { ovnFacts, type PortFacts } from '../../sources/ovn/facts.ts';
+import { type GatewayFacts, ovnFacts, type PortFacts } from '../../sources/ovn/facts.ts';
 import { isRunning } from '../cluster-view.ts';
-import { gatewaysByNetwork, networkNames, networkProjectLookup, networksByName } from '../index-of-networks.ts';
+import { gatewaysByNetwork, networkProjectLookup, networksByName } from '../index-of-networks.ts';
 import { currentList } from '../known-list.ts';
 import { currentLinks, currentUplinks } from '../links.ts';
 import { oncePerView } from '../once-per-view.ts';
-import { linkSteps, routingSteps, uplinkSteps } from './beyond-server.ts';
+import { parsePrefix } from '../routes/prefix.ts';
+import { thingOf } from '../things.ts';
+import { linkSteps, lostRouteStep, routingSteps, uplinkSteps } from './beyond-server.ts';
 import { type Path, type PathFaults, type Step, serverStep, sharedSteps, toPath, withFaults } from './path.ts';
 
 /** The path from each network device of an instance to the internet, as far as the sources know it. */
@@ -18,13 +20,21 @@ export const pathsToInternet = (facts: FactsView, instance: InstanceFacts, fault
       .get(instance.uuid ?? '')
       ?.find(({ device }) => device === nic.device);
     const portFault = faults.about('nic', instance.project, instance.name, nic.device);
+    const isOvn = network?.kind === 'ovn';
+    const hostFault = isOvn && isRunning(instance) ? faults.cutting('ports', instance.member) : undefined;
     const steps = [
       serverStep(facts, instance.member),
-      withFaults(portStep(instance, nic, port, network?.kind === 'ovn'), portFault),
+      withFaults(portStep(instance, nic, port, isOvn), portFault, hostFault),
       ...(network ? stepsOfNetwork(facts, network, faults, instance.member) : unmanagedSteps(facts, instance, nic)),
+      ...lostRoutesOf(nic, faults).map(lostRouteStep),
     ];
     return toPath(nic.device, steps, faults);
   });
+
+const lostRoutesOf = ({ externalRoutes }: NicFacts, faults: PathFaults): readonly string[] =>
+  externalRoutes
+    .map((route) => parsePrefix(route)?.text ?? route)
+    .filter((prefix) => faults.about('prefix', prefix)?.state === 'broken');
 
 const portsByInstance = oncePerView((facts) =>
   groupBy(currentList(facts, ovnFacts, 'ports'), ({ instanceUuid }) => instanceUuid),
@@ -83,18 +93,21 @@ function networkSteps(facts: FactsView, network: NetworkFacts, faults: PathFault
 
 function ovnSteps(facts: FactsView, network: NetworkFacts, faults: PathFaults, member: string): readonly Step[] {
   const gateway = gatewaysByNetwork(facts).get(`${network.project}/${network.name}`);
-  if (!gateway) {
-    const isIsolated = networkNames(facts).size > 0 && network.uplink === 'none';
-    return [
-      {
-        kind: 'gateway',
-        name: 'OVN',
-        state: isIsolated ? 'idle' : 'unknown',
-        status: isIsolated ? 'isolated' : 'not read',
-      },
-    ];
-  }
-  const fault = faults.about('gateway', gateway.network);
+  if (gateway) return stepsOfGateway(facts, gateway, faults, network, member);
+  if (network.uplink === 'none') return [{ kind: 'gateway', name: 'OVN', state: 'idle', status: 'isolated' }];
+  const unread: Step = { kind: 'gateway', name: 'OVN', state: 'unknown', status: 'not read' };
+  return [unread, ...routingSteps(facts, network, faults)];
+}
+
+/** @param network undefined if only OVN knows it */
+export function stepsOfGateway(
+  facts: FactsView,
+  gateway: GatewayFacts,
+  faults: PathFaults,
+  network?: NetworkFacts,
+  member = '',
+): readonly Step[] {
+  const fault = faults.about('gateway', gateway.network) ?? faults.cutting('gateway', gateway.network);
   const host = gateway.active?.member;
   const routing = sharedSteps(faults, `routing ${gateway.network}`, () => routingSteps(facts, network, faults));
   if (host === undefined) {
@@ -118,7 +131,8 @@ function tunnelStep(facts: FactsView, from: string, to: string): Step {
   const states = currentList(facts, ovnFacts, 'tunnels')
     .filter(({ member, peer }) => (member === from && peer === to) || (member === to && peer === from))
     .map(({ up }) => up);
-  const step = { kind: 'tunnel', name: `to ${to}` } as const;
+  const things = [thingOf('tunnel', from, to), thingOf('tunnel', to, from)];
+  const step = { kind: 'tunnel', name: `to ${to}`, things } as const;
   if (states.includes(false)) return { ...step, state: 'down', status: 'down' };
   return states.includes(true)
     ? { ...step, state: 'up', status: 'up' }

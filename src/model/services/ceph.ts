@@ -106,6 +106,7 @@ function toQuorum(ceph: Ceph, toUnit: ToUnit): Service {
     units: all.map((mon) => ({
       ...toUnit('mon', mon, !mon.isDown && (mon.inQuorum ?? mon.reachable)),
       isUnproven: mon.inQuorum === undefined,
+      isReachable: mon.reachable,
     })),
     minimum: ceph.mons?.majority ?? majorityOf(all.length),
     isUncounted: all.length === 0 || isUnknown || !hasAnswer,

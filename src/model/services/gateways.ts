@@ -28,7 +28,7 @@ export function listGateways({ facts, locate, nowMs }: Survey): readonly Service
   const stalled = new Set(knownList(facts, ovnFacts, 'stalledControllers')?.map(({ member }) => member));
   const current = new Set(currentList(facts, ovnFacts, 'gateways'));
   // All networks share the few chassis.
-  const chassisOf = new Map<string, Required<Omit<Unit, 'works' | 'isUnproven'>>>();
+  const chassisOf = new Map<string, Required<Omit<Unit, 'works' | 'isUnproven' | 'isReachable'>>>();
   const toUnit = (member: string, works: boolean | undefined): Unit => {
     const chassis = chassisOf.get(member) ?? {
       name: `the chassis and uplink of ${member}`,

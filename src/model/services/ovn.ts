@@ -40,6 +40,7 @@ function toDatabase(database: ListedDatabase, locate: Locate): Service | undefin
       thing: thingOf(db, name),
       host: locate({ name }),
       works: working.includes(name),
+      isReachable: servers.some(({ server, up }) => server === name && up),
     })),
     expected,
     minimum: majority,

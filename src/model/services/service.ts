@@ -22,6 +22,8 @@ export interface Unit {
   readonly works: boolean | undefined;
   /** The evidence that it works is too weak to permit a reboot. */
   readonly isUnproven?: boolean;
+  /** A voter that answers. If it does not work, it only lacks a majority. */
+  readonly isReachable?: boolean | undefined;
   /** Its faults explain why the unit is missing. It must work again after the reboot of its member. */
   readonly thing?: Thing;
   /** Further things whose faults stop the unit, apart from its host. */

@@ -1,5 +1,5 @@
 import type { DatedFinding } from '../../checks/finding.ts';
-import { findingKey } from '../../checks/finding.ts';
+import { findingKey, titleOf } from '../../checks/finding.ts';
 import { groupBy } from '../../engine/list-at.ts';
 import { formatDay } from '../../verdict/acceptances/acceptance.ts';
 import { acceptCommand, suggestedDay } from '../../verdict/acceptances/command.ts';
@@ -178,7 +178,7 @@ export function Effects({ findings }: { readonly findings: readonly DatedFinding
   const link = (finding: DatedFinding, text: string) => <Link to={urlOfThing(facts, finding)}>{text}</Link>;
   const rows = [...groups.values()].slice(0, MAX_COLLAPSED_ROWS).map((group) => {
     const [first] = group as [DatedFinding];
-    const names = group.slice(0, MAX_NAMES).map((finding) => link(finding, finding.name));
+    const names = group.slice(0, MAX_NAMES).map((finding) => link(finding, titleOf(finding)));
     const rest = group.length > MAX_NAMES && `${group.length - MAX_NAMES} more`;
     return (
       <li>

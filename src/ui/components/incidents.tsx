@@ -1,7 +1,4 @@
 import { affectsState, enumerate, plural } from '../../checks/finding.ts';
-import { groupBy } from '../../engine/list-at.ts';
-import { describeIncident } from '../../verdict/describe.ts';
-import { hintOf } from '../../verdict/diagnoses.ts';
 import { eventsOfIncident } from '../../verdict/events/relations.ts';
 import type { Incident } from '../../verdict/incidents.ts';
 import { lookOf } from '../../verdict/states/looks.ts';
@@ -21,42 +18,36 @@ function withoutRepeats(effects: Incident['effects']): Incident['effects'] {
   return effects.filter(({ part, text }) => part !== 'watching' || !texts.has(text));
 }
 
-/** @param group incidents with the same fault of different things */
-function IncidentCard({ group }: { readonly group: readonly Incident[] }) {
+function IncidentCard({ incident }: { readonly incident: Incident }) {
   const { events: allEvents, facts } = usePage();
-  const [first] = group as readonly [Incident];
-  const causes = group.map(({ cause }) => cause);
-  const effects = withoutRepeats(group.flatMap((incident) => incident.effects));
-  const { worstEffect } = describeIncident(causes, effects);
-  const events = eventsOfIncident(allEvents, { ...first, effects: [...causes, ...effects] });
-  const look = lookOf(first);
+  const { affected, cause, causes, hint, where, worstEffect } = incident;
+  const effects = withoutRepeats(incident.effects);
+  const events = eventsOfIncident(allEvents, incident);
+  const look = lookOf(incident);
   return (
-    <article class={`card incident ${look}`} id={idOf(first.key)}>
+    <article class={`card incident ${look}`} id={idOf(incident.key)}>
       <div class="summary">
         <div class="text">
           <h2>
-            <Link to={urlOfThing(facts, first.cause)}>
-              {group.length === 1 ? first.cause.text : describeIncident(causes, []).title}
-            </Link>
+            <Link to={urlOfThing(facts, cause)}>{incident.what}</Link>
           </h2>
           <p>
-            <State look={look} /> <Since atMs={Math.min(...causes.slice(0, 1000).map(({ sinceMs }) => sinceMs))} />
+            <State look={look} /> <Since atMs={incident.sinceMs} />
+            {where && ` · on ${where}`}
             {worstEffect && ` · ${worstEffect}`}
           </p>
-          <EvidenceAge of={first.state === 'unknown' ? [...causes, ...effects] : causes} />
-          {group.length === 1 && <Details finding={first.cause} hint={hintOf(first)} />}
-          {group.length > 1 && first.cause.hint && causes.every(({ hint }) => hint === first.cause.hint) && (
-            <p>{first.cause.hint}.</p>
-          )}
+          {affected && <p>Affected: {affected}.</p>}
+          <EvidenceAge of={incident.state === 'unknown' ? [...causes, ...effects] : causes} />
+          {causes.length === 1 ? <Details finding={cause} hint={hint} /> : hint && <p>{hint}.</p>}
         </div>
         <div class="actions">
-          <RunbookLink check={first.cause.check} />
-          {group.length === 1 && <Accept finding={first.cause} />}
+          <RunbookLink check={cause.check} />
+          {causes.length === 1 && <Accept finding={cause} />}
         </div>
       </div>
-      {group.length > 1 && (
+      {causes.length > 1 && (
         <details class="more">
-          <summary>Each of the {group.length} faults</summary>
+          <summary>Each of the {causes.length} faults</summary>
           <FindingRows findings={causes} />
         </details>
       )}
@@ -80,21 +71,15 @@ function IncidentCard({ group }: { readonly group: readonly Incident[] }) {
 }
 
 const MAX_CARDS = 6;
-const MAX_SIMILAR_CARDS = 2;
 
 /** A card for each incident, the worst first. */
 export function Incidents() {
-  const { incidents } = usePage().verdict;
-  const groups = [...groupBy(incidents, ({ cause, state }) => `${cause.check} ${state}`).values()].flatMap((similar) =>
-    similar.length > MAX_SIMILAR_CARDS
-      ? [similar]
-      : [...groupBy(similar, ({ cause }) => cause.plural ?? cause.text).values()],
-  );
-  const rest = groups.slice(MAX_CARDS).flatMap((group) => group.map(({ cause }) => cause));
+  const { groups } = usePage().verdict;
+  const rest = groups.slice(MAX_CARDS).flatMap(({ causes }) => causes);
   return (
     <>
       {groups.slice(0, MAX_CARDS).map((group) => (
-        <IncidentCard group={group} />
+        <IncidentCard incident={group} />
       ))}
       {rest.length > 0 && (
         <details class="card more" id="more-faults">

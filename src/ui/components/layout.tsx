@@ -16,7 +16,6 @@ export const lookOfCluster = (page: Page | undefined): Look =>
   !page || page.isOutdated ? 'unknown' : lookOf(page.verdict);
 
 const kindsOfSections: Partial<Record<Section, KindWithPaths>> = {
-  instances: 'instance',
   storage: 'pool',
   network: 'network',
 };

@@ -1,5 +1,4 @@
 import { type Finding, plural } from '../../checks/finding.ts';
-import { isRunning } from '../../model/cluster-view.ts';
 import { instanceName, knownInstances } from '../../model/index-of-instances.ts';
 import { pathsToDisks } from '../../model/paths/to-disks.ts';
 import { pathsToInternet } from '../../model/paths/to-internet.ts';
@@ -9,6 +8,7 @@ import { listVolumes } from '../../model/volumes.ts';
 import { listOutlooks } from '../../report/spaces.ts';
 import { describeOutlook } from '../../report/words.ts';
 import type { InstanceFacts } from '../../sources/lxd/facts.ts';
+import { countInstances, describeCounts } from '../../verdict/states/counts.ts';
 import { Alerts } from '../components/alerts.tsx';
 import { Empty, Link } from '../components/basics.tsx';
 import { Chart, Charts, trafficLines } from '../components/chart.tsx';
@@ -44,11 +44,9 @@ function upkeepColumns(page: Page): readonly Column<InstanceRow>[] {
 export const instances: View = (page) => {
   const all = listInstances(page);
   const [projects, members] = [new Set<string>(), new Set<string>()];
-  let running = 0;
   for (const instance of all) {
     projects.add(instance.project);
     members.add(instance.member);
-    if (isRunning(instance)) running++;
   }
   const [project, member] = [page.query.get('project'), page.query.get('server')];
   const [words, showsUptime] = [searchWords(page), page.query.get('show') === 'uptime'];
@@ -61,7 +59,9 @@ export const instances: View = (page) => {
     { name: 'server', all: 'All servers', values: [...members].sort() },
   ];
   const total = formatCount(all.length);
-  const count = lastSeen(page, 'instances') ? `${total} last known` : `${formatCount(running)} of ${total} running`;
+  const count = lastSeen(page, 'instances')
+    ? `${total} last known`
+    : describeCounts(countInstances(all, page.states), formatCount);
   const body = (
     <>
       <Heading title="Instances" note={all.length === 0 ? undefined : count}>

@@ -1,12 +1,14 @@
 import { lastDays } from '../../archive/calendar.ts';
 import { UPTIME_DAYS } from '../../archive/uptime-recorder.ts';
-import { enumerate } from '../../checks/finding.ts';
+import { enumerate, plural } from '../../checks/finding.ts';
+import { probeTitle } from '../../checks/probes/faults.ts';
 import type { SourceSettings } from '../../engine/source.ts';
 import { listUnprobed, type ProbeCondition } from '../../model/probes/probes.ts';
 import { servedCertificateThing } from '../../model/served-certificates.ts';
+import { describeLostInstances } from '../../verdict/description.ts';
 import type { LogEntry } from '../../verdict/log-entry.ts';
-import { rankOfLook, worstLook } from '../../verdict/states/looks.ts';
-import { Empty, More } from '../components/basics.tsx';
+import { isFine, rankOfLook, worstLook } from '../../verdict/states/looks.ts';
+import { Empty, Link, More } from '../components/basics.tsx';
 import { Chart, Charts } from '../components/chart.tsx';
 import { Faults } from '../components/findings.tsx';
 import { Filter, Heading, Ranges } from '../components/heading.tsx';
@@ -28,18 +30,28 @@ import {
 
 const MAX_CARDS = 4;
 
-function summarize({ app }: Page, rows: readonly ProbeRow[]) {
+function summarize(page: Page, rows: readonly ProbeRow[]) {
+  const queries = queryRows(page).filter(({ status }) => !isFine(status.look));
+  const cutOff = page.verdict.availability.filter(({ cuts }) => cuts?.length);
   const withCondition = (...conditions: readonly ProbeCondition[]) =>
     rows.filter(({ probe }) => probe && conditions.includes(probe.condition));
   const [counted, unreached] = [withCondition('passes', 'fails', 'cutOff'), withCondition('unreached')];
-  const lost = rows.flatMap(({ name, status }) => (status.look === 'broken' ? name : []));
-  const settings = app.config.sources['probes'] as SourceSettings | undefined;
+  const lost = rows
+    .filter(({ status }) => status.look === 'broken')
+    .map(({ name, probe }) => (probe ? probeTitle(probe) : name));
+  const judged = [...counted, ...queries];
+  const settings = page.app.config.sources['probes'] as SourceSettings | undefined;
   return {
-    ...(counted.length > 0 && { look: worstLook(counted.map(({ status }) => status.look)) }),
+    ...(judged.length > 0 && { look: worstLook(judged.map(({ status }) => status.look)) }),
     title: lost.length > 0 ? `Clients cannot use ${enumerate(lost, 2)}` : 'Probes',
     facts: [
       counted.length > 0 &&
         `${withCondition('passes').length} of ${counted.length} ${counted.length === 1 ? 'probe passes' : 'probes pass'}`,
+      queries.length > 0 && `${plural(queries.length, 'DNS server')} with a fault`,
+      // A probe from inside does not cross the providers, for example.
+      cutOff.length > 0 && lost.length === 0 && (
+        <Link to="instances">{describeLostInstances(cutOff)}, which no probe shows</Link>
+      ),
       unreached.length > 0 && `${unreached.length} not reachable from here`,
       settings && `at most every ${formatDuration(settings.min_age)}, from the host of rackwatch`,
     ],

@@ -13,6 +13,7 @@ import { bmcFacts } from '../../sources/bmc/facts.ts';
 import { cephFacts } from '../../sources/ceph/facts.ts';
 import { type HostFacts, lxdFacts } from '../../sources/lxd/facts.ts';
 import type { Preflight } from '../../verdict/preflight/preflight.ts';
+import { conditionsOfInstances } from '../../verdict/states/availability.ts';
 import type { Look } from '../../verdict/states/looks.ts';
 import { readServer } from '../../verdict/states/readings.ts';
 import { Link, State } from '../components/basics.tsx';
@@ -86,7 +87,6 @@ const countBy = <T extends { readonly member: string }>(all: readonly T[], works
     [...groupBy(all, ({ member }) => member)].map(([member, own]) => [member, [own.filter(works).length, own.length]]),
   );
 
-const instanceCounts = oncePerView((facts) => countBy(viewCluster(facts).instances ?? [], isRunning));
 const osdCounts = oncePerView((facts) => countBy(knownList(facts, cephFacts, 'osds') ?? [], isOsdUp));
 
 export const rebootLooks: Readonly<Record<Preflight['answer'], Look>> = {
@@ -137,8 +137,13 @@ export function cpuTitle(
 const cpuHelp = 'The CPU time of the instances, or of the whole server if it relays node_exporter';
 
 export function serverColumns(page: Page): readonly Column<ServerRow>[] {
-  const { facts, usage } = page;
+  const { facts, usage, verdict } = page;
   const extra = { isExtra: true };
+  const conditionOf = conditionsOfInstances(verdict.availability);
+  const instanceCounts = countBy(
+    viewCluster(facts).instances ?? [],
+    (one) => isRunning(one) && conditionOf(one) !== 'down',
+  );
   const hasInstances = viewCluster(facts).instances !== undefined;
   return [
     nameColumn(({ id }) => ({ name: id, url: urlOf('servers', id) })),
@@ -150,11 +155,11 @@ export function serverColumns(page: Page): readonly Column<ServerRow>[] {
       'Instances',
       ({ id, reason }) =>
         reason === undefined || reason === 'powered off'
-          ? (instanceCounts(facts).get(id) ?? (hasInstances ? [0, 0] : undefined))
+          ? (instanceCounts.get(id) ?? (hasInstances ? [0, 0] : undefined))
           : undefined,
       {
         ...extra,
-        help: 'Running instances of all instances',
+        help: 'Instances that run and have lost no service, of all instances',
       },
     ),
     countColumn('OSDs', ({ id }) => osdCounts(facts).get(id)),

@@ -39,11 +39,11 @@ export const unexplainedErrors = (events: readonly SystemEvent[], nowMs: number)
 
 /** The errors and warnings that concern an incident, and then the others that came just before it. */
 export function eventsOfIncident(events: readonly SystemEvent[], incident: Incident): readonly SystemEvent[] {
-  const { cause, effects, sinceMs } = incident;
+  const { causes, effects, sinceMs } = incident;
   const nearby = events.filter(({ atMs, level }) => level !== 'info' && atMs >= sinceMs - NEARBY_MS);
   return [
     ...new Set([
-      ...nearby.filter((event) => concerns(event, cause)),
+      ...nearby.filter((event) => causes.some((cause) => concerns(event, cause))),
       ...nearby.filter((event) => effects.some((effect) => concerns(event, effect))),
       ...nearby.filter(({ atMs, firstAtMs }) => (firstAtMs >= sinceMs - NEARBY_MS ? firstAtMs : atMs) <= sinceMs),
     ]),

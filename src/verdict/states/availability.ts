@@ -1,10 +1,11 @@
 import { type Condition, MONITORING, type Subject } from '../../archive/uptime.ts';
 import type { CheckInput } from '../../checks/check.ts';
 import type { DatedFinding } from '../../checks/finding.ts';
-import { faultsOfStep } from '../../checks/path-faults.ts';
+import { faultsOfCuts } from '../../checks/path-faults.ts';
 import { hasKnownState, isRunning, viewCluster } from '../../model/cluster-view.ts';
 import { instanceName } from '../../model/index-of-instances.ts';
 import { isInService } from '../../model/instances.ts';
+import type { Step } from '../../model/paths/path.ts';
 import { listProbes, type PlacedProbe } from '../../model/probes/probes.ts';
 import { dnsThing, instanceThing } from '../../model/things-of-facts.ts';
 import { dnsFacts } from '../../sources/dns/facts.ts';
@@ -17,13 +18,15 @@ export interface Availability extends Subject {
   readonly condition: Condition | 'unknown' | 'unconfirmed';
   /** The findings because of which it is not up. */
   readonly faults?: readonly DatedFinding[];
-  /** Its server does not report it, so it is not known whether it should run. */
-  readonly isUnread?: boolean;
+  /** The steps at which the paths of an instance are cut, unless it has stopped. */
+  readonly cuts?: readonly Step[];
+  /** The condition is that of an earlier read. */
+  readonly isUnread?: true;
 }
 
 type Judged = { readonly input: CheckInput; readonly findings: readonly DatedFinding[]; readonly states: States };
 
-type Judgement = Pick<Availability, 'condition' | 'faults'>;
+type Judgement = Pick<Availability, 'condition' | 'faults' | 'cuts'>;
 
 /** For a thing that does not work, or may not. An acceptance changes nothing for its clients. */
 function judgeFailure(faults: readonly DatedFinding[]): Judgement {
@@ -37,23 +40,23 @@ function judgeFailure(faults: readonly DatedFinding[]): Judgement {
   return { condition: isWaiting ? 'unconfirmed' : 'unknown', faults };
 }
 
-function judgeInstance(instance: InstanceFacts, judged: Judged): Judgement {
-  const { states } = judged;
+/** It is down exactly if the pages show it as broken, or would without an acceptance. */
+function judgeInstance(instance: InstanceFacts, states: States): Judgement {
   const thing = instanceThing(instance);
-  const [look, findings] = [states.of(thing), states.findingsOf(thing)];
+  const look = states.of(thing);
+  const findings = states.findingsOf(thing);
+  const outages = findings.filter(({ state }) => state === 'broken');
+  if (look === 'broken' || outages.length > 0) {
+    const cuts = outages.some((outage) => outage.thing === thing.id && outage.isOutOfService)
+      ? []
+      : states.cutsOf(thing);
+    return { condition: 'down', faults: [...outages, ...faultsOfCuts<DatedFinding>(cuts)], cuts };
+  }
   const stops = findings.filter(({ check }) => check === 'InstanceDown' || check === 'InstanceEndedByItself');
   if (stops.length > 0) return judgeFailure(stops);
   if (look === 'unknown') return { condition: 'unknown' };
   if (!isRunning(instance)) return { condition: isInService(instance) ? 'unknown' : 'stopped' };
-  const outages = findings.filter(({ state }) => state === 'broken');
-  if (look !== 'broken' && outages.length === 0)
-    return { condition: findings.some(({ ifConfirmed }) => ifConfirmed?.state === 'broken') ? 'unconfirmed' : 'up' };
-  const faults = [...outages, ...states.cutsOf(thing).flatMap((step) => faultsOfStep(judged, step, instance))];
-  // No finding is about the providers as a whole, for example.
-  return {
-    condition: 'down',
-    faults: faults.length > 0 ? faults : judged.findings.filter(({ affectsAll }) => affectsAll),
-  };
+  return { condition: findings.some(({ ifConfirmed }) => ifConfirmed?.state === 'broken') ? 'unconfirmed' : 'up' };
 }
 
 function judgeProbe({ condition, thing }: PlacedProbe, states: States): Judgement {
@@ -64,39 +67,36 @@ function judgeProbe({ condition, thing }: PlacedProbe, states: States): Judgemen
 const hidesInstances = ({ part, state, subject }: DatedFinding): boolean =>
   part === 'instances' && state === 'unknown' && subject.kind !== 'instance';
 
-function listInstances(judged: Judged, earlier: readonly Subject[]): readonly Availability[] {
-  const view = viewCluster(judged.input.facts);
-  const ofList = judged.findings.filter(hidesInstances);
-  const unread = (name: string): Availability => ({
-    kind: 'instance',
-    name,
-    isUnread: true,
-    condition: 'unknown',
-    faults: ofList,
-  });
-  if (!view.instances)
-    return earlier.flatMap(({ kind, name }) => (kind === 'instance' && ofList.length > 0 ? unread(name) : []));
-  return view.instances.map((one) => {
-    const [name, isUnread] = [instanceName(one), !hasKnownState(one, view)];
-    const judgement = judgeInstance(one, judged);
-    const isFromOldList = isUnread && !judgement.faults?.some(({ check }) => check === 'InstanceDown');
-    return isFromOldList || (judgement.condition === 'unknown' && !judgement.faults)
-      ? unread(name)
-      : { kind: 'instance', name, isUnread, ...judgement };
+function listInstances({ findings, input, states }: Judged, earlier: readonly Availability[]): readonly Availability[] {
+  const view = viewCluster(input.facts);
+  const ofList = findings.filter(hidesInstances);
+  const known = earlier.filter(({ kind }) => kind === 'instance');
+  // A server that fails does not affect the instances that were stopped at their last read.
+  const stopped = new Set(known.filter(({ condition }) => condition === 'stopped').map(({ name }) => name));
+  const unread = (name: string): Availability =>
+    stopped.has(name)
+      ? { kind: 'instance', name, condition: 'stopped', isUnread: true }
+      : { kind: 'instance', name, condition: 'unknown', faults: ofList };
+  if (!view.instances) return ofList.length > 0 ? known.map(({ name }) => unread(name)) : [];
+  return view.instances.map((instance) => {
+    const name = instanceName(instance);
+    const judgement = judgeInstance(instance, states);
+    const isUnread = judgement.condition === 'unknown' || !hasKnownState(instance, view);
+    return isUnread && !judgement.faults ? unread(name) : { kind: 'instance', name, ...judgement };
   });
 }
 
 /**
- * Of all instances, probes and DNS servers, and of the monitoring itself.
+ * Who has lost a service: the condition of all instances, probes and DNS servers, and of the monitoring itself.
  * @param earlier the previous result, which has the names of the instances while they cannot be listed
  */
-export function listAvailability(judged: Judged, earlier: readonly Subject[]): readonly Availability[] {
+export function listAvailability(judged: Judged, earlier: readonly Availability[]): readonly Availability[] {
   const { input, states } = judged;
   const { facts, targets } = input;
   const instances = listInstances(judged, earlier);
   const isRead =
     instances.length > 0
-      ? instances.some(({ condition }) => condition !== 'unknown')
+      ? instances.some(({ condition, isUnread }) => condition !== 'unknown' && !isUnread)
       : targets.some(({ up }) => up) && !judged.findings.some(hidesInstances);
   return [
     { ...MONITORING, condition: isRead ? 'up' : 'unknown' },
@@ -111,4 +111,16 @@ export function listAvailability(judged: Judged, earlier: readonly Subject[]): r
       };
     }),
   ];
+}
+
+export const isLostInstance = ({ condition, kind }: Availability): boolean =>
+  kind === 'instance' && condition === 'down';
+
+/** Returns a function that looks up the condition of an instance. */
+export function conditionsOfInstances(
+  all: readonly Availability[],
+): (instance: InstanceFacts) => Availability['condition'] {
+  const others = all.filter(({ condition, kind }) => kind === 'instance' && condition !== 'up');
+  const byName = new Map(others.map(({ condition, name }) => [name, condition]));
+  return (instance) => byName.get(instanceName(instance)) ?? 'up';
 }

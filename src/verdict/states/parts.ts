@@ -1,10 +1,13 @@
+import type { DatedFinding } from '../../checks/finding.ts';
 import type { FactsView } from '../../engine/insight.ts';
+import { listAt } from '../../engine/list-at.ts';
+import { isRunning } from '../../model/cluster-view.ts';
 import { drivesByMember, thingsOfDrive } from '../../model/drives/drives.ts';
-import { instancesByName, knownInstances } from '../../model/index-of-instances.ts';
+import { instancesByName } from '../../model/index-of-instances.ts';
 import { gatewaysByNetwork, networksByName } from '../../model/index-of-networks.ts';
 import { knownList } from '../../model/known-list.ts';
 import type { Path, PathFaults } from '../../model/paths/path.ts';
-import { toPath } from '../../model/paths/path.ts';
+import { pathToServer, toPath } from '../../model/paths/path.ts';
 import { pathsToDisks, stepsInCeph } from '../../model/paths/to-disks.ts';
 import { pathsToInternet, stepsOfNetwork } from '../../model/paths/to-internet.ts';
 import { cephPoolsOf } from '../../model/storage-pools.ts';
@@ -59,13 +62,35 @@ export function partsOfThing(facts: FactsView, thing: Thing): readonly Thing[] {
   }
 }
 
+/** By the id of a running instance: the known faults of the probes and backends that lead to it, and of the programs in it. */
+export function indexServiceFaults(
+  facts: FactsView,
+  findings: readonly DatedFinding[],
+): ReadonlyMap<string, readonly DatedFinding[]> {
+  const index = new Map<string, DatedFinding[]>();
+  for (const finding of findings.filter(({ state }) => state !== 'unknown'))
+    for (const name of instancesBehind(finding)) {
+      const instance = instancesByName(facts).get(name);
+      if (instance && isRunning({ state: instance.lastKnownState ?? instance.state }))
+        listAt(index, instanceThing(instance).id).push(finding);
+    }
+  return index;
+}
+
+function instancesBehind({ affects = [], subject: { keys, kind } }: DatedFinding): readonly string[] {
+  if (kind === 'probe' || kind === 'backend' || kind === 'balanced') return affects.map(({ name }) => name);
+  return kind === 'program' || kind === 'dns' ? [`${keys[1]}/${keys[2]}`] : [];
+}
+
 /** The paths to what a thing needs. */
 export function pathsOfThing(facts: FactsView, { keys, kind }: Thing, faults: PathFaults): readonly Path[] {
   const name = keys.join('/');
   switch (kind) {
     case 'instance': {
       const instance = instancesByName(facts).get(name);
-      return instance ? [...pathsToDisks(facts, instance, faults), ...pathsToInternet(facts, instance, faults)] : [];
+      if (!instance) return [];
+      const paths = [...pathsToDisks(facts, instance, faults), ...pathsToInternet(facts, instance, faults)];
+      return paths.length > 0 ? paths : [pathToServer(facts, instance, faults)];
     }
     case 'network': {
       const network = networksByName(facts).get(name);
@@ -81,10 +106,9 @@ export function pathsOfThing(facts: FactsView, { keys, kind }: Thing, faults: Pa
   }
 }
 
-export type KindWithPaths = 'instance' | 'network' | 'pool';
+export type KindWithPaths = 'network' | 'pool';
 
 export function listThings(facts: FactsView, kind: KindWithPaths): readonly Thing[] {
-  if (kind === 'instance') return knownInstances(facts)?.map(instanceThing) ?? [];
   if (kind === 'pool') return knownList(facts, lxdFacts, 'pools')?.map(({ name }) => thingOf(kind, name)) ?? [];
   return [...networksByName(facts).values()].map(({ name, project }) => thingOf(kind, project, name));
 }

@@ -6,6 +6,7 @@ import { hasKnownState, isRunning, viewCluster } from '../../model/cluster-view.
 import { instancesByName } from '../../model/index-of-instances.ts';
 import type { Path, PathFaults, Step } from '../../model/paths/path.ts';
 import { cutOf } from '../../model/paths/path.ts';
+import { listProbes, type ProbeCondition, type ProbeInput } from '../../model/probes/probes.ts';
 import type { RedundancyRow } from '../../model/services/rows.ts';
 import { toleratedFailures } from '../../model/services/rows.ts';
 import type { Thing, ThingKind } from '../../model/things.ts';
@@ -13,7 +14,7 @@ import { idsOfWholes, thingOf } from '../../model/things.ts';
 import type { Look } from './looks.ts';
 import { lookOf, worstLook } from './looks.ts';
 import type { KindWithPaths } from './parts.ts';
-import { listThings, partsOfThing, pathsOfThing } from './parts.ts';
+import { indexServiceFaults, listThings, partsOfThing, pathsOfThing } from './parts.ts';
 import { listIdle, listUnread, readServer } from './readings.ts';
 /** The state of each thing after one run of the checks. All pages take it from here. */
 export class States {
@@ -21,24 +22,30 @@ export class States {
   readonly #facts: FactsView;
   readonly #findings: readonly DatedFinding[];
   readonly #about: (thing: Thing) => readonly DatedFinding[];
-  readonly #unread: ReadonlySet<string>;
+  readonly #ofServices: ReadonlyMap<string, readonly DatedFinding[]>;
+  readonly #unread = new Set<string>();
   readonly #idle: ReadonlySet<string>;
   readonly #looks = new Map<string, Look>();
   readonly #kindsWithCut = new Map<ThingKind, boolean>();
 
-  /** @param unmeasured further things without current data. @param idle further things that are not in operation */
-  constructor(
-    facts: FactsView,
-    findings: readonly DatedFinding[],
-    unmeasured: readonly Thing[] = [],
-    idle: readonly Thing[] = [],
-  ) {
+  constructor(input: ProbeInput, findings: readonly DatedFinding[]) {
+    const { facts } = input;
+    const probes = (...conditions: readonly ProbeCondition[]) =>
+      listProbes(input)
+        .filter(({ condition }) => conditions.includes(condition))
+        .map(({ thing }) => thing);
     this.#facts = facts;
     this.#findings = findings.filter(({ state }) => state !== 'info');
     this.#about = indexByThing(findings);
-    this.#unread = new Set([...listUnread(facts), ...unmeasured].map(({ id }) => id));
-    this.#idle = new Set([...listIdle(facts), ...idle].map(({ id }) => id));
+    this.#ofServices = indexServiceFaults(facts, findings);
+    this.#idle = new Set([...listIdle(facts), ...probes('idle')].map(({ id }) => id));
+    this.addUnread([...listUnread(facts), ...probes('fails', 'unreached', 'cutOff')]);
     this.pathFaults = faultsForPaths(findings, this.#about);
+  }
+
+  /** Adds things without current data. Call it before asking for their state. */
+  addUnread(things: readonly Thing[]): void {
+    for (const { id } of things) this.#unread.add(id);
   }
 
   /** False if no thing can have a fault, which spares the pages of a large cluster the search for one. */
@@ -68,10 +75,11 @@ export class States {
     return outages.length > 0 && outages.every(({ state }) => state !== 'broken') ? 'unknown' : 'broken';
   }
 
-  /** The findings about a thing and its parts. */
+  /** The findings about a thing, its parts and its services. */
   findingsOf(thing: Thing): readonly DatedFinding[] {
     if (thing.kind === 'server') return this.#ofServer(thing);
     const all = partsOfThing(this.#facts, thing).flatMap(this.#about);
+    if (thing.kind === 'instance') return [...all, ...(this.#ofServices.get(thing.id) ?? [])];
     // The member of a local pool comes before its name.
     return thing.kind === 'pool'
       ? all.filter(({ subject }) => subject.kind !== 'pool' || subject.keys.at(-1) === thing.keys[0])
@@ -89,7 +97,9 @@ export class States {
   }
 
   cutsOf(thing: Thing): readonly Step[] {
-    return this.hasFaults ? this.pathsOf(thing).flatMap((path) => cutOf(path) ?? []) : [];
+    if (!this.hasFaults) return [];
+    const cuts = this.pathsOf(thing).flatMap((path) => cutOf(path) ?? []);
+    return cuts.filter(({ fault }) => !fault?.isMaintenance);
   }
 
   /** Whether any thing of the kind is broken by a cut path. */
@@ -108,9 +118,17 @@ export class States {
     const reading = this.#read(thing);
     const look =
       faults.length === 0 ? reading : worstLook(faults.map((fault) => (isDown(fault) ? 'broken' : lookOf(fault))));
-    const isInUse = reading !== 'off' && !faults.some((fault) => fault.isMaintenance && fault.thing === thing.id);
-    const isAccepted = ({ fault }: Step) => (fault ? faults.some((own) => own === fault) : true) && look === 'accepted';
+    const isInUse =
+      reading !== 'off' &&
+      !this.#wasStopped(thing) &&
+      !faults.some((fault) => fault.isMaintenance && fault.thing === thing.id);
+    const isAccepted = ({ fault }: Step) => faults.some((own) => own === fault) && look === 'accepted';
     return isInUse && !this.cutsOf(thing).every(isAccepted) ? 'broken' : look;
+  }
+
+  /** Also holds while the list of instances is old. */
+  #wasStopped({ keys, kind }: Thing): boolean {
+    return kind === 'instance' && instancesByName(this.#facts).get(keys.join('/'))?.state === 'stopped';
   }
 
   /** The look of a thing without a fault. */

@@ -6,8 +6,6 @@ import { pathsToDisks } from '../../../src/model/paths/to-disks.ts';
 import { pathsToInternet } from '../../../src/model/paths/to-internet.ts';
 import { renderLive } from '../../../src/ui/render.tsx';
 import { views } from '../../../src/ui/routes.ts';
-import { States } from '../../../src/verdict/states/states.ts';
-import { findingsOf } from '../../../src/verdict/verdict.ts';
 import { runLast } from '../../support/labs/priority.ts';
 import { passTimeTo } from '../../support/scenarios/simulated-time.ts';
 import { type WatchedDemo, watchDemo } from '../../support/scenarios/watched-demo.ts';
@@ -26,7 +24,7 @@ afterAll(() => demo?.close());
 
 /** The kinds of links at which any path is cut, each with "all" or "some" instances. */
 function listCuts(): readonly string[] {
-  const [facts, faults] = [demo.app.facts(), new States(demo.app.facts(), findingsOf(demo.app.verdict())).pathFaults];
+  const [facts, faults] = [demo.app.facts(), demo.app.verdict().states.pathFaults];
   const cutsByInstance = (viewCluster(facts).instances ?? []).map((instance) =>
     [...pathsToInternet(facts, instance, faults), ...pathsToDisks(facts, instance, faults)].flatMap(
       (path) => cutOf(path)?.kind ?? [],

@@ -9,6 +9,7 @@ import { passTimeTo } from '../../support/scenarios/simulated-time.ts';
 import { type WatchedDemo, watchDemo } from '../../support/scenarios/watched-demo.ts';
 import { pictureOf } from '../../ui/render.ts';
 import { countCompared, expectOneRedundancy, expectOneState } from './one-model.ts';
+import { expectOneStory } from './one-story.ts';
 
 /** Minutes before each attempt. Some values are read every five minutes, and some checks wait or remember for longer. */
 const pausesForFault = [2, 6, 6];
@@ -51,7 +52,7 @@ export function testDemoScenarios(select: Selection): void {
   let demo: WatchedDemo;
 
   beforeAll(async () => {
-    demo = await watchDemo();
+    demo = await watchDemo({ writesStateFile: true });
     await demo.scrape();
   });
 
@@ -67,6 +68,7 @@ export function testDemoScenarios(select: Selection): void {
     if (!expected) return expect(await readUntil(demo, {}, pausesForRepair)).toEqual({});
     expect(await readUntil(demo, expected, pausesForFault)).toMatchObject(expected);
     expectOneState(demo.app);
+    expectOneStory(demo.app, await demo.render());
     expectOneRedundancy(demo.app);
     if (Object.values(expected).includes('broken')) expect(countMarks(demo)).toBeGreaterThan(0);
   });

@@ -1,6 +1,5 @@
 import { expect } from 'vitest';
 import type { App } from '../../../src/app.ts';
-import { instances } from '../../../src/demo/rack.ts';
 import { serviceLosses } from '../../../src/model/services/losses.ts';
 import { toleratedFailures } from '../../../src/model/services/rows.ts';
 import { renderPage } from '../../../src/ui/render.tsx';
@@ -8,7 +7,7 @@ import { preparePreflight } from '../../../src/verdict/preflight/preflight.ts';
 import type { Result } from '../../../src/verdict/records.ts';
 import { findRoute } from '../../ui/render.ts';
 
-function render(app: App, url: string): string {
+export function render(app: App, url: string): string {
   const { pathname, searchParams: query } = new URL(url, 'http://localhost');
   const { params, view } = findRoute(pathname);
   return renderPage({ app, path: pathname.slice(1), query, params, nowMs: Date.now(), monitoring: {} }, view).html;
@@ -17,7 +16,7 @@ function render(app: App, url: string): string {
 const lookIn = (html = ''): string | undefined => /class="state (?:mark )?(\w+)"/.exec(html)?.[1];
 
 /** The address and the look of each row of a table that leads to the page of an object. */
-const listRows = (html: string) =>
+export const listRows = (html: string) =>
   [...html.matchAll(/<tr><td[^>]*><a href="\.\/([\w-]+\/[^"#]+)" class="name">(.*?)<\/tr>/gs)].map(
     ([, url = '', row]) => ({ url, look: lookIn(row) }),
   );
@@ -31,19 +30,8 @@ function lookInRack(rack: string, url: string): string | undefined {
   return new RegExp(pattern).exec(rack)?.[1];
 }
 
-/** Expects that the history has the name of each instance that its table shows as broken, and that was running. */
-function expectOutagesNamed(app: App): void {
-  const named = app.assessment.records.history.entries
-    .flatMap(({ affected = [] }) => affected)
-    .flatMap(({ condition, names }) => (condition === 'down' ? names.map((name) => `instances/${name}`) : []));
-  const stopped = instances.flatMap((one) => (one.stopped ? `instances/${one.key}` : []));
-  const rows = listRows(render(app, '/instances')).filter(({ url }) => !stopped.includes(url));
-  expect(rows.filter(({ look, url }) => look === 'broken' && !named.includes(url))).toEqual([]);
-}
-
 /** Expects that tables, headings, paths, the picture, the menu and the search agree on each kind and state of objects. */
 export function expectOneState(app: App): void {
-  expectOutagesNamed(app);
   const rack = render(app, '/rack');
   for (const section of ['servers', 'instances', 'storage', 'network']) {
     const html = render(app, `/${section}`);

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { egressPaths } from '../../../src/model/egress.ts';
 import { listNotVerified } from '../../../src/model/not-verified.ts';
 import { lxdFacts } from '../../../src/sources/lxd/facts.ts';
 import { findingsOf } from '../../checks/judging.ts';
+import { cutsOf } from '../../insights/egress.ts';
 import { type ObservedCluster, viewOf } from '../../insights/targets.ts';
 import { readHost, type WatchedHost, watchHost } from './recorded-host.ts';
 
@@ -22,8 +22,6 @@ function withOvn({ app }: WatchedHost, hasVswitch = true): ObservedCluster {
   const vswitch = { target: 'orilla', facts: { vswitch: { member: 'orilla', failedInterfaces: [], uplinks } } };
   return { lxd: app.facts().of(lxdFacts), ovn: [{ facts: { gateways: [gateway] } }, ...(hasVswitch ? [vswitch] : [])] };
 }
-
-const cutsOf = (observed: ObservedCluster) => egressPaths(viewOf(observed)).map(({ cutAt }) => cutAt);
 
 test.each([
   ['uplink-vlan-down', true],

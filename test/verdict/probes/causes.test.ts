@@ -31,6 +31,17 @@ test('the second failed round is an outage of its own', () => {
   expect(read({ results: [{}] }).verdict.verified).toContain('1 of 1 probe passes');
 });
 
+test('an instance whose service fails its probe has no tick, is down, and is named in the message', () => {
+  const result = begin().hold();
+  expect(/class="state mark (\w+)/.exec(result.page('/instances/p/web').split('class="heading"')[1] ?? '')?.[1]).toBe(
+    'broken',
+  );
+  expect(result.verdict.availability).toContainEqual(expect.objectContaining({ name: 'p/web', condition: 'down' }));
+  expect(result.verdict.verified).toContain('1 of 1 instance runs, 1 of them affected by a fault');
+  expect(listDiagnoses(result)).toMatchObject([{ labels: { thing: `probe.${NAME}` }, title: `${NAME} of p/web` }]);
+  expect(result.findings.map(({ name }) => name)).toEqual([NAME]);
+});
+
 test.each([
   [{}, 'a', '2 services on a in the network n fail their probes'],
   [{}, 'b', '2 services in the network n fail their probes'],
@@ -55,10 +66,12 @@ test('the services of one instance name it, and do not wait for a boot that is o
 test('a fault on the path is one incident, whose notification names the service', () => {
   const { hold, read } = begin();
   const result = hold({ instances: [down] });
-  expect(result.verdict.incidents.map(({ title }) => title)).toEqual([`p/web is down, and clients cannot use ${NAME}`]);
+  expect(result.verdict.incidents.map(({ title }) => title)).toEqual([
+    `p/web is down, and clients cannot use ${NAME} of p/web`,
+  ]);
   expect(result.findings.map(({ check }) => check)).toEqual(['InstanceDown', 'ProbePathCut']);
   expect(listDiagnoses(result)).toContainEqual(
-    expect.objectContaining({ alert: 'InstanceDown', affected: `clients of ${NAME}` }),
+    expect.objectContaining({ alert: 'InstanceDown', affected: `clients of ${NAME} of p/web` }),
   );
   expect(textOf(result.page('/probes'))).toMatch(/times out, because\s+p\/web is down/);
   // The instance boots, but its service does not start.
@@ -90,7 +103,7 @@ test.each([{}, site, { ...site, address: INNER }])(
 
 test('a stopped instance is no outage while its member is silent, or before it is read', () => {
   const instances = [{ ...guest('web'), state: 'error', configUnknown: true, lastKnownState: 'stopped' }];
-  expect(begin().hold({ instances }).verdict.state).toBe('unknown');
+  expect(begin().hold({ instances }).findings).toEqual([]);
   const { probes, ...others } = cluster({ results: [{ ...site, ...timeout }] });
   expect(start().update([...viewsOf(others, true), ...viewsOf({ probes })], START_MS).verdict.state).toBe('unknown');
 });

@@ -1,0 +1,138 @@
+import { type DatedFinding, enumerate, lacksCollector, plural, titleOf } from '../checks/finding.ts';
+import { fillIn } from '../checks/index.ts';
+import type { StepKind } from '../model/paths/path.ts';
+import { describeGroup, groupEffects, isOutage } from './clauses.ts';
+import { type Availability, isLostInstance } from './states/availability.ts';
+
+/** What has happened in an incident. */
+export interface Story {
+  /** The same fault of one or more things. */
+  readonly causes: readonly [DatedFinding, ...DatedFinding[]];
+  /** The worst first. */
+  readonly effects: readonly DatedFinding[];
+  /** The instances and services that are not up because of these findings. */
+  readonly losses: readonly Availability[];
+}
+
+/** The words of the card, `status`, the history, the week and the message. No text ends with a full stop. */
+export interface Description {
+  /** The causes: `2 monitors are down (langara and orilla)`. */
+  readonly what: string;
+  /** `what` without values and words of the monitored system, so that it can be a label. */
+  readonly stableWhat: string;
+  /** The servers of the causes, unless `what` names them. */
+  readonly where: string | undefined;
+  /** Start of the first cause, in milliseconds since the epoch. */
+  readonly sinceMs: number;
+  /** `Ceph has no quorum, so 61 instances hang`. Undefined if no effect adds to the causes. */
+  readonly worstEffect: string | undefined;
+  /** The causes and `worstEffect`. */
+  readonly title: string;
+  /** A clause for each outage that `title` omits. */
+  readonly otherOutages: readonly string[];
+  /** `clients of blog.example.net; web/www1, web/www2, web/www3 and 16 more`. Empty if that only repeats the causes. */
+  readonly affected: string;
+  readonly hint: string | undefined;
+}
+
+const stableTextOf = (finding: DatedFinding): string =>
+  (lacksCollector(finding) ? undefined : fillIn('stableText', [finding])) ?? finding.text;
+
+export function describeIncident(story: Story): Description {
+  const { causes, effects } = story;
+  const [cause] = causes;
+  const what = causes.length === 1 ? cause.text : describeGroup(causes, true);
+  const stableCauses = causes.map((one) => ({ ...one, text: stableTextOf(one) }));
+  const members = [...new Set(causes.map(({ member = '' }) => member))].filter(Boolean);
+  // For a failed collector, the reader needs to know what is unknown.
+  const unknown = cause.part === 'watching' ? effects.find(({ part }) => part !== 'watching') : undefined;
+  const { otherOutages, worstEffect } = unknown ? { otherOutages: [], worstEffect: undefined } : describeEffects(story);
+  const title = worstEffect ? `${describeGroup(causes, false)}, and ${worstEffect}` : describeGroup(causes, true);
+  return {
+    what,
+    stableWhat: causes.length === 1 ? stableTextOf(cause) : describeGroup(stableCauses, true),
+    where: members.every((member) => what.includes(member)) ? undefined : enumerate(members),
+    sinceMs: causes.reduce((first, { sinceMs }) => Math.min(first, sinceMs), cause.sinceMs),
+    worstEffect,
+    title: unknown?.text ?? title,
+    otherOutages,
+    affected: describeAffected(story),
+    hint: hintOf(story),
+  };
+}
+
+/** The instances behind a cut path have no findings, so a clause of their own counts them. */
+function describeEffects(story: Story): Pick<Description, 'otherOutages' | 'worstEffect'> {
+  const cutOff = listCutOff(story);
+  const groups = groupEffects(story.causes, story.effects);
+  const outages = groups.filter((group) => group.some(isOutage));
+  const named = outages.length + cutOff.length > 0 ? outages : groups.slice(0, 1);
+  const clauses = named.map((group) => describeGroup(group, false));
+  const [worst, ...otherOutages] = clauses;
+  if (cutOff.length === 0) return { worstEffect: worst, otherOutages };
+  const count = describeLostInstances(cutOff);
+  const first = named[0]?.[0];
+  if (!first || first.part === 'services') return { worstEffect: count, otherOutages: clauses };
+  const isReason = first.cuts !== undefined || cutOff.some(({ cuts }) => cuts?.some(({ fault }) => fault === first));
+  return { worstEffect: `${worst}${isReason ? ', so' : ';'} ${count}`, otherOutages };
+}
+
+/** The instances whose paths this incident cuts, with these cuts. A fault of its own port already names an instance. */
+function listCutOff({ causes, effects, losses }: Story): readonly Availability[] {
+  const shared = new Set<unknown>([...causes, ...effects].filter(({ subject }) => subject.kind !== 'nic'));
+  return losses
+    .map((loss) => ({ ...loss, cuts: loss.cuts?.filter(({ fault }) => shared.has(fault)) ?? [] }))
+    .filter(({ cuts }) => cuts.length > 0);
+}
+
+const stepsToDisks: readonly StepKind[] = ['pool', 'monitors', 'cephPool', 'osds'];
+
+/** `61 instances hang`, `web/www is cut off`. */
+export function describeLostInstances(lost: readonly Availability[]): string {
+  const only = lost.length === 1 ? lost[0] : undefined;
+  const subject = only?.name ?? plural(lost.length, 'instance');
+  const lacksDisk = ({ cuts = [] }: Availability) => cuts.some(({ kind }) => stepsToDisks.includes(kind));
+  if (lost.every(lacksDisk)) return `${subject} ${only ? 'hangs' : 'hang'}`;
+  if (lost.every(({ cuts }) => cuts?.length)) return `${subject} ${only ? 'is' : 'are'} cut off`;
+  return `${subject} ${only ? 'has' : 'have'} lost a service`;
+}
+
+/** The first services that clients have lost, and the first instances that have lost something. */
+function describeAffected({ causes, effects, losses }: Story): string {
+  const things = new Set(causes.map(({ thing }) => thing));
+  const services = effects.filter(({ subject, thing }) => subject.kind === 'probe' && !things.has(thing));
+  // A list that cannot be read affects no instance, unless the servers are gone.
+  const isInDoubt = ({ faults = [], kind }: Availability) =>
+    kind === 'instance' && (causes[0].silence === 'total' || faults.some(({ subject }) => subject.kind === 'instance'));
+  const instances = losses.filter(losses.some(isLostInstance) ? isLostInstance : isInDoubt).map(({ name }) => name);
+  const known = new Set([...causes, ...services.slice(0, 3)].flatMap(instancesInTitle));
+  const clients = services.length > 0 && `clients of ${enumerate(services.map(titleOf))}`;
+  return [clients, instances.some((name) => !known.has(name)) && enumerate(instances)].filter(Boolean).join('; ');
+}
+
+function instancesInTitle({ affects = [], subject: { keys, kind }, title }: DatedFinding): readonly string[] {
+  if (kind === 'instance' || kind === 'nic') return [`${keys[0]}/${keys[1]}`];
+  return kind === 'probe' && title ? affects.map(({ name }) => name).filter((name) => title.includes(name)) : [];
+}
+
+/**
+ * The log of the BMC tells why a server is absent. The cables of that server are not the problem.
+ * @param finding the one that a message is about
+ */
+export function hintOf(story: Story, finding?: DatedFinding): string | undefined {
+  const { causes, effects } = story;
+  const [cause] = causes;
+  const shared = causes.every(({ hint }) => hint === cause.hint) ? cause.hint : undefined;
+  const ofServer = effects.find(({ check }) => check === 'BmcLogCritical')?.hint;
+  const hint = cause.subject.kind === 'server' ? ofServer : (finding?.hint ?? shared);
+  return [describeVoters(story), hint].filter(Boolean).join('. ') || undefined;
+}
+
+/** Undefined if the causes name all voters that a quorum lacks. */
+function describeVoters({ causes, effects }: Story): string | undefined {
+  const voters = [...new Set([...causes, ...effects].flatMap(({ missingVoters = [] }) => missingVoters))];
+  const isNamed = (voter: string) => causes.some(({ member, name }) => member === voter || name === voter);
+  return causes[0].silence || voters.every(isNamed)
+    ? undefined
+    : `The quorum lacks ${enumerate(voters, voters.length)}`;
+}
