@@ -11,7 +11,7 @@ import type { InsightResult } from '../insights/run-insight.ts';
 import type { AcceptedSeries } from '../verdict/accepted-alerts.ts';
 import type { Diagnosis } from '../verdict/diagnoses.ts';
 import type { Preflight } from '../verdict/preflight/preflight.ts';
-import { listLostInstances, type Verdict } from '../verdict/verdict.ts';
+import { countLostInstances, type Verdict } from '../verdict/verdict.ts';
 import { revision, version } from '../version.ts';
 
 const targetLabels = ['source', 'target'] as const;
@@ -87,7 +87,7 @@ const metrics = {
     labels: ['layer'],
   }),
   instancesDown: gauge('rackwatch_verdict_instances_down', {
-    help: 'Number of instances that are known to have lost a service, without those of accepted faults.',
+    help: 'Number of instances that are known to have lost a service, unless the fault is accepted.',
   }),
   finding: gauge('rackwatch_finding', {
     help: '1 for each finding, with its state: broken, degraded, unknown, info or accepted.',
@@ -175,7 +175,8 @@ export function renderSelfMetrics(input: SelfMetricsInput): Families {
 function emitCluster(emit: Emit, conclusions: Conclusions): void {
   const { acceptedAlerts, diagnoses, emitExpectations, rebootReadiness, verdict } = conclusions;
   emitVerdict(emit, verdict);
-  emit(metrics.instancesDown, {}, listLostInstances(verdict).length);
+  const lostCount = countLostInstances(verdict);
+  if (lostCount !== undefined) emit(metrics.instancesDown, {}, lostCount);
   for (const { alert, labels } of acceptedAlerts)
     emit({ ...metrics.alertAccepted, labels: ['alert', ...Object.keys(labels)] }, { alert, ...labels }, 1);
   for (const { labels, ...diagnosis } of diagnoses) {

@@ -216,6 +216,12 @@ export const listLostInstances = ({ incidents }: Pick<Verdict, 'incidents'>): re
   ...new Set(incidents.flatMap(({ losses }) => losses.filter(isLostInstance))),
 ];
 
+/** Undefined instead of 0 while the state of the instances is unknown. */
+export function countLostInstances(verdict: Verdict): number | undefined {
+  const state = verdict.parts.find(({ part }) => part === 'instances')?.state ?? 'unknown';
+  return state === 'unknown' ? undefined : listLostInstances(verdict).length;
+}
+
 /** What the findings of a part show by themselves. */
 function summarizePart(part: ClusterPart, findings: readonly DatedFinding[], targets: readonly WatchedTarget[]) {
   const summary = { state: stateOf(findings), isMaintenance: isOnlyMaintenance(findings) };

@@ -19,7 +19,7 @@ function judge(observed: ObservedCluster, previous?: Verdict) {
 
 const network = (name: string, ipv6: object = {}) => ({
   ...{ project: 'p', name, kind: 'ovn', uplink: 'up', forwards: [], loadBalancers: [] },
-  ...{ ipv4: { address: '10.0.0.1/24' }, ipv6 },
+  ...{ ipv4: { address: '10.0.0.1/24', routes: [] }, ipv6: { routes: [], ...ipv6 } },
 });
 const inNetwork = (name: string, member: string, networkName: string) =>
   instance(name, member, {

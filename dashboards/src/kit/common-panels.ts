@@ -35,16 +35,17 @@ export const transitPeers = stat({
   thresholds: steps([0, 'bad'], [1, 'warning'], [2, 'good']),
 });
 
+const notRunning = orZero(
+  `sum(max by (cluster, project, name) (rackwatch_instance_down{${job}} or {__name__=~"(lxd|incus)_instance_state", ${job}, state="error"}))`,
+  isAnswering('lxd|incus'),
+);
+
 export const instancesDown = stat({
   title: 'Instances down',
   next: 'instances',
-  description: 'Instances that should run but do not, including those of members that do not answer.',
-  queries: {
-    instances: orZero(
-      `sum(max by (cluster, project, name) (rackwatch_instance_down{${job}} or {__name__=~"(lxd|incus)_instance_state", ${job}, state="error"}))`,
-      isAnswering('lxd|incus'),
-    ),
-  },
+  description:
+    'Instances that have lost a service, as on the pages. Without an outage, those that should run but do not.',
+  queries: { instances: `sum(max by (cluster) (rackwatch_verdict_instances_down{${job}})) > 0 or ${notRunning}` },
   unit: 'short',
   thresholds: badAbove0,
 });

@@ -86,7 +86,10 @@ function describeServer(name: string, facts: FactsView, states: States): Omit<Se
   return {
     name,
     state: states.of(thing),
-    status: (memberFinding && withoutSubject(memberFinding.text, name)) ?? member?.status ?? 'not a member',
+    status:
+      (memberFinding && withoutSubject(memberFinding.text, name)) ??
+      member?.status ??
+      (states.of(thing) === 'unknown' && !members ? 'not read' : 'not a member'),
     powered,
     memoryRatio,
     loadPerCpu: host?.loadPerCpu,

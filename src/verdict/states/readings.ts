@@ -96,7 +96,9 @@ export function readServer(facts: FactsView, name: string): { readonly look: Loo
   if (member?.status === 'offline') return { look: 'unknown', word: member.answers ? 'misses heartbeats' : 'offline' };
   if (member)
     return member.answers ? { look: 'ok', word: member.status } : { look: 'unknown', word: 'does not answer' };
-  return isPowered ? { look: 'ok', word: 'powered on' } : { look: 'unknown', word: 'not read' };
+  // It may be a member of a cluster that does not answer.
+  const isUnlisted = facts.reachability(lxdFacts).length > 0 && membersByName(facts).size === 0;
+  return { look: isPowered && !isUnlisted ? 'ok' : 'unknown', word: isPowered ? 'powered on' : 'not read' };
 }
 
 /** A pool that reports no usage is not known to work. */

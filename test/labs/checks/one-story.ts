@@ -24,7 +24,7 @@ const latestOf = (app: App) => app.assessment.records.latest as LatestResult;
 
 /** Expects that all outputs agree with the table of instances on who has lost a service. @param metrics of the last result */
 export function expectOneStory(app: App, metrics: string): void {
-  const lost = brokenIn(render(app, '/instances'), 'instances');
+  const lost = brokenIn(render(app, '/instances') + render(app, '/instances?page=2'), 'instances');
   expectInVerdict(app, lost, metrics);
   expectInPast(app, lost);
   expectInMessages(lost, metrics);
@@ -34,9 +34,7 @@ export function expectOneStory(app: App, metrics: string): void {
 
 function expectInVerdict(app: App, lost: readonly string[], metrics: string): void {
   const { groups, sentence, state, verified } = latestOf(app).verdict;
-  expect(seriesOf(metrics, 'rackwatch_verdict_instances_down')).toEqual([
-    `rackwatch_verdict_instances_down ${lost.length}`,
-  ]);
+  expect(Number(seriesOf(metrics, 'rackwatch_verdict_instances_down')[0]?.split(' ')[1] ?? 0)).toBe(lost.length);
   if (/no internet access|no quorum, so|instances? (hang|are cut off|are down)/.test(sentence))
     expect(lost).not.toEqual([]);
   if (lost.length === 0) return;

@@ -14,7 +14,7 @@ export const expectations: Readonly<Record<string, Expectation>> = {
   'rolling-reboot': ['MemberInMaintenance', { members: 'degraded', instances: 'degraded' }],
   'member-dies': ['MemberOffline', { members: 'broken', instances: 'broken', storage: 'degraded' }],
   'evacuated-member-dies': ['EvacuatedMemberUnreachable', { members: 'degraded' }],
-  'healed-alive': ['HealedMemberStillPowered', { instances: 'unknown' }],
+  'healed-alive': ['HealedMemberStillPowered', { instances: 'broken' }],
   'two-in-maintenance': ['SeveralMembersInMaintenance', { members: 'degraded' }],
   'all-dark': ['AllSourcesSilent', { members: 'unknown', storage: 'broken', instances: 'unknown' }],
   // Hardware
