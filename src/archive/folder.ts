@@ -1,5 +1,5 @@
-import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
+import { disk } from './disk.ts';
 
 const folderOf = (stateFile: string): string => `${stateFile}.archive`;
 
@@ -7,10 +7,4 @@ const folderOf = (stateFile: string): string => `${stateFile}.archive`;
 export const archiveFile = (stateFile: string, name: string): string => join(folderOf(stateFile), name);
 
 /** Call it before each write, because an operator may delete the folder at any time. */
-export function createArchive(stateFile: string): void {
-  try {
-    mkdirSync(folderOf(stateFile), { mode: 0o700 });
-  } catch (error) {
-    if ((error as NodeJS.ErrnoException).code !== 'EEXIST') throw error;
-  }
-}
+export const createArchive = (stateFile: string): void => disk.call('createFolder', folderOf(stateFile));

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import type { FastifyInstance } from 'fastify';
 import type { Logger } from 'pino';
 import type { App } from '../app.ts';
+import { disk } from '../archive/disk.ts';
 import { loadConfig } from '../config/load.ts';
 import { wantsWeeklyReport } from '../config/notify.ts';
 import { parseConfig } from '../config/problems.ts';
@@ -36,6 +37,8 @@ export async function serve({ config: file = '', listen, source: sourceNames = [
   errorHandler.install(log);
   for (const line of warnings) log.warn(line);
   const processErrors = () => ({ faults: errorHandler.count, droppedLines: logDestination.dropped });
+  await disk.startThread();
+  process.on('exit', endIfDiskHangs);
   const app = openApp(file, { config, configFile: file, pick, log, processErrors, writesStateFile: true });
   const address = listen === undefined ? config.listen : parseListen(listen);
   const server = await listenOn(app, address, config);
@@ -51,6 +54,13 @@ export async function serve({ config: file = '', listen, source: sourceNames = [
   log.info('stopping');
   await stop(server, app);
   return 0;
+}
+
+/** Node waits for its threads before it exits, and only a signal ends one that hangs in a system call. */
+function endIfDiskHangs(): void {
+  if (disk.waitUntilIdle()) return;
+  process.removeAllListeners('SIGTERM');
+  process.kill(process.pid, 'SIGTERM');
 }
 
 /** Writes the listen address to `$RUNTIME_DIRECTORY/address` for the health check. systemd creates that folder. */

@@ -25,7 +25,7 @@ export function readLimited(file: string, maxBytes: number): Buffer {
 }
 
 /** Reads from the current position of an open file. */
-export function readRest(descriptor: number, file: string, maxBytes: number): Buffer {
+function readRest(descriptor: number, file: string, maxBytes: number): Buffer {
   const chunks: Buffer[] = [];
   for (let total = 0; total <= maxBytes; ) {
     const chunk = Buffer.allocUnsafe(CHUNK_BYTES);

@@ -1,6 +1,7 @@
 import { randomBytes, timingSafeEqual } from 'node:crypto';
 import type { FastifyInstance, FastifyReply } from 'fastify';
 import type { App } from '../app.ts';
+import { disk } from '../archive/disk.ts';
 import { describeError } from '../engine/errors.ts';
 import { parseUntil } from '../verdict/acceptances/acceptance.ts';
 import { appendAcceptances } from '../verdict/acceptances/files.ts';
@@ -26,6 +27,7 @@ function accept(app: App, form: URLSearchParams, reply: FastifyReply): FastifyRe
   } catch (error) {
     return reply.code(400).send(`${describeError(error)}\n`);
   }
+  if (disk.hang) return reply.code(503).send('The state folder does not answer. Try again later.\n');
   const { check, items, state, thing } = finding;
   appendAcceptances(app.config.expectations.state_file ?? '', [{ check, thing, state, items, unread: [], untilMs }]);
   app.log.info({ check, thing, until }, 'fault accepted on the page');

@@ -1,4 +1,5 @@
 import type { Logger } from 'pino';
+import { disk } from '../archive/disk.ts';
 import { Journal } from '../archive/journal.ts';
 import { UptimeRecorder } from '../archive/uptime-recorder.ts';
 import { ValueRecorder } from '../archive/value-recorder.ts';
@@ -26,7 +27,7 @@ export class Archive {
     });
     this.failures = new FileFailures(log);
     const writerOf = (part: string) => (append: () => void) =>
-      void this.failures.attempt(`write the archive of ${part}`, append);
+      this.failures.attempt(`write the archive of ${part}`, append, () => this.#journal.flush());
     this.values = new ValueRecorder(this.#journal, usage, writerOf('values'));
     this.uptime = new UptimeRecorder(this.#journal, writerOf('uptime'));
     this.incidents = new IncidentArchive(this.#journal, writerOf('incidents'));
@@ -35,6 +36,16 @@ export class Archive {
   /** No record is older. Undefined before the first one. */
   get fromMs(): number | undefined {
     return this.#journal.weeks()[0];
+  }
+
+  /** Writes the records that wait, and drops the caches that were filled during a hang. */
+  retry(): void {
+    if (disk.hang) return;
+    this.failures.retry();
+    // A write to one file can succeed while records wait for another.
+    if (this.failures.messages.length === 0) this.failures.attempt('write the archive', () => this.#journal.flush());
+    if (this.#journal.hasMissedReads) this.flush();
+    this.#journal.hasMissedReads = false;
   }
 
   /** Writes the hour that has begun. */

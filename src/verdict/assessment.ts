@@ -26,20 +26,16 @@ import { routeFaults, withoutRequests } from '../model/routes.ts';
 import type { ServerMembers } from '../model/survival/server-members.ts';
 import { osdLosses } from '../model/survival/storage.ts';
 import { listLosses } from '../model/survival.ts';
-import { SeenFaults } from './acceptances/seen-faults.ts';
 import { settle } from './acceptances/settle.ts';
-import { AcceptanceStore } from './acceptances/store.ts';
 import { AcceptedAlerts } from './accepted-alerts.ts';
-import { EventList } from './events/event-list.ts';
 import { EvidenceOfReads, type Sightings } from './evidence/evidence.ts';
 import { withReachabilityOf } from './evidence/gaps.ts';
-import { Expectations, type ExpectationsOptions, type KnownThings } from './expectations/expectations.ts';
+import type { KnownThings } from './expectations/expectations.ts';
 import type { Observation } from './expectations/learner.ts';
-import { LastVerdict } from './last-verdict.ts';
 import { type Preflight, preparePreflight } from './preflight/preflight.ts';
 import { RebootAnswers } from './reboot-answers.ts';
 import { type Evaluation, Records } from './records.ts';
-import { FileFailures } from './stored-file.ts';
+import { StateFolder, type StateFolderOptions, type Stores } from './state-folder.ts';
 import { computeVerdict, findingsOf, type PreviousVerdict, shiftVerdict, type Verdict } from './verdict.ts';
 
 export interface AssessmentSettings {
@@ -58,8 +54,6 @@ export interface AssessmentSettings {
   readonly profiles: ReadonlyMap<string, SourceProfile>;
 }
 
-interface AssessmentOptions extends Pick<ExpectationsOptions, 'log' | 'writesStateFile' | 'clock'> {}
-
 type InsightFacts = Pick<InsightInput, 'facts' | 'nowMs'>;
 
 /**
@@ -67,41 +61,34 @@ type InsightFacts = Pick<InsightInput, 'facts' | 'nowMs'>;
  * verdict. Only `update` changes the state and writes files.
  */
 export class Assessment {
-  /** The sender of the weekly report keeps its current errors here, for the checks. */
-  readonly weeklyReport: { error?: string | undefined; readonly failures: FileFailures };
+  readonly weeklyReport: StateFolder['weeklyReport'];
   readonly records: Records;
   readonly rebootAnswers: RebootAnswers;
   readonly acceptedAlerts = new AcceptedAlerts();
-  readonly remembered = (kind: string) => this.#expectations.remembered(kind);
-  readonly #expectations: Expectations;
-  readonly #acceptances: AcceptanceStore;
-  readonly #seenFaults: SeenFaults;
-  readonly #verdictFile: LastVerdict;
-  readonly #events: EventList;
+  readonly remembered = (kind: string) => this.#stores.expectations.remembered(kind);
+  readonly #folder: StateFolder;
   readonly #writesStateFile: boolean;
   #settings: AssessmentSettings;
   #previousVerdict: PreviousVerdict | undefined;
   #sightings: Sightings = new Map();
   #progress: Progress = new Map();
 
-  constructor(settings: AssessmentSettings, options: AssessmentOptions) {
+  constructor(settings: AssessmentSettings, options: StateFolderOptions) {
     this.#settings = settings;
     this.#writesStateFile = options.writesStateFile;
-    this.#acceptances = new AcceptanceStore(options.log, options.writesStateFile);
     this.records = new Records(options.log);
-    this.weeklyReport = { failures: new FileFailures(options.log) };
-    this.#seenFaults = new SeenFaults(options.log);
-    this.#verdictFile = new LastVerdict(options.log, options.writesStateFile);
-    this.#events = new EventList(options.log, options.writesStateFile);
-    this.#events.storeBeside(settings.expectations.state_file);
+    this.#folder = new StateFolder(settings.expectations, this.records, options);
+    this.weeklyReport = this.#folder.weeklyReport;
     this.rebootAnswers = new RebootAnswers(options.clock);
-    this.#expectations = new Expectations({ config: settings.expectations, ...options });
+  }
+
+  get #stores(): Stores {
+    return this.#folder.stores;
   }
 
   configure(settings: AssessmentSettings): void {
     this.#settings = settings;
-    this.#expectations.configure(settings.expectations);
-    this.#events.storeBeside(settings.expectations.state_file);
+    this.#folder.configure(settings.expectations);
   }
 
   /** Keeps all ages as they are after a step of the wall clock. The start times are shown and stored, so they are wall times. */
@@ -118,33 +105,34 @@ export class Assessment {
   }
 
   preview(views: readonly TargetView[], nowMs: number): Evaluation {
-    const input = this.#createInput(views, nowMs, this.#expectations.preview(this.#observation(views, nowMs)));
+    const input = this.#createInput(views, nowMs, this.#stores.expectations.preview(this.#observation(views, nowMs)));
     return { input, verdict: this.#judge(input, views).verdict };
   }
 
   /** Runs the checks after a read. Updates the expectations, the history, the previous verdict and their files. */
   update(views: readonly TargetView[], nowMs: number): Evaluation {
-    this.#expectations.observe(this.#observation(views, nowMs));
-    const known = { missing: this.#expectations.missing(), hasSeen: this.#expectations.hasSeen };
-    const input = this.#createInput(views, nowMs, known);
+    const errors = this.#folder.refresh();
+    this.#stores.expectations.observe(this.#observation(views, nowMs));
+    const known = { missing: this.#stores.expectations.missing(), hasSeen: this.#stores.expectations.hasSeen };
+    const input = this.#createInput(views, nowMs, known, errors);
     const { state_file } = this.#settings.expectations;
     const { added, previous, sightings, verdict } = this.#judge(input, views);
     this.#progress = input.progress;
-    this.#acceptances.add(state_file, added, nowMs);
+    this.#stores.acceptances.add(state_file, added, nowMs);
     // After a restart, keep using the verdict from the file as `previous` until all targets have been read.
     const isRestarting = previous !== this.#previousVerdict && input.targets.some(({ isPending }) => isPending);
     if (!isRestarting) this.#previousVerdict = verdict;
     this.#sightings = sightings;
-    if (this.#writesStateFile) {
-      this.#seenFaults.update(
+    if (this.#stores.isWriter) {
+      this.#stores.seenFaults.update(
         state_file,
         { ...input, findings: findingsOf(verdict) },
         Object.keys(this.#settings.digests),
       );
-      if (!isRestarting) this.#verdictFile.write(state_file, verdict, nowMs);
+      if (!isRestarting) this.#stores.verdictFile.write(state_file, verdict, nowMs);
     }
     this.acceptedAlerts.update(findingsOf(verdict), input);
-    const events = this.#events.update(input.facts, findingsOf(verdict), nowMs);
+    const events = this.#stores.events.update(input.facts, findingsOf(verdict), nowMs);
     this.records.add({ input, verdict, views, events }, this.#writesStateFile ? state_file : undefined);
     return { input, verdict };
   }
@@ -153,8 +141,8 @@ export class Assessment {
   #judge(input: CheckInput, views: readonly TargetView[]) {
     const { nowMs, targets } = input;
     const { state_file } = this.#settings.expectations;
-    const previous = this.#previousVerdict ?? this.#verdictFile.read(state_file, nowMs);
-    const acceptances = this.#acceptances.read(state_file);
+    const previous = this.#previousVerdict ?? this.#stores.verdictFile.read(state_file, nowMs);
+    const acceptances = this.#stores.acceptances.read(state_file);
     const previousFindings = previous ? findingsOf(previous) : [];
     const evidence = new EvidenceOfReads({
       views,
@@ -168,14 +156,14 @@ export class Assessment {
     const verdict =
       added.entries.length === 0
         ? draft
-        : computeVerdict(input, previous, this.#acceptances.read(state_file, added), evidence);
+        : computeVerdict(input, previous, this.#stores.acceptances.read(state_file, added), evidence);
     return { added, previous, verdict, sightings: evidence.sightingsOf(findingsOf(verdict)) };
   }
 
   #withOtherFacts(input: CheckInput, views: readonly TargetView[]): CheckInput {
     const { nowMs } = input;
-    const { hasSeen, missing } = this.#expectations.preview(this.#observation(views, nowMs));
-    const assumed = withoutRequests(this.#events.complete(factsView(views), nowMs));
+    const { hasSeen, missing } = this.#stores.expectations.preview(this.#observation(views, nowMs));
+    const assumed = withoutRequests(this.#stores.events.complete(factsView(views), nowMs));
     const facts = withReachabilityOf(input.facts, assumed);
     return { ...input, facts, missing, ...this.#services(facts, nowMs, hasSeen), ...this.#routeFaults(facts) };
   }
@@ -189,8 +177,13 @@ export class Assessment {
     return { facts: factsView(views), targets, sources: this.#settings.digests, nowMs };
   }
 
-  #createInput(views: readonly TargetView[], nowMs: number, known: KnownThings): CheckInput {
-    const facts = this.#events.complete(factsView(views), nowMs);
+  #createInput(
+    views: readonly TargetView[],
+    nowMs: number,
+    known: KnownThings,
+    stateErrors = this.#folder.errors,
+  ): CheckInput {
+    const facts = this.#stores.events.complete(factsView(views), nowMs);
     return {
       facts,
       nowMs,
@@ -200,13 +193,7 @@ export class Assessment {
       ...known,
       remembered: this.remembered,
       reportError: this.weeklyReport.error,
-      stateErrors: [
-        ...this.weeklyReport.failures.messages,
-        ...this.#expectations.fileErrors,
-        ...[this.#acceptances, this.#seenFaults, this.#verdictFile, this.records, this.#events].flatMap(
-          ({ failures }) => failures.messages,
-        ),
-      ],
+      stateErrors,
       targets: views.map(toWatchedTarget(this.#settings.profiles)),
       layers: listLayers(facts, {
         sources: views.map(({ source }) => source),
@@ -226,7 +213,7 @@ export class Assessment {
   #services(
     facts: FactsView,
     nowMs: number,
-    hasSeen = this.#expectations.hasSeen,
+    hasSeen = this.#stores.expectations.hasSeen,
   ): Pick<CheckInput, 'services' | 'rows'> {
     const services = configuredServices({ facts, nowMs, hasSeen, configs: this.#configs });
     return { services, rows: this.#withConfig(redundancy, () => services.rows) ?? [] };
@@ -272,7 +259,10 @@ export class Assessment {
     const results: InsightResult[] = [];
     for (const { config, insight } of this.#settings.insights) {
       results.push(
-        runInsight(insight, merge(input, { hasSeen: this.#expectations.hasSeen, config, configs: this.#configs })),
+        runInsight(
+          insight,
+          merge(input, { hasSeen: this.#stores.expectations.hasSeen, config, configs: this.#configs }),
+        ),
       );
       await yieldIfNeeded();
     }
@@ -280,13 +270,11 @@ export class Assessment {
   }
 
   emitExpectations(emit: Emit): void {
-    this.#expectations.emit(emit);
+    this.#stores.expectations.emit(emit);
   }
 
-  close(): Promise<void> {
-    this.#seenFaults.close();
-    this.records.close();
-    return this.#expectations.close();
+  async close(): Promise<void> {
+    this.#folder.close();
   }
 
   /** Calls `use` with the configuration of an insight. Returns undefined if the insight is disabled. */

@@ -1,5 +1,6 @@
 import type { Logger } from 'pino';
 import * as z from 'zod';
+import { disk } from '../archive/disk.ts';
 import { verdictStates } from '../checks/finding.ts';
 import { clusterParts } from '../engine/cluster-part.ts';
 import { losses } from './affected.ts';
@@ -54,6 +55,7 @@ export class HistoryFile {
   readonly #log: Logger;
   #writtenChanges = '';
   #writtenAtMs = 0;
+  #fingerprint = '';
   readonly failures: FileFailures;
 
   constructor(log: Logger) {
@@ -81,5 +83,17 @@ export class HistoryFile {
   write(stateFile: string, past: Past): void {
     this.#writtenAtMs = past.atMs;
     this.failures.attempt('write the history', () => replaceFile(historyFile(stateFile), JSON.stringify(past)));
+  }
+
+  /** Reads the history that another process writes. Undefined if it has not changed. */
+  readIfChanged(stateFile: string): Past | undefined {
+    const file = historyFile(stateFile);
+    let past: Past | undefined;
+    this.failures.attempt('read the history', () => {
+      const fingerprint = disk.call('fingerprint', file);
+      if (fingerprint !== this.#fingerprint) past = readVersioned(file, fileSchema);
+      this.#fingerprint = fingerprint;
+    });
+    return past;
   }
 }

@@ -9,7 +9,7 @@ import type { Measure } from '../usage/measures.ts';
 import { isInMemory, type RangeName, type Trace } from '../usage/ring.ts';
 import { Usage } from '../usage/usage.ts';
 import { Archive } from './archive.ts';
-import { VerdictHistory } from './history.ts';
+import { type Past, VerdictHistory } from './history.ts';
 import { HistoryFile } from './history-file.ts';
 import { mergeEntries } from './incident-archive.ts';
 import { Intervals } from './intervals.ts';
@@ -39,7 +39,7 @@ export interface LatestResult extends Result {
 
 /** The last result, and what is kept of the earlier ones. The pages read nothing else. */
 export class Records {
-  readonly history = new VerdictHistory();
+  history = new VerdictHistory();
   readonly usage = new Usage();
   /** Undefined before the first read. */
   latest: LatestResult | undefined;
@@ -47,31 +47,54 @@ export class Records {
   /** Undefined without a state file. */
   archive: Archive | undefined;
   readonly #log: Logger;
-  readonly #file: HistoryFile;
+  #file: HistoryFile;
   readonly #intervals = new Intervals();
   #stateFile: string | undefined;
+  #isFollower = false;
+  #needsRestore = true;
 
   constructor(log: Logger) {
     this.#log = log;
     this.#file = new HistoryFile(log);
   }
 
-  get failures(): Pick<HistoryFile['failures'], 'messages'> {
-    return { messages: [...this.#file.failures.messages, ...(this.archive?.failures.messages ?? [])] };
+  get failures(): Pick<HistoryFile['failures'], 'messages' | 'retry'> {
+    const retry = () => {
+      if (!this.#isFollower) this.#file.failures.retry();
+      this.archive?.retry();
+    };
+    return { messages: [...this.#file.failures.messages, ...(this.archive?.failures.messages ?? [])], retry };
+  }
+
+  /**
+   * Continues the stored history with the next result.
+   * @param isFollower whether another process records the past. This one then only shows it, or it would count twice.
+   */
+  reopen(isFollower: boolean): void {
+    if (isFollower || this.#isFollower) {
+      this.#stateFile = undefined;
+      this.archive = undefined;
+      this.#intervals.interrupt();
+    }
+    this.#file = new HistoryFile(this.#log);
+    this.#isFollower = isFollower;
+    this.#needsRestore = true;
   }
 
   /** @param stateFile the history and the archive are stored beside it */
   add(result: Result, stateFile: string | undefined): void {
     const { input, verdict, views } = result;
     const { nowMs } = input;
-    if (stateFile !== this.#stateFile) this.#moveTo(stateFile);
+    if (this.#isFollower && stateFile !== undefined) this.#follow(stateFile);
+    else if (stateFile !== this.#stateFile || this.#needsRestore) this.#moveTo(stateFile);
     this.#attempt('usage', () => {
-      this.archive?.values.advance(nowMs, this.#intervals.isContinuous(nowMs));
+      if (!this.#isFollower) this.archive?.values.advance(nowMs, this.#intervals.isContinuous(nowMs));
       this.usage.record(views, nowMs);
     });
     const latest = this.#setLatest(result);
     this.lastKnown = updateLastKnown(this.lastKnown, input, () => this.#lastReadMs(latest));
     const interval = this.#intervals.next(verdict.availability, nowMs);
+    if (this.#isFollower) return;
     this.history.add(verdict, interval);
     this.archive?.uptime.add(interval, interval.observations);
     this.archive?.incidents.add(this.history.ended);
@@ -110,10 +133,24 @@ export class Records {
 
   #moveTo(stateFile: string | undefined): void {
     const past = stateFile === undefined ? undefined : this.#file.read(stateFile);
-    if (past && !this.latest) this.history.restore(past);
+    if (past && this.#needsRestore) this.#restore(past);
+    this.#needsRestore = false;
+    if (stateFile === this.#stateFile) return;
     this.archive?.flush();
     this.archive = stateFile === undefined ? undefined : new Archive(stateFile, this.usage, this.#log);
     this.#stateFile = stateFile;
+  }
+
+  #follow(stateFile: string): void {
+    const past = this.#file.readIfChanged(stateFile);
+    if (past) this.#restore(past);
+    // The caches of the archive do not notice the records of another process.
+    if (past || !this.archive) this.archive = new Archive(stateFile, this.usage, this.#log);
+  }
+
+  #restore(past: Past): void {
+    this.history = new VerdictHistory();
+    this.history.restore(past);
   }
 
   #setLatest(result: Result): LatestResult {

@@ -1,6 +1,7 @@
 import type { Logger } from 'pino';
+import { disk, readBytes } from '../archive/disk.ts';
 import { describeError } from '../engine/errors.ts';
-import { FileLimitError, MIB, readLimited, readRest } from '../engine/limited-file.ts';
+import { FileLimitError, MIB } from '../engine/limited-file.ts';
 
 /** A state file with the most things that rackwatch learns has 10 MiB, 450,000 values and 4 levels. */
 const MAX_BYTES = 32 * MIB;
@@ -8,17 +9,23 @@ const MAX_VALUES = 1_000_000;
 const MAX_LINES = 100_000;
 const MAX_DEPTH = 32;
 
-/**
- * Reads a file of JSON or JSON lines in the state folder.
- * @param descriptor the open file, which is then read from its current position
- * @throws FileLimitError, or an error of the system
- */
-export function readStored(file: string, descriptor?: number): string {
-  const bytes = descriptor === undefined ? readLimited(file, MAX_BYTES) : readRest(descriptor, file, MAX_BYTES);
+/** Files whose first read has hung. They must not be replaced, because the process does not know their content. */
+export const unreadFiles = new Set<string>();
+
+export function assertWasRead(file: string): void {
+  if (unreadFiles.has(file)) throw disk.hang ?? new Error(`${file} has not been read yet`);
+}
+
+/** Reads a file of JSON or JSON lines in the state folder. @throws FileLimitError, or an error of `Disk` */
+export const readStored = (file: string): string => readWithSize(file).text;
+
+export function readWithSize(file: string): { readonly text: string; readonly size: number } {
+  const bytes = readBytes(file, MAX_BYTES);
+  if (!bytes) throw new FileLimitError(file, `is larger than the limit of ${MAX_BYTES / MIB} MiB`);
   const text = bytes.toString('utf8').replace(/^\ufeff/, '');
   const fault = findExcess(text);
   if (fault !== undefined) throw new FileLimitError(file, fault);
-  return text;
+  return { text, size: bytes.length };
 }
 
 const depthChanges: Readonly<Record<string, number>> = { '[': 1, '{': 1, ']': -1, '}': -1 };
@@ -39,7 +46,7 @@ function findExcess(text: string): string | undefined {
 /** Runs repeated accesses to a file. Logs an error once, and keeps it until the access succeeds. */
 export class FileFailures {
   readonly #log: Logger;
-  readonly #reasons = new Map<string, string>();
+  readonly #failed = new Map<string, { readonly reason: string; readonly retry: () => void }>();
 
   constructor(log: Logger) {
     this.#log = log;
@@ -47,19 +54,25 @@ export class FileFailures {
 
   /** The current errors, such as `cannot write the history: ENOSPC …`. */
   get messages(): readonly string[] {
-    return [...this.#reasons].map(([action, reason]) => `cannot ${action}: ${reason}`);
+    return [...this.#failed].map(([action, { reason }]) => `cannot ${action}: ${reason}`);
   }
 
-  /** @param action such as `write the history` @returns whether it has succeeded */
-  attempt(action: string, run: () => void): boolean {
+  /** Repeats the last attempt of each action that has failed. */
+  retry(): void {
+    for (const [action, { retry }] of this.#failed) this.attempt(action, retry);
+  }
+
+  /**
+   * @param action such as `write the history`
+   * @param retry for an action that must not run twice
+   */
+  attempt(action: string, run: () => void, retry = run): void {
     try {
       run();
-      this.#reasons.delete(action);
-      return true;
+      this.#failed.delete(action);
     } catch (error) {
-      if (!this.#reasons.has(action)) this.#log.warn({ reason: describeError(error) }, `cannot ${action}`);
-      this.#reasons.set(action, describeError(error));
-      return false;
+      if (!this.#failed.has(action)) this.#log.warn({ reason: describeError(error) }, `cannot ${action}`);
+      this.#failed.set(action, { reason: describeError(error), retry });
     }
   }
 }

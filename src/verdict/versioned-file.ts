@@ -1,14 +1,14 @@
-import { existsSync, renameSync } from 'node:fs';
 import type { Logger } from 'pino';
 import * as z from 'zod';
+import { disk } from '../archive/disk.ts';
 import { describeError } from '../engine/errors.ts';
-import { readStored } from './stored-file.ts';
+import { readStored, unreadFiles } from './stored-file.ts';
 
 const versionSchema = z.object({ version: z.number().default(1) });
 
 /** Reads a JSON file of version 1. Returns undefined if it does not exist. @throws if it is invalid or newer */
 export function readVersioned<T>(file: string, schema: z.ZodType<T>): T | undefined {
-  if (!existsSync(file)) return undefined;
+  if (!disk.call('exists', file)) return undefined;
   const content: unknown = JSON.parse(readStored(file));
   const { version } = versionSchema.parse(content);
   if (version !== 1) throw new Error(`it has version ${version}, and this release reads version 1`);
@@ -26,6 +26,7 @@ export function readOrMoveAside<T>(file: string, read: () => T, log: Logger, isW
   try {
     return read();
   } catch (error) {
+    if (disk.hang) return void unreadFiles.add(file);
     const kept = isWriter ? moveAside(file) : undefined;
     log.warn({ file, kept, reason: describeError(error) }, 'a stored file cannot be read: starting without it');
     return undefined;
@@ -36,7 +37,7 @@ export function readOrMoveAside<T>(file: string, read: () => T, log: Logger, isW
 function moveAside(file: string): string | undefined {
   try {
     const name = unreadableName(file);
-    renameSync(file, name);
+    disk.call('rename', file, name);
     return name;
   } catch {
     return undefined;

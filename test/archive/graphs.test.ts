@@ -69,7 +69,7 @@ test('an archive that is deleted starts again', () => {
   expect(lastOf(serving.pass(50, withMemory(10)), 'week', 3)).toEqual([_, 10, 10]);
 });
 
-test.skipIf(!fs.existsSync('/dev/full'))('a full disk is a finding while it lasts, and costs no incident', () => {
+test.skipIf(!fs.existsSync('/dev/full'))('a full disk is a finding while it lasts, and costs no record', () => {
   const serving = new Serving().pass(1);
   const folder = `${serving.stateFile}.archive/2026-12-21`;
   const files = ['uptime', 'incidents'].map((name) => join(folder, `${name}.v1.jsonl`));
@@ -79,7 +79,7 @@ test.skipIf(!fs.existsSync('/dev/full'))('a full disk is a finding while it last
   expect(serving.records.latest?.verdict.headline).toMatch(/cannot write the archive.*ENOSPC/);
   for (const file of files) rmSync(file);
   expect(serving.pass(12).records.latest?.verdict.state).toBe('ok');
-  expect(serving.restart(0).pass(0).minutesOf('p/db')).toEqual({ up: 17 });
+  expect(serving.restart(0).pass(0).minutesOf('p/db')).toEqual({ up: 32 });
   expect(readFileSync(files[1] as string, 'utf8')).toContain('p/web is down');
 });
 

@@ -1,4 +1,4 @@
-import { appendFileSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { appendFileSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { expect, test, vi } from 'vitest';
@@ -118,4 +118,15 @@ test('values return with four digits and in their own series, while series come 
     }),
     { seed, numRuns: 30 },
   );
+});
+
+test('records wait for the disk up to a limit, and are read meanwhile', () => {
+  const { add, file, folder, journal, numbers, warn } = open({ pendingBytes: 100 });
+  writeFileSync(folder, '');
+  for (const n of [1, 2, 3]) expect(() => add(n)).toThrow('ENOTDIR');
+  expect(warn.mock.calls).toEqual([[file, 'too many records wait for the disk']]);
+  expect([journal.weeks(), numbers()]).toEqual([[MONDAY], [1, 2]]);
+  rmSync(folder);
+  add(4);
+  expect(numbers()).toEqual([1, 2, 4]);
 });

@@ -1,4 +1,5 @@
 import type { App } from '../../app.ts';
+import { disk } from '../../archive/disk.ts';
 import { DAY_MS } from '../../checks/units.ts';
 import { wantsWeeklyReport } from '../../config/notify.ts';
 import { delay } from '../../engine/clock.ts';
@@ -37,7 +38,12 @@ export class ReportSender {
   /** @param digestOf returns undefined while there is nothing to report on */
   constructor(app: Host, digestOf: (week: Week) => Digest | undefined) {
     this.#app = app;
-    this.#digestOf = digestOf;
+    this.#digestOf = (week) => {
+      const digest = digestOf(week);
+      // The report would lack the archive.
+      if (disk.hang) throw disk.hang;
+      return digest;
+    };
   }
 
   /** Looks at the clock every minute, because it can step. */
@@ -53,6 +59,7 @@ export class ReportSender {
   async sendIfDue(nowMs: number): Promise<void> {
     const { assessment, log } = this.#app;
     const status = assessment.weeklyReport;
+    if (status.isSentByOther) return;
     const reason = await this.#send(nowMs).then(() => undefined, describeError);
     if (reason && reason !== status.error) log.warn({ reason }, 'cannot send the weekly report');
     status.error = reason;

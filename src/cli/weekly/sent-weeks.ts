@@ -1,8 +1,10 @@
 import type { Logger } from 'pino';
 import * as z from 'zod';
+import { disk } from '../../archive/disk.ts';
 import { archiveFile, createArchive } from '../../archive/folder.ts';
+import { replaceFile } from '../../verdict/line-file.ts';
+import { unreadFiles } from '../../verdict/stored-file.ts';
 import { readOrMoveAside, readVersioned } from '../../verdict/versioned-file.ts';
-import { replaceFile } from '../replace-file.ts';
 
 const FILE = 'reports.v1.json';
 const MAX_WEEKS = 60;
@@ -20,6 +22,8 @@ export class SentWeeks {
     const file = archiveFile(stateFile, FILE);
     this.stateFile = stateFile;
     this.list = readOrMoveAside(file, () => readVersioned(file, fileSchema), log)?.sent ?? [];
+    // The sender tries again, so the other files need not be opened again.
+    if (unreadFiles.delete(file)) throw disk.hang;
     this.#saved = this.list;
   }
 
@@ -27,11 +31,7 @@ export class SentWeeks {
   save(): void {
     if (this.list === this.#saved) return;
     createArchive(this.stateFile);
-    replaceFile(
-      archiveFile(this.stateFile, FILE),
-      JSON.stringify({ version: 1, sent: this.list.slice(-MAX_WEEKS) }),
-      0o600,
-    );
+    replaceFile(archiveFile(this.stateFile, FILE), JSON.stringify({ version: 1, sent: this.list.slice(-MAX_WEEKS) }));
     this.#saved = this.list;
   }
 }

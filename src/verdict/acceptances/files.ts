@@ -1,5 +1,5 @@
-import { copyFileSync, statSync } from 'node:fs';
 import * as z from 'zod';
+import { disk } from '../../archive/disk.ts';
 import { findingKey, findingStates } from '../../checks/finding.ts';
 import { appendLines, compactLines, parseLines, readIfExists, splitLines } from '../line-file.ts';
 import { unreadableName } from '../versioned-file.ts';
@@ -53,10 +53,7 @@ export function writeLines(stateFile: string, { entries, scopes }: AcceptanceLin
 
 /** Changes whenever one of the files does. */
 export const fingerprintOf = (stateFile: string): string =>
-  [entryFile(stateFile), scopeFile(stateFile)]
-    .map((file) => statSync(file, { throwIfNoEntry: false }))
-    .map((stats) => `${stats?.ino} ${stats?.size} ${stats?.ctimeMs}`)
-    .join();
+  disk.call('fingerprint', entryFile(stateFile), scopeFile(stateFile));
 
 const scopeKey = (acceptance: Acceptance): string => `${acceptance.untilMs} ${findingKey(acceptance)}`;
 
@@ -101,7 +98,7 @@ export function compactIfDue(stateFile: string, { entries, scopes }: AcceptanceL
     if (lines.length > MAX_OBSOLETE_LINES && lines.length - select(lines).length > MAX_OBSOLETE_LINES)
       compactLines(file, (text) => {
         const valid = parseLines(schema, text);
-        if (valid.length < splitLines(text).length) copyFileSync(file, unreadableName(file));
+        if (valid.length < splitLines(text).length) disk.call('replace', unreadableName(file), text);
         return select(valid);
       });
   };

@@ -116,7 +116,7 @@ export class SeenFaults {
     const content = { completeSources: isComplete ? [...sources] : [], faults: [...this.#faults] };
     const text = JSON.stringify(content);
     if (text === this.#writtenText && Math.abs(nowMs - this.#writtenAtMs) < HEARTBEAT_MS) return;
-    if (!this.#write({ atMs: nowMs, process: { pid: process.pid, namespace: pidNamespace() }, ...content })) return;
+    this.#write({ atMs: nowMs, process: { pid: process.pid, namespace: pidNamespace() }, ...content });
     this.#writtenText = text;
     this.#writtenAtMs = nowMs;
   }
@@ -138,11 +138,9 @@ export class SeenFaults {
     if (stored) this.#faults = recentPart(stored, nowMs).faults;
   }
 
-  #write(content: SeenFile): boolean {
+  #write(content: SeenFile): void {
     const file = this.#file;
-    return (
-      file !== undefined &&
-      this.failures.attempt('write the recent faults', () => replaceFile(seenFile(file), JSON.stringify(content)))
-    );
+    if (file === undefined) return;
+    this.failures.attempt('write the recent faults', () => replaceFile(seenFile(file), JSON.stringify(content)));
   }
 }

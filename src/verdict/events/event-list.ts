@@ -58,8 +58,8 @@ export class EventList {
     const stateFile = this.#isWriter ? this.#stateFile : undefined;
     const hasChanged = events !== this.#written?.events || state.failedStarts !== this.#written.failedStarts;
     if (stateFile !== undefined && hasChanged) {
-      const isWritten = this.failures.attempt('write the events', () => writeEvents(stateFile, this.#state));
-      this.#written = isWritten ? this.#state : undefined;
+      this.failures.attempt('write the events', () => writeEvents(stateFile, this.#state));
+      this.#written = this.#state;
     }
     return events;
   }

@@ -1,4 +1,5 @@
 import type { Logger } from 'pino';
+import { disk } from '../../archive/disk.ts';
 import type { ExpectationsConfig } from '../../config/expectations.ts';
 import type { Clock } from '../../engine/clock.ts';
 import { describeError } from '../../engine/errors.ts';
@@ -9,8 +10,9 @@ import { isDeleted } from '../../model/inventories/deleted-things.ts';
 import { listMissingDrives } from '../../model/inventories/drive-things.ts';
 import { listers as allListers } from '../../model/inventories/index.ts';
 import type { KnownThing, Lister, Remembered } from '../../model/inventories/things.ts';
+import type { FileFailures } from '../stored-file.ts';
 import { Learner, type Observation } from './learner.ts';
-import { matches, type ThingMemory } from './memory.ts';
+import { matches, type Pattern, type ThingMemory } from './memory.ts';
 import { MissingTimer } from './missing-timer.ts';
 import { takeAcceptances } from './state-file.ts';
 import { type StateContent, StateStore } from './state-store.ts';
@@ -110,8 +112,8 @@ export class Expectations {
     return this.#learner.memory.remembered;
   }
 
-  get fileErrors(): readonly string[] {
-    return this.#store.errors;
+  get failures(): FileFailures {
+    return this.#store.failures;
   }
 
   /** Compares the current things with the expected ones, and learns new ones. */
@@ -143,8 +145,8 @@ export class Expectations {
   }
 
   /** Writes all pending changes to the state file. */
-  close(): Promise<void> {
-    return this.#store.close(this.#stateContent());
+  close(): void {
+    this.#store.close(this.#stateContent());
   }
 
   #stateContent(): StateContent {
@@ -187,12 +189,15 @@ export class Expectations {
     learner.memory.forget(learner.memory.allMissing().filter((thing) => !isConfigured(thing) && isObsolete(thing)));
   }
 
-  #takeAcceptances(file: string): ReturnType<typeof takeAcceptances> {
+  #takeAcceptances(file: string): readonly Pattern[] {
+    let taken: readonly Pattern[] = [];
     try {
-      return takeAcceptances(file);
+      takeAcceptances(file, (patterns) => {
+        taken = patterns;
+      });
     } catch (error) {
-      this.#log.warn({ reason: describeError(error) }, 'cannot read the entries of `rackwatch accept`');
-      return [];
+      if (!disk.hang) this.#log.warn({ reason: describeError(error) }, 'cannot read the entries of `rackwatch accept`');
     }
+    return taken;
   }
 }

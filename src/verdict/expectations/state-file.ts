@@ -1,12 +1,12 @@
-import { existsSync, readdirSync, renameSync, unlinkSync } from 'node:fs';
-import { open, rename } from 'node:fs/promises';
+import { existsSync, readdirSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import * as z from 'zod';
+import { disk } from '../../archive/disk.ts';
 import { cleanTexts } from '../../engine/clean-text.ts';
 import { describeError } from '../../engine/errors.ts';
 import type { KnownThing } from '../../model/inventories/things.ts';
 import { appendLines, parseLines, splitLines } from '../line-file.ts';
-import { readStored } from '../stored-file.ts';
+import { assertWasRead, readStored } from '../stored-file.ts';
 import { readVersioned, unreadableName } from '../versioned-file.ts';
 import type { Pattern } from './memory.ts';
 import type { MissingPeriod } from './missing-timer.ts';
@@ -45,28 +45,12 @@ export function readState(file: string): State {
   }
 }
 
-export const writeState = (file: string, { sources, things }: State): Promise<void> =>
+export const writeState = (file: string, { sources, things }: State): void =>
   replaceFile(file, { version: 1, sources, things });
 
-/** Replaces a file atomically, even across a power failure: syncs the data, renames the file, syncs the directory. */
-async function replaceFile(file: string, content: object): Promise<void> {
-  const newFile = `${file}.new`;
-  const handle = await open(newFile, 'w', 0o600);
-  try {
-    await handle.writeFile(`${JSON.stringify(content)}\n`);
-    await handle.sync();
-  } finally {
-    await handle.close();
-  }
-  await rename(newFile, file);
-  await syncDirectory(dirname(file));
-}
-
-/** Some file systems and Windows cannot sync a directory. Then the old file may remain after a power failure. */
-async function syncDirectory(directory: string): Promise<void> {
-  const handle = await open(directory, 'r').catch(() => undefined);
-  await handle?.sync().catch(() => undefined);
-  await handle?.close();
+function replaceFile(file: string, content: object): void {
+  assertWasRead(file);
+  disk.call('replaceDurably', file, `${JSON.stringify(content)}\n`, dirname(file));
 }
 
 const periodsSchema = z.object({
@@ -77,8 +61,8 @@ const periodsSchema = z.object({
 /** A separate file, because earlier releases reject a state file with additional fields. */
 export const periodFile = (file: string): string => `${file}.missed`;
 
-export async function writeMissingPeriods(file: string, missed: readonly MissingPeriod[]): Promise<void> {
-  if (missed.length > 0 || existsSync(periodFile(file))) await replaceFile(periodFile(file), { version: 1, missed });
+export function writeMissingPeriods(file: string, missed: readonly MissingPeriod[]): void {
+  if (missed.length > 0 || disk.call('exists', periodFile(file))) replaceFile(periodFile(file), { version: 1, missed });
 }
 
 /** Without the file, the durations restart at 0, so things are reported as missing for longer. */
@@ -105,14 +89,22 @@ export const appendAcceptances = (file: string, patterns: readonly Pattern[]): v
   appendLines(acceptFile(file), patterns, file);
 
 /** Reads and removes the entries that `rackwatch accept` has written. Keeps a file with invalid lines. */
-export function takeAcceptances(file: string): readonly Pattern[] {
-  if (!existsSync(acceptFile(file))) return [];
-  // Renames the file first, so that entries written in the meantime go to a new file.
+export function takeAcceptances(file: string, take: (patterns: readonly Pattern[]) => void): void {
   const takenFile = `${file}.accept.taken`;
-  renameSync(acceptFile(file), takenFile);
-  const text = readStored(takenFile);
-  const patterns = parseLines(thingKey.partial(), text);
-  if (patterns.length < splitLines(text).length) renameSync(takenFile, unreadableName(acceptFile(file)));
-  else unlinkSync(takenFile);
-  return patterns;
+  // A hang can have interrupted the previous call.
+  if (!disk.call('exists', takenFile)) {
+    if (!disk.call('exists', acceptFile(file))) return;
+    // Renames the file first, so that entries written in the meantime go to a new file.
+    disk.call('rename', acceptFile(file), takenFile);
+  }
+  let isValid = false;
+  try {
+    const text = readStored(takenFile);
+    const patterns = parseLines(thingKey.partial(), text);
+    isValid = patterns.length === splitLines(text).length;
+    take(patterns);
+  } finally {
+    if (isValid) disk.call('remove', takenFile);
+    else disk.call('rename', takenFile, unreadableName(acceptFile(file)));
+  }
 }

@@ -1,6 +1,6 @@
 import type { Logger } from 'pino';
 import type { MonotonicMs } from '../../engine/clock.ts';
-import { describeError } from '../../engine/errors.ts';
+import { FileFailures } from '../stored-file.ts';
 import { readOrMoveAside } from '../versioned-file.ts';
 import type { ThingMemory } from './memory.ts';
 import type { MissingPeriod, MissingTimer } from './missing-timer.ts';
@@ -27,24 +27,27 @@ export interface StateContent {
 
 /** Reads the state file, and writes it when something has changed. */
 export class StateStore {
-  /** Undefined before the first write. */
-  lastSaveSucceeded: boolean | undefined;
-  /** The error of the last write. */
-  errors: readonly string[] = [];
+  readonly failures: FileFailures;
   readonly #log: Logger;
   readonly #isWriter: boolean;
   #file: string | undefined;
   /** The file last loaded or written. Differs from `#file` after a reload that changes `state_file`. */
   #savedFile: string | undefined;
+  #hasSaved = false;
   #savedChangeCount = 0;
   #savedMissingCount = 0;
   #savedAtMs = Number.NEGATIVE_INFINITY;
-  #pendingSave: Promise<void> | undefined;
 
   /** @param isWriter false for commands that only read the state */
   constructor(log: Logger, isWriter: boolean) {
     this.#log = log;
+    this.failures = new FileFailures(log);
     this.#isWriter = isWriter;
+  }
+
+  /** Undefined before the first write. */
+  get lastSaveSucceeded(): boolean | undefined {
+    return this.#hasSaved ? this.failures.messages.length === 0 : undefined;
   }
 
   /** Returns an empty state if the file is unreadable. The writer keeps such a file under a new name. */
@@ -69,41 +72,29 @@ export class StateStore {
     // After a reload, an unreadable file at the new path is moved aside too.
     if (file !== undefined && file !== this.#file) this.#read(file);
     this.#file = file;
-    if (!this.#isWriter || file === undefined || this.#pendingSave) return;
+    if (!this.#isWriter || file === undefined) return;
     const isChanged = file !== this.#savedFile || content.memory.changeCount !== this.#savedChangeCount;
     const isUrgent = isChanged && content.memory.missing().length !== this.#savedMissingCount;
     if (!isChanged && content.missingTimer.list().length === 0) return;
     if (!isUrgent && monotonicMs - this.#savedAtMs < (isChanged ? MAX_SAVE_DELAY_MS : DURATION_SAVE_INTERVAL_MS))
       return;
     this.#savedAtMs = monotonicMs;
-    this.#pendingSave = this.#save(file, content).finally(() => {
-      this.#pendingSave = undefined;
-    });
+    this.#save(file, content);
   }
 
-  async close(content: StateContent): Promise<void> {
-    await this.#pendingSave;
-    if (this.#isWriter && this.#file !== undefined) await this.#save(this.#file, content);
+  close(content: StateContent): void {
+    if (this.#isWriter && this.#file !== undefined) this.#save(this.#file, content);
   }
 
-  async #save(file: string, { memory, missingTimer, sources }: StateContent): Promise<void> {
-    const { changeCount } = memory;
-    const missingCount = memory.missing().length;
-    try {
-      await writeMissingPeriods(file, missingTimer.list());
-      if (file !== this.#savedFile || changeCount !== this.#savedChangeCount)
-        await writeState(file, { sources, things: [...memory.all()] });
+  #save(file: string, { memory, missingTimer, sources }: StateContent): void {
+    this.#hasSaved = true;
+    this.failures.attempt('write state_file', () => {
+      if (file !== this.#savedFile || memory.changeCount !== this.#savedChangeCount)
+        writeState(file, { sources, things: [...memory.all()] });
       this.#savedFile = file;
-      this.#savedChangeCount = changeCount;
-      this.#savedMissingCount = missingCount;
-      this.lastSaveSucceeded = true;
-      this.errors = [];
-    } catch (error) {
-      // Repeated failures are not logged, because a metric exposes `lastSaveSucceeded`.
-      if (this.lastSaveSucceeded !== false) this.#log.warn({ reason: describeError(error) }, 'cannot write state_file');
-      this.lastSaveSucceeded = false;
-      this.errors = [`cannot write state_file: ${describeError(error)}`];
-    }
+      this.markSaved(memory);
+      writeMissingPeriods(file, missingTimer.list());
+    });
   }
 }
 

@@ -5,6 +5,7 @@ import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { json } from 'node:stream/consumers';
 import { expect, onTestFinished, test } from 'vitest';
+import { disk } from '../../../src/archive/disk.ts';
 import { openApp } from '../../../src/cli/open-app.ts';
 import type { Alert } from '../../../src/cli/rehearse/alertmanager.ts';
 import { ReportSender } from '../../../src/cli/weekly/sender.ts';
@@ -149,4 +150,18 @@ test.each(['doctor', 'upgrade-check'])('%s reports a missing route, and posts no
   fake.original = withoutRoute;
   expect(await run()).toContain('the weekly report would not arrive: Alertmanager routes it to no receiver: run');
   expect(posts).toEqual([]);
+});
+
+test('the report waits while another process has the state folder, or the folder hangs', async () => {
+  const { posts, start } = await setUp();
+  const { sendAt, status } = start();
+  status.isSentByOther = true;
+  await sendAt(MONDAY);
+  status.isSentByOther = false;
+  disk.hang = new Error('it hangs');
+  await sendAt(MONDAY);
+  disk.hang = undefined;
+  expect([posts, status.error]).toEqual([[], 'it hangs']);
+  await sendAt(MONDAY);
+  expect(posts).toHaveLength(1);
 });

@@ -62,6 +62,7 @@ const binaries = {
   'blackbox exporter': `openssl ${exporter('blackbox')}`,
   'frr exporter': exporter('frr'),
   'key tools': 'openssl ssh-keygen',
+  'loop mount': 'mkfs.ext4 mount fsfreeze',
   promtool: 'promtool',
   crushtool: 'crushtool',
   prometheus: 'prometheus promtool',

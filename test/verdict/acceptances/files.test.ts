@@ -69,7 +69,7 @@ test('removes expired and replaced lines when there are many', () => {
   appendAcceptances(file, expired(100));
   store.add(file, none, 600);
   expect(linesOf(`${file}.accepted`)).toHaveLength(104);
-  appendAcceptances(file, expired(100));
+  appendAcceptances(file, expired(100).toReversed());
   store.add(file, none, 600);
   expect([linesOf(`${file}.accepted`).length, linesOf(`${file}.accepted-scope`).length]).toEqual([1, 2]);
   expect([...store.read(file).values()]).toMatchObject([{ ...entry('x'), items: ['/'] }]);

@@ -117,6 +117,7 @@ test('a target that is no longer discovered is missing, and includes its things'
   now += 25 * HOUR;
   expect(see(it, { b2: { facts: { slots: ['a'] } } })).toEqual([]);
   expect(emitted(it)).toEqual({
+    rackwatch_expectations_saved: 1,
     'rackwatch_expected_things rackwatch  source': 1,
     'rackwatch_expected_things box  target': 1,
     'rackwatch_expected_things box b2 slot': 1,
@@ -135,7 +136,7 @@ test('a target that was removed from the configuration is not missing, but a rem
   expect(see(it, {}, {})).toEqual(['rackwatch source box', 'rackwatch source other']);
   now += 25 * HOUR;
   see(it, {}, {});
-  expect(emitted(it)).toEqual({});
+  expect(emitted(it)).toEqual({ rackwatch_expectations_saved: 1 });
 });
 
 test.each(['x', 'changed'])('a discovered target is kept until discovery is read, with the digest %s', (box) => {
@@ -193,12 +194,12 @@ test('rejects an entry that would accept everything', () => {
   expect(() => expectationsConfig.parse({ accepted: [{}] })).toThrow(/accept everything/);
 });
 
-test('a restart keeps known and missing things with their times, without the accepted ones', async () => {
+test('a restart keeps known and missing things with their times, without the accepted ones', () => {
   const first = start();
   see(first, complete);
   see(first, { b1: { facts: { slots: ['a', 'b'], discs: ['a/1'] } } });
   const since = now;
-  await first.close();
+  first.close();
   now += HOUR;
   const second = start();
   expect(second.missing()).toMatchObject([{ name: 'b/1', missingSinceMs: since }]);
@@ -207,7 +208,7 @@ test('a restart keeps known and missing things with their times, without the acc
   // The slot no longer explains the disc, which is now missing itself.
   expect(see(second, { b1: { facts: { slots: ['a'], discs: ['a/1'] } } })).toEqual(['box b1 disc b/1']);
   expect(existsSync(`${file}.accept`)).toBe(false);
-  await second.close();
+  second.close();
   expect(
     start()
       .missing()
@@ -215,14 +216,14 @@ test('a restart keeps known and missing things with their times, without the acc
   ).toEqual(['b/1']);
 });
 
-test('a reload with another state file writes the whole state to it, even if nothing changes', async () => {
+test('a reload with another state file writes the whole state to it, even if nothing changes', () => {
   const it = start();
   see(it, complete);
-  await it.close();
+  it.close();
   const newFile = temporaryFile('moved.json');
   it.configure(expectationsConfig.parse({ state_file: newFile }));
   see(it, complete);
-  await it.close();
+  it.close();
   expect(JSON.parse(readFileSync(newFile, 'utf8'))).toEqual(JSON.parse(readFileSync(file, 'utf8')));
 });
 
@@ -242,7 +243,7 @@ test('a thing without data is not missing, also after the whole target was missi
   expect(see(it, { b1: { facts: { slots: [] } } })).toEqual([]);
 });
 
-test('a source gets its saved data after a restart, and none of it is missing', async () => {
+test('a source gets its saved data after a restart, and none of it is missing', () => {
   const recalled = new Set<string>();
   const listers = [
     createLister(boxFacts, ({ slots = [] }) => [
@@ -258,13 +259,13 @@ test('a source gets its saved data after a restart, and none of it is missing', 
     });
   const first = startBoth();
   see(first, { b1: { facts: { slots: ['a', 'b'] } }, b2: { facts: { slots: ['c'] } } });
-  await first.close();
+  first.close();
   recalled.clear();
   expect(see(startBoth(), { b1: { facts: { slots: ['a'] } } })).not.toContain('box b1 full_slot b');
   expect([...recalled]).toEqual(['a', 'b']);
 });
 
-test('a missing, damaged or foreign state file is reported, and the memory starts empty', async () => {
+test('a missing, damaged or foreign state file is reported, and the memory starts empty', () => {
   for (const text of [
     '{',
     '[]',
@@ -276,30 +277,30 @@ test('a missing, damaged or foreign state file is reported, and the memory start
     const it = start();
     expect(warned.join()).toContain(file);
     expect(see(it, complete)).toEqual([]);
-    await it.close();
+    it.close();
     expect(JSON.parse(readFileSync(file, 'utf8'))).toMatchObject({ version: 1 });
   }
 });
 
-test('a file that cannot be written is reported by a metric and once in the log', async () => {
+test('a file that cannot be written is reported by a metric and once in the log', () => {
   const it = start({ state_file: join(file, 'no', 'folder') });
   see(it, complete);
-  await it.close();
+  it.close();
   see(it, { b1: { facts: { slots: ['a', 'b', 'c'], discs: [] } } });
-  await it.close();
+  it.close();
   expect(emitted(it)).toMatchObject({ rackwatch_expectations_saved: 0 });
   expect(warned.filter((line) => line.includes('cannot write'))).toHaveLength(1);
 });
 
-test('a command that reads once does not change the state file', async () => {
+test('a command that reads once does not change the state file', () => {
   const first = start();
   see(first, complete);
-  await first.close();
+  first.close();
   const before = readFileSync(file, 'utf8');
   appendAcceptances(file, [{ kind: 'disc' }]);
   const reader = start({}, false);
   expect(see(reader, { b1: { facts: { slots: ['a'], discs: ['a/1'] } } })).toEqual(['box b1 slot b']);
-  await reader.close();
+  reader.close();
   expect(readFileSync(file, 'utf8')).toBe(before);
   expect(existsSync(`${file}.accept`)).toBe(true);
 });
@@ -313,7 +314,7 @@ test('ignores invalid lines among the acceptances', () => {
   expect(see(it, lacking)).toEqual(['box b1 disc b/1']);
 });
 
-test('only time in which rackwatch ran counts towards forget_after, not clock changes or power cuts', async () => {
+test('only time in which rackwatch ran counts towards forget_after, not clock changes or power cuts', () => {
   const lacking = { b1: { facts: { slots: ['a', 'b'], discs: ['a/1'] } } };
   let ranMs = 0;
   const open = () => {
@@ -332,7 +333,7 @@ test('only time in which rackwatch ran counts towards forget_after, not clock ch
   ranMs += 20 * HOUR;
   now += 72 * HOUR;
   expect(see(first, lacking)).toEqual(['box b1 disc b/1']);
-  await first.close();
+  first.close();
   // Three days without power, after which the monotonic clock restarts.
   ranMs = 0;
   now += 72 * HOUR;
@@ -342,10 +343,10 @@ test('only time in which rackwatch ran counts towards forget_after, not clock ch
   expect(see(second, lacking)).toEqual(['box b1 disc b/1']);
   ranMs += HOUR;
   expect(see(second, lacking)).toEqual([]);
-  await second.close();
+  second.close();
 });
 
-test('reads the state file of a release without these times, and keeps its missing things for another day', async () => {
+test('reads the state file of a release without these times, and keeps its missing things for another day', () => {
   const thing = { source: 'box', target: 'b1', kind: 'disc', name: 'b/1', sinceMs: 1, missingSinceMs: now - 20 * HOUR };
   writeFileSync(file, JSON.stringify({ version: 1, sources: { box: 'x' }, things: [thing] }));
   const it = start();
@@ -355,18 +356,18 @@ test('reads the state file of a release without these times, and keeps its missi
   expect(see(it, lacking)).toEqual(['box b1 disc b/1']);
   now += HOUR;
   expect(see(it, lacking)).toEqual([]);
-  await it.close();
+  it.close();
   // The earlier release only accepts these keys.
   expect(Object.keys(JSON.parse(readFileSync(file, 'utf8'))).sort()).toEqual(['sources', 'things', 'version']);
 });
 
-test('renames an unreadable state file, except in commands that only read', async () => {
+test('renames an unreadable state file, except in commands that only read', () => {
   writeFileSync(file, '{"version":2}');
   start({}, false);
   expect(readdirSync(dirname(file))).toEqual(['state.json']);
   const it = start();
   see(it, complete);
-  await it.close();
+  it.close();
   const [renamed = ''] = readdirSync(dirname(file)).filter((name) => name.startsWith('state.json.unreadable-'));
   expect(readFileSync(join(dirname(file), renamed), 'utf8')).toBe('{"version":2}');
   expect(warned.join()).toContain(renamed);

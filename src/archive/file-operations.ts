@@ -1,0 +1,141 @@
+import type * as NodeFs from 'node:fs';
+
+/**
+ * All access to the state folder. Each write can be repeated, because its caller may have stopped waiting for it.
+ *
+ * The thread of `Disk` gets this class as text. It must not use anything else of this module, or named inner functions.
+ */
+export class FileOperations {
+  readonly #fs: typeof NodeFs;
+
+  constructor(fs: typeof NodeFs) {
+    this.#fs = fs;
+  }
+
+  exists(file: string): boolean {
+    return this.#fs.existsSync(file);
+  }
+
+  /** 0 if the file does not exist. */
+  size(file: string): number {
+    return this.#fs.statSync(file, { throwIfNoEntry: false })?.size ?? 0;
+  }
+
+  /** Changes whenever one of the files does. */
+  fingerprint(...files: string[]): string {
+    const all = files.map((file) => this.#fs.statSync(file, { throwIfNoEntry: false }));
+    return all.map((stats) => `${stats?.ino} ${stats?.size} ${stats?.ctimeMs}`).join();
+  }
+
+  listFolders(folder: string): string[] {
+    const entries = this.#fs.readdirSync(folder, { withFileTypes: true });
+    return entries.filter((entry) => entry.isDirectory()).map(({ name }) => name);
+  }
+
+  sizeOfFolder(folder: string): number {
+    return this.#fs.readdirSync(folder).reduce((sum, name) => sum + this.size(`${folder}/${name}`), 0);
+  }
+
+  /** Undefined if the file is larger, or a device without an end. */
+  read(file: string, maxBytes: number): Uint8Array | undefined {
+    return this.#withFile(file, this.#fs.constants.O_RDONLY, (descriptor, stats) => {
+      if (stats.size > maxBytes) return undefined;
+      const bytes = this.#readAt(descriptor, 0, stats.isFile() ? stats.size : maxBytes + 1);
+      return bytes.length > maxBytes ? undefined : bytes;
+    });
+  }
+
+  createFolder(folder: string): void {
+    if (!this.exists(folder)) this.#fs.mkdirSync(folder, { mode: 0o700 });
+  }
+
+  rename(file: string, name: string): void {
+    this.#fs.renameSync(file, name);
+  }
+
+  remove(path: string): void {
+    this.#fs.rmSync(path, { recursive: true, force: true });
+  }
+
+  /** Replaces a file atomically. */
+  replace(file: string, text: string, flush = false): void {
+    const { O_CREAT, O_TRUNC, O_WRONLY } = this.#fs.constants;
+    this.#withFile(`${file}.new`, O_WRONLY | O_CREAT | O_TRUNC, (descriptor) => {
+      this.#fs.writeFileSync(descriptor, text);
+      if (flush) this.#fs.fsyncSync(descriptor);
+    });
+    this.rename(`${file}.new`, file);
+  }
+
+  /** The same, even across a power failure. A repetition does not wait for the disk again. */
+  replaceDurably(file: string, text: string, folder: string): void {
+    const bytes = Buffer.from(text);
+    const stored = this.size(file) === bytes.length && this.read(file, bytes.length);
+    if (stored && bytes.equals(stored)) return;
+    this.replace(file, text, true);
+    try {
+      this.#withFile(folder, this.#fs.constants.O_RDONLY, (descriptor) => this.#fs.fsyncSync(descriptor));
+    } catch {
+      // Some file systems and Windows cannot sync a directory. Then the old file may remain after a power failure.
+    }
+  }
+
+  /** Replaces the first `length` bytes, and keeps what another process appends meanwhile. */
+  replaceStart(file: string, length: number, text: string): void {
+    this.#withFile(file, this.#fs.constants.O_RDONLY, (old) => {
+      this.replace(file, text, true);
+      const appended = this.#readAt(old, length, this.#fs.fstatSync(old).size - length);
+      if (appended.length > 0) this.appendDurably(file, appended.toString(), file);
+    });
+  }
+
+  /** Appends lines, unless the file ends with them. @returns its new size */
+  append(file: string, lines: string): number {
+    const { O_APPEND, O_CREAT, O_RDWR } = this.#fs.constants;
+    this.#withFile(file, O_RDWR | O_APPEND | O_CREAT, (descriptor, { size }) => this.#add(descriptor, size, lines));
+    return this.size(file);
+  }
+
+  /** If run as root, gives the file the owner of `reference`. */
+  appendDurably(file: string, lines: string, reference: string): void {
+    // Root must not follow a symbolic link, which the user of the service could have created.
+    const { O_APPEND, O_CREAT, O_NOFOLLOW, O_RDWR } = this.#fs.constants;
+    this.#withFile(file, O_RDWR | O_APPEND | O_CREAT | O_NOFOLLOW, (descriptor, { size }) => {
+      if (process.getuid?.() === 0) {
+        const { gid, uid } = this.#fs.statSync(reference);
+        this.#fs.fchownSync(descriptor, uid, gid);
+      }
+      if (this.#add(descriptor, size, lines)) this.#fs.fsyncSync(descriptor);
+    });
+  }
+
+  #add(descriptor: number, size: number, lines: string): boolean {
+    const length = Math.min(size, Buffer.byteLength(lines) + 1);
+    const end = `\n${this.#readAt(descriptor, size - length, length)}`;
+    if (end.endsWith(`\n${lines}`)) return false;
+    // A full disk or an editor can leave the last line without its end.
+    this.#fs.writeFileSync(descriptor, end.endsWith('\n') ? lines : `\n${lines}`);
+    return true;
+  }
+
+  #readAt(descriptor: number, position: number, length: number): Buffer {
+    // Not from Node's pool, whose memory cannot move to another thread.
+    const bytes = Buffer.allocUnsafeSlow(Math.max(0, length));
+    let total = 0;
+    for (let count = 1; count > 0 && total < length; total += count)
+      count = this.#fs.readSync(descriptor, bytes, total, length - total, position + total);
+    return bytes.subarray(0, total);
+  }
+
+  #withFile<T>(file: string, flags: number, use: (descriptor: number, stats: NodeFs.Stats) => T): T {
+    // Opening a pipe would block forever, even after it is deleted.
+    const descriptor = this.#fs.openSync(file, flags | this.#fs.constants.O_NONBLOCK, 0o600);
+    try {
+      const stats = this.#fs.fstatSync(descriptor);
+      if (stats.isFIFO()) throw new Error(`${file} is a pipe`);
+      return use(descriptor, stats);
+    } finally {
+      this.#fs.closeSync(descriptor);
+    }
+  }
+}

@@ -1,0 +1,38 @@
+import { execFileSync, spawnSync } from 'node:child_process';
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import { serveWithState } from '../../cli/serve-state.ts';
+import { describeLab, until } from '../../support/labs/lab.ts';
+import { temporaryFile, temporaryFolder } from '../../support/temporary.ts';
+
+/** Each write to a frozen file system hangs in the kernel, as on a Ceph without a quorum. */
+function mountFrozen() {
+  const image = temporaryFile('image');
+  const folder = temporaryFolder();
+  execFileSync('mkfs.ext4', ['-q', image, '16M']);
+  execFileSync('mount', ['-o', 'loop', image, folder]);
+  const thaw = () => spawnSync('fsfreeze', ['--unfreeze', folder]);
+  onTestFinished(() => {
+    thaw();
+    execFileSync('umount', ['--lazy', folder]);
+  });
+  execFileSync('fsfreeze', ['--freeze', folder]);
+  return { stateFile: join(folder, 'state.json'), thaw };
+}
+
+describeLab('loop mount', () => {
+  test('serve goes on while its state folder hangs, and stores its files afterwards', async () => {
+    const { stateFile, thaw } = mountFrozen();
+    const { child, ended, get, hasFinding, url } = await serveWithState(stateFile);
+    await until(hasFinding, { what: 'the finding' });
+    for (const path of ['/metrics', '/-/healthy', '/', '/week', '/history', '/api/report'])
+      expect((await fetch(url + path)).status, path).toBe(200);
+    expect(await get('/api/verdict')).toMatch(/cannot write the history: the access to \S+ hangs/);
+    thaw();
+    await until(async () => !(await hasFinding()), { what: 'the end of the finding' });
+    expect(['', '.verdict', '.history', '.seen'].filter((suffix) => !existsSync(stateFile + suffix))).toEqual([]);
+    child.kill();
+    expect((await ended).code).toBe(0);
+  });
+});
