@@ -26,6 +26,8 @@ x-rackwatch: &rackwatch
   build: .
   user: "1000:1000"
   mem_limit: 1g
+  environment:
+    TZ: ${TZ:-UTC}
 
 x-configuration: &configuration
   type: bind

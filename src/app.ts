@@ -22,7 +22,7 @@ import { deriveForSources } from './model/derived.ts';
 import type { FailureImpact } from './model/next-failure/next-failure.ts';
 import { describeSetup } from './model/not-verified/setup.ts';
 import { createProcessRegistry } from './telemetry/process-metrics.ts';
-import { emitTarget, type ProcessErrors, renderSelfMetrics } from './telemetry/self-metrics.ts';
+import { emitTarget, emitTimeZone, type ProcessErrors, renderSelfMetrics } from './telemetry/self-metrics.ts';
 import { Assessment, type AssessmentSettings } from './verdict/assessment.ts';
 import { listDiagnoses } from './verdict/diagnoses.ts';
 import { AlertSamples } from './verdict/evidence/alert-samples.ts';
@@ -169,6 +169,7 @@ export class App {
     const view = await this.#pool.probe(source, address, module, deadline);
     const buffer = new SampleBuffer();
     emitTarget(buffer.emit, view);
+    emitTimeZone(buffer.emit, this.#now());
     return expose([buffer.seal(), ...exposedTexts(view.snapshot)]);
   }
 
@@ -316,6 +317,7 @@ export class App {
       ownCertificates: evaluation.input.ownCertificates,
       diagnoses: listDiagnoses(evaluation),
       acceptedAlerts: this.#assessment.acceptedAlerts.series,
+      alertPeriods: this.#assessment.alertPeriods.all,
       rebootReadiness: await this.#assessment.rebootAnswers.recent(evaluation),
       emitExpectations: (emit: Emit) => this.#assessment.emitExpectations(emit),
     };
@@ -330,7 +332,7 @@ export class App {
     const kept =
       evaluation && this.#alertSamples.missingIn(texts, findingsOf(evaluation.verdict), this.#clock.monotonic());
     const chunks = expose([
-      renderSelfMetrics({ views, insights, reload: this.#reloader.state, isDemo, processErrors, conclusions }),
+      renderSelfMetrics({ views, insights, reload: this.#reloader.state, isDemo, processErrors, conclusions, nowMs }),
       ...[...texts.values()].flat(),
       ...(kept ?? []),
     ]);

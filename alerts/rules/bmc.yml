@@ -17,6 +17,13 @@ groups:
       # Faults that `rackwatch accept` has accepted. The last line of an alert excludes them.
       - record: rackwatch_scrapes:bmc_accepted
         expr: max without (instance, replica, job) (rackwatch_alert_accepted_info) or rackwatch_scrapes:bmc_accepted and on (cluster, member) bmc:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:bmc_accepted[5m]) and on (cluster) bmc:rackwatch_scrapes:down
+      # The time zone of rackwatch, also while it is down. See "Times in messages" in ../README.md.
+      - record: bmc:rackwatch_utc_offset_seconds:last
+        expr: topk by (cluster) (1, max by (cluster, utc_offset) (rackwatch_utc_offset_seconds)) or on (cluster) bmc:rackwatch_utc_offset_seconds:last and on (cluster) up
+      # The local time of the next scrape. Prometheus keeps the annotations from the last scrape with a fault, and the
+      # next one finds the repair.
+      - record: rackwatch_scrapes:bmc_period
+        expr: max without (instance, replica, job) ((rackwatch_alert_last_seen_timestamp_seconds{rule_file="bmc"} + clamp_max(idelta(rackwatch_alert_last_seen_timestamp_seconds{rule_file="bmc"}[5m]), 120) or rackwatch_alert_last_seen_timestamp_seconds{rule_file="bmc"}) + on (cluster) group_left (utc_offset) bmc:rackwatch_utc_offset_seconds:last) or rackwatch_scrapes:bmc_period and on (cluster, member) bmc:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:bmc_period[5m]) and on (cluster) bmc:rackwatch_scrapes:down
       - record: rackwatch_scrapes:bmc_psu_failed
         expr: max without (instance, replica, job) ({__name__=~"bmc_psu_(failed|configuration_error)"}) or rackwatch_scrapes:bmc_psu_failed and on (cluster, member) bmc:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:bmc_psu_failed[5m]) and on (cluster) bmc:rackwatch_scrapes:down
       - record: rackwatch_scrapes:bmc_psu_input_lost
@@ -88,6 +95,10 @@ groups:
             {{- range printf "topk(1, rackwatch_finding{cluster=%q, thing=%q})" $cluster .Labels.cause_thing | query }}, mainly because of {{ if match "Maintenance|Evacuated" .Labels.check }}the maintenance of {{ end }}{{ .Labels.name }}{{ end }}{{ end }}{{ end }}.
             {{- end }}
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + bmc:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: >-
+            {{ with printf "rackwatch_scrapes:bmc_period{alert='BmcPoweredOff', cluster=%q, member=%q}" $labels.cluster $labels.member | query -}}
+            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       - alert: BmcPsuFailed
         expr: >-
@@ -108,6 +119,10 @@ groups:
           dashboard_panel: "82999" # Power supplies
           verdict: *verdict
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + bmc:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: >-
+            {{ with printf "rackwatch_scrapes:bmc_period{alert='BmcPsuFailed', cluster=%q, member=%q, psu=%q, id=%q}" $labels.cluster $labels.member $labels.psu $labels.id | query -}}
+            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       - alert: BmcPsuInputLost
         expr: >-
@@ -128,6 +143,10 @@ groups:
           dashboard_panel: "82999" # Power supplies
           verdict: *verdict
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + bmc:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: >-
+            {{ with printf "rackwatch_scrapes:bmc_period{alert='BmcPsuInputLost', cluster=%q, member=%q, psu=%q, id=%q}" $labels.cluster $labels.member $labels.psu $labels.id | query -}}
+            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       - alert: BmcPsuFailurePredicted
         expr: >-
@@ -147,6 +166,10 @@ groups:
           dashboard_panel: "82999" # Power supplies
           verdict: *verdict
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + bmc:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: >-
+            {{ with printf "rackwatch_scrapes:bmc_period{alert='BmcPsuFailurePredicted', cluster=%q, member=%q, psu=%q, id=%q}" $labels.cluster $labels.member $labels.psu $labels.id | query -}}
+            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       # A bay that was always empty is not a fault. The alert keeps itself firing until the power supply is back,
       # because a query over the whole absence would read weeks of samples at each evaluation.
@@ -172,6 +195,10 @@ groups:
           dashboard_panel: "82999" # Power supplies
           verdict: *verdict
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + bmc:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: >-
+            {{ with printf "rackwatch_scrapes:bmc_period{alert='BmcPsuRemoved', cluster=%q, member=%q, psu=%q, id=%q}" $labels.cluster $labels.member $labels.psu $labels.id | query -}}
+            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       # Aggregated over the two states that are not healthy.
       - alert: BmcDriveUnhealthy
@@ -194,6 +221,10 @@ groups:
           dashboard_panel: "63641" # Drives
           verdict: *verdict
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + bmc:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: >-
+            {{ with printf "rackwatch_scrapes:bmc_period{alert='BmcDriveUnhealthy', cluster=%q, member=%q, id=%q}" $labels.cluster $labels.member $labels.id | query -}}
+            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       # Aggregated over the two states that are not healthy.
       - alert: BmcPartUnhealthy
@@ -216,6 +247,10 @@ groups:
           dashboard_panel: "69712" # Unhealthy parts
           verdict: *verdict
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + bmc:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: >-
+            {{ with printf "rackwatch_scrapes:bmc_period{alert='BmcPartUnhealthy', cluster=%q, member=%q, id=%q, module=%q, processor=%q, controller=%q, volume=%q, battery=%q, manager=%q, device=%q, adapter=%q, nic=%q, redundancy=%q}" $labels.cluster $labels.member $labels.id $labels.module $labels.processor $labels.controller $labels.volume $labels.battery $labels.manager $labels.device $labels.adapter $labels.nic $labels.redundancy | query -}}
+            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       # The overall health that the BMC reports, which includes parts that rackwatch cannot read. Aggregated over
       # the two states.
@@ -238,6 +273,10 @@ groups:
           dashboard_panel: "69712" # Unhealthy parts
           verdict: *verdict
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + bmc:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: >-
+            {{ with printf "rackwatch_scrapes:bmc_period{alert='BmcSystemUnhealthy', cluster=%q, member=%q}" $labels.cluster $labels.member | query -}}
+            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       # If a sensor reports that the chassis is open, BmcSensorFault fires instead.
       - alert: BmcChassisFault
@@ -261,6 +300,10 @@ groups:
           dashboard_panel: "54513" # Faults by chassis
           verdict: *verdict
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + bmc:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: >-
+            {{ with printf "rackwatch_scrapes:bmc_period{alert='BmcChassisFault', cluster=%q, member=%q, fault=%q}" $labels.cluster $labels.member $labels.fault | query -}}
+            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       # Aggregated over the servers of one product, which should have equal versions of the BMC, and of the BIOS if
       # it is reported. Versions are compared per protocol, because IPMI and Redfish format the same version
@@ -283,6 +326,7 @@ groups:
           dashboard_panel: "86530" # Firmware
           verdict: *verdict
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + bmc:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
 
       # Covers threshold sensors, including those without a current reading, because a failed fan may have none.
       # States of power supplies, drives and memory have their own alerts: a BMC reports a failed power supply as
@@ -309,6 +353,10 @@ groups:
           dashboard_panel: "97201" # Sensors beyond their limits
           verdict: *verdict
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + bmc:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: >-
+            {{ with printf "rackwatch_scrapes:bmc_period{alert='BmcSensorCritical', cluster=%q, member=%q, sensor=%q, number=%q}" $labels.cluster $labels.member $labels.sensor $labels.number | query -}}
+            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       - alert: BmcSensorWarning
         expr: >-
@@ -331,6 +379,10 @@ groups:
           dashboard_panel: "97201" # Sensors beyond their limits
           verdict: *verdict
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + bmc:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: >-
+            {{ with printf "rackwatch_scrapes:bmc_period{alert='BmcSensorWarning', cluster=%q, member=%q, sensor=%q, number=%q}" $labels.cluster $labels.member $labels.sensor $labels.number | query -}}
+            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       # States of discrete sensors, except those of power supplies and drives, which have their own alerts. Power
       # units and cables share states such as failure_detected with power supplies, processors and drives. For these
@@ -358,6 +410,10 @@ groups:
           dashboard_panel: "53656" # States of discrete sensors
           verdict: *verdict
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + bmc:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: >-
+            {{ with printf "rackwatch_scrapes:bmc_period{alert='BmcSensorFault', cluster=%q, member=%q, sensor=%q, number=%q}" $labels.cluster $labels.member $labels.sensor $labels.number | query -}}
+            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       # Around a maintenance, only the finding knows whether a loss of power was a part of it.
       # The last term is for entries of unknown age, and for exporters before 0.5.0. It avoids increase(), which in
@@ -387,6 +443,10 @@ groups:
           dashboard_panel: "64913" # Event log entries
           verdict: *verdict
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + bmc:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: >-
+            {{ with printf "rackwatch_scrapes:bmc_period{alert='BmcLogCritical', cluster=%q, member=%q}" $labels.cluster $labels.member | query -}}
+            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       # The second term is for entries of unknown age, and for exporters before 0.5.0.
       # Avoids increase(), like BmcLogCritical. All events of the counter are new if it was reset, or if it appeared
@@ -416,6 +476,10 @@ groups:
           dashboard_panel: "45680" # New entries by kind
           verdict: *verdict
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + bmc:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: >-
+            {{ with printf "rackwatch_scrapes:bmc_period{alert='BmcMemoryErrors', cluster=%q, member=%q}" $labels.cluster $labels.member | query -}}
+            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       # 1 KiB is sufficient for 64 events of 16 bytes. Most boards record no new events when the log is full.
       # A ring replaces its oldest entries instead.
@@ -434,3 +498,4 @@ groups:
           dashboard_panel: "26147" # Free space in the event log
           verdict: *verdict
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + bmc:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'

@@ -17,6 +17,13 @@ groups:
       # Faults that `rackwatch accept` has accepted. The last line of an alert excludes them.
       - record: rackwatch_scrapes:haproxy_accepted
         expr: max without (instance, replica, job) (rackwatch_alert_accepted_info) or rackwatch_scrapes:haproxy_accepted and on (cluster) haproxy:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:haproxy_accepted[5m]) and on (cluster) haproxy:rackwatch_scrapes:down
+      # The time zone of rackwatch, also while it is down. See "Times in messages" in ../README.md.
+      - record: haproxy:rackwatch_utc_offset_seconds:last
+        expr: topk by (cluster) (1, max by (cluster, utc_offset) (rackwatch_utc_offset_seconds)) or on (cluster) haproxy:rackwatch_utc_offset_seconds:last and on (cluster) up
+      # The local time of the next scrape. Prometheus keeps the annotations from the last scrape with a fault, and the
+      # next one finds the repair.
+      - record: rackwatch_scrapes:haproxy_period
+        expr: max without (instance, replica, job) ((rackwatch_alert_last_seen_timestamp_seconds{rule_file="haproxy"} + clamp_max(idelta(rackwatch_alert_last_seen_timestamp_seconds{rule_file="haproxy"}[5m]), 120) or rackwatch_alert_last_seen_timestamp_seconds{rule_file="haproxy"}) + on (cluster) group_left (utc_offset) haproxy:rackwatch_utc_offset_seconds:last) or rackwatch_scrapes:haproxy_period and on (cluster) haproxy:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:haproxy_period[5m]) and on (cluster) haproxy:rackwatch_scrapes:down
       - record: rackwatch_scrapes:haproxy_finding
         expr: max without (instance, replica, job) (max without (part, state) (rackwatch_finding{state!~"unknown|accepted"})) or rackwatch_scrapes:haproxy_finding and on (cluster) haproxy:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:haproxy_finding[5m]) and on (cluster) haproxy:rackwatch_scrapes:down
       - record: rackwatch_scrapes:haproxy_frontend_current_sessions
@@ -69,6 +76,10 @@ groups:
             {{- range printf "topk(1, rackwatch_finding{cluster=%q, thing=%q})" $cluster .Labels.cause_thing | query }}, mainly because of {{ if match "Maintenance|Evacuated" .Labels.check }}the maintenance of {{ end }}{{ .Labels.name }}{{ end }}{{ end }}{{ end }}.
             {{- end }}
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + haproxy:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: >-
+            {{ with printf "rackwatch_scrapes:haproxy_period{alert='HaproxyDown', cluster=%q, project=%q, name=%q}" $labels.cluster $labels.project $labels.name | query -}}
+            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       - alert: HaproxyFrontendStopped
         expr: rackwatch_scrapes:haproxy_finding{check="HaproxyFrontendStopped"} == 1
@@ -87,6 +98,10 @@ groups:
           dashboard_panel: "59633" # Faults
           verdict: *verdict
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + haproxy:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: >-
+            {{ with printf "rackwatch_scrapes:haproxy_period{alert='HaproxyFrontendStopped', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
+            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       - alert: HaproxySessionsNearLimit
         expr: >-
@@ -108,6 +123,10 @@ groups:
           dashboard_panel: "71525" # Sessions
           verdict: *verdict
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + haproxy:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: >-
+            {{ with printf "rackwatch_scrapes:haproxy_period{alert='HaproxySessionsNearLimit', cluster=%q, project=%q, name=%q, proxy=%q}" $labels.cluster $labels.project $labels.name $labels.proxy | query -}}
+            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       - alert: HaproxyReloadFailed
         expr: >-
@@ -128,6 +147,10 @@ groups:
           dashboard_panel: "46391" # Failed reloads
           verdict: *verdict
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + haproxy:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: >-
+            {{ with printf "rackwatch_scrapes:haproxy_period{alert='HaproxyReloadFailed', cluster=%q, project=%q, name=%q}" $labels.cluster $labels.project $labels.name | query -}}
+            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       - alert: HaproxyOldWorkers
         expr: rackwatch_scrapes:haproxy_finding{check="HaproxyOldWorkers"} == 1
@@ -146,6 +169,10 @@ groups:
           dashboard_panel: "59633" # Faults
           verdict: *verdict
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + haproxy:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: >-
+            {{ with printf "rackwatch_scrapes:haproxy_period{alert='HaproxyOldWorkers', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
+            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       # A backend without configured servers is not down. Aggregated over load balancers, because one that reaches a
       # server is sufficient. Backends with the same name are independent if their load balancers have no common
@@ -171,6 +198,10 @@ groups:
           dashboard_panel: "31682" # Backends down
           verdict: *verdict
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + haproxy:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: >-
+            {{ with printf "rackwatch_scrapes:haproxy_period{alert='HaproxyNoServers', cluster=%q, project=%q, proxy=%q}" $labels.cluster $labels.project $labels.proxy | query -}}
+            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       # Ignores servers that an operator has drained or set to maintenance. HAProxy's own count is used if the
       # insights are disabled. Aggregated over load balancers: the one that reports the most servers as down counts.
@@ -196,6 +227,10 @@ groups:
           dashboard_panel: "90238" # Backends
           verdict: *verdict
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + haproxy:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: >-
+            {{ with printf "rackwatch_scrapes:haproxy_period{alert='HaproxyServerDown', cluster=%q, project=%q, proxy=%q}" $labels.cluster $labels.project $labels.proxy | query -}}
+            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       - alert: HaproxyAgentSilent
         expr: rackwatch_scrapes:haproxy_finding{check="HaproxyAgentSilent"} == 1
@@ -214,6 +249,10 @@ groups:
           dashboard_panel: "59633" # Faults
           verdict: *verdict
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + haproxy:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: >-
+            {{ with printf "rackwatch_scrapes:haproxy_period{alert='HaproxyAgentSilent', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
+            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       # Aggregated over load balancers and response codes, for the ratio. Requires more than 0.2 requests per
       # second, because with less traffic a single error gives a high ratio.
@@ -237,6 +276,7 @@ groups:
           dashboard_panel: "88411" # 5xx rate
           verdict: *verdict
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + haproxy:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
 
       # Aggregated over load balancers, which have the same servers.
       - alert: HaproxyQueue
@@ -254,3 +294,4 @@ groups:
           dashboard_panel: "10887" # Queued requests
           verdict: *verdict
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + haproxy:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'

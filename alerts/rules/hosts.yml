@@ -18,6 +18,13 @@ groups:
       # Faults that `rackwatch accept` has accepted. The last line of an alert excludes them.
       - record: rackwatch_scrapes:hosts_accepted
         expr: max without (instance, replica, job) (rackwatch_alert_accepted_info) or rackwatch_scrapes:hosts_accepted and on (cluster) hosts:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:hosts_accepted[5m]) and on (cluster) hosts:rackwatch_scrapes:down
+      # The time zone of rackwatch, also while it is down. See "Times in messages" in ../README.md.
+      - record: hosts:rackwatch_utc_offset_seconds:last
+        expr: topk by (cluster) (1, max by (cluster, utc_offset) (rackwatch_utc_offset_seconds)) or on (cluster) hosts:rackwatch_utc_offset_seconds:last and on (cluster) up
+      # The local time of the next scrape. Prometheus keeps the annotations from the last scrape with a fault, and the
+      # next one finds the repair.
+      - record: rackwatch_scrapes:hosts_period
+        expr: max without (instance, replica, job) ((rackwatch_alert_last_seen_timestamp_seconds{rule_file="hosts"} + clamp_max(idelta(rackwatch_alert_last_seen_timestamp_seconds{rule_file="hosts"}[5m]), 120) or rackwatch_alert_last_seen_timestamp_seconds{rule_file="hosts"}) + on (cluster) group_left (utc_offset) hosts:rackwatch_utc_offset_seconds:last) or rackwatch_scrapes:hosts_period and on (cluster) hosts:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:hosts_period[5m]) and on (cluster) hosts:rackwatch_scrapes:down
       - record: host:node_filesystem_used:ratio
         expr: max without (replica, job) (1 - node_filesystem_avail_bytes{mountpoint=~"/|/var(/log|/lib|/lib/ceph)?", fstype!="tmpfs"} / (node_filesystem_size_bytes > 0)) or host:node_filesystem_used:ratio and on (cluster, instance) max_over_time(up[5m]) > up
       - record: host:node_timex_sync_status:newest
@@ -54,6 +61,10 @@ groups:
             {{- range printf "topk(1, rackwatch_finding{cluster=%q, thing=%q})" $cluster .Labels.cause_thing | query }}, mainly because of {{ if match "Maintenance|Evacuated" .Labels.check }}the maintenance of {{ end }}{{ .Labels.name }}{{ end }}{{ end }}{{ end }}.
             {{- end }}
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + hosts:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: >-
+            {{ with printf "rackwatch_scrapes:hosts_period{alert='HostZfsPoolUnhealthy', cluster=%q, member=%q, zpool=%q}" $labels.cluster $labels.member $labels.zpool | query -}}
+            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       # File systems of the operating system and of Ceph's monitors. Instances have their own disks and alerts.
       - alert: HostDiskNearlyFull
@@ -76,6 +87,10 @@ groups:
           dashboard_panel: "66429" # File systems
           verdict: *verdict
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + hosts:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: >-
+            {{ with printf "rackwatch_scrapes:hosts_period{alert='HostDiskNearlyFull', cluster=%q, member=%q, mountpoint=%q}" $labels.cluster $labels.member $labels.mountpoint | query -}}
+            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       # Without `rtcsync`, chrony does not set the kernel's sync status, so the rule also checks the maximum error.
       # That reaches 16 s, the limit of the kernel, only if nothing adjusts the clock.
@@ -95,6 +110,7 @@ groups:
           dashboard_panel: "92003" # NTP sync
           verdict: *verdict
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + hosts:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
 
       - alert: HostArrayDegraded
         expr: host:node_md_disks:missing > 0
@@ -112,3 +128,4 @@ groups:
           dashboard_panel: "58320" # Software RAID
           verdict: *verdict
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + hosts:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'

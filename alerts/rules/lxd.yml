@@ -28,6 +28,13 @@ groups:
       # Faults that `rackwatch accept` has accepted. The last line of an alert excludes them.
       - record: rackwatch_scrapes:lxd_accepted
         expr: max without (instance, replica, job) (rackwatch_alert_accepted_info) or rackwatch_scrapes:lxd_accepted and on (cluster) lxd:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:lxd_accepted[5m]) and on (cluster) lxd:rackwatch_scrapes:down
+      # The time zone of rackwatch, also while it is down. See "Times in messages" in ../README.md.
+      - record: lxd:rackwatch_utc_offset_seconds:last
+        expr: topk by (cluster) (1, max by (cluster, utc_offset) (rackwatch_utc_offset_seconds)) or on (cluster) lxd:rackwatch_utc_offset_seconds:last and on (cluster) up
+      # The local time of the next scrape. Prometheus keeps the annotations from the last scrape with a fault, and the
+      # next one finds the repair.
+      - record: rackwatch_scrapes:lxd_period
+        expr: max without (instance, replica, job) ((rackwatch_alert_last_seen_timestamp_seconds{rule_file="lxd"} + clamp_max(idelta(rackwatch_alert_last_seen_timestamp_seconds{rule_file="lxd"}[5m]), 120) or rackwatch_alert_last_seen_timestamp_seconds{rule_file="lxd"}) + on (cluster) group_left (utc_offset) lxd:rackwatch_utc_offset_seconds:last) or rackwatch_scrapes:lxd_period and on (cluster) lxd:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:lxd_period[5m]) and on (cluster) lxd:rackwatch_scrapes:down
       - record: rackwatch_scrapes:member_healed_while_powered
         expr: max without (instance, replica, job) (rackwatch_member_healed_while_powered) or rackwatch_scrapes:member_healed_while_powered and on (cluster) lxd:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:member_healed_while_powered[5m]) and on (cluster) lxd:rackwatch_scrapes:down
       - record: rackwatch_scrapes:member_healed
@@ -154,6 +161,10 @@ groups:
             {{- range printf "topk(1, rackwatch_finding{cluster=%q, thing=%q})" $cluster .Labels.cause_thing | query }}, mainly because of {{ if match "Maintenance|Evacuated" .Labels.check }}the maintenance of {{ end }}{{ .Labels.name }}{{ end }}{{ end }}{{ end }}.
             {{- end }}
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + lxd:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: >-
+            {{ with printf "rackwatch_scrapes:lxd_period{alert='MemberOffline', cluster=%q, member=%q}" $labels.cluster $labels.member | query -}}
+            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       # Immediate, because two writers on one RBD image destroy it.
       - alert: HealedMemberStillPowered
@@ -175,6 +186,10 @@ groups:
           dashboard_panel: "86611" # Members
           verdict: *verdict
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + lxd:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: >-
+            {{ with printf "rackwatch_scrapes:lxd_period{alert='HealedMemberStillPowered', cluster=%q, member=%q}" $labels.cluster $labels.member | query -}}
+            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       # MemberOffline ends after healing, because LXD then reports the member as evacuated. The cluster still lacks
       # a member. Immediate, because LXD has already waited for cluster.healing_threshold.
@@ -197,6 +212,10 @@ groups:
           dashboard_panel: "86611" # Members
           verdict: *verdict
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + lxd:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: >-
+            {{ with printf "rackwatch_scrapes:lxd_period{alert='MemberHealedAway', cluster=%q, member=%q}" $labels.cluster $labels.member | query -}}
+            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       - alert: MemberBlocked
         expr: >-
@@ -218,6 +237,10 @@ groups:
           dashboard_panel: "86611" # Members
           verdict: *verdict
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + lxd:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: >-
+            {{ with printf "rackwatch_scrapes:lxd_period{alert='MemberBlocked', cluster=%q, member=%q}" $labels.cluster $labels.member | query -}}
+            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       # LXD still reports an evacuated member that has failed as "evacuated", so this uses rackwatch's own
       # connection.
@@ -240,6 +263,10 @@ groups:
           dashboard_panel: "86611" # Members
           verdict: *verdict
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + lxd:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: >-
+            {{ with printf "rackwatch_scrapes:lxd_period{alert='EvacuatedMemberUnreachable', cluster=%q, member=%q}" $labels.cluster $labels.member | query -}}
+            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       # Sends no notification, but mutes the expected alerts of a reboot. The state in LXD is not sufficient: it is
       # "online" as soon as a restore starts, and remains "evacuated" if the member does not return. Immediate, so
@@ -265,6 +292,7 @@ groups:
           dashboard_panel: "86611" # Members
           verdict: *verdict
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + lxd:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
 
       - alert: MaintenanceOverrun
         expr: >-
@@ -286,6 +314,7 @@ groups:
           dashboard_panel: "86611" # Members
           verdict: *verdict
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + lxd:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
 
       # Two of forty members in maintenance are not a problem. The alert fires if at least half of all members are
       # in maintenance, or if a quorum, pool or gateway lacks two members and has no redundancy left. Aggregated
@@ -311,6 +340,10 @@ groups:
           dashboard_panel: "86611" # Members
           verdict: *verdict
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + lxd:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: >-
+            {{ with printf "rackwatch_scrapes:lxd_period{alert='SeveralMembersInMaintenance', cluster=%q}" $labels.cluster | query -}}
+            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       - alert: StoragePoolUnavailable
         expr: >-
@@ -331,6 +364,10 @@ groups:
           dashboard_panel: "11430" # Storage pools
           verdict: *verdict
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + lxd:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: >-
+            {{ with printf "rackwatch_scrapes:lxd_period{alert='StoragePoolUnavailable', cluster=%q, member=%q, pool=%q}" $labels.cluster $labels.member $labels.pool | query -}}
+            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       # 0.85 leaves time to react. Pools on Ceph have their own alerts, which use Ceph's values and account for
       # replication.
@@ -354,6 +391,10 @@ groups:
           dashboard_panel: "99688" # Storage pools over time
           verdict: *verdict
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + lxd:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: >-
+            {{ with printf "rackwatch_scrapes:lxd_period{alert='StoragePoolNearlyFull', cluster=%q, member=%q, pool=%q}" $labels.cluster $labels.member $labels.pool | query -}}
+            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       # 0.97, because file systems such as btrfs and ZFS reject writes before they are completely full.
       - alert: StoragePoolFull
@@ -376,6 +417,10 @@ groups:
           dashboard_panel: "99688" # Storage pools over time
           verdict: *verdict
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + lxd:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: >-
+            {{ with printf "rackwatch_scrapes:lxd_period{alert='StoragePoolFull', cluster=%q, member=%q, pool=%q}" $labels.cluster $labels.member $labels.pool | query -}}
+            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       - alert: InstanceDown
         expr: >-
@@ -396,6 +441,10 @@ groups:
           dashboard_panel: "57250" # Expected state
           verdict: *verdict
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + lxd:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: >-
+            {{ with printf "rackwatch_scrapes:lxd_period{alert='InstanceDown', cluster=%q, project=%q, name=%q}" $labels.cluster $labels.project $labels.name | query -}}
+            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       - alert: InstanceDisplaced
         expr: >-
@@ -417,6 +466,10 @@ groups:
           dashboard_panel: "16763" # Displaced instances
           verdict: *verdict
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + lxd:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: >-
+            {{ with printf "rackwatch_scrapes:lxd_period{alert='InstanceDisplaced', cluster=%q, project=%q, name=%q}" $labels.cluster $labels.project $labels.name | query -}}
+            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       - alert: InstanceWithoutDestination
         expr: rackwatch_scrapes:lxd_finding{check="InstanceWithoutDestination"} == 1
@@ -435,6 +488,10 @@ groups:
           dashboard_panel: "59633" # Faults
           verdict: *verdict
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + lxd:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: >-
+            {{ with printf "rackwatch_scrapes:lxd_period{alert='InstanceWithoutDestination', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
+            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       # If an instance is expected to run, InstanceDown fires instead.
       - alert: InstanceEndedByItself
@@ -457,6 +514,10 @@ groups:
           dashboard_panel: "54048" # OOM kills and crashes
           verdict: *verdict
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + lxd:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: >-
+            {{ with printf "rackwatch_scrapes:lxd_period{alert='InstanceEndedByItself', cluster=%q, project=%q, name=%q}" $labels.cluster $labels.project $labels.name | query -}}
+            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       # Ignores virtual machines that never had an agent, such as those with another operating system. The recording
       # rule `instance_agent_seen` queries the metrics of LXD and Incus separately, because max_over_time() removes
@@ -478,6 +539,7 @@ groups:
           dashboard_panel: "38982" # VM agent
           verdict: *verdict
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + lxd:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
 
       - alert: InstanceAddressLost
         expr: rackwatch_scrapes:lxd_finding{check="InstanceAddressLost"} == 1
@@ -496,6 +558,10 @@ groups:
           dashboard_panel: "59633" # Faults
           verdict: *verdict
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + lxd:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: >-
+            {{ with printf "rackwatch_scrapes:lxd_period{alert='InstanceAddressLost', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
+            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       - alert: InstanceMemoryExhausted
         expr: rackwatch_scrapes:lxd_finding{check="InstanceMemoryExhausted"} == 1
@@ -514,6 +580,10 @@ groups:
           dashboard_panel: "59633" # Faults
           verdict: *verdict
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + lxd:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: >-
+            {{ with printf "rackwatch_scrapes:lxd_period{alert='InstanceMemoryExhausted', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
+            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       # The ratio excludes caches. At 0.95, the kernel has already freed them and is about to kill processes.
       - alert: MemberMemoryFull
@@ -535,6 +605,10 @@ groups:
           dashboard_panel: "22308" # Memory by member
           verdict: *verdict
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + lxd:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: >-
+            {{ with printf "rackwatch_scrapes:lxd_period{alert='MemberMemoryFull', cluster=%q, member=%q}" $labels.cluster $labels.member | query -}}
+            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       # Compared with the median of all members, because the clock of rackwatch's host may be wrong too. The limit
       # is 3 s, because other members treat a member with a difference of 5 s as offline. Aggregated over members,
@@ -559,6 +633,10 @@ groups:
           dashboard_panel: "89763" # Versions and clocks
           verdict: *verdict
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + lxd:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: >-
+            {{ with printf "rackwatch_scrapes:lxd_period{alert='MemberClockOff', cluster=%q, member=%q}" $labels.cluster $labels.member | query -}}
+            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       # Only compares members with the same architecture, because others have other kernels. Uses one architecture
       # per member, because two rackwatch replicas may report different labels. Aggregated over members, to count
@@ -584,6 +662,7 @@ groups:
           dashboard_panel: "89763" # Versions and clocks
           verdict: *verdict
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + lxd:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
 
       # An expired certificate can stop the whole cluster. LXD and Incus renew ACME certificates 18 to 30 days
       # before they expire. If they have less than 14 days left, the renewal has failed.
@@ -609,6 +688,10 @@ groups:
           dashboard_panel: "50871" # Certificates
           verdict: *verdict
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + lxd:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: >-
+            {{ with printf "rackwatch_scrapes:lxd_period{alert='CertificateExpiring', cluster=%q, kind=%q, name=%q, fingerprint=%q}" $labels.cluster $labels.kind $labels.name $labels.fingerprint | query -}}
+            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       - alert: CertificateExpiresSoon
         expr: >-
@@ -630,6 +713,10 @@ groups:
           dashboard_panel: "50871" # Certificates
           verdict: *verdict
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + lxd:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: >-
+            {{ with printf "rackwatch_scrapes:lxd_period{alert='CertificateExpiresSoon', cluster=%q, kind=%q, name=%q, fingerprint=%q}" $labels.cluster $labels.kind $labels.name $labels.fingerprint | query -}}
+            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       # Even copying a large volume takes less than 6 h. Commands and consoles are ignored: they last as long as
       # they are used.
@@ -652,6 +739,10 @@ groups:
           dashboard_panel: "13108" # Operations in progress
           verdict: *verdict
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + lxd:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: >-
+            {{ with printf "rackwatch_scrapes:lxd_period{alert='OperationHangs', cluster=%q, member=%q, description=%q}" $labels.cluster $labels.member $labels.description | query -}}
+            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       # Selected by name, because LXD's severities are not useful: a failed autostart, a wrong clock and a
       # certificate that cannot be updated all are "low". Warnings about missing features of the kernel or the host
@@ -676,6 +767,10 @@ groups:
           dashboard_panel: "40740" # Server warnings
           verdict: *verdict
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + lxd:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: >-
+            {{ with printf "rackwatch_scrapes:lxd_period{alert='ServerWarningActive', cluster=%q, member=%q, warning=%q}" $labels.cluster $labels.member $labels.warning | query -}}
+            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       # Image servers have a new version every day, or at least every two or three weeks, so 45 days without one
       # indicate a fault.
@@ -698,6 +793,10 @@ groups:
           dashboard_panel: "92477" # Newest image by project
           verdict: *verdict
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + lxd:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: >-
+            {{ with printf "rackwatch_scrapes:lxd_period{alert='ImagesNotUpdated', cluster=%q, project=%q}" $labels.cluster $labels.project | query -}}
+            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       # Above 0.9, LXD may reject the next instance or volume.
       - alert: ProjectQuotaNear
@@ -719,6 +818,10 @@ groups:
           dashboard_panel: "66827" # Limits of the projects
           verdict: *verdict
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + lxd:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: >-
+            {{ with printf "rackwatch_scrapes:lxd_period{alert='ProjectQuotaNear', cluster=%q, project=%q, resource=%q}" $labels.cluster $labels.project $labels.resource | query -}}
+            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       # The deadline is two intervals of the schedule after the last snapshot, so a single failed snapshot is not
       # reported.
@@ -742,6 +845,10 @@ groups:
           dashboard_panel: "95012" # Snapshots by schedule
           verdict: *verdict
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + lxd:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: >-
+            {{ with printf "rackwatch_scrapes:lxd_period{alert='SnapshotOverdue', cluster=%q, project=%q, name=%q, pool=%q, volume=%q}" $labels.cluster $labels.project $labels.name $labels.pool $labels.volume | query -}}
+            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       # 0.9 leaves time to react. Uses the file systems that the kernel of the instance reports. If the root disk
       # has no file system of its own, the rule uses the disk devices and their quotas. This applies to containers
@@ -772,6 +879,10 @@ groups:
           dashboard_panel: "66429" # File systems
           verdict: *verdict
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + lxd:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: >-
+            {{ with printf "rackwatch_scrapes:lxd_period{alert='InstanceDiskNearlyFull', cluster=%q, project=%q, name=%q}" $labels.cluster $labels.project $labels.name | query -}}
+            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       # Aggregated over members, because a moved instance has series on two members.
       - alert: InstanceOutOfMemory
@@ -789,6 +900,7 @@ groups:
           dashboard_panel: "54048" # OOM kills and crashes
           verdict: *verdict
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + lxd:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
 
       - alert: NetworkUnavailable
         expr: >-
@@ -811,6 +923,10 @@ groups:
           dashboard_panel: "19541" # Path to the internet
           verdict: *verdict
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + lxd:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: >-
+            {{ with printf "rackwatch_scrapes:lxd_period{alert='NetworkUnavailable', cluster=%q, project=%q, network=%q, member=%q}" $labels.cluster $labels.project $labels.network $labels.member | query -}}
+            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       # Networks with at most eight addresses are ignored, because they are usually created for a fixed number of
       # instances.
@@ -834,6 +950,10 @@ groups:
           dashboard_panel: "61773" # Networks
           verdict: *verdict
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + lxd:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: >-
+            {{ with printf "rackwatch_scrapes:lxd_period{alert='NetworkAddressesFew', cluster=%q, project=%q, network=%q, member=%q}" $labels.cluster $labels.project $labels.network $labels.member | query -}}
+            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       - alert: NetworkPeerDown
         expr: >-
@@ -856,6 +976,10 @@ groups:
           dashboard_panel: "19541" # Path to the internet
           verdict: *verdict
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + lxd:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: >-
+            {{ with printf "rackwatch_scrapes:lxd_period{alert='NetworkPeerDown', cluster=%q, project=%q, network=%q, peer=%q}" $labels.cluster $labels.project $labels.network $labels.peer | query -}}
+            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       # Excludes mesh links, which are down while the member at the other end reboots. MeshLinkDown covers them.
       - alert: LinkDown
@@ -877,6 +1001,10 @@ groups:
           dashboard_panel: "40867" # Links by member
           verdict: *verdict
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + lxd:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: >-
+            {{ with printf "rackwatch_scrapes:lxd_period{alert='LinkDown', cluster=%q, member=%q, device=%q}" $labels.cluster $labels.member $labels.device | query -}}
+            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       - alert: MeshLinkDown
         expr: >-
@@ -898,6 +1026,10 @@ groups:
           dashboard_panel: "40867" # Links by member
           verdict: *verdict
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + lxd:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: >-
+            {{ with printf "rackwatch_scrapes:lxd_period{alert='MeshLinkDown', cluster=%q, member=%q, device=%q}" $labels.cluster $labels.member $labels.device | query -}}
+            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       - alert: BondLegLost
         expr: >-
@@ -918,6 +1050,10 @@ groups:
           dashboard_panel: "40867" # Links by member
           verdict: *verdict
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + lxd:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: >-
+            {{ with printf "rackwatch_scrapes:lxd_period{alert='BondLegLost', cluster=%q, member=%q, device=%q}" $labels.cluster $labels.member $labels.device | query -}}
+            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       - alert: MeshBondLegLost
         expr: >-
@@ -939,6 +1075,10 @@ groups:
           dashboard_panel: "40867" # Links by member
           verdict: *verdict
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + lxd:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: >-
+            {{ with printf "rackwatch_scrapes:lxd_period{alert='MeshBondLegLost', cluster=%q, member=%q, device=%q}" $labels.cluster $labels.member $labels.device | query -}}
+            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       # Above 0.8, queues and latency grow, and the average hides peaks that are already too high.
       - alert: LinkBusy
@@ -956,6 +1096,7 @@ groups:
           dashboard_panel: "12045" # Busiest links
           verdict: *verdict
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + lxd:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
 
       - alert: ForwardTargetMissing
         expr: rackwatch_scrapes:lxd_finding{check="ForwardTargetMissing"} == 1
@@ -974,3 +1115,7 @@ groups:
           dashboard_panel: "59633" # Faults
           verdict: *verdict
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + lxd:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: >-
+            {{ with printf "rackwatch_scrapes:lxd_period{alert='ForwardTargetMissing', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
+            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}

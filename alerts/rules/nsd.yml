@@ -16,6 +16,13 @@ groups:
       # Faults that `rackwatch accept` has accepted. The last line of an alert excludes them.
       - record: rackwatch_scrapes:nsd_accepted
         expr: max without (instance, replica, job) (rackwatch_alert_accepted_info) or rackwatch_scrapes:nsd_accepted and on (cluster) nsd:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:nsd_accepted[5m]) and on (cluster) nsd:rackwatch_scrapes:down
+      # The time zone of rackwatch, also while it is down. See "Times in messages" in ../README.md.
+      - record: nsd:rackwatch_utc_offset_seconds:last
+        expr: topk by (cluster) (1, max by (cluster, utc_offset) (rackwatch_utc_offset_seconds)) or on (cluster) nsd:rackwatch_utc_offset_seconds:last and on (cluster) up
+      # The local time of the next scrape. Prometheus keeps the annotations from the last scrape with a fault, and the
+      # next one finds the repair.
+      - record: rackwatch_scrapes:nsd_period
+        expr: max without (instance, replica, job) ((rackwatch_alert_last_seen_timestamp_seconds{rule_file="nsd"} + clamp_max(idelta(rackwatch_alert_last_seen_timestamp_seconds{rule_file="nsd"}[5m]), 120) or rackwatch_alert_last_seen_timestamp_seconds{rule_file="nsd"}) + on (cluster) group_left (utc_offset) nsd:rackwatch_utc_offset_seconds:last) or rackwatch_scrapes:nsd_period and on (cluster) nsd:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:nsd_period[5m]) and on (cluster) nsd:rackwatch_scrapes:down
       - record: rackwatch_scrapes:nsd_finding
         expr: max without (instance, replica, job) (max without (part, state) (rackwatch_finding{state!~"unknown|accepted"})) or rackwatch_scrapes:nsd_finding and on (cluster) nsd:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:nsd_finding[5m]) and on (cluster) nsd:rackwatch_scrapes:down
       - record: rackwatch_scrapes:nsd_zone_state
@@ -48,6 +55,10 @@ groups:
             {{- range printf "topk(1, rackwatch_finding{cluster=%q, thing=%q})" $cluster .Labels.cause_thing | query }}, mainly because of {{ if match "Maintenance|Evacuated" .Labels.check }}the maintenance of {{ end }}{{ .Labels.name }}{{ end }}{{ end }}{{ end }}.
             {{- end }}
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + nsd:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: >-
+            {{ with printf "rackwatch_scrapes:nsd_period{alert='NsdDown', cluster=%q, project=%q, name=%q}" $labels.cluster $labels.project $labels.name | query -}}
+            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       - alert: NsdCatalogInvalid
         expr: rackwatch_scrapes:nsd_finding{check="NsdCatalogInvalid"} == 1
@@ -66,6 +77,10 @@ groups:
           dashboard_panel: "59633" # Faults
           verdict: *verdict
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + nsd:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: >-
+            {{ with printf "rackwatch_scrapes:nsd_period{alert='NsdCatalogInvalid', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
+            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       - alert: NsdZoneExpired
         expr: >-
@@ -87,6 +102,10 @@ groups:
           dashboard_panel: "62140" # Zones
           verdict: *verdict
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + nsd:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: >-
+            {{ with printf "rackwatch_scrapes:nsd_period{alert='NsdZoneExpired', cluster=%q, project=%q, name=%q, zone=%q}" $labels.cluster $labels.project $labels.name $labels.zone | query -}}
+            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       - alert: NsdZoneNotRefreshed
         expr: >-
@@ -108,3 +127,4 @@ groups:
           dashboard_panel: "62140" # Zones
           verdict: *verdict
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + nsd:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'

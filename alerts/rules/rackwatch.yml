@@ -21,6 +21,13 @@ groups:
       # Faults that `rackwatch accept` has accepted. The last line of an alert excludes them.
       - record: rackwatch_scrapes:rackwatch_accepted
         expr: max without (instance, replica, job) (rackwatch_alert_accepted_info) or rackwatch_scrapes:rackwatch_accepted and on (cluster) rackwatch:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:rackwatch_accepted[5m]) and on (cluster) rackwatch:rackwatch_scrapes:down
+      # The time zone of rackwatch, also while it is down. See "Times in messages" in ../README.md.
+      - record: rackwatch:rackwatch_utc_offset_seconds:last
+        expr: topk by (cluster) (1, max by (cluster, utc_offset) (rackwatch_utc_offset_seconds)) or on (cluster) rackwatch:rackwatch_utc_offset_seconds:last and on (cluster) up
+      # The local time of the next scrape. Prometheus keeps the annotations from the last scrape with a fault, and the
+      # next one finds the repair.
+      - record: rackwatch_scrapes:rackwatch_period
+        expr: max without (instance, replica, job) ((rackwatch_alert_last_seen_timestamp_seconds{rule_file="rackwatch"} + clamp_max(idelta(rackwatch_alert_last_seen_timestamp_seconds{rule_file="rackwatch"}[5m]), 120) or rackwatch_alert_last_seen_timestamp_seconds{rule_file="rackwatch"}) + on (cluster) group_left (utc_offset) rackwatch:rackwatch_utc_offset_seconds:last) or rackwatch_scrapes:rackwatch_period and on (cluster) rackwatch:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:rackwatch_period[5m]) and on (cluster) rackwatch:rackwatch_scrapes:down
       - record: rackwatch_scrapes:target_absent
         expr: max without (instance, replica, job) (topk by (cluster, target) (1, rackwatch_absence_info{target!=""} or on (cluster, target) last_over_time(rackwatch_absence_info{target!=""}[1h]))) or rackwatch_scrapes:target_absent and on (cluster) rackwatch:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:target_absent[5m]) and on (cluster) rackwatch:rackwatch_scrapes:down
       - record: rackwatch_scrapes:bmc_up
@@ -117,6 +124,10 @@ groups:
             {{- range printf "topk(1, rackwatch_finding{cluster=%q, thing=%q})" $cluster .Labels.cause_thing | query }}, mainly because of {{ if match "Maintenance|Evacuated" .Labels.check }}the maintenance of {{ end }}{{ .Labels.name }}{{ end }}{{ end }}{{ end }}.
             {{- end }}
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + rackwatch:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: >-
+            {{ with printf "rackwatch_scrapes:rackwatch_period{alert='AllSourcesSilent', cluster=%q}" $labels.cluster | query -}}
+            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       # Targets of all sources that none of the following alerts covers.
       - alert: TargetSilent
@@ -140,6 +151,10 @@ groups:
           dashboard_panel: "79007" # Targets
           verdict: *verdict
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + rackwatch:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: >-
+            {{ with printf "rackwatch_scrapes:rackwatch_period{alert='TargetSilent', cluster=%q, source=%q, target=%q}" $labels.cluster $labels.source $labels.target | query -}}
+            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       - alert: ClusterSilent
         expr: >-
@@ -160,6 +175,10 @@ groups:
           dashboard_panel: "79007" # Targets
           verdict: *verdict
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + rackwatch:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: >-
+            {{ with printf "rackwatch_scrapes:rackwatch_period{alert='ClusterSilent', cluster=%q}" $labels.cluster | query -}}
+            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       # Aggregated over source and target, because the label `member` has the name of the target.
       - alert: MemberSilent
@@ -181,6 +200,10 @@ groups:
           dashboard_panel: "79007" # Targets
           verdict: *verdict
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + rackwatch:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: >-
+            {{ with printf "rackwatch_scrapes:rackwatch_period{alert='MemberSilent', cluster=%q, member=%q}" $labels.cluster $labels.member | query -}}
+            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       # If managers do not respond but a monitor does, CephDataStale fires instead. Aggregated over the Ceph
       # clusters of one configuration.
@@ -203,6 +226,10 @@ groups:
           dashboard_panel: "79007" # Targets
           verdict: *verdict
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + rackwatch:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: >-
+            {{ with printf "rackwatch_scrapes:rackwatch_period{alert='CephSilent', cluster=%q}" $labels.cluster | query -}}
+            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       # Aggregated over target, because the databases form a single one.
       - alert: OvnSilent
@@ -224,6 +251,10 @@ groups:
           dashboard_panel: "79007" # Targets
           verdict: *verdict
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + rackwatch:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: >-
+            {{ with printf "rackwatch_scrapes:rackwatch_period{alert='OvnSilent', cluster=%q}" $labels.cluster | query -}}
+            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       # Aggregated over source and target, because the label `member` has the name of the target.
       - alert: OvnVswitchSilent
@@ -245,6 +276,10 @@ groups:
           dashboard_panel: "79007" # Targets
           verdict: *verdict
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + rackwatch:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: >-
+            {{ with printf "rackwatch_scrapes:rackwatch_period{alert='OvnVswitchSilent', cluster=%q, member=%q}" $labels.cluster $labels.member | query -}}
+            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       # Aggregated over the routers, because the alert fires only if all of them are silent.
       - alert: FrrAllRoutersSilent
@@ -266,6 +301,10 @@ groups:
           dashboard_panel: "79007" # Targets
           verdict: *verdict
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + rackwatch:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: >-
+            {{ with printf "rackwatch_scrapes:rackwatch_period{alert='FrrAllRoutersSilent', cluster=%q}" $labels.cluster | query -}}
+            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       - alert: FrrRouterSilent
         expr: >-
@@ -287,6 +326,10 @@ groups:
           dashboard_panel: "79007" # Targets
           verdict: *verdict
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + rackwatch:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: >-
+            {{ with printf "rackwatch_scrapes:rackwatch_period{alert='FrrRouterSilent', cluster=%q, target=%q}" $labels.cluster $labels.target | query -}}
+            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       # A BMC has standby power, so a reboot of its server does not explain this alert. Aggregated over the
       # protocols with which rackwatch reads the BMC.
@@ -310,6 +353,10 @@ groups:
           dashboard_panel: "89174" # BMCs unreachable
           verdict: *verdict
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + rackwatch:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: >-
+            {{ with printf "rackwatch_scrapes:rackwatch_period{alert='BmcSilent', cluster=%q, member=%q}" $labels.cluster $labels.member | query -}}
+            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       - alert: RackwatchCollectorFailing
         expr: >-
@@ -331,6 +378,10 @@ groups:
           dashboard_panel: "96015" # Failing collectors
           verdict: *verdict
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + rackwatch:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: >-
+            {{ with printf "rackwatch_scrapes:rackwatch_period{alert='RackwatchCollectorFailing', cluster=%q, source=%q, target=%q, collector=%q}" $labels.cluster $labels.source $labels.target $labels.collector | query -}}
+            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       - alert: RackwatchSeriesRepeated
         expr: rackwatch_scrapes:collector_repeated_series > 0
@@ -347,6 +398,7 @@ groups:
           dashboard_panel: "72549" # Duplicate series
           verdict: *verdict
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + rackwatch:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
 
       - alert: RackwatchSamplesRefused
         expr: rackwatch_scrapes:samples_refused > 0
@@ -364,6 +416,7 @@ groups:
           dashboard_panel: "15686" # Dropped series and samples
           verdict: *verdict
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + rackwatch:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
 
       - alert: RackwatchSeriesLeftOut
         expr: rackwatch_scrapes:series_left_out > 0
@@ -380,6 +433,7 @@ groups:
           dashboard_panel: "15686" # Dropped series and samples
           verdict: *verdict
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + rackwatch:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
 
       - alert: RackwatchInsightFailing
         expr: rackwatch_scrapes:insight_success == 0
@@ -396,6 +450,7 @@ groups:
           dashboard_panel: "62497" # Errors of the process
           verdict: *verdict
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + rackwatch:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
 
       # Things that depend on a missing thing get no alert of their own. Discovered targets, such as DNS servers,
       # are missing while an evacuation has stopped their instances, so they get the label `maintenance: expected`.
@@ -420,6 +475,10 @@ groups:
           dashboard_panel: "85681" # Expected but missing
           verdict: *verdict
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + rackwatch:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: >-
+            {{ with printf "rackwatch_scrapes:rackwatch_period{alert='ExpectedMissing', cluster=%q, source=%q, target=%q, kind=%q, name=%q}" $labels.cluster $labels.source $labels.target $labels.kind $labels.name | query -}}
+            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       # Aggregated over replicas, because one that responds is sufficient. The threshold is 25 %: an occasional
       # successful scrape is not enough to monitor the cluster, and a restart fails only two to four scrapes.
@@ -439,6 +498,7 @@ groups:
           dashboard_panel: "10963" # Successful scrapes
           verdict: *verdict
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + rackwatch:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
 
       # Per replica, because each is scraped separately. A restart causes a single lost scrape; continuous losses
       # delay all alerts. An outage lowers the average for 15 minutes after its end. RackwatchDown has reported it,
@@ -461,6 +521,7 @@ groups:
           dashboard_panel: "10963" # Successful scrapes
           verdict: *verdict
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + rackwatch:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
 
       # Per replica, because RackwatchDown covers the loss of all replicas.
       - alert: RackwatchReplicaDown
@@ -478,6 +539,7 @@ groups:
           dashboard_panel: "10963" # Successful scrapes
           verdict: *verdict
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + rackwatch:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
 
       # Per replica, because each has its own configuration file.
       - alert: RackwatchConfigReloadFailed
@@ -495,6 +557,7 @@ groups:
           dashboard_panel: "62497" # Errors of the process
           verdict: *verdict
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + rackwatch:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
 
       # Per replica, because each process has its own log.
       - alert: RackwatchFaultCaught
@@ -510,6 +573,7 @@ groups:
           dashboard_panel: "62497" # Errors of the process
           verdict: *verdict
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + rackwatch:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
 
       # Per replica, because each process has its own log.
       - alert: RackwatchLogLost
@@ -525,6 +589,7 @@ groups:
           dashboard_panel: "62497" # Errors of the process
           verdict: *verdict
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + rackwatch:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
 
       - alert: RackwatchReportNotSent
         expr: rackwatch_scrapes:rackwatch_finding{check="RackwatchReportNotSent"} == 1
@@ -543,6 +608,10 @@ groups:
           dashboard_panel: "59633" # Faults
           verdict: *verdict
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + rackwatch:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: >-
+            {{ with printf "rackwatch_scrapes:rackwatch_period{alert='RackwatchReportNotSent', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
+            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       # Per replica, because each has its own state file.
       - alert: RackwatchStateNotSaved
@@ -564,6 +633,10 @@ groups:
           dashboard_panel: "62497" # Errors of the process
           verdict: *verdict
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + rackwatch:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: >-
+            {{ with printf "rackwatch_scrapes:rackwatch_period{alert='RackwatchStateNotSaved', cluster=%q}" $labels.cluster | query -}}
+            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       # Immediate and permanent. A dead man's switch outside of the cluster raises an alarm if it no longer receives
       # this alert. It ends while both mail and the pager fail; `rackwatch configure` names your receivers instead.
@@ -595,6 +668,7 @@ groups:
           dashboard_panel: "85944" # Dropped alerts and failed rules
           verdict: *verdict
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + rackwatch:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
 
       # Alertmanager repeats a failed notification with the next one of its group, so only repeated failures in more
       # than half of all attempts count. Aggregated over the reasons, and over the Alertmanagers, which use the same
@@ -619,6 +693,7 @@ groups:
           dashboard_panel: "91344" # Failed notifications
           verdict: *verdict
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + rackwatch:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
 
       # Per replica, because each Prometheus has its own connections to the Alertmanagers. Aggregated over the known
       # Alertmanagers.
@@ -638,6 +713,7 @@ groups:
           dashboard_panel: "85944" # Dropped alerts and failed rules
           verdict: *verdict
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + rackwatch:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
 
       # Per replica, because each has its own configuration file.
       - alert: AlertingReloadFailed
@@ -656,6 +732,7 @@ groups:
           dashboard_panel: "11738" # Configuration and mesh
           verdict: *verdict
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + rackwatch:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
 
       # Aggregated over the scraped Alertmanagers, each of which should know all others.
       - alert: AlertmanagerMeshBroken
@@ -674,3 +751,4 @@ groups:
           dashboard_panel: "11738" # Configuration and mesh
           verdict: *verdict
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + rackwatch:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'

@@ -17,6 +17,13 @@ groups:
       # Faults that `rackwatch accept` has accepted. The last line of an alert excludes them.
       - record: rackwatch_scrapes:switch_accepted
         expr: max without (instance, replica, job) (rackwatch_alert_accepted_info) or rackwatch_scrapes:switch_accepted and on (cluster) switch:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:switch_accepted[5m]) and on (cluster) switch:rackwatch_scrapes:down
+      # The time zone of rackwatch, also while it is down. See "Times in messages" in ../README.md.
+      - record: switch:rackwatch_utc_offset_seconds:last
+        expr: topk by (cluster) (1, max by (cluster, utc_offset) (rackwatch_utc_offset_seconds)) or on (cluster) switch:rackwatch_utc_offset_seconds:last and on (cluster) up
+      # The local time of the next scrape. Prometheus keeps the annotations from the last scrape with a fault, and the
+      # next one finds the repair.
+      - record: rackwatch_scrapes:switch_period
+        expr: max without (instance, replica, job) ((rackwatch_alert_last_seen_timestamp_seconds{rule_file="switch"} + clamp_max(idelta(rackwatch_alert_last_seen_timestamp_seconds{rule_file="switch"}[5m]), 120) or rackwatch_alert_last_seen_timestamp_seconds{rule_file="switch"}) + on (cluster) group_left (utc_offset) switch:rackwatch_utc_offset_seconds:last) or rackwatch_scrapes:switch_period and on (cluster) switch:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:switch_period[5m]) and on (cluster) switch:rackwatch_scrapes:down
       - record: rackwatch_scrapes:ciscoEnvMonSupplyState
         expr: max without (instance, replica, job) (ciscoEnvMonSupplyState) or rackwatch_scrapes:ciscoEnvMonSupplyState and on (cluster) switch:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ciscoEnvMonSupplyState[5m]) and on (cluster) switch:rackwatch_scrapes:down
       - record: rackwatch_scrapes:switch_part_healthy
@@ -79,6 +86,10 @@ groups:
             {{- range printf "topk(1, rackwatch_finding{cluster=%q, thing=%q})" $cluster .Labels.cause_thing | query }}, mainly because of {{ if match "Maintenance|Evacuated" .Labels.check }}the maintenance of {{ end }}{{ .Labels.name }}{{ end }}{{ end }}{{ end }}.
             {{- end }}
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + switch:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: >-
+            {{ with printf "rackwatch_scrapes:switch_period{alert='SwitchDown', cluster=%q, switch=%q}" $labels.cluster $labels.switch | query -}}
+            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       # The alerts for supplies, fans and temperature ignore the state 5 (notPresent), which is an empty bay.
       # Switches without CISCO-ENVMON-MIB only have switch_part_healthy.
@@ -103,6 +114,10 @@ groups:
           dashboard_panel: "81498" # Parts
           verdict: *verdict
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + switch:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: >-
+            {{ with printf "rackwatch_scrapes:switch_period{alert='SwitchSupplyFailed', cluster=%q, switch=%q, part=%q, ciscoEnvMonSupplyStatusDescr=%q}" $labels.cluster $labels.switch $labels.part $labels.ciscoEnvMonSupplyStatusDescr | query -}}
+            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       - alert: SwitchFanFailed
         expr: >-
@@ -125,6 +140,10 @@ groups:
           dashboard_panel: "81498" # Parts
           verdict: *verdict
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + switch:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: >-
+            {{ with printf "rackwatch_scrapes:switch_period{alert='SwitchFanFailed', cluster=%q, switch=%q, part=%q, ciscoEnvMonFanStatusDescr=%q}" $labels.cluster $labels.switch $labels.part $labels.ciscoEnvMonFanStatusDescr | query -}}
+            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       - alert: SwitchTooWarm
         expr: >-
@@ -148,6 +167,10 @@ groups:
           dashboard_panel: "81498" # Parts
           verdict: *verdict
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + switch:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: >-
+            {{ with printf "rackwatch_scrapes:switch_period{alert='SwitchTooWarm', cluster=%q, switch=%q, part=%q, ciscoEnvMonTemperatureStatusDescr=%q}" $labels.cluster $labels.switch $labels.part $labels.ciscoEnvMonTemperatureStatusDescr | query -}}
+            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       # Only stacks of two or more switches have this series.
       - alert: SwitchStackRingOpen
@@ -169,6 +192,10 @@ groups:
           dashboard_panel: "81498" # Parts
           verdict: *verdict
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + switch:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: >-
+            {{ with printf "rackwatch_scrapes:switch_period{alert='SwitchStackRingOpen', cluster=%q, switch=%q}" $labels.cluster $labels.switch | query -}}
+            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       # A port that never had a link during the last week counts as unused, and is ignored.
       - alert: SwitchPortDown
@@ -191,6 +218,10 @@ groups:
           dashboard_panel: "25936" # Ports of the switch
           verdict: *verdict
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + switch:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: >-
+            {{ with printf "rackwatch_scrapes:switch_period{alert='SwitchPortDown', cluster=%q, switch=%q, ifName=%q}" $labels.cluster $labels.switch $labels.ifName | query -}}
+            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       - alert: SwitchHalfDuplex
         expr: >-
@@ -211,6 +242,10 @@ groups:
           dashboard_panel: "25936" # Ports of the switch
           verdict: *verdict
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + switch:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: >-
+            {{ with printf "rackwatch_scrapes:switch_period{alert='SwitchHalfDuplex', cluster=%q, switch=%q, ifName=%q}" $labels.cluster $labels.switch $labels.ifName | query -}}
+            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       # The series exists while the port is disabled.
       - alert: SwitchPortErrDisabled
@@ -232,6 +267,10 @@ groups:
           dashboard_panel: "82737" # Error-disabled ports
           verdict: *verdict
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + switch:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: >-
+            {{ with printf "rackwatch_scrapes:switch_period{alert='SwitchPortErrDisabled', cluster=%q, switch=%q, ifName=%q}" $labels.cluster $labels.switch $labels.ifName | query -}}
+            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       # Ignores ports without a link: either the server is off, or LinkDown fires. While a server starts, its port
       # has a link but is not in the bundle.
@@ -256,6 +295,10 @@ groups:
           dashboard_panel: "84829" # Unbundled ports
           verdict: *verdict
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + switch:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: >-
+            {{ with printf "rackwatch_scrapes:switch_period{alert='SwitchLagLegMissing', cluster=%q, switch=%q, ifName=%q}" $labels.cluster $labels.switch $labels.ifName | query -}}
+            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       - alert: SwitchFcsErrors
         expr: rackwatch_scrapes:dot3StatsFCSErrors_rate15m > 1 / 60
@@ -272,6 +315,7 @@ groups:
           dashboard_panel: "25334" # Lost frames
           verdict: *verdict
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + switch:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
 
       - alert: SwitchDiscards
         expr: rackwatch_scrapes:ifOutDiscards_rate15m > 10
@@ -288,6 +332,7 @@ groups:
           dashboard_panel: "25334" # Lost frames
           verdict: *verdict
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + switch:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
 
       # The switch is read once a minute and the member at each scrape, so they can disagree briefly after a change.
       - alert: SwitchCableWrong
@@ -314,6 +359,10 @@ groups:
           dashboard_panel: "47011" # Cables to members
           verdict: *verdict
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + switch:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: >-
+            {{ with printf "rackwatch_scrapes:switch_period{alert='SwitchCableWrong', cluster=%q, switch=%q, ifName=%q}" $labels.cluster $labels.switch $labels.ifName | query -}}
+            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       # Fires if a neighbour that the port had during the last hour is gone, and the port now has a different one.
       - alert: SwitchNeighborChanged
@@ -334,6 +383,7 @@ groups:
           dashboard_panel: "50899" # Neighbours
           verdict: *verdict
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + switch:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
 
       - alert: SwitchLightOutOfRange
         expr: rackwatch_scrapes:switch_finding{check="SwitchLightOutOfRange"} == 1
@@ -352,6 +402,10 @@ groups:
           dashboard_panel: "59633" # Faults
           verdict: *verdict
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + switch:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: >-
+            {{ with printf "rackwatch_scrapes:switch_period{alert='SwitchLightOutOfRange', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
+            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       - alert: SwitchTransceiverFailing
         expr: rackwatch_scrapes:switch_finding{check="SwitchTransceiverFailing"} == 1
@@ -370,3 +424,7 @@ groups:
           dashboard_panel: "59633" # Faults
           verdict: *verdict
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + switch:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: >-
+            {{ with printf "rackwatch_scrapes:switch_period{alert='SwitchTransceiverFailing', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
+            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}

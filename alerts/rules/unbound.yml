@@ -16,6 +16,13 @@ groups:
       # Faults that `rackwatch accept` has accepted. The last line of an alert excludes them.
       - record: rackwatch_scrapes:unbound_accepted
         expr: max without (instance, replica, job) (rackwatch_alert_accepted_info) or rackwatch_scrapes:unbound_accepted and on (cluster) unbound:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:unbound_accepted[5m]) and on (cluster) unbound:rackwatch_scrapes:down
+      # The time zone of rackwatch, also while it is down. See "Times in messages" in ../README.md.
+      - record: unbound:rackwatch_utc_offset_seconds:last
+        expr: topk by (cluster) (1, max by (cluster, utc_offset) (rackwatch_utc_offset_seconds)) or on (cluster) unbound:rackwatch_utc_offset_seconds:last and on (cluster) up
+      # The local time of the next scrape. Prometheus keeps the annotations from the last scrape with a fault, and the
+      # next one finds the repair.
+      - record: rackwatch_scrapes:unbound_period
+        expr: max without (instance, replica, job) ((rackwatch_alert_last_seen_timestamp_seconds{rule_file="unbound"} + clamp_max(idelta(rackwatch_alert_last_seen_timestamp_seconds{rule_file="unbound"}[5m]), 120) or rackwatch_alert_last_seen_timestamp_seconds{rule_file="unbound"}) + on (cluster) group_left (utc_offset) unbound:rackwatch_utc_offset_seconds:last) or rackwatch_scrapes:unbound_period and on (cluster) unbound:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:unbound_period[5m]) and on (cluster) unbound:rackwatch_scrapes:down
       - record: unbound:queries_dropped:rate5m
         expr: >-
           rate(unbound_request_list_exceeded_total[5m]) > 0
@@ -57,6 +64,10 @@ groups:
             {{- range printf "topk(1, rackwatch_finding{cluster=%q, thing=%q})" $cluster .Labels.cause_thing | query }}, mainly because of {{ if match "Maintenance|Evacuated" .Labels.check }}the maintenance of {{ end }}{{ .Labels.name }}{{ end }}{{ end }}{{ end }}.
             {{- end }}
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + unbound:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: >-
+            {{ with printf "rackwatch_scrapes:unbound_period{alert='UnboundDown', cluster=%q, project=%q, name=%q}" $labels.cluster $labels.project $labels.name | query -}}
+            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       # Aggregated over threads, because each has its own request list.
       - alert: UnboundQueriesDropped
@@ -74,6 +85,7 @@ groups:
           dashboard_panel: "12507" # Dropped queries
           verdict: *verdict
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + unbound:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
 
       # Aggregated over response codes, for the ratio. Requires 0.2 queries per second, because with fewer, a single
       # failure gives a high ratio.
@@ -94,3 +106,4 @@ groups:
           dashboard_panel: "62408" # SERVFAIL rate
           verdict: *verdict
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + unbound:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'

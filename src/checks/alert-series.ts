@@ -2,7 +2,7 @@ import type { CheckInput } from './check.ts';
 import type { FaultDefinition } from './definition.ts';
 import type { DatedFinding } from './finding.ts';
 import { type Labels, labelSetsOf, lacksCollector } from './finding.ts';
-import { faults } from './index.ts';
+import { faults, faultsWithoutPromql } from './index.ts';
 
 /** One thing for which an alert can fire, and the findings that it reports. */
 export interface AlertSeries {
@@ -16,6 +16,20 @@ export interface AlertSeries {
 export const thingLabelNames: readonly string[] = [
   ...new Set(faults.flatMap(({ alert }) => alert.thingLabels ?? [])),
 ].toSorted();
+
+/** False for alerts on rates and trends. They only list the findings of other faults for their acceptances. */
+export const hasFindings = ({ check, judgedAs }: FaultDefinition): boolean =>
+  check !== undefined || judgedAs !== undefined;
+
+const alertsOfFindings = new Set(faultsWithoutPromql.map(({ name }) => name));
+
+/** Like `seriesOfFindings`, and also the series of alerts that fire for findings, which `thing` identifies. */
+export const listAlertSeries = (findings: readonly DatedFinding[], input: CheckInput): readonly AlertSeries[] => [
+  ...seriesOfFindings(findings, input).values(),
+  ...findings
+    .filter(({ check }) => alertsOfFindings.has(check))
+    .map((finding) => ({ alert: finding.check, labels: { thing: finding.thing }, findings: [finding] })),
+];
 
 /** Maps findings to the series of the alerts that report them, by a key that is the same in each verdict. */
 export function seriesOfFindings(

@@ -101,3 +101,22 @@ export const heldAcceptances = perFile((file) =>
     'Faults that `rackwatch accept` has accepted. The last line of an alert excludes them.',
   ]),
 );
+
+/** One series per cluster, with the label `utc_offset`. */
+export const utcOffset = perFile((file) => {
+  const name = `${file}:rackwatch_utc_offset_seconds:last`;
+  const current = promql`topk by (${cluster}) (1, max by (${cluster}, utc_offset) (rackwatch_utc_offset_seconds))`;
+  return recorded(name, promql`${current} or on (${cluster}) ${name} and on (${cluster}) up`, [
+    'The time zone of rackwatch, also while it is down. See "Times in messages" in ../README.md.',
+  ]);
+});
+
+/** The times of the faults of this file, with the label `alert` and the labels that identify its thing. */
+export const heldPeriods = perFile((file) => {
+  const lastSeen = `rackwatch_alert_last_seen_timestamp_seconds{rule_file="${file}"}`;
+  const nextScrape = `${lastSeen} + clamp_max(idelta(${lastSeen}[5m]), 120) or ${lastSeen}`;
+  return heldAs(`${file}_period`, promql`(${nextScrape}) + on (${cluster}) group_left (utc_offset) ${utcOffset}`, [
+    'The local time of the next scrape. Prometheus keeps the annotations from the last scrape with a fault, and the',
+    'next one finds the repair.',
+  ]);
+});

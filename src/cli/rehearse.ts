@@ -3,6 +3,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { suggest } from '../config/messages.ts';
 import { renderRules } from '../rules/render.ts';
 import type { Rule } from '../rules/rule.ts';
+import { formatLocalTime } from '../telemetry/local-time.ts';
 import { ownLabel, REHEARSAL_CLUSTER } from './configure/additions.ts';
 import type { CliOptions } from './options.ts';
 import { printable } from './printable.ts';
@@ -16,11 +17,16 @@ export async function rehearse(options: CliOptions, name: string): Promise<numbe
   const alertmanager = new Alertmanager(options.alertmanager ?? 'http://127.0.0.1:9093');
   const id = randomUUID();
   const alert = createAlert(findRule(name), options, id);
-  const expiryIn = (milliseconds: number) => new Date(Date.now() + milliseconds).toISOString();
+  const sendWithExpiryIn = (milliseconds: number) =>
+    alertmanager.send({
+      ...alert,
+      annotations: { ...alert.annotations, last_seen_local: formatLocalTime(Date.now()) },
+      endsAt: new Date(Date.now() + milliseconds).toISOString(),
+    });
   const integrations = await alertmanager.integrations();
   const before = await alertmanager.read(id);
   // If this command is interrupted, the alert still expires.
-  await alertmanager.send({ ...alert, endsAt: expiryIn(2 * DELIVERY_TIMEOUT_MS) });
+  await sendWithExpiryIn(2 * DELIVERY_TIMEOUT_MS);
   const { isSuppressed, receivers } = await alertmanager.read(id);
   const routed = integrations.filter(({ receiver }) => receivers.includes(receiver));
   print(`${name}, marked as a rehearsal, is routed to ${receivers.join(', ')}`);
@@ -31,7 +37,7 @@ export async function rehearse(options: CliOptions, name: string): Promise<numbe
     routed.length > 0 &&
     (await awaitResults(alertmanager, id, createProofs(routed, integrations, before)));
   const beforeRecovery = await alertmanager.read(id);
-  await alertmanager.send({ ...alert, endsAt: expiryIn(0) });
+  await sendWithExpiryIn(0);
   if (!isAccepted) return 1;
   const resolving = routed.filter(({ sendsResolved }) => sendsResolved);
   if (resolving.length === 0) return 0;

@@ -1,5 +1,6 @@
+import { hasFindings } from '../checks/alert-series.ts';
 import type { AlertDefinition, FaultDefinition } from '../checks/definition.ts';
-import { fromFindings } from '../checks/recordings.ts';
+import { fromFindings, heldPeriods, utcOffset } from '../checks/recordings.ts';
 import { cluster, type RenderContext, render, template } from '../checks/template.ts';
 import { panelId } from './panel-id.ts';
 
@@ -10,10 +11,11 @@ export interface Links {
 }
 
 export function renderAnnotations(
-  { alert, name }: FaultDefinition,
+  fault: FaultDefinition,
   { dashboards, runbooks = '' }: Links,
   context: RenderContext,
 ): Readonly<Record<string, string>> {
+  const { alert, name } = fault;
   const [uid, title, id] = alert.dashboard;
   const panel = title === undefined ? undefined : String(id ?? panelId(title));
   return {
@@ -24,13 +26,13 @@ export function renderAnnotations(
       ? `${withoutTrailingSlash(dashboards)}/d/${uid}?${dashboardQuery(panel, context.clusterLabel)}`
       : `/d/${uid}`,
     ...(panel && { dashboard_panel: panel }),
-    ...(alert.hasVerdict !== false && { verdict: verdict.render(context), last_seen: lastSeen }),
+    ...(alert.hasVerdict !== false && { verdict: verdict.render(context), ...renderTimes(fault, context) }),
   };
 }
 
 /** `Cause: langara is powered off. Affected: web/www1 and web/www2. `, or nothing if rackwatch has no finding. */
-function renderDiagnosis({ expr, thingLabels }: AlertDefinition, { alert, clusterLabel }: RenderContext): string {
-  const identity = expr === fromFindings ? ['thing'] : thingLabels;
+function renderDiagnosis(definition: AlertDefinition, { alert, clusterLabel }: RenderContext): string {
+  const identity = identityOf(definition);
   if (!identity) return '';
   const labels = [clusterLabel, ...identity];
   const selector = `rackwatch_alert_diagnosis_info{alert='${alert}'${labels.map((name) => `, ${name}=%q`).join('')}}`;
@@ -70,6 +72,29 @@ function dashboardQuery(panel: string | undefined, clusterLabel: string): string
  * alert this is the time of the repair.
  */
 const lastSeen = '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}';
+
+/** Formats a sample whose value is a local time: `2026-12-18 23:44 +0100`. */
+const localTime = '{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}';
+
+/** `lastSeen` in the time zone of rackwatch. */
+const lastSeenLocal = template`{{ range printf "time() + ${utcOffset}{${cluster}=%q}" $labels.${cluster} | query }}${localTime}{{ end }}`;
+
+/** See "Times in messages" in alerts/README.md. Of several replicas, the one that saw the fault first counts. */
+function renderTimes(fault: FaultDefinition, context: RenderContext): Readonly<Record<string, string>> {
+  const times = { last_seen: lastSeen, last_seen_local: lastSeenLocal.render(context) };
+  const identity = identityOf(fault.alert);
+  if (!identity || !hasFindings(fault)) return times;
+  const labels = [context.clusterLabel, ...identity];
+  const selector = `${heldPeriods.render(context)}{alert='${fault.name}'${labels.map((name) => `, ${name}=%q`).join('')}}`;
+  const period = [
+    `{{ with printf "${selector}" ${labels.map((name) => `$labels.${name}`).join(' ')} | query -}}`,
+    `{{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}${localTime}{{ end }}{{ end }}{{ end }}`,
+  ].join('\n');
+  return { ...times, fault_period: period };
+}
+
+/** The labels by which rackwatch's metrics name a series of the alert. */
+const identityOf = ({ expr, thingLabels }: AlertDefinition) => (expr === fromFindings ? ['thing'] : thingLabels);
 
 /** One sentence: `The cluster is broken, with 19 instances down, mainly because of langara.` */
 const verdict = template`

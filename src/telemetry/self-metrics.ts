@@ -9,10 +9,12 @@ import type { Families } from '../engine/text/family-text.ts';
 import { SampleBuffer } from '../engine/text/sample-buffer.ts';
 import type { InsightResult } from '../insights/run-insight.ts';
 import type { AcceptedSeries } from '../verdict/accepted-alerts.ts';
+import type { AlertPeriod } from '../verdict/alert-periods.ts';
 import type { Diagnosis } from '../verdict/diagnoses.ts';
 import type { Preflight } from '../verdict/preflight/preflight.ts';
 import { countLostInstances, type Verdict } from '../verdict/verdict.ts';
 import { revision, version } from '../version.ts';
+import { formatLocalTime, formatUtcOffset, utcOffsetMs } from './local-time.ts';
 
 const targetLabels = ['source', 'target'] as const;
 const collectorLabels = ['source', 'target', 'collector'] as const;
@@ -113,6 +115,14 @@ const metrics = {
     help: 'The cause, the first affected instances and a hint, for the notification of a series of an alert.',
     labels: ['alert', 'cause', 'affected', 'hint', 'title', 'thing', ...thingLabelNames],
   }),
+  alertPeriod: gauge('rackwatch_alert_last_seen_timestamp_seconds', {
+    help: 'When the fault of a series of an alert was last seen, with its start and its end in local time.',
+    labels: ['alert', 'rule_file', 'since', 'until', 'thing', ...thingLabelNames],
+  }),
+  utcOffset: gauge('rackwatch_utc_offset_seconds', {
+    help: 'Time by which the time zone of rackwatch is ahead of UTC.',
+    labels: ['utc_offset'],
+  }),
   preflightReady: gauge('rackwatch_preflight_ready', {
     help: '1 if the member can be rebooted now.',
     labels: ['member'],
@@ -128,6 +138,7 @@ interface SelfMetricsInput {
   /** `lastSuccessAt` is in milliseconds since the epoch. */
   readonly reload: { readonly successful: boolean; readonly lastSuccessAt: number };
   readonly isDemo: boolean;
+  readonly nowMs: number;
   readonly processErrors: ProcessErrors | undefined;
   /** Results for the whole cluster. Absent if the scrape selects only some sources or targets. */
   readonly conclusions: Conclusions | undefined;
@@ -137,6 +148,7 @@ interface Conclusions {
   readonly verdict: Verdict;
   readonly ownCertificates?: CheckInput['ownCertificates'];
   readonly acceptedAlerts: readonly AcceptedSeries[];
+  readonly alertPeriods: readonly AlertPeriod[];
   readonly diagnoses: readonly Diagnosis[];
   /** Whether each member can be rebooted now. */
   readonly rebootReadiness: ReadonlyMap<string, Pick<Preflight, 'answer'>>;
@@ -155,6 +167,7 @@ export function renderSelfMetrics(input: SelfMetricsInput): Families {
   const buffer = new SampleBuffer();
   const { emit } = buffer;
   emit(metrics.buildInfo, { version, revision, node_version: process.version, demo: String(isDemo) }, 1);
+  emitTimeZone(emit, input.nowMs);
   emit(metrics.reloadSuccess, {}, reload.successful ? 1 : 0);
   emit(metrics.reloadTime, {}, reload.lastSuccessAt / 1000);
   for (const { durationSeconds, failure, insight } of insights) {
@@ -183,9 +196,22 @@ function emitCluster(emit: Emit, conclusions: Conclusions): void {
     const all = { ...diagnosis, ...labels };
     emit({ ...metrics.alertDiagnosis, labels: Object.keys(all) }, all, 1);
   }
+  for (const period of conclusions.alertPeriods) emitPeriod(emit, period);
   emitExpectations(emit);
   for (const [member, { answer }] of rebootReadiness)
     if (answer !== 'unknown') emit(metrics.preflightReady, { member }, answer === 'yes' ? 1 : 0);
+}
+
+/** The times are text, because only rackwatch knows which offset its time zone had then. */
+function emitPeriod(emit: Emit, { alert, file, fromMs, hasEnded, labels, toMs }: AlertPeriod): void {
+  const until = hasEnded ? formatLocalTime(toMs) : '';
+  const all = { alert, rule_file: file, since: formatLocalTime(fromMs), until, ...labels };
+  emit({ ...metrics.alertPeriod, labels: Object.keys(all) }, all, toMs / 1000);
+}
+
+/** Also used by `/probe`. */
+export function emitTimeZone(emit: Emit, nowMs: number): void {
+  emit(metrics.utcOffset, { utc_offset: formatUtcOffset(nowMs) }, utcOffsetMs(nowMs) / 1000);
 }
 
 function emitVerdict(emit: Emit, { layers, parts, state: clusterState }: Verdict): void {

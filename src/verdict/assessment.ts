@@ -28,6 +28,7 @@ import { osdLosses } from '../model/survival/storage.ts';
 import { listLosses } from '../model/survival.ts';
 import { settle } from './acceptances/settle.ts';
 import { AcceptedAlerts } from './accepted-alerts.ts';
+import { AlertPeriods } from './alert-periods.ts';
 import { EvidenceOfReads, type Sightings } from './evidence/evidence.ts';
 import { withReachabilityOf } from './evidence/gaps.ts';
 import type { KnownThings } from './expectations/expectations.ts';
@@ -65,6 +66,7 @@ export class Assessment {
   readonly records: Records;
   readonly rebootAnswers: RebootAnswers;
   readonly acceptedAlerts = new AcceptedAlerts();
+  readonly alertPeriods = new AlertPeriods();
   readonly remembered = (kind: string) => this.#stores.expectations.remembered(kind);
   readonly #folder: StateFolder;
   readonly #writesStateFile: boolean;
@@ -132,6 +134,7 @@ export class Assessment {
       if (!isRestarting) this.#stores.verdictFile.write(state_file, verdict, nowMs);
     }
     this.acceptedAlerts.update(findingsOf(verdict), input);
+    this.alertPeriods.update(findingsOf(verdict), input);
     const events = this.#stores.events.update(input.facts, findingsOf(verdict), nowMs);
     this.records.add({ input, verdict, views, events }, this.#writesStateFile ? state_file : undefined);
     return { input, verdict };

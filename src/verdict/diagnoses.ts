@@ -1,7 +1,6 @@
 import type { AlertSeries } from '../checks/alert-series.ts';
-import { seriesOfFindings } from '../checks/alert-series.ts';
+import { listAlertSeries } from '../checks/alert-series.ts';
 import { type DatedFinding, titleOf } from '../checks/finding.ts';
-import { faultsWithoutPromql } from '../checks/index.ts';
 import { plainText } from '../engine/plain-text.ts';
 import { hintOf } from './description.ts';
 import type { Incident } from './incidents.ts';
@@ -19,7 +18,6 @@ export interface Diagnosis extends Pick<AlertSeries, 'alert' | 'labels'> {
 }
 
 const MAX_LENGTH = 160;
-const alertsOfFindings = new Set(faultsWithoutPromql.map(({ name }) => name));
 
 export function listDiagnoses({ input, verdict }: Evaluation): readonly Diagnosis[] {
   if (verdict.incidents.length === 0) return [];
@@ -27,12 +25,7 @@ export function listDiagnoses({ input, verdict }: Evaluation): readonly Diagnosi
   const faults = [...incidentOf.keys()].filter(({ isPending, isUnconfirmed }) => !isPending && !isUnconfirmed);
   // An alert can report a copy of a finding, with other labels.
   const incidentByKey = new Map([...incidentOf].map(([{ key }, incident]) => [key, incident]));
-  const series: readonly AlertSeries[] = [
-    ...seriesOfFindings(faults, input).values(),
-    ...faults
-      .filter(({ check }) => alertsOfFindings.has(check))
-      .map((finding) => ({ alert: finding.check, labels: { thing: finding.thing }, findings: [finding] })),
-  ];
+  const series = listAlertSeries(faults, input);
   return series.flatMap(({ alert, findings, labels }) => {
     const silent = findings.find(({ silence }) => silence);
     const own = findings.filter((one) => (silent ? one === silent : one.check === alert));

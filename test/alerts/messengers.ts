@@ -34,6 +34,8 @@ interface Options {
   readonly scrapeMs?: number;
   /** Number of Alertmanagers. */
   readonly replicas?: number;
+  /** Port at which Prometheus scrapes node_exporter on the members. */
+  readonly nodePort?: number;
   readonly prometheusFlags?: readonly string[];
 }
 
@@ -46,6 +48,7 @@ export async function startMessengers(options: Options): Promise<Messengers> {
     '127.0.0.1:9947': `127.0.0.1:${port}`,
     '"127.0.0.1:9093"': ports.map((alertmanagerPort) => `"127.0.0.1:${alertmanagerPort}"`).join(', '),
     '127.0.0.1:9090': `127.0.0.1:${prometheusPort}`,
+    'port=9100': `port=${options.nodePort ?? 9100}`,
   };
   const copies = copyShipped(speed, prometheusReplacements, receivers.replacements, scrapeMs);
   const prometheusFile = join(copies.folder, 'prometheus.yml');

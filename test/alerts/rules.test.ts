@@ -64,7 +64,15 @@ describe.each(alerts)('$alert', (alert) => {
   });
 
   test('describes the fault, its severity and the first step', () => {
-    const { summary = '', description: full = '', verdict, last_seen, ...links } = alert.annotations;
+    const {
+      summary = '',
+      description: full = '',
+      verdict,
+      last_seen,
+      last_seen_local,
+      fault_period: _,
+      ...links
+    } = alert.annotations;
     const description = withoutDiagnosis(full);
     expect(summary.length).toBeGreaterThan(10);
     // If the text has alternatives, the first one counts. Queries are no text.
@@ -80,6 +88,7 @@ describe.each(alerts)('$alert', (alert) => {
     expect(existsSync(`${alertsFolder}runbooks/${alert.alert}.md`)).toBe(true);
     expect(verdict).toBe(alert.alert === WATCHDOG ? undefined : alerts[0]?.annotations['verdict']);
     expect(last_seen).toBe(alert.alert === WATCHDOG ? undefined : alerts[0]?.annotations['last_seen']);
+    expect(last_seen_local === undefined).toBe(alert.alert === WATCHDOG);
     const used = Object.values({ summary, description, ...links }).flatMap((text) => [
       ...text.matchAll(/\$labels\.(\w+)/g),
     ]);

@@ -52,6 +52,25 @@ const severalAlerts = {
   ],
 };
 
+export function renderTemplate(
+  lab: AlertLab,
+  name: string,
+  type: 'text' | 'html',
+  notification: object,
+): Promise<string> {
+  const data = temporaryFile('data.json');
+  writeFileSync(data, JSON.stringify(notification));
+  const source = [`--template.glob=${alertsFolder}templates/*.tmpl`, `--template.data=${data}`];
+  const text = `{{ template "rackwatch.${name}" . }}`;
+  return run(programOf(lab, 'amtool'), [
+    'template',
+    'render',
+    ...source,
+    `--template.type=${type}`,
+    `--template.text=${text}`,
+  ]);
+}
+
 /** Tests the shipped configuration of Alertmanager and its templates with amtool of this release. */
 export function testAlertmanagerFiles(lab: AlertLab): void {
   const amtool = (...args: readonly string[]) => run(programOf(lab, 'amtool'), args);
@@ -79,31 +98,26 @@ export function testAlertmanagerFiles(lab: AlertLab): void {
     expect(output).not.toContain('FAILED');
   });
 
-  const render = async (name: string, type: 'text' | 'html' = 'text', notification: object = severalAlerts) => {
-    const data = temporaryFile('data.json');
-    writeFileSync(data, JSON.stringify(notification));
-    const source = [`--template.glob=${alertsFolder}templates/*.tmpl`, `--template.data=${data}`];
-    const text = `{{ template "rackwatch.${name}" . }}`;
-    return amtool('template', 'render', ...source, `--template.type=${type}`, `--template.text=${text}`);
-  };
+  const render = (name: string, type: 'text' | 'html' = 'text', notification: object = severalAlerts) =>
+    renderTemplate(lab, name, type, notification);
 
   test('several alerts of one kind are a list, with a link to a prefilled silence', async () => {
     expect((await render('mail.text')).trim().split('\n')).toEqual([
       'WARNING: OSD 3 of abydos is down',
       'Its data is copied.',
       'The cluster is degraded.',
-      'since 2026-12-18 10:00 UTC',
+      'reported at 2026-12-18 10:00 UTC',
       'runbook: https://git.example.net/rackwatch/alerts/runbooks/CephOsdDown.md',
       `dashboard: https://grafana.example.net/d/rackwatch-storage?from=${Date.UTC(2026, 11, 18, 9)}&to=now&viewPanel=4711&var-cluster=rack+1&var-member=abydos`,
       'query: http://prometheus/graph?g0.expr=a+%3D%3D+1',
-      'Also: OSD 4 of abydos is down, since 10:00 UTC',
+      'Also: OSD 4 of abydos is down, reported at 2026-12-18 10:00 UTC',
       '',
       'CRITICAL: An own alert',
-      'since 2026-12-18 10:00 UTC',
+      'reported at 2026-12-18 10:00 UTC',
       'runbook: https://wiki.example.net/own',
       '',
       'Resolved: Power supply PS2 of abydos has failed',
-      'Reported 2026-12-18 10:00, repaired at about 10:25 UTC',
+      'Reported at 2026-12-18 10:00 UTC, repaired at about 2026-12-18 10:25 UTC',
       '',
       'Silence: http://alertmanager/#/silences/new?filter=%7Bcluster%3D%22rack%201%22%7D',
     ]);
@@ -122,15 +136,15 @@ export function testAlertmanagerFiles(lab: AlertLab): void {
     const page = await render('page');
     expect(page).toMatch(/^OSD 3 of abydos is down\nIts data is copied.\nThe cluster is degraded.\n/);
     const resolved = await render('page', 'text', { ...severalAlerts, alerts: severalAlerts.alerts.slice(-1) });
-    expect(resolved).toMatch(/^Resolved: Power supply .*\n.* repaired at about 10:25 UTC/);
+    expect(resolved).toMatch(/^Resolved: Power supply .*\n.* repaired at about 2026-12-18 10:25 UTC/);
     for (const text of [page, resolved]) expect(() => parse(text)).toThrow();
   });
 
   test('an alert without a summary and severity is named', async () => {
     const notification = { ...severalAlerts, alerts: [alert('firing', { alertname: 'Own' }, {})] };
     expect((await render('title', 'text', notification)).trim()).toBe('Own [rack 1]');
-    expect(await render('mail.text', 'text', notification)).toMatch(/^Own\nsince /);
-    expect(await render('mail.html', 'html', notification)).toMatch(/bold">Own<.*">since /s);
+    expect(await render('mail.text', 'text', notification)).toMatch(/^Own\nreported at /);
+    expect(await render('mail.html', 'html', notification)).toMatch(/bold">Own<.*">reported at /s);
     expect(await render('page', 'text', notification)).toMatch(/^Own$/m);
   });
 

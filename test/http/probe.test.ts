@@ -9,6 +9,7 @@ test('a probe returns the page of the target', async () => {
   expect(response.headers['content-type']).toBe('text/plain; version=0.0.4; charset=utf-8');
   expect(response.body).toContain('fake_value{thing="a"} 1\n');
   expect(response.body).toContain('rackwatch_target_up{source="fake",target="192.0.2.1"} 1\n');
+  expect(response.body).toMatch(/^rackwatch_utc_offset_seconds\{utc_offset="(UTC|[+-]\d{4})"\} -?\d+$/m);
   expect(response.body).not.toContain('target="one"');
   expect(response.body).not.toContain('process_cpu_seconds_total');
   await app.close();

@@ -1,7 +1,6 @@
 import { statSync } from 'node:fs';
 import { dirname, isAbsolute, join } from 'node:path';
 import { parse } from 'yaml';
-import { wantsWeeklyReport } from '../../config/notify.ts';
 import type { Config } from '../../config/schema.ts';
 import { SERVICE_FOLDER } from '../default-config.ts';
 import { listMounts } from './mounts.ts';
@@ -78,9 +77,9 @@ function rackwatchService({ config, file, site }: ComposeInput): object {
   const mount = (path: string, isWritable = false) =>
     isAbsolute(path) ? bind(path, path, isWritable) : bind(`./${path}`, join(SERVICE_FOLDER, path), isWritable);
   const { groups, paths, stateFolder, variables } = listMounts(file);
-  // The container has UTC, and the report is due in the morning of this host.
+  // The container has UTC, but messages and the weekly report need the time of this host.
   const { timeZone = 'UTC' } = new Intl.DateTimeFormat().resolvedOptions();
-  const environment = [...variables, ...(wantsWeeklyReport(config.notify) ? [`TZ=${timeZone}`] : [])];
+  const environment = [...variables, `TZ=${timeZone}`];
   const configFile = join(SERVICE_FOLDER, file.slice(dirname(file).length));
   return {
     ...shippedService('rackwatch', config),
@@ -88,7 +87,7 @@ function rackwatchService({ config, file, site }: ComposeInput): object {
     user: `${uid}:${gid}`,
     ...(groups.length > 0 && { group_add: groups.map(String) }),
     command: ['node', ...NODE_FLAGS, '/app/dist/main.js', 'serve', '--config', configFile],
-    ...(environment.length > 0 && { environment }),
+    environment,
     volumes: [
       bind(packageFolder, '/app'),
       bind('.', SERVICE_FOLDER, stateFolder === '.'),

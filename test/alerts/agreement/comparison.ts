@@ -25,7 +25,7 @@ const hasAlert = (finding: DatedFinding, { alerts }: Outcome): boolean =>
   alerts.some((alert) => isAlertOf(finding, alert));
 
 /** The findings that an alert reports: of its own check, or of those in `reports` of its definition. */
-function findingsOf(alert: LabelSet, { findings, reporting }: Outcome): readonly DatedFinding[] {
+export function findingsOf(alert: LabelSet, { findings, reporting }: Outcome): readonly DatedFinding[] {
   if (firesForFindings(alert['alertname'])) return findings.filter((finding) => isAlertOf(finding, alert));
   return reporting
     .filter((series) => series.alert === alert['alertname'] && isSameThing(alert, series.labels))

@@ -8,6 +8,7 @@ import { findDifferences, findErrorsOfAcceptance } from './comparison.ts';
 import { intendedDifferences } from './differences.ts';
 import { expectedMessages, renderDescription } from './messages.ts';
 import { play } from './outcomes.ts';
+import { findWrongStarts } from './times.ts';
 
 async function expectNoFault(): Promise<void> {
   const { plain } = await play([]);
@@ -25,6 +26,7 @@ async function expectAgreement({ name, steps }: Scenario): Promise<void> {
   );
   expect(outcomes.plain.alerts.map(({ alertname }) => alertname)).toContain(expectations[name]?.[0]);
   expect({ unintended, unusedRows }).toEqual({ unintended: [], unusedRows: [] });
+  expect(findWrongStarts(outcomes)).toEqual([]);
   // Each other scenario has a fault that explains its failed probes.
   expect(outcomes.plain.alerts.some(({ alertname }) => alertname === 'ProbeFailing')).toBe(
     name === 'large-packets-lost',

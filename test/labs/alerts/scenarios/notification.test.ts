@@ -30,7 +30,7 @@ describeLab('alertmanager', () => {
       'WARNING: Power supply PS2 of abydos has failed',
       expect.stringMatching(/^abydos only has its other power supply\. ipmitool/),
       'The cluster is degraded.',
-      expect.stringMatching(/^since \d{4}-\d\d-\d\d \d\d:\d\d UTC$/),
+      expect.stringMatching(/^since \d{4}-\d\d-\d\d \d\d:\d\d (UTC|[+-]\d{4})$/),
       'runbook: https://git.example.net/rackwatch/alerts/runbooks/BmcPsuFailed.md',
       expect.stringMatching(
         /^dashboard: https:\/\/grafana\.example\.net\/d\/rackwatch-hardware\?from=\d+&to=now&viewPanel=\d+&var-cluster=rack1&var-member=abydos$/,

@@ -1,0 +1,56 @@
+import { type AlertSeries, hasFindings, listAlertSeries } from '../checks/alert-series.ts';
+import type { CheckInput } from '../checks/check.ts';
+import type { FaultDefinition, RuleFileName } from '../checks/definition.ts';
+import type { DatedFinding } from '../checks/finding.ts';
+import { faults } from '../checks/index.ts';
+
+/** When the fault of one series of an alert began and ended, as on the pages. */
+export interface AlertPeriod extends Pick<AlertSeries, 'alert' | 'labels'> {
+  readonly file: RuleFileName;
+  readonly fromMs: number;
+  /** The last update while the fault lasts, and then the first one without it. */
+  readonly toMs: number;
+  readonly hasEnded: boolean;
+}
+
+/** The expression of an alert can stay true for minutes after its finding. If it lasts longer, the fault is not over. */
+const HOLD_MS = 900_000;
+
+const definitions = new Map<string, FaultDefinition>(faults.filter(hasFindings).map((fault) => [fault.name, fault]));
+
+/** Tracks the times that notifications show. */
+export class AlertPeriods {
+  #periods = new Map<string, AlertPeriod>();
+
+  get all(): readonly AlertPeriod[] {
+    return [...this.#periods.values()];
+  }
+
+  update(findings: readonly DatedFinding[], input: CheckInput): void {
+    const { nowMs } = input;
+    const isReading = findings.some(({ isPending }) => isPending);
+    const periods = new Map<string, AlertPeriod>();
+    for (const [key, period] of this.#periods) {
+      // A target that has not been read yet may still have the fault.
+      if (!period.hasEnded) periods.set(key, { ...period, toMs: nowMs, hasEnded: !isReading });
+      else if (Math.abs(nowMs - period.toMs) < HOLD_MS) periods.set(key, period);
+    }
+    // Unconfirmed findings count, because their alert can already fire.
+    const current = findings.filter(({ acceptedUntilMs, isPending }) => !isPending && acceptedUntilMs === undefined);
+    for (const series of listAlertSeries(current, input)) {
+      const { alert, labels } = series;
+      const fault = definitions.get(alert);
+      if (!fault) continue;
+      const times = { fromMs: startOf(series, fault), toMs: nowMs, hasEnded: false };
+      periods.set(JSON.stringify([alert, labels]), { alert, labels, file: fault.alert.file, ...times });
+    }
+    this.#periods = periods;
+  }
+}
+
+/** An alert without a check, such as FrrAllRoutersSilent, needs all its findings, so it begins with the last one. */
+function startOf({ findings }: AlertSeries, { check, judgedAs, name }: FaultDefinition): number {
+  const own = findings.filter((finding) => finding.check === (judgedAs ?? name));
+  const starts = (own.length > 0 ? own : findings).map(({ sinceMs }) => sinceMs);
+  return starts.reduce((a, b) => (check ? Math.min(a, b) : Math.max(a, b)));
+}
