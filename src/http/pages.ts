@@ -11,6 +11,7 @@ import { liveRoute } from './live.ts';
 import { MonitoringReader } from './monitoring.ts';
 import { readRunbook } from './runbooks.ts';
 import { sendText } from './send-metrics.ts';
+import { inTurn } from './turns.ts';
 
 /** The symbols of the states are images in the stylesheet. */
 const contentSecurityPolicy = [
@@ -54,7 +55,7 @@ export function pageRoutes(server: FastifyInstance, app: App, requiresLogin: () 
     server.get<{ Querystring: { part?: unknown } }>(route, async (request, reply) => {
       if (Array.isArray(request.query.part)) return reply.code(400).send('name one part: /?part=ID\n');
       const reboots = showsReboots(route) ? await rebootAnswers(app) : undefined;
-      return sendPage(request, reply, renderPage(visitOf(request, reboots), view));
+      return sendPage(request, reply, await inTurn(() => renderPage(visitOf(request, reboots), view)));
     });
   server.get<{ Params: { name: string } }>('/runbooks/:name', async (request, reply) => {
     // Alerts and other runbooks link to the name of the file.
