@@ -17,6 +17,21 @@ export const startOfDay = (atMs: number): number => addDays(atMs, 0);
 export const overlapMs = (a: Period, b: Period): number =>
   Math.max(0, Math.min(a.toMs, b.toMs) - Math.max(a.fromMs, b.fromMs));
 
+/** The same time without overlaps, oldest first. */
+export function unite(periods: readonly Period[]): readonly Period[] {
+  const united: Period[] = [];
+  for (const { fromMs, toMs } of periods.toSorted((a, b) => a.fromMs - b.fromMs)) {
+    const last = united.at(-1);
+    if (!last || last.toMs < fromMs) united.push({ fromMs, toMs });
+    else united[united.length - 1] = { fromMs: last.fromMs, toMs: Math.max(last.toMs, toMs) };
+  }
+  return united;
+}
+
+/** Time that several periods share counts once. */
+export const coveredMs = (periods: readonly Period[], within: Period): number =>
+  unite(periods).reduce((sum, period) => sum + overlapMs(period, within), 0);
+
 /** Whole days, of which the last is that of `nowMs`. */
 export const lastDays = (count: number, nowMs: number): Period => ({
   fromMs: addDays(nowMs, 1 - count),

@@ -1,5 +1,5 @@
 import { DAY_MS } from '../checks/units.ts';
-import { listAt } from '../engine/list-at.ts';
+import { groupBy } from '../engine/list-at.ts';
 import { overlapMs, type Period } from './calendar.ts';
 import { checksumOf, type Journal } from './journal.ts';
 
@@ -53,16 +53,19 @@ export class Table<Cells extends object> {
     });
   }
 
-  /** The rows that overlap a period. It holds one week in memory at a time. */
-  *read(period: Period): Generator<Rows<Cells>> {
+  /**
+   * The rows that overlap a period. It holds one week in memory at a time.
+   * @param select gets all rows of a week, also those without a header
+   */
+  *read(period: Period, select = <Row extends Period>(rows: readonly Row[]) => rows): Generator<Rows<Cells>> {
     for (const weekMs of this.#journal.weeks(period)) {
       const headers = new Map<string, readonly string[]>();
-      const groups = new Map<string, (StoredRow & Cells)[]>();
+      const all: (StoredRow & Cells)[] = [];
       for (const record of this.#journal.read<Header | (StoredRow & Cells)>(this.#name, weekMs))
         if ('names' in record) headers.set(record.id, record.names);
-        else if (overlapMs(record, period) > 0)
-          listAt(groups, record.header + (record.more?.join('\n') ?? '')).push(record);
-      for (const rows of groups.values()) {
+        else all.push(record);
+      const within = select(all).filter((row) => overlapMs(row, period) > 0);
+      for (const rows of groupBy(within, ({ header, more = [] }) => header + more.join('\n')).values()) {
         const { header, more = [] } = rows[0] as StoredRow;
         const names = headers.get(header)?.concat(more);
         if (names) yield { names, rows };

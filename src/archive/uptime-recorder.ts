@@ -1,5 +1,5 @@
 import { MINUTE_MS } from '../checks/units.ts';
-import { lastDays, type Period } from './calendar.ts';
+import { lastDays, type Period, unite } from './calendar.ts';
 import type { Journal } from './journal.ts';
 import {
   type Condition,
@@ -9,7 +9,7 @@ import {
   noTimes,
   type Subject,
   type Times,
-  type UptimeByDay,
+  UptimeByDay,
   UptimeFile,
 } from './uptime.ts';
 
@@ -17,10 +17,8 @@ export const UPTIME_DAYS = 90;
 
 /** The days of all time zones start at a multiple of this. */
 const ROW_MS = 15 * MINUTE_MS;
-/** A row also ends with an outage, so that a crash cannot leave 100 % beside it. This limits those of a fault that flaps. */
-const MAX_EARLY_ROWS = 2;
 
-/** The condition of a subject since the previous result. */
+/** The condition of a subject from one result to the next. */
 export interface Observation extends Subject {
   readonly condition: Condition | 'unknown';
   /** Earlier time that had no condition, because the fault was not confirmed yet. */
@@ -32,10 +30,9 @@ export class UptimeRecorder {
   readonly #file: UptimeFile;
   readonly #write: (append: () => void) => void;
   #row: { fromMs: number; toMs: number; readonly times: Map<string, Times> } | undefined;
-  #downCount = 0;
-  #earlyRows = 0;
-  /** An open table of instances needs this after each result, and it comes from 8,640 rows. Kept until the next row. */
-  #recent: UptimeByDay | undefined;
+  #startedAtMs = Number.POSITIVE_INFINITY;
+  /** An open page needs this after each result, and it comes from 8,640 rows. Kept until the next row. */
+  #recent: { readonly stored: UptimeByDay; readonly keys: ReadonlySet<string> } | undefined;
 
   /** @param write runs a write, and handles its error */
   constructor(journal: Journal, write: (append: () => void) => void) {
@@ -44,31 +41,23 @@ export class UptimeRecorder {
   }
 
   add(period: Period, observations: readonly Observation[]): void {
+    this.#startedAtMs = Math.min(this.#startedAtMs, period.fromMs);
     if (this.#row?.toMs !== period.fromMs) this.flush();
     for (let fromMs = period.fromMs, toMs = 0; fromMs < period.toMs; fromMs = toMs) {
       toMs = Math.min(period.toMs, (Math.floor(fromMs / ROW_MS) + 1) * ROW_MS);
       this.#addToRow({ fromMs, toMs }, observations, fromMs === period.fromMs);
-      if (toMs % ROW_MS !== 0) continue;
-      this.flush();
-      this.#earlyRows = 0;
+      if (toMs % ROW_MS === 0) this.flush();
     }
-    const downCount = observations.filter(({ condition }) => condition === 'down').length;
-    if (downCount < this.#downCount && this.#earlyRows++ < MAX_EARLY_ROWS) this.flush();
-    this.#downCount = downCount;
   }
 
   #addToRow({ fromMs, toMs }: Period, observations: readonly Observation[], isFirstPart: boolean): void {
     this.#row ??= { fromMs, toMs, times: new Map() };
     this.#row.toMs = toMs;
-    const day = this.#recent?.dayAt(fromMs) ?? -1;
     for (const observation of observations) {
       const [key, { condition, earlierMs = 0 }] = [keyOfSubject(observation), observation];
       const times = this.#row.times.get(key) ?? noTimes();
       this.#row.times.set(key, times);
-      if (condition === 'unknown') continue;
-      const ms = toMs - fromMs + (isFirstPart ? earlierMs : 0);
-      times[condition] += ms;
-      this.#recent?.add(key, day, listTimes({ ...noTimes(), [condition]: ms }));
+      if (condition !== 'unknown') times[condition] += toMs - fromMs + (isFirstPart ? earlierMs : 0);
     }
   }
 
@@ -80,16 +69,30 @@ export class UptimeRecorder {
 
   /** Includes the time that is not written yet. */
   read(period: Period): UptimeByDay {
-    const uptime = this.#file.read(period);
-    const day = this.#row ? uptime.dayAt(this.#row.fromMs) : -1;
-    for (const [key, times] of this.#row?.times ?? []) uptime.add(key, day, listTimes(times));
-    if (day >= 0 && this.#row?.times.get(keyOfSubject(MONITORING))?.up) uptime.addMonitored(this.#row);
-    return uptime;
+    return this.#addOpenRow(this.#file.read(period));
   }
 
-  /** The days that the pages show. */
-  recent(nowMs: number): UptimeByDay {
-    if (this.#recent?.dayAt(nowMs) !== UPTIME_DAYS - 1) this.#recent = this.read(lastDays(UPTIME_DAYS, nowMs));
-    return this.#recent;
+  /** The days that the pages show. The archive can have many more names, such as those of short-lived instances. */
+  recent(nowMs: number, subjects: readonly Subject[]): UptimeByDay {
+    const period = lastDays(UPTIME_DAYS, nowMs);
+    const wanted = [MONITORING, ...subjects].map(keyOfSubject);
+    if (this.#recent?.stored.dayAt(nowMs) !== UPTIME_DAYS - 1 || wanted.some((key) => !this.#recent?.keys.has(key))) {
+      // A second read includes all present subjects, so that going through their pages needs no further one.
+      const others = this.#recent ? [...this.#recent.keys, ...(this.#row?.times.keys() ?? [])] : [];
+      const keys = new Set([...wanted, ...others]);
+      this.#recent = { stored: this.#file.read(period, keys), keys };
+    }
+    return this.#addOpenRow(new UptimeByDay(period).copyFrom(this.#recent.stored, wanted), new Set(wanted));
+  }
+
+  #addOpenRow(uptime: UptimeByDay, keys?: ReadonlySet<string>): UptimeByDay {
+    uptime.firstMs = Math.min(uptime.firstMs, this.#startedAtMs);
+    if (!this.#row) return uptime;
+    const day = uptime.dayAt(this.#row.fromMs);
+    const readMs = this.#row.times.get(keyOfSubject(MONITORING))?.up;
+    for (const [key, times] of this.#row.times)
+      if (keys?.has(key) ?? true) uptime.add(key, day, listTimes(times), readMs);
+    if (day >= 0 && readMs) uptime.monitored = unite([...uptime.monitored, this.#row]);
+    return uptime;
   }
 }

@@ -1,6 +1,7 @@
+import { MINUTE_MS } from '../checks/units.ts';
 import { groupBy } from '../engine/list-at.ts';
-import { daysOf, type Period } from './calendar.ts';
-import type { Journal } from './journal.ts';
+import { daysOf, overlapMs, type Period, unite } from './calendar.ts';
+import { type Journal, startOfWeek } from './journal.ts';
 import { type Rows, Table } from './table.ts';
 
 /** In the order in which they are stored. `planned`: down for a maintenance. `stopped`: by its owner. */
@@ -37,12 +38,18 @@ function parseKey(key: string): Subject {
   return { kind: key.slice(0, space) as Subject['kind'], name: key.slice(space + 1) };
 }
 
-/** The times of all subjects on some days. */
+/** After the conditions, a day has the monitored time in which the subject existed. */
+const EXISTED = conditions.length;
+const SLOTS = EXISTED + 1;
+
+/** The times of some subjects on some days. */
 export class UptimeByDay {
   readonly days: readonly Period[];
   /** The periods of the rows in which the cluster was read. */
-  readonly monitored: Period[] = [];
-  /** By key: the conditions of the first day, of the second, and so on. */
+  monitored: readonly Period[] = [];
+  /** The time of the first record. Nothing is missing before it. */
+  firstMs = Number.POSITIVE_INFINITY;
+  /** By key: the slots of the first day, of the second, and so on. */
   readonly #times = new Map<string, Int32Array>();
 
   constructor(period: Period) {
@@ -59,28 +66,45 @@ export class UptimeByDay {
   }
 
   /** @param times in the order of `conditions` */
-  add(key: string, day: number, times: readonly number[]): void {
+  add(key: string, day: number, times: readonly number[], existedMs = 0): void {
     if (day < 0) return;
-    const all = this.#times.get(key) ?? new Int32Array(conditions.length * this.days.length);
+    const all = this.#times.get(key) ?? new Int32Array(SLOTS * this.days.length);
     this.#times.set(key, all);
-    for (let i = 0, at = conditions.length * day; i < times.length; i++, at++)
-      all[at] = (all[at] ?? 0) + (times[i] ?? 0);
+    for (let slot = 0, at = SLOTS * day; slot < SLOTS; slot++, at++)
+      all[at] = (all[at] ?? 0) + (slot === EXISTED ? existedMs : (times[slot] ?? 0));
   }
 
-  addMonitored({ fromMs, toMs }: Period): void {
-    const previous = this.monitored.at(-1)?.toMs === fromMs ? this.monitored.pop() : undefined;
-    this.monitored.push({ fromMs: previous?.fromMs ?? fromMs, toMs });
+  /** Takes the times of some subjects from a table of the same days. */
+  copyFrom(other: UptimeByDay, keys: Iterable<string>): this {
+    this.monitored = other.monitored;
+    this.firstMs = other.firstMs;
+    for (const key of keys) {
+      const times = other.#times.get(key);
+      if (times) this.#times.set(key, times.slice());
+    }
+    return this;
   }
 
   /** The sum of all days, or of those from the index `first` to `last`. */
-  of(subject: Subject, first = 0, last = this.days.length - 1): Times {
-    const [all = [], sum] = [this.#times.get(keyOfSubject(subject)), noTimes()];
-    for (const [index, condition] of conditions.entries()) {
-      let ms = 0;
-      for (let day = first; day <= last; day++) ms += all[conditions.length * day + index] ?? 0;
-      sum[condition] = ms;
-    }
+  of(subject: Subject, first?: number, last?: number): Times {
+    const sum = noTimes();
+    for (const [slot, condition] of conditions.entries()) sum[condition] = this.#sum(subject, slot, first, last);
     return sum;
+  }
+
+  /** The time since the first record in which the subject may have existed, and has no condition. */
+  noDataMs(subject: Subject, nowMs: number): number {
+    const elapsedMs = this.days.reduce((sum, day) => sum + overlapMs(day, { fromMs: this.firstMs, toMs: nowMs }), 0);
+    const absentMs = this.#sum(MONITORING, EXISTED) - this.#sum(subject, EXISTED);
+    const knownMs = listTimes(this.of(subject)).reduce((sum, ms) => sum + ms);
+    return Math.max(0, elapsedMs - absentMs - knownMs);
+  }
+
+  #sum(subject: Subject, slot: number, first = 0, last = this.days.length - 1): number {
+    const all = this.#times.get(keyOfSubject(subject)) ?? [];
+    let ms = 0;
+    for (let day = first; day <= last; day++) ms += all[SLOTS * day + slot] ?? 0;
+    return ms;
   }
 }
 
@@ -91,21 +115,46 @@ interface Cells {
   readonly others: readonly (readonly [column: number, ...times: number[]])[];
 }
 
-function addRows(uptime: UptimeByDay, day: number, { names, rows }: Rows<Cells>): void {
-  const upMs = rows.reduce((sum, { fromMs, toMs }) => sum + toMs - fromMs, 0);
-  for (const name of names) uptime.add(name, day, [upMs]);
+/** Returns the rows in which the cluster was read. */
+function addRows(uptime: UptimeByDay, day: number, { names, rows }: Rows<Cells>, keys?: ReadonlySet<string>) {
+  const isWanted = (name: string) => keys?.has(name) ?? true;
   const monitoring = names.indexOf(keyOfSubject(MONITORING));
-  for (const row of rows)
-    if (!row.others.some(([column, up]) => column === monitoring && !up)) uptime.addMonitored(row);
-  for (const { fromMs, others, toMs } of rows)
-    for (const [column, up = 0, ...rest] of others)
-      uptime.add(names[column] as string, day, [up - (toMs - fromMs), ...rest]);
+  const monitored: Period[] = [];
+  let allMs = 0;
+  let allReadMs = 0;
+  for (const { fromMs, others, toMs } of rows) {
+    const [, readMs = 0] = others.find(([column]) => column === monitoring) ?? [monitoring, toMs - fromMs];
+    if (readMs > 0) monitored.push({ fromMs, toMs });
+    allMs += toMs - fromMs;
+    allReadMs += readMs;
+    for (const cell of others) {
+      const name = names[cell[0]] as string;
+      if (!isWanted(name)) continue;
+      // A column without times is a subject that is gone.
+      const [, up, ...rest] = cell;
+      uptime.add(name, day, [(up ?? 0) - (toMs - fromMs), ...rest], up === undefined ? -readMs : 0);
+    }
+  }
+  for (const name of names.filter(isWanted)) uptime.add(name, day, [allMs], allReadMs);
+  return monitored;
+}
+
+/** Two processes, or a clock that was set back, record some time twice. A step of seconds costs no row. */
+function withoutOverlaps<Row extends Period>(rows: readonly Row[]): readonly Row[] {
+  const kept: Row[] = [];
+  for (const row of rows.toSorted((a, b) => a.fromMs - b.fromMs || b.toMs - a.toMs)) {
+    const repeatedMs = (kept.at(-1)?.toMs ?? 0) - row.fromMs;
+    if (repeatedMs < Math.min(MINUTE_MS, (row.toMs - row.fromMs) / 2)) kept.push(row);
+  }
+  return kept;
 }
 
 export class UptimeFile {
+  readonly #journal: Journal;
   readonly #table: Table<Cells>;
 
   constructor(journal: Journal) {
+    this.#journal = journal;
     this.#table = new Table(journal, 'uptime');
   }
 
@@ -120,11 +169,19 @@ export class UptimeFile {
     }));
   }
 
-  read(period: Period): UptimeByDay {
+  /** @param keys of the wanted subjects. By default, all are read. */
+  read(period: Period, keys?: ReadonlySet<string>): UptimeByDay {
     const uptime = new UptimeByDay(period);
-    for (const { names, rows } of this.#table.read(period))
+    if (this.#journal.weeks().some((weekMs) => weekMs < startOfWeek(period.fromMs))) uptime.firstMs = 0;
+    const groups = this.#table.read(period, (rows) => {
+      for (const { fromMs } of rows) uptime.firstMs = Math.min(uptime.firstMs, fromMs);
+      return withoutOverlaps(rows);
+    });
+    const monitored: Period[] = [];
+    for (const { names, rows } of groups)
       for (const [day, ofDay] of groupBy(rows, ({ fromMs }) => uptime.dayAt(fromMs)))
-        addRows(uptime, day, { names, rows: ofDay });
+        monitored.push(...addRows(uptime, day, { names, rows: ofDay }, keys));
+    uptime.monitored = unite(monitored);
     return uptime;
   }
 }

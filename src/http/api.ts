@@ -2,7 +2,7 @@ import type { FastifyInstance, FastifyReply } from 'fastify';
 import type { App } from '../app.ts';
 import { codeOf, describeError, type ErrorCode } from '../engine/errors.ts';
 import { shareReads } from '../engine/shared-read.ts';
-import { createReport } from '../report/report.ts';
+import { reportOf } from '../report/report.ts';
 import { findWeek, WEEK_HINT } from '../report/weeks.ts';
 import { summariseServers } from '../verdict/servers.ts';
 import { toTargetGroupResponse } from './responses/discovery.ts';
@@ -12,6 +12,7 @@ import { toReportResponse } from './responses/report.ts';
 import { toServerResponse } from './responses/servers.ts';
 import { toVerdictResponse } from './responses/verdict.ts';
 import { scrapeTimeoutMs, sendMetrics } from './send-metrics.ts';
+import { inTurn } from './turns.ts';
 
 interface ProbeQuery {
   readonly source?: string;
@@ -89,7 +90,10 @@ export function reportRoute(server: FastifyInstance, { assessment: { records } }
     if (!latest) return reply.code(503).send('the cluster has not been read yet\n');
     const week = findWeek(String(query.week), latest.input.nowMs);
     if (query.week !== undefined && !week) return reply.code(400).send(`${WEEK_HINT}\n`);
-    return reply.header('cache-control', 'no-store').send(toReportResponse(createReport(records, latest, week)));
+    const json = await inTurn(() =>
+      JSON.stringify(toReportResponse(reportOf(records, records.latest ?? latest, week))),
+    );
+    return reply.header('cache-control', 'no-store').type('application/json; charset=utf-8').send(json);
   });
 }
 

@@ -5,12 +5,13 @@ import { DAY_MS, HOUR_MS, MINUTE_MS } from '../checks/units.ts';
 import { formatDuration, formatValue } from '../ui/format.ts';
 import { MAX_LISTED } from '../verdict/incident-archive.ts';
 import type { Records } from '../verdict/records.ts';
-import { createReport, hasRecentSnapshot, type Report, type ReportedIncident } from './report.ts';
+import { hasRecentSnapshot, type Report, type ReportedIncident, reportOf } from './report.ts';
 import { describeSpace } from './spaces.ts';
 import type { Week } from './weeks.ts';
 import {
   countInWords,
   describeAffected,
+  describeNoData,
   formatDate,
   formatDays,
   formatMoment,
@@ -26,6 +27,8 @@ export interface Line {
   readonly value: string;
   /** `8.6 of 10 GiB, full in 12 days`. Can be empty. */
   readonly detail: string;
+  /** The part of `detail` without which the value would mislead: `no data for 2 h`. */
+  readonly caveat?: string | undefined;
 }
 
 /** The main points of a report, in words. The lists are complete, so a message must shorten them. */
@@ -81,7 +84,7 @@ export function weeklyDigest(records: Records, week: Week): Digest | undefined {
     ({ isPending, sinceMs }) => isPending && latest.input.nowMs - sinceMs < MAX_WAIT_MS,
   );
   if (!latest || isReading || firstMs === undefined || firstMs >= week.toMs) return undefined;
-  const report = createReport(records, latest, week);
+  const report = reportOf(records, latest, week);
   // The weeks of the archive are those of UTC, so its first one can overlap this one by some hours.
   return report.monitoredMs > 0 || firstMs < week.toMs - DAY_MS ? digestOf(report) : undefined;
 }
@@ -172,9 +175,12 @@ function listFigures(report: Report, outagesMs: readonly number[]): readonly Lin
 function uptimeFigure({ totals, totalsBefore, uptime }: Report, kind: 'probe' | 'instance'): Line | undefined {
   const [now, before] = [totals, totalsBefore].map((one) => uptimePercent(one[`${kind}s`]));
   if (now === undefined) return undefined;
+  const own = uptime.filter((one) => one.kind === kind);
+  const caveat = describeNoData(own.map(({ noDataMs }) => noDataMs)) || undefined;
   return {
-    text: `Uptime of ${plural(uptime.filter((one) => one.kind === kind).length, kind)}`,
+    text: `Uptime of ${plural(own.length, kind)}`,
     value: formatUptime(now),
-    detail: before === undefined ? '' : `${formatUptime(before)} a week earlier`,
+    detail: [caveat, before !== undefined && `${formatUptime(before)} a week earlier`].filter(Boolean).join('; '),
+    caveat,
   };
 }

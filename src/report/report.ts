@@ -1,4 +1,4 @@
-import { addDays, lastDays, overlapMs, type Period } from '../archive/calendar.ts';
+import { addDays, coveredMs, lastDays, type Period } from '../archive/calendar.ts';
 import { keyOfSubject, MONITORING, type Subject, sumTimes, type Times, UptimeByDay } from '../archive/uptime.ts';
 import { DAY_MS } from '../checks/units.ts';
 import { groupBy } from '../engine/list-at.ts';
@@ -8,6 +8,7 @@ import { listVolumes } from '../model/volumes.ts';
 import { WHOLE } from '../usage/measures.ts';
 import type { Archive } from '../verdict/archive.ts';
 import { describeUnreadLayers } from '../verdict/describe.ts';
+import { addDowntime, downtimeOf } from '../verdict/downtime.ts';
 import { type LogEntry, outagesOf } from '../verdict/log-entry.ts';
 import type { LatestResult, Records } from '../verdict/records.ts';
 import { isFine } from '../verdict/states/looks.ts';
@@ -23,6 +24,7 @@ export interface ReportedIncident extends Omit<LogEntry, 'causeKeys' | 'size'> {
 
 export interface ReportedUptime extends Subject {
   readonly times: Times;
+  readonly noDataMs: number;
   readonly outageCount: number;
 }
 
@@ -71,12 +73,38 @@ const MAX_VOLUMES = 8;
 
 type Sources = Pick<Records, 'archive' | 'entries' | 'usage'>;
 
-/** Reads the archive and the result, and nothing else. */
-export function createReport(records: Sources, result: LatestResult, week?: Week): Report {
-  const { archive, usage } = records;
+/** All weeks of the archive fit. */
+const MAX_REPORTS = 64;
+
+const cache = new WeakMap<LatestResult, { readonly present: Present; readonly reports: Map<string, Report> }>();
+
+/** Reads the archive and the result, and nothing else. All readers of a result and a week get the same report. */
+export function reportOf(records: Sources, result: LatestResult, week?: Week): Report {
+  const shared = cache.get(result) ?? { present: readPresent(records, result), reports: new Map<string, Report>() };
+  cache.set(result, shared);
+  const id = week?.id ?? '';
+  const report = shared.reports.get(id) ?? createReport(records, shared.present, week);
+  if (shared.reports.size < MAX_REPORTS) shared.reports.set(id, report);
+  return report;
+}
+
+function createReport(records: Sources, present: Present, week: Week | undefined): Report {
+  const { fromMs, toMs } = week ?? lastDays(7, present.atMs);
+  const elapsed = { fromMs, toMs: Math.min(toMs, present.atMs + 1) };
+  return {
+    ...present,
+    ...{ week, fromMs, toMs },
+    ...readPast(records, { fromMs, toMs }, present.atMs),
+    filling: addGrowth(records.archive, present.filling, elapsed),
+    largestVolumes: addGrowth(records.archive, present.largestVolumes, elapsed),
+  };
+}
+
+type Present = ReturnType<typeof readPresent>;
+
+/** The part that is the same for all weeks. It has the forecasts, which take the most time. */
+function readPresent({ archive, usage }: Sources, result: LatestResult) {
   const { facts, nowMs } = result.input;
-  const { fromMs, toMs } = week ?? lastDays(7, nowMs);
-  const elapsed = { fromMs, toMs: Math.min(toMs, nowMs + 1) };
   const outlooks = listOutlooks(archive, listSpaces(facts, usage), nowMs);
   const others = outlooks.filter(({ forecast }) => !forecast);
   const tooNew = others.filter(({ hasEnoughHistory }) => !hasEnoughHistory).length;
@@ -84,18 +112,14 @@ export function createReport(records: Sources, result: LatestResult, week?: Week
   const looks = listDrives(facts).map(({ thing }) => result.states.of(thing));
   const [healthy, unknown] = [looks.filter(isFine).length, looks.filter((look) => look === 'unknown').length];
   return {
-    ...{ week, fromMs, toMs, atMs: nowMs, hasArchive: archive !== undefined },
+    atMs: nowMs,
+    hasArchive: archive !== undefined,
     todo: listTasks(result, { outlooks, certificates }),
     mayHaveMoreTodo: result.findings.some(({ isPending, isUnconfirmed }) => isPending || isUnconfirmed),
     unreadLayers: describeUnreadLayers(result.input.layers),
-    ...readPast(records, { fromMs, toMs }, nowMs),
-    filling: addGrowth(
-      archive,
-      outlooks.filter(({ forecast }) => forecast),
-      elapsed,
-    ),
+    filling: outlooks.filter(({ forecast }) => forecast),
     notFilling: { steady: others.length - tooNew, tooNew },
-    largestVolumes: addGrowth(archive, listVolumes(facts).slice(0, MAX_VOLUMES), elapsed),
+    largestVolumes: listVolumes(facts).slice(0, MAX_VOLUMES),
     copies: copies
       .filter(({ isOverdue, isRunning }) => isRunning || isOverdue)
       .sort((a, b) => Number(b.isOverdue) - Number(a.isOverdue) || (a.lastSnapshotMs ?? 0) - (b.lastSnapshotMs ?? 0)),
@@ -110,16 +134,15 @@ export const hasRecentSnapshot = ({ isOverdue, lastSnapshotMs = 0 }: InstanceCop
 function readPast(records: Sources, period: Period, nowMs: number) {
   const { archive } = records;
   const before = { fromMs: addDays(period.fromMs, -7), toMs: period.fromMs };
-  const uptimeOf = (days: Period) => archive?.uptime.read(days) ?? new UptimeByDay(days);
-  const uptime = uptimeOf(period);
+  const uptimeOf = (days: Period, all: readonly LogEntry[]) =>
+    archive ? addDowntime(archive.uptime.read(days), all) : new UptimeByDay(days);
+  const entries = records.entries(period);
+  const uptime = uptimeOf(period, entries);
   const isWithin = ({ fromMs, toMs }: Period) => fromMs < period.toMs && toMs >= period.fromMs;
-  const incidents = records
-    .entries(period)
-    .toReversed()
-    .map(({ causeKeys: _, size: __, ...entry }): ReportedIncident => {
-      const [outages, affected] = [outagesOf(entry, nowMs).filter(isWithin), entry.affected?.filter(isWithin)];
-      return { ...entry, outages, affected, outageMs: outages.length > 0 ? coveredMs(outages, period) : undefined };
-    });
+  const incidents = entries.toReversed().map(({ causeKeys: _, size: __, ...entry }): ReportedIncident => {
+    const [outages, affected] = [outagesOf(entry, nowMs).filter(isWithin), entry.affected?.filter(isWithin)];
+    return { ...entry, outages, affected, outageMs: outages.length > 0 ? coveredMs(outages, period) : undefined };
+  });
   return {
     monitored: uptime.monitored,
     // After a step back of the clock, some time is recorded twice.
@@ -132,34 +155,30 @@ function readPast(records: Sources, period: Period, nowMs: number) {
       period,
     ),
     incidents,
-    uptime: listUptime(uptime, incidents),
+    uptime: listUptime(uptime, incidents, nowMs),
     totals: totalsOf(uptime),
-    totalsBefore: totalsOf(uptimeOf(before)),
+    totalsBefore: totalsOf(uptimeOf(before, records.entries(before))),
     energy: energyOf(archive, period),
   };
 }
 
-/** Time that several periods share counts once. */
-function coveredMs(periods: readonly Period[], within: Period): number {
-  let [sum, fromMs] = [0, within.fromMs];
-  for (const period of periods.toSorted((a, b) => a.fromMs - b.fromMs)) {
-    sum += overlapMs(period, { fromMs, toMs: within.toMs });
-    fromMs = Math.max(fromMs, period.toMs);
-  }
-  return sum;
-}
-
-function listUptime(uptime: UptimeByDay, entries: readonly ReportedIncident[]): readonly ReportedUptime[] {
+function listUptime(
+  uptime: UptimeByDay,
+  entries: readonly ReportedIncident[],
+  nowMs: number,
+): readonly ReportedUptime[] {
+  const losses = entries.flatMap(({ affected = [], outages }) =>
+    affected.filter((loss) => downtimeOf(loss, outages).length > 0),
+  );
   const outages = groupBy(
-    entries
-      .flatMap(({ affected = [] }) => affected)
-      .flatMap(({ condition, kind, names }) => (condition === 'down' ? names.map((name) => ({ kind, name })) : [])),
+    losses.flatMap(({ kind, names }) => names.map((name) => ({ kind, name }))),
     keyOfSubject,
   );
   return uptime.subjects
     .map((subject) => ({
       ...subject,
       times: uptime.of(subject),
+      noDataMs: uptime.noDataMs(subject, nowMs),
       outageCount: outages.get(keyOfSubject(subject))?.length ?? 0,
     }))
     .filter(({ kind, times }) => (kind === 'instance' || kind === 'probe') && times.up + times.down > 0)

@@ -1,13 +1,22 @@
 import { uptimePercent } from '../archive/uptime.ts';
 import { capitalized, enumerate, plural } from '../checks/finding.ts';
-import { DAY_MS } from '../checks/units.ts';
+import { DAY_MS, MINUTE_MS } from '../checks/units.ts';
 import { groupBy } from '../engine/list-at.ts';
 import { formatDuration } from '../ui/format.ts';
 import { stateWord } from '../verdict/describe.ts';
 import { type Line, lineOfIncident } from './digest.ts';
+import { describeTotal, listIncidentRows } from './incident-rows.ts';
 import { hasRecentSnapshot, type Report } from './report.ts';
 import { describeSpace } from './spaces.ts';
-import { describeOutlook, formatAgo, formatExpiry, formatGrowth, formatUptime, formatUse } from './words.ts';
+import {
+  describeNoData,
+  describeOutlook,
+  formatAgo,
+  formatExpiry,
+  formatGrowth,
+  formatUptime,
+  formatUse,
+} from './words.ts';
 
 export interface Section {
   readonly title: string;
@@ -31,11 +40,11 @@ const countOthers = (count: number, shown: readonly unknown[], noun: string): st
 export const sectionsOf = (report: Report) => ({
   incidents: section(
     'What happened',
-    report.incidents,
+    listIncidentRows(report),
     report.incidents.length === 0 && 'No incident and no maintenance was seen.',
     (incident) => {
       const line = lineOfIncident(incident, report);
-      return { ...line, text: `${stateWord(incident)}: ${line.text}` };
+      return { ...line, text: `${stateWord(incident)}: ${line.text}`, value: describeTotal(incident) ?? line.value };
     },
   ),
   filling: section('What fills up', report.filling, describeOtherSpaces(report), (outlook) => ({
@@ -60,20 +69,21 @@ function describeOtherSpaces({ filling, hasArchive, notFilling: { steady, tooNew
   return [tooNew > 0 && ofNew, steady > 0 && ofSteady].filter(Boolean).join(' ');
 }
 
-function uptimeSection({ hasArchive, incidents, uptime }: Report) {
-  const hasGaps = incidents.some(({ affected }) => affected?.some(({ condition }) => condition === 'unknown'));
-  const unknown = hasGaps ? ' while their state was known' : '';
+function uptimeSection({ hasArchive, outageMs, uptime }: Report) {
   const rows = uptime.filter(({ times }) => times.down > 0);
-  const others = [...groupBy(uptime.slice(rows.length), ({ kind }) => kind)].map(([kind, { length }]) =>
-    countOthers(length, rows, kind),
-  );
-  const note = hasArchive
-    ? others.length > 0 && `${enumerate(others)} had 100 %${unknown}.`
-    : 'Uptime needs expectations.state_file.';
-  return section('Uptime', rows, note, ({ name, times }) => ({
+  const rest = uptime.slice(rows.length);
+  const others = [...groupBy(rest, ({ kind }) => kind)].map(([kind, { length }]) => countOthers(length, rows, kind));
+  const noData = describeNoData(rest.map(({ noDataMs }) => noDataMs));
+  const notes = [
+    !hasArchive && 'Uptime needs expectations.state_file.',
+    others.length > 0 && `${enumerate(others)} had 100 %${noData && `, with ${noData}`}.`,
+    rows.some(({ times }) => times.down >= outageMs + MINUTE_MS) &&
+      'Downtime also includes faults that are no outage, such as accepted ones.',
+  ];
+  return section('Uptime', rows, notes.filter(Boolean).join(' '), ({ name, noDataMs, times }) => ({
     text: name,
     value: formatUptime(uptimePercent(times) ?? 0),
-    detail: `down for ${formatDuration(times.down)}`,
+    detail: [`down for ${formatDuration(times.down)}`, describeNoData([noDataMs])].filter(Boolean).join(', '),
   }));
 }
 

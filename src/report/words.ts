@@ -1,7 +1,7 @@
 import { localOffset, type Period } from '../archive/calendar.ts';
 import type { Subject } from '../archive/uptime.ts';
 import { enumerate, plural } from '../checks/finding.ts';
-import { DAY_MS } from '../checks/units.ts';
+import { DAY_MS, MINUTE_MS } from '../checks/units.ts';
 import { formatDuration, formatTime, formatValue } from '../ui/format.ts';
 import type { Affected } from '../verdict/affected.ts';
 import type { Outlook, Space } from './spaces.ts';
@@ -29,6 +29,13 @@ export function formatDays({ fromMs, toMs }: Period): string {
 
 /** @param percent from `uptimePercent` */
 export const formatUptime = (percent: number): string => `${percent % 100 === 0 ? percent : percent.toFixed(3)} %`;
+
+/** Stands beside an uptime. Empty for less than a minute, which each restart takes. @param allMs of each subject */
+export function describeNoData(allMs: readonly number[]): string {
+  const longestMs = allMs.reduce((longest, ms) => Math.max(longest, ms), 0);
+  if (longestMs < MINUTE_MS) return '';
+  return `no data for ${allMs.some((ms) => longestMs - ms >= MINUTE_MS) ? 'up to ' : ''}${formatDuration(longestMs)}`;
+}
 
 /** A forecast is no more exact than this. */
 export function formatTimeLeft(ms: number): string {

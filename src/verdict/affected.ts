@@ -1,7 +1,7 @@
 import type { Period } from '../archive/calendar.ts';
 import { keyOfSubject, type Subject } from '../archive/uptime.ts';
 import { groupBy } from '../engine/list-at.ts';
-import type { Interval } from './intervals.ts';
+import type { Interval, Observed } from './intervals.ts';
 
 /** The worst first. */
 export const losses = ['down', 'planned', 'unknown'] as const;
@@ -18,7 +18,6 @@ export interface Affected extends Period {
 }
 
 type Loss = Subject & Omit<Affected, 'names'>;
-type Observed = Interval['observations'][number];
 
 /** Further losses of a subject in one incident extend its last one. */
 const MAX_LOSSES = 10;
@@ -34,32 +33,41 @@ function addLoss(own: readonly Loss[], loss: Loss): readonly Loss[] {
   return own.with(-1, { ...loss, fromMs: last.fromMs, durationMs: last.durationMs + loss.durationMs });
 }
 
+const toLosses = (affected: readonly Affected[]): readonly Loss[] =>
+  affected.flatMap(({ names, ...loss }) => names.map((name) => ({ name, ...loss })));
+
 /**
  * Adds an interval to what an incident has affected so far. The result has the worst first.
- * @param isOwn selects the observations that the incident explains
+ * @param held the observations that the incident has explained at the start of the interval
+ * @param own those that it explains at the end
  */
 export function addAffected(
   earlier: readonly Affected[],
-  interval: Interval,
-  isOwn: (one: Observed) => boolean,
+  { fromMs, observations, toMs }: Interval,
+  held: readonly Observed[],
+  own: readonly Observed[],
 ): readonly Affected[] {
-  const { fromMs, observations, toMs } = interval;
-  if (!earlier.some(({ lasts }) => lasts) && !observations.some(isOwn)) return earlier;
-  const single = earlier.flatMap(({ names, ...loss }) => names.map((name): Loss => ({ name, ...loss })));
-  const all: Map<string, readonly Loss[]> = groupBy(single, keyOfSubject);
-  for (const observation of observations) {
-    const { condition, earlierMs = 0, kind, name } = observation;
-    const key = keyOfSubject(observation);
-    const own = all.get(key) ?? [];
-    if (condition === 'up' || condition === 'stopped')
-      all.set(
-        key,
-        own.map(({ lasts: _, ...loss }) => loss),
-      );
-    else if (isOwn(observation)) {
-      const times = { fromMs: toMs - earlierMs, toMs, durationMs: earlierMs + toMs - fromMs };
-      all.set(key, addLoss(own, { kind, name, condition, ...times, lasts: true }));
-    }
+  if (!earlier.some(({ lasts }) => lasts) && own.length === 0) return earlier;
+  const all: Map<string, readonly Loss[]> = groupBy(toLosses(earlier), keyOfSubject);
+  const add = ({ condition, kind, name }: Observed, durationMs: number) => {
+    if (condition === 'up' || condition === 'stopped') return;
+    const loss: Loss = { kind, name, condition, fromMs: toMs - durationMs, toMs, durationMs, lasts: true };
+    all.set(keyOfSubject(loss), addLoss(all.get(keyOfSubject(loss)) ?? [], loss));
+  };
+  if (toMs > fromMs) for (const one of held) add(one, toMs - fromMs);
+  for (const one of own) add(one, one.earlierMs ?? 0);
+  const back = observations.filter(({ condition }) => condition === 'up' || condition === 'stopped');
+  for (const key of back.map(keyOfSubject)) all.set(key, all.get(key)?.map(({ lasts: _, ...loss }) => loss) ?? []);
+  return toGroups([...all.values()].flat());
+}
+
+/** For two incidents that turn out to be one. A subject of both keeps the losses that are worse, or have begun first. */
+export function joinAffected(a: readonly Affected[] = [], b: readonly Affected[] = []): readonly Affected[] {
+  const all = groupBy(toLosses(a), keyOfSubject);
+  for (const [key, own] of groupBy(toLosses(b), keyOfSubject)) {
+    const first = own[0] as Loss;
+    const other = all.get(key)?.[0];
+    if (!other || (rankOf(first) - rankOf(other) || first.fromMs - other.fromMs) < 0) all.set(key, own);
   }
   return toGroups([...all.values()].flat());
 }

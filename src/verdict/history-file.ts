@@ -47,6 +47,13 @@ const fileSchema = z.object({
 
 /** After a crash, the history lacks at most this much of the time in which nothing changed. */
 const WRITE_INTERVAL_MS = 300_000;
+/** It also lacks at most this share of an outage. */
+const MAX_LOST_SHARE = 0.05;
+
+function writeIntervalMs({ atMs, entries }: Past): number {
+  const lasting = entries.flatMap(({ outages = [] }) => outages).filter(({ toMs }) => toMs === Math.round(atMs));
+  return Math.min(WRITE_INTERVAL_MS, ...lasting.map(({ fromMs, toMs }) => MAX_LOST_SHARE * (toMs - fromMs)));
+}
 
 const historyFile = (stateFile: string): string => `${stateFile}.history`;
 
@@ -68,14 +75,14 @@ export class HistoryFile {
     return readOrMoveAside(file, () => readVersioned(file, fileSchema), this.#log);
   }
 
-  /** Writes the history if an incident or a state has changed, and every five minutes. */
+  /** Writes the history if an incident or a state has changed, and at least every five minutes. */
   update(stateFile: string, past: Past): void {
     const open = past.entries.filter(({ toMs }) => toMs === undefined);
     const changes = JSON.stringify([
       open.map(({ affected, fromMs, size, state, thing }) => [thing, fromMs, state, size, affected?.length]),
       Object.values(past.spans).map((spans) => spans.at(-1)),
     ]);
-    if (changes === this.#writtenChanges && Math.abs(past.atMs - this.#writtenAtMs) < WRITE_INTERVAL_MS) return;
+    if (changes === this.#writtenChanges && Math.abs(past.atMs - this.#writtenAtMs) < writeIntervalMs(past)) return;
     this.#writtenChanges = changes;
     this.write(stateFile, past);
   }

@@ -54,7 +54,7 @@ export class VerdictHistory {
       for (const scope of this.#spans.keys()) this.#addState(scope, { state: 'unknown' }, this.#gapFromMs);
     this.#gapFromMs = undefined;
     const isReading = findingsOf(verdict).some(({ isPending }) => isPending);
-    const confirmed = verdict.incidents.filter(({ cause }) => !cause.isUnconfirmed);
+    const confirmed = verdict.incidents.filter(({ cause, state }) => !cause.isUnconfirmed || state === 'broken');
     // An incident that is gone after a restart was last seen before it.
     this.#log.update(confirmed, interval, isReading ? undefined : (this.#restoredAtMs ?? nowMs));
     if (!isReading) this.#restoredAtMs = undefined;

@@ -1,6 +1,7 @@
 import type { Period } from '../archive/calendar.ts';
 import { type Journal, startOfWeek } from '../archive/journal.ts';
-import type { LogEntry } from './log-entry.ts';
+import { DAY_MS } from '../checks/units.ts';
+import { hasLastedIn, type LogEntry, SAME_EVENT_MS } from './log-entry.ts';
 
 const FILE = 'incidents';
 
@@ -31,7 +32,7 @@ export class IncidentArchive {
     const added = ended.filter((one) => !known.has(versionOf(one)));
     // An incident that spans a wrong date must not add all those weeks, which would displace the real ones.
     for (const weekMs of new Set([...this.#journal.weeks(), ...added.map(({ toMs = 0 }) => startOfWeek(toMs))])) {
-      const within = added.filter(({ fromMs, toMs = 0 }) => startOfWeek(fromMs) <= weekMs && weekMs <= toMs);
+      const within = added.filter((entry) => hasLastedIn(entry, { fromMs: weekMs, toMs: weekMs + 7 * DAY_MS }));
       if (within.length === 0) continue;
       const stored = new Set(this.#journal.read<LogEntry>(FILE, weekMs).map(versionOf));
       const missing = within.filter((entry) => !stored.has(versionOf(entry)));
@@ -49,6 +50,26 @@ export class IncidentArchive {
 /** No further week is read for a list that has this many. */
 export const MAX_LISTED = 2000;
 
+const endOf = ({ toMs = Number.POSITIVE_INFINITY }: LogEntry): number => toMs;
+
+/** Two processes of 0.5.0 could share an archive, and each has noticed a fault at its own time. */
+const isCopy = (earlier: LogEntry, later: LogEntry): boolean =>
+  later.fromMs < endOf(earlier) &&
+  Math.max(later.fromMs - earlier.fromMs, Math.abs(endOf(later) - endOf(earlier))) <= SAME_EVENT_MS;
+
+function withoutCopies(entries: Iterable<LogEntry>): LogEntry[] {
+  const kept: LogEntry[] = [];
+  const lastOfFault = new Map<string, LogEntry>();
+  for (const entry of [...entries].sort((a, b) => a.fromMs - b.fromMs)) {
+    const fault = `${entry.check} ${entry.thing}`;
+    const last = lastOfFault.get(fault);
+    if (last && isCopy(last, entry)) continue;
+    lastOfFault.set(fault, entry);
+    kept.push(entry);
+  }
+  return kept;
+}
+
 /** Joins the entries in memory with those of the archive, the newest first. */
 export function mergeEntries(
   recent: readonly LogEntry[],
@@ -56,12 +77,11 @@ export function mergeEntries(
   isWanted: (entry: LogEntry) => boolean,
 ): readonly LogEntry[] {
   const found = new Map(recent.filter(isWanted).map((entry) => [keyOf(entry), entry]));
-  const endOf = ({ toMs = Number.POSITIVE_INFINITY }: LogEntry) => toMs;
   for (const entries of weeks) {
     // With the same end, the archive wins: it has all names.
     for (const entry of entries.filter(isWanted))
       if (endOf(entry) >= endOf(found.get(keyOf(entry)) ?? entry)) found.set(keyOf(entry), entry);
     if (found.size >= MAX_LISTED) break;
   }
-  return [...found.values()].sort((a, b) => b.fromMs - a.fromMs);
+  return withoutCopies(found.values()).sort((a, b) => b.fromMs - a.fromMs);
 }

@@ -1,8 +1,9 @@
+import { unite } from '../archive/calendar.ts';
 import { type Finding, isWorse } from '../checks/finding.ts';
 import { DAY_MS } from '../checks/units.ts';
-import { addAffected } from './affected.ts';
+import { addAffected, joinAffected } from './affected.ts';
 import { type Incident, mergeIncidents } from './incidents.ts';
-import type { Interval } from './intervals.ts';
+import type { Interval, Observed } from './intervals.ts';
 import { extendOutages, type LogEntry, SAME_EVENT_MS, shiftEntry } from './log-entry.ts';
 
 interface OpenEntry {
@@ -13,6 +14,8 @@ interface OpenEntry {
   hasAbsence?: boolean;
   /** Whether it was an outage at the last update. */
   wasOutage?: boolean;
+  /** The observations that it explained at the last update. */
+  held?: readonly Observed[];
   /** Its start is from the clock of an earlier process. */
   readonly isRestored?: true;
 }
@@ -66,14 +69,19 @@ export class IncidentLog {
     if (servers !== this.#absences.servers) this.#absences = { servers, changedAtMs: interval.toMs };
     const assigned = this.#assign(incidents.filter(({ cause }) => !cause.isPending));
     const effectOf = new Map(incidents.flatMap((incident) => incident.findings.map(({ key }) => [key, incident])));
+    for (const [open, own] of assigned) continueEntry(open, own, interval);
     this.#open = this.#open.filter((open) => {
-      const own = assigned.get(open);
-      if (own) return continueEntry(open, own, interval);
+      if (assigned.has(open)) return true;
+      addInterval(open, interval, [], false);
       const { causeKeys = [], fromMs } = open.entry;
       const explaining = causeKeys.map((key) => effectOf.get(key)).find((incident) => incident !== undefined);
       // An effect that was seen before its cause leaves no entry. An older fault keeps its own.
-      if (explaining) return !isSameEvent(fromMs, explaining) || !explains(explaining, open.entry);
-      if (endMs !== undefined && !this.#isRipple(open, endMs)) this.#end(open, interval, endMs);
+      if (explaining && isSameEvent(fromMs, explaining) && explains(explaining, open.entry)) {
+        inheritOutages([...assigned].find(([, own]) => own.includes(explaining))?.[0], open.entry);
+        return false;
+      }
+      if (explaining) return true;
+      if (endMs !== undefined && !this.#isRipple(open, endMs)) this.#end(open, endMs);
       return endMs === undefined;
     });
   }
@@ -116,12 +124,8 @@ export class IncidentLog {
     return open;
   }
 
-  #end(open: OpenEntry, interval: Interval, toMs: number): void {
-    const { causeKeys: _, ...entry } = {
-      ...open.entry,
-      outages: extendOutages(open, interval, false),
-      affected: addAffected(open.entry.affected ?? [], interval, () => false),
-    };
+  #end(open: OpenEntry, toMs: number): void {
+    const { causeKeys: _, ...entry } = open.entry;
     const recent = this.#ended.filter((other) => (other.toMs ?? 0) > toMs - MAX_AGE_MS);
     let nameCount = 0;
     this.#ended = [{ ...entry, toMs: Math.max(toMs, entry.fromMs) }, ...recent].slice(0, MAX_ENTRIES).map((one) => {
@@ -148,7 +152,7 @@ function continues(entry: LogEntry, incident: Incident): boolean {
 const explains = ({ findings }: Incident, { causeKeys }: LogEntry): boolean =>
   findings.some(({ key, oldEvidence }) => causeKeys?.includes(key) && !oldEvidence?.isExpired);
 
-function continueEntry(open: OpenEntry, incidents: readonly Incident[], interval: Interval): true {
+function continueEntry(open: OpenEntry, incidents: readonly Incident[], interval: Interval): void {
   const now = summarize(incidents);
   const { entry } = open;
   // Effects that outlast their cause are fewer than before, and do not replace its text.
@@ -160,17 +164,34 @@ function continueEntry(open: OpenEntry, incidents: readonly Incident[], interval
   const causeKeys = incidents.slice(0, MAX_CAUSE_KEYS).map(({ key }) => key);
   open.hasAbsence ||= incidents.some(({ cause }) => isAbsence(cause));
   open.keys = new Set(incidents.flatMap(({ findings }) => findings.map(({ key }) => key)));
-  const isOwn = ({ faults }: Interval['observations'][number]) =>
-    faults?.some(({ key }) => open.keys.has(key)) ?? false;
-  const affected = addAffected(entry.affected ?? [], interval, isOwn);
+  const own = interval.observations.filter(({ faults }) => faults?.some(({ key }) => open.keys.has(key)));
+  addInterval(open, interval, own, now.state === 'broken');
+  const { affected, fromMs, outages } = open.entry;
+  open.entry = { ...(isPeak || isPlanned ? now : entry), fromMs, causeKeys, outages, affected };
+}
+
+/** The outages and the losses get the same time, so an instance is only down within an outage. */
+function addInterval(open: OpenEntry, interval: Interval, own: readonly Observed[], isBroken: boolean): void {
+  const down = own.filter(({ condition }) => condition === 'down');
   // An instance that stops by itself does not break the cluster. Other DNS servers replace one that fails.
-  const isOutage =
-    now.state === 'broken' ||
-    affected.some((one) => one.condition === 'down' && one.kind === 'instance' && one.toMs === interval.toMs);
-  const outages = extendOutages(open, interval, isOutage);
-  open.entry = { ...(isPeak || isPlanned ? now : entry), fromMs: entry.fromMs, causeKeys, outages, affected };
+  const isOutage = isBroken || down.some(({ kind }) => kind === 'instance');
+  const waitedMs = down.reduce((longest, { earlierMs = 0 }) => Math.max(longest, earlierMs), 0);
+  open.entry = {
+    ...open.entry,
+    outages: extendOutages(open, interval, isOutage ? interval.toMs - waitedMs : undefined),
+    affected: addAffected(open.entry.affected ?? [], interval, open.held ?? [], own),
+  };
   open.wasOutage = isOutage;
-  return true;
+  open.held = own;
+}
+
+function inheritOutages(heir: OpenEntry | undefined, { affected, outages }: LogEntry): void {
+  if (!heir || !outages) return;
+  heir.entry = {
+    ...heir.entry,
+    outages: unite([...(heir.entry.outages ?? []), ...outages]),
+    affected: joinAffected(heir.entry.affected, affected),
+  };
 }
 
 /** @param incidents at least one, the worst first */

@@ -1,26 +1,44 @@
 import type { Period } from '../archive/calendar.ts';
-import { keyOfSubject } from '../archive/uptime.ts';
+import { keyOfSubject, type UptimeByDay } from '../archive/uptime.ts';
 import type { Observation } from '../archive/uptime-recorder.ts';
 import { isGap } from '../usage/series.ts';
+import type { Incident } from './incidents.ts';
 import type { Availability } from './states/availability.ts';
 
-/** What clients had since the previous result. The period is empty if that is too long ago. */
+export type Observed = Observation & Pick<Availability, 'faults'>;
+
+/** The time since the previous result, which has held until now. The period is empty if that is too long ago. */
 export interface Interval extends Period {
-  readonly observations: readonly (Observation & Pick<Availability, 'faults'>)[];
+  /** The end of the last time without results. */
+  readonly resumedAtMs?: number;
+  /** What clients have at its end. */
+  readonly observations: readonly Observed[];
 }
 
 /** Turns the availability at each result into intervals. */
 export class Intervals {
+  /** Those of the last result. */
+  observations: readonly Observed[] = [];
   #lastMs: number | undefined;
+  #resumedAtMs = 0;
   /** Several, because late results come between the scrapes, and would hide their interval. */
   #lengthsMs: readonly number[] = [];
-  /** By subject: how long its fault has waited for its confirmation. */
+  /** By subject: how long its fault had waited for its confirmation at the last result. */
   #waitingMs = new Map<string, number>();
-  /** The instances that were stopped at their last read. A server that fails does not affect them. */
-  #stopped = new Set<string>();
+  /** The instances that were stopped before the restart, until they are read. A dead server does not affect them. */
+  readonly #stopped = new Set<string>();
 
   isContinuous(nowMs: number): boolean {
-    return this.#lastMs !== undefined && !isGap(nowMs - this.#lastMs, Math.max(0, ...this.#lengthsMs));
+    // A single pause is not the usual interval.
+    const [longestMs = 0, usualMs = longestMs] = this.#lengthsMs.toSorted((a, b) => b - a);
+    return this.#lastMs !== undefined && !isGap(nowMs - this.#lastMs, usualMs);
+  }
+
+  restore(uptime: UptimeByDay): void {
+    for (const subject of uptime.subjects) {
+      const { down, stopped, up } = uptime.of(subject);
+      if (subject.kind === 'instance' && stopped > 0 && up + down === 0) this.#stopped.add(keyOfSubject(subject));
+    }
   }
 
   /** The time until the next result has no data. */
@@ -28,26 +46,33 @@ export class Intervals {
     this.#lastMs = undefined;
   }
 
-  next(all: readonly Availability[], nowMs: number): Interval {
+  next(all: readonly Availability[], incidents: readonly Incident[], nowMs: number): Interval {
     const lastMs = this.#lastMs ?? nowMs;
     const [fromMs, toMs] = [Math.round(this.isContinuous(nowMs) ? lastMs : nowMs), Math.round(nowMs)];
-    this.#lengthsMs = [...this.#lengthsMs.slice(-7), nowMs - lastMs];
+    if (!this.isContinuous(nowMs)) this.#resumedAtMs = toMs;
+    if (nowMs > lastMs && !isGap(nowMs - lastMs, 0)) this.#lengthsMs = [...this.#lengthsMs.slice(-15), nowMs - lastMs];
     this.#lastMs = nowMs;
-    const [waitingMs, stopped] = [this.#waitingMs, this.#stopped];
-    [this.#waitingMs, this.#stopped] = [new Map(), new Set()];
-    const observations = all.map((one): Interval['observations'][number] => {
+    const waitingMs = this.#waitingMs;
+    this.#waitingMs = new Map();
+    const outages = incidents.filter(({ state }) => state === 'broken');
+    const keysOfOutages = new Set(outages.flatMap(({ findings }) => findings).map(({ key }) => key));
+    this.observations = all.map((one): Observed => {
       const { condition } = one;
-      if (condition === 'up') return { ...one, condition };
       const key = keyOfSubject(one);
-      if (condition === 'stopped' || (one.isUnread && stopped.has(key))) {
-        this.#stopped.add(key);
-        return { ...one, condition: 'stopped', faults: [] };
+      if (condition === 'up' || condition === 'stopped') {
+        this.#stopped.delete(key);
+        return { ...one, condition };
       }
-      const earlierMs = waitingMs.get(key) ?? 0;
+      if (condition === 'unknown' && this.#stopped.has(key)) return { ...one, condition: 'stopped', faults: [] };
+      const waitedMs = waitingMs.get(key);
+      const earlierMs = waitedMs === undefined ? 0 : waitedMs + toMs - fromMs;
+      // What an outage hides, such as an instance on a dead server, counts as down.
+      const hiding = condition === 'unknown' ? one.faults?.filter((fault) => keysOfOutages.has(fault.key)) : undefined;
+      if (hiding?.length) return { ...one, condition: 'down', faults: hiding, earlierMs };
       if (condition !== 'unconfirmed') return { ...one, condition, earlierMs };
-      this.#waitingMs.set(key, earlierMs + toMs - fromMs);
+      this.#waitingMs.set(key, earlierMs);
       return { ...one, condition: 'unknown', faults: [] };
     });
-    return { fromMs, toMs, observations };
+    return { fromMs, toMs, resumedAtMs: this.#resumedAtMs, observations: this.observations };
   }
 }

@@ -1,6 +1,7 @@
-import type { Period } from '../archive/calendar.ts';
+import { type Period, unite } from '../archive/calendar.ts';
 import type { VerdictState } from '../checks/finding.ts';
 import type { Affected } from './affected.ts';
+import type { Interval } from './intervals.ts';
 
 /** Sources notice one event at different times. Faults that start within this time can become one entry. */
 export const SAME_EVENT_MS = 180_000;
@@ -29,7 +30,15 @@ export interface LogEntry {
 export const outagesOf = ({ fromMs, outages, state, toMs }: Omit<LogEntry, 'size'>, nowMs: number): readonly Period[] =>
   outages ?? (state === 'broken' ? [{ fromMs, toMs: toMs ?? nowMs }] : []);
 
+/** After a step of the clock, an outage can be older than the start of its entry. */
+export const hasLastedIn = (entry: LogEntry, period: Period): boolean =>
+  [entry, ...(entry.outages ?? [])].some(
+    ({ fromMs, toMs = period.toMs }) => fromMs < period.toMs && toMs >= period.fromMs,
+  );
+
+/** A step forward is a gap: the outages so far stay beside the ended ones and the uptime of their time. */
 export function shiftEntry(entry: LogEntry, stepMs: number): LogEntry {
+  if (stepMs > 0) return { ...entry, fromMs: entry.fromMs + stepMs };
   const shift = (atMs: number) => Math.max(0, atMs + stepMs);
   return {
     ...entry,
@@ -42,20 +51,26 @@ export function shiftEntry(entry: LogEntry, stepMs: number): LogEntry {
 /** For each further outage of an incident, the two closest ones become one. */
 const MAX_OUTAGES = 100;
 
-/** An outage lasts until the first result without it. Time without results is no part of it. */
+/**
+ * An outage lasts until the first result without it. Time without results is no part of it.
+ * @param sinceMs the start of the outage that the present result shows, if it shows one
+ */
 export function extendOutages(
   { entry, wasOutage }: { readonly entry: LogEntry; readonly wasOutage?: boolean },
-  { fromMs, toMs }: Period,
-  isOutage: boolean,
+  { fromMs, resumedAtMs = 0, toMs }: Interval,
+  sinceMs?: number,
 ): LogEntry['outages'] {
-  const { outages = [] } = entry;
-  const last = outages.at(-1);
-  if (wasOutage && last?.toMs === fromMs) return outages.with(-1, { fromMs: last.fromMs, toMs });
-  if (!isOutage) return entry.outages;
-  // The first effects of an outage are seen before it is confirmed.
-  const isFromStart = entry.state === 'broken' || (!entry.isMaintenance && toMs - entry.fromMs <= SAME_EVENT_MS);
-  const kept = outages.length < MAX_OUTAGES ? outages : joinClosest(outages);
-  return [...kept, { fromMs: !last && isFromStart ? entry.fromMs : toMs, toMs }];
+  const periods = [...(entry.outages ?? [])];
+  if (wasOutage && toMs > fromMs) periods.push({ fromMs, toMs });
+  if (sinceMs !== undefined) {
+    // The first effects of an outage are seen before it is confirmed.
+    const isFromStart = entry.state === 'broken' || (!entry.isMaintenance && toMs - entry.fromMs <= SAME_EVENT_MS);
+    const startMs = periods.length === 0 && isFromStart ? Math.max(entry.fromMs, resumedAtMs) : toMs;
+    periods.push({ fromMs: Math.min(startMs, sinceMs), toMs });
+  }
+  if (periods.length === 0) return undefined;
+  const outages = unite(periods);
+  return outages.length > MAX_OUTAGES ? [...joinClosest(outages.slice(0, -1)), ...outages.slice(-1)] : outages;
 }
 
 /** The later outage moves to the end of the earlier one, so the time between them does not count. */

@@ -1,5 +1,7 @@
 import type { Logger } from 'pino';
-import type { Period } from '../archive/calendar.ts';
+import { lastDays, type Period } from '../archive/calendar.ts';
+import { keyOfSubject, type Subject, type UptimeByDay } from '../archive/uptime.ts';
+import { UPTIME_DAYS } from '../archive/uptime-recorder.ts';
 import type { CheckInput } from '../checks/check.ts';
 import type { DatedFinding } from '../checks/finding.ts';
 import { describeError } from '../engine/errors.ts';
@@ -9,11 +11,12 @@ import type { Measure } from '../usage/measures.ts';
 import { isInMemory, type RangeName, type Trace } from '../usage/ring.ts';
 import { Usage } from '../usage/usage.ts';
 import { Archive } from './archive.ts';
+import { addDowntime } from './downtime.ts';
 import { type Past, VerdictHistory } from './history.ts';
 import { HistoryFile } from './history-file.ts';
 import { mergeEntries } from './incident-archive.ts';
 import { Intervals } from './intervals.ts';
-import type { LogEntry } from './log-entry.ts';
+import { hasLastedIn, type LogEntry } from './log-entry.ts';
 import { type LastKnown, shiftLastKnown, updateLastKnown } from './states/last-known.ts';
 import { listUnmeasuredPools } from './states/readings.ts';
 import type { States } from './states/states.ts';
@@ -91,12 +94,18 @@ export class Records {
       if (!this.#isFollower) this.archive?.values.advance(nowMs, this.#intervals.isContinuous(nowMs));
       this.usage.record(views, nowMs);
     });
+    if (!this.latest)
+      this.#attempt(
+        'uptime',
+        () => this.archive && this.#intervals.restore(this.archive.uptime.read(lastDays(2, nowMs))),
+      );
     const latest = this.#setLatest(result);
     this.lastKnown = updateLastKnown(this.lastKnown, input, () => this.#lastReadMs(latest));
-    const interval = this.#intervals.next(verdict.availability, nowMs);
+    const held = this.#intervals.observations;
+    const interval = this.#intervals.next(verdict.availability, verdict.incidents, nowMs);
     if (this.#isFollower) return;
     this.history.add(verdict, interval);
-    this.archive?.uptime.add(interval, interval.observations);
+    this.archive?.uptime.add(interval, held);
     this.archive?.incidents.add(this.history.ended);
     if (stateFile !== undefined) this.#file.update(stateFile, this.history.toPast(nowMs));
   }
@@ -109,12 +118,22 @@ export class Records {
 
   /** The incidents that have lasted within a period, the newest first. */
   entries(period: Period, isWanted: (entry: LogEntry) => boolean = () => true): readonly LogEntry[] {
-    const isWithin = ({ fromMs, toMs = period.toMs }: LogEntry) => fromMs < period.toMs && toMs >= period.fromMs;
     return mergeEntries(
       this.history.entries,
       this.archive?.incidents.read(period) ?? [],
-      (entry) => isWithin(entry) && isWanted(entry),
+      (entry) => hasLastedIn(entry, period) && isWanted(entry),
     );
+  }
+
+  /** The days that the pages show. Undefined without a state file. */
+  uptime(subjects: readonly Subject[], nowMs: number): UptimeByDay | undefined {
+    if (!this.archive) return undefined;
+    const keys = new Set(subjects.map(keyOfSubject));
+    const isWanted = (subject: Subject) => keys.has(keyOfSubject(subject));
+    const entries = this.entries(lastDays(UPTIME_DAYS, nowMs), ({ affected = [] }) =>
+      affected.some(({ kind, names }) => names.some((name) => isWanted({ kind, name }))),
+    );
+    return addDowntime(this.archive.uptime.recent(nowMs, subjects), entries, isWanted);
   }
 
   followClock(stepMs: number): void {
@@ -163,7 +182,7 @@ export class Records {
 
   /** The finding is too young if rackwatch was off at the start of the outage, and the archive has quarters of an hour. */
   #lastReadMs({ findings, input: { nowMs } }: LatestResult): number {
-    const monitored = this.#attempt('uptime', () => this.archive?.uptime.recent(nowMs).monitored.at(-1));
+    const monitored = this.#attempt('uptime', () => this.archive?.uptime.recent(nowMs, []).monitored.at(-1));
     return Math.min(monitored?.toMs ?? nowMs, findings.find(({ silence }) => silence)?.sinceMs ?? nowMs);
   }
 

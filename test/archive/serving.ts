@@ -1,7 +1,7 @@
 import { onTestFinished, vi } from 'vitest';
 import { noTimes, type Subject } from '../../src/archive/uptime.ts';
 import { MINUTE_MS } from '../../src/checks/units.ts';
-import { createReport } from '../../src/report/report.ts';
+import { reportOf } from '../../src/report/report.ts';
 import { findWeek } from '../../src/report/weeks.ts';
 import type { LatestResult } from '../../src/verdict/records.ts';
 import type { ObservedCluster } from '../insights/targets.ts';
@@ -81,14 +81,14 @@ export class Serving {
 
   /** The minutes in each condition that has any. */
   minutesOf(name: string, kind: Subject['kind'] = 'instance', day?: number) {
-    const times = this.records.archive?.uptime.recent(this.nowMs).of({ kind, name }, day, day) ?? noTimes();
+    const times = this.records.uptime([{ kind, name }], this.nowMs)?.of({ kind, name }, day, day) ?? noTimes();
     return Object.fromEntries(
       Object.entries(times).flatMap(([condition, ms]) => (ms === 0 ? [] : [[condition, ms / MINUTE_MS]])),
     );
   }
 
   report(week = '') {
-    return createReport(this.records, this.records.latest as LatestResult, findWeek(week, this.nowMs));
+    return reportOf(this.records, this.records.latest as LatestResult, findWeek(week, this.nowMs));
   }
 
   page(url: string): string {

@@ -27,7 +27,7 @@ test.each<[string, ObservedCluster, object]>([
   ['a server without power', poweredOff, { down: 10 }],
   ['an evacuation', evacuated, { planned: 10 }],
   ['a stop by the owner', clusterWith({ state: 'stopped', lastPowerRunning: false }), { stopped: 10 }],
-  ['a server that may still run', silent, {}],
+  ['a dead server without a BMC', silent, { down: 10 }],
   ['an API that does not answer', { lxd: [{ target: 'cluster', up: false, facts: {} }] }, {}],
 ])('the time of %s', (_, observed, minutes) => {
   const serving = new Serving().pass(10).pass(10, observed).pass(5);
@@ -49,7 +49,7 @@ test('a probe is down from its first failed round, and a single one counts as no
     .pass(1, cluster());
   expect(serving.minutesOf(`${PUBLIC}:80`, 'probe')).toEqual({ up: 11, down: 4 });
   const html = serving.page('/probes');
-  expect(rowsOf(html, 'Probes and DNS queries')[0]).toContain('73.333 %');
+  expect(rowsOf(html, 'Probes and DNS queries')[0]).toContain('73.333 % no data for 1 min');
   expect(rowsOf(html, 'Earlier failures')).toEqual([
     ['00:12 UTC', '4 min', `${PUBLIC}:80 of p/web refuses connections`, `${PUBLIC}:80`],
   ]);
@@ -57,7 +57,7 @@ test('a probe is down from its first failed round, and a single one counts as no
 
 test.each(['Asia/Kathmandu', 'America/St_Johns'])('a day ends at midnight in %s', (zone) => {
   const serving = new Serving(zone, '2026-12-20T23:50').pass(7).pass(10, down).restart(0).pass(0);
-  expect([88, 89].map((day) => serving.minutesOf('p/web', 'instance', day))).toEqual([{ up: 7, down: 3 }, { down: 7 }]);
+  expect([88, 89].map((day) => serving.minutesOf('p/web', 'instance', day))).toEqual([{ up: 8, down: 2 }, { down: 7 }]);
 });
 
 test.each([
@@ -98,7 +98,11 @@ describe('the names of an incident', () => {
   });
 
   test('include the instances whose state was unknown', () => {
-    expect(found(new Serving().pass(5).pass(10, silent).pass(1), 'p/web')[0]).toContain('state unknown: p/web');
+    const serving = new Serving()
+      .pass(5)
+      .pass(10, { lxd: [{ target: 'cluster', up: false, facts: {} }] })
+      .pass(1);
+    expect(found(serving, 'p/web')[0]).toContain('state unknown: p/web and p/db');
   });
 });
 
@@ -122,9 +126,7 @@ test('an instance lists the time in which the API did not answer', () => {
   ]);
 });
 
-test('an outage that has ended is not lost by kill -9', () => {
-  expect(new Serving().pass(2).pass(3, down).pass(2).restart(1, 'KILL').pass(0).minutesOf('p/web')).toEqual({
-    up: 3,
-    down: 3,
-  });
+test('a stopped instance on a dead server is not down after a restart', () => {
+  const serving = new Serving().pass(5).restart(1).pass(10, silent);
+  expect(['p/old', 'p/web'].map((name) => serving.minutesOf(name))).toEqual([{ stopped: 15 }, { up: 5, down: 10 }]);
 });

@@ -45,7 +45,7 @@ test('claims nothing about time that was not monitored', () => {
     .pass(30, { lxd: [{ target: 'cluster', up: false, facts: {} }] })
     .restart(14 * 24 * 60)
     .pass(1);
-  expect(sentenceOf(serving, '2026-W52')).toBe('No outage in 30 min of monitoring. Nothing to do.');
+  expect(sentenceOf(serving, '2026-W52')).toBe('No outage in 31 min of monitoring. Nothing to do.');
   expect(sentenceOf(serving, 'last')).toBe('Nothing was recorded. Nothing to do.');
 });
 
@@ -177,7 +177,7 @@ test('an instance has its own outages within a shared incident, and only in thei
     .pass(9, down);
   const durationsOf = (name: string) =>
     rowsOf(serving.page(`/instances/p/${name}`), 'Uptime and outages').map((row) => row[1]);
-  expect(['db', 'web'].map(durationsOf)).toEqual([['3 min', '2 min'], ['15 min so far']]);
+  expect(['db', 'web'].map(durationsOf)).toEqual([['3 min', '2 min'], ['14 min so far']]);
   expect(serving.report('2026-W53').incidents.map(({ affected }) => describeAffected(affected))).toEqual(['p/web']);
 });
 

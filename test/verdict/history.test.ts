@@ -142,3 +142,15 @@ test('the state between two faults of a part without its own source is unknown',
   ]);
   expect(history.of('routing')).toEqual([]);
 });
+
+test('an outage stays on record if its cause becomes known and continues another entry', () => {
+  const server = fault('MemberOffline', 'server.a', 2);
+  const lost = fault('InstanceDown', 'instance.p.web', 1, { state: 'broken' });
+  const story = {
+    0: [osd(1, 0)],
+    1: [osd(1, 0), lost],
+    2: [server, osd(1, 0, server), { ...lost, state: 'degraded' as const, cause: server }],
+    3: [],
+  };
+  expect(play(story).history.entries).toMatchObject([{ outages: [{ fromMs: MINUTE, toMs: 2 * MINUTE }] }]);
+});

@@ -46,7 +46,8 @@ export function reportAnnotations(digest: Digest, week: Week, url: string): Read
   };
 }
 
-const shortenLine = ({ detail, text, value }: Line): Line => ({
+const shortenLine = ({ caveat, detail, text, value }: Line): Line => ({
+  caveat,
   text: plainText(text, 160),
   value: plainText(value, 24),
   detail: plainText(detail, 200),
@@ -62,10 +63,13 @@ const shortenLists = ({ figures, outages, todo }: Digest, maxRows: number) =>
     }))
     .filter(({ more, rows }) => rows.length > 0 || more);
 
+const toBullet = ({ caveat, text, value }: Line): string =>
+  `• ${text}${value && `: ${value}`}${caveat ? ` (${caveat})` : ''}`;
+
 /** The text for messengers: no details, and as many rows as fit. */
 function describe(digest: Digest, maxRows: number): string {
   const lists = shortenLists(digest, maxRows).map(({ heading, more, rows }) =>
-    [heading, ...rows.map(({ text, value }) => `• ${text}${value && `: ${value}`}`), more].join('\n').trimEnd(),
+    [heading, ...rows.map(toBullet), more].join('\n').trimEnd(),
   );
   const text = [...lists, `${digest.period}, ${digest.coverage}`].join('\n\n');
   return Buffer.byteLength(text) > MAX_TEXT_BYTES && maxRows > 0 ? describe(digest, maxRows - 1) : text;

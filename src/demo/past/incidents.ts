@@ -141,7 +141,9 @@ export function toEntry(
     state,
     isMaintenance,
     size: 1,
-    affected: addAffected([], { fromMs: toMs, toMs, observations }, () => true).map(({ lasts: _, ...loss }) => loss),
+    affected: addAffected([], { fromMs: toMs, toMs, observations }, [], observations).map(
+      ({ lasts: _, ...loss }) => loss,
+    ),
   };
 }
 

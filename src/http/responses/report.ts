@@ -19,6 +19,7 @@ interface UptimeResponse {
   readonly downMs: number;
   readonly plannedMs: number;
   readonly stoppedMs: number;
+  readonly noDataMs: number;
   readonly outageCount: number;
 }
 
@@ -60,9 +61,9 @@ export function toReportResponse(report: Report): ReportResponse {
       check,
       thing: about.subject.id,
     })),
-    uptime: report.uptime.map(({ kind, name, outageCount, times }) => {
+    uptime: report.uptime.map(({ kind, name, noDataMs, outageCount, times }) => {
       const { down: downMs, planned: plannedMs, stopped: stoppedMs, up: upMs } = times;
-      return { kind, name, percent: uptimePercent(times), upMs, downMs, plannedMs, stoppedMs, outageCount };
+      return { kind, name, percent: uptimePercent(times), upMs, downMs, plannedMs, stoppedMs, noDataMs, outageCount };
     }),
     snapshots: report.copies,
     certificates: report.certificates.map(({ expiresAtMs, name, thing }) => ({ thing, name, expiresAtMs })),

@@ -10,7 +10,7 @@ import {
 import { UPTIME_DAYS } from '../../archive/uptime-recorder.ts';
 import { plural } from '../../checks/finding.ts';
 import { DAY_MS, MINUTE_MS } from '../../checks/units.ts';
-import { formatDate, formatUptime } from '../../report/words.ts';
+import { describeNoData, formatDate, formatUptime } from '../../report/words.ts';
 import { type Affected, lossesOf } from '../../verdict/affected.ts';
 import type { LogEntry } from '../../verdict/log-entry.ts';
 import type { Look } from '../../verdict/states/looks.ts';
@@ -69,30 +69,35 @@ export const uptimeLegend = () =>
     ([look, word]) => <span class={`swatch ${look}`}>{word}</span>,
   );
 
+/** Undefined without data. */
+export function uptimeFigure(times: Times, noDataMs: number) {
+  const percent = uptimePercent(times);
+  const noData = describeNoData([noDataMs]);
+  return percent === undefined ? undefined : [formatUptime(percent), noData && <span class="sub"> {noData}</span>];
+}
+
 /** Both are left out without an archive. */
 export function uptimeColumns<Row>(
   { atMs, records }: Page,
+  rows: readonly Row[],
   of: (row: Row) => Subject,
 ): Record<'days' | 'percent', Column<Row>> {
-  const read = () => records.archive?.uptime.recent(atMs);
-  const timesOf = (row: Row) => read()?.of(of(row));
+  const uptime = records.uptime(rows.map(of), atMs);
+  const timesOf = (row: Row) => uptime?.of(of(row));
   const value = (row: Row) => uptimePercent(timesOf(row) ?? noTimes());
   return {
     days: {
       title: `Last ${UPTIME_DAYS} days`,
       kind: 'days',
       value: (row) => timesOf(row)?.down,
-      cell: (row) => dayBars(read() as UptimeByDay, of(row), atMs),
+      cell: (row) => uptime && dayBars(uptime, of(row), atMs),
     },
     percent: {
       title: 'Uptime',
       kind: 'number',
       help: `In ${UPTIME_DAYS} days, without maintenance and time without data`,
       value,
-      cell(row) {
-        const percent = value(row);
-        return percent === undefined ? undefined : formatUptime(percent);
-      },
+      cell: (row) => uptime && uptimeFigure(uptime.of(of(row)), uptime.noDataMs(of(row), atMs)),
     },
   };
 }
@@ -123,7 +128,7 @@ const lossDuration: Column<LossRow> = {
 export function Uptime({ of: subject }: { readonly of: Subject }) {
   const page = usePage();
   const { atMs, records } = page;
-  const [period, uptime] = [lastDays(UPTIME_DAYS, atMs), records.archive?.uptime.recent(atMs)];
+  const [period, uptime] = [lastDays(UPTIME_DAYS, atMs), records.uptime([subject], atMs)];
   const rows = records
     .entries(period, ({ affected }) => lossesOf(affected, subject).length > 0)
     .flatMap((entry) =>
@@ -134,6 +139,7 @@ export function Uptime({ of: subject }: { readonly of: Subject }) {
     .sort((a, b) => b.fromMs - a.fromMs);
   const times = uptime?.of(subject);
   const percent = times && uptimePercent(times);
+  const noData = uptime && describeNoData([uptime.noDataMs(subject, atMs)]);
   const { cause, start } = entryColumns(page);
   return (
     <Table
@@ -141,12 +147,13 @@ export function Uptime({ of: subject }: { readonly of: Subject }) {
       title="Uptime and outages"
       aside={[
         percent !== undefined && <b>{formatUptime(percent)}</b>,
+        noData && <span>{noData}</span>,
         <More to={withQuery('history', { q: subject.name })}>History</More>,
       ]}
       rows={rows}
       columns={[start, lossDuration, stateColumn<LossRow>(({ loss }) => lossStatus[loss.condition]), cause]}
       pageSize={5}
-      note={times ? `In ${UPTIME_DAYS} days: ${describeTimes(times, atMs - period.fromMs).join(', ')}.` : NO_UPTIME}
+      note={times ? `In ${UPTIME_DAYS} days: ${describeTimes(times, 0).join(', ') || 'no data'}.` : NO_UPTIME}
     >
       {uptime && (
         <div class="calendar">

@@ -33,11 +33,11 @@ import {
 import { programRows, serviceColumns } from '../tables/services.tsx';
 import { changeQuery, urlOf } from '../urls.ts';
 
-function upkeepColumns(page: Page): readonly Column<InstanceRow>[] {
+function upkeepColumns(page: Page, rows: readonly InstanceRow[]): readonly Column<InstanceRow>[] {
   const { name, state } = instanceColumns(page);
   const copies = new Map(listCopies(page.facts, page.atMs).map((one) => [one.id, one]));
   const { backup, snapshot } = copyColumns<InstanceRow>(page, ({ id }) => copies.get(id));
-  const { days, percent } = uptimeColumns<InstanceRow>(page, ({ id }) => ({ kind: 'instance', name: id }));
+  const { days, percent } = uptimeColumns(page, rows, ({ id }) => ({ kind: 'instance', name: id }));
   return [name, state, { ...days, isExtra: true }, percent, snapshot, { ...backup, isExtra: true }];
 }
 
@@ -89,7 +89,7 @@ export const instances: View = (page) => {
         title="Instances"
         hidesTitle
         rows={rows}
-        columns={showsUptime ? upkeepColumns(page) : Object.values(instanceColumns(page))}
+        columns={showsUptime ? upkeepColumns(page, rows) : Object.values(instanceColumns(page))}
         note={showsUptime && !page.records.archive ? NO_UPTIME : undefined}
       />
     </>

@@ -87,6 +87,7 @@ export const probes: View = (page) => {
   const certificates = new Set(
     rows.flatMap(({ probe }) => (probe?.certificate ? servedCertificateThing(probe.certificate).id : [])),
   );
+  const withQueries = [...rows, ...queryRows(page)];
   const body = (
     <>
       <Heading {...summarize(page, rows)}>
@@ -113,8 +114,8 @@ export const probes: View = (page) => {
       )}
       <Table
         title="Probes and DNS queries"
-        rows={[...rows, ...queryRows(page)]}
-        columns={probeColumns(page)}
+        rows={withQueries}
+        columns={probeColumns(page, withQueries)}
         textOf={({ name, probe, test }) => `${name} ${test} ${probe?.address ?? ''}`}
         aside={page.records.archive ? uptimeLegend() : NO_UPTIME}
       />

@@ -3,11 +3,12 @@ import { uptimePercent } from '../../archive/uptime.ts';
 import type { InstanceCopies } from '../../model/upkeep.ts';
 import { digestOf, type Line } from '../../report/digest.ts';
 import type { Expiry } from '../../report/expiries.ts';
-import { createReport, type Report, type ReportedUptime } from '../../report/report.ts';
+import { describeTotal, type IncidentRow } from '../../report/incident-rows.ts';
+import { type Report, type ReportedUptime, reportOf } from '../../report/report.ts';
 import { sectionsOf } from '../../report/sections.ts';
 import type { Outlook } from '../../report/spaces.ts';
 import { findWeek, weekAt, weekBefore } from '../../report/weeks.ts';
-import { formatDate, formatExpiry, formatUptime } from '../../report/words.ts';
+import { formatDate, formatExpiry } from '../../report/words.ts';
 import { Card, Link, More, State } from '../components/basics.tsx';
 import { type Named, nameColumn, stateColumn } from '../components/columns.tsx';
 import { RunbookLink } from '../components/findings.tsx';
@@ -15,6 +16,7 @@ import { ForecastChart } from '../components/forecast.tsx';
 import { Heading } from '../components/heading.tsx';
 import { stateBar } from '../components/state-bar.tsx';
 import { type Column, Table } from '../components/table.tsx';
+import { uptimeFigure } from '../components/uptime.tsx';
 import type { Page, View } from '../context.ts';
 import { formatDuration, formatTime } from '../format.ts';
 import { copyColumns } from '../tables/copies.tsx';
@@ -129,7 +131,7 @@ const downtimeColumns: readonly Column<ReportedUptime>[] = [
     title: 'Uptime',
     kind: 'number',
     value: ({ times }) => uptimePercent(times),
-    cell: ({ times }) => formatUptime(uptimePercent(times) ?? 0),
+    cell: ({ noDataMs, times }) => uptimeFigure(times, noDataMs),
   },
 ];
 
@@ -150,9 +152,18 @@ const expiryColumns = ({ atMs }: Page): readonly Column<Expiry>[] => [
   },
 ];
 
+function incidentColumns(page: Page): readonly Column<IncidentRow>[] {
+  const { affected, cause, duration, start, state } = entryColumns(page);
+  const total: Column<IncidentRow> = {
+    ...duration,
+    value: (row) => row.totalMs ?? duration.value(row),
+    cell: (row) => describeTotal(row) ?? duration.cell(row),
+  };
+  return [start, total, state, cause, affected];
+}
+
 function tables(page: Page, report: Report) {
   const { certificates, copies, filling, incidents, uptime, volumes } = sectionsOf(report);
-  const { runbook: _, ...ofEntries } = entryColumns(page);
   const { growth, name, pool, used } = spaceColumns(page);
   const [first] = filling.rows;
   return (
@@ -160,7 +171,7 @@ function tables(page: Page, report: Report) {
       <Table
         id="incidents"
         {...incidents}
-        columns={Object.values(ofEntries)}
+        columns={incidentColumns(page)}
         pageSize={20}
         aside={<More to="history">History</More>}
       >
@@ -196,7 +207,7 @@ export const week: View = (page) => {
   const { atMs, query, records, result } = page;
   const wanted = findWeek(query.get('week') ?? '', atMs);
   if (query.has('week') && !wanted) return undefined;
-  const report = createReport(records, result, wanted);
+  const report = reportOf(records, result, wanted);
   const { coverage, figures, period, sentence, todo } = digestOf(report);
   const body = (
     <>

@@ -77,14 +77,14 @@ function showCertificate({ nowMs, states }: Page, { certificate }: PlacedProbe) 
   return <span title={certificate.subject}>{isFine(look) ? text : <State look={look}>{text}</State>}</span>;
 }
 
-export const probeColumns = (page: Page): readonly Column<ProbeRow>[] => [
+export const probeColumns = (page: Page, rows: readonly ProbeRow[]): readonly Column<ProbeRow>[] => [
   {
     title: 'Name',
     value: ({ name }) => name,
     cell: ({ name, test, url }) => [<Name to={url}>{name}</Name>, <span class="sub"> {test}</span>],
   },
   { ...stateColumn<ProbeRow>(({ status }) => status), kind: 'prose' },
-  ...Object.values(uptimeColumns<ProbeRow>(page, ({ subject }) => subject)),
+  ...Object.values(uptimeColumns(page, rows, ({ subject }) => subject)),
   graphColumn(page, 'Latency', 'probeLatency'),
   {
     title: 'Certificate',

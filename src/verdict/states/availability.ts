@@ -10,6 +10,7 @@ import { listProbes, type PlacedProbe } from '../../model/probes/probes.ts';
 import { dnsThing, instanceThing } from '../../model/things-of-facts.ts';
 import { dnsFacts } from '../../sources/dns/facts.ts';
 import type { InstanceFacts } from '../../sources/lxd/facts.ts';
+import { rememberedInstances } from './last-known.ts';
 import type { States } from './states.ts';
 
 /** Whether clients can use an instance or a service. */
@@ -77,7 +78,10 @@ function listInstances({ findings, input, states }: Judged, earlier: readonly Av
     stopped.has(name)
       ? { kind: 'instance', name, condition: 'stopped', isUnread: true }
       : { kind: 'instance', name, condition: 'unknown', faults: ofList };
-  if (!view.instances) return ofList.length > 0 ? known.map(({ name }) => unread(name)) : [];
+  if (!view.instances) {
+    const names = known.length > 0 ? known.map(({ name }) => name) : rememberedInstances(input).map(instanceName);
+    return ofList.length > 0 ? names.map(unread) : [];
+  }
   return view.instances.map((instance) => {
     const name = instanceName(instance);
     const judgement = judgeInstance(instance, states);

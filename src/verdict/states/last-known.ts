@@ -41,7 +41,7 @@ export function shiftLastKnown({ instances, servers }: LastKnown, stepMs: number
 }
 
 /** The state file only has the names of the instances that have had an address. */
-function rememberedInstances(input: CheckInput): readonly InstanceFacts[] {
+export function rememberedInstances(input: CheckInput): readonly InstanceFacts[] {
   const members = rememberedMembers(input);
   const member = members.length === 1 ? members.join() : '';
   return [...new Set(input.remembered?.(ADDRESS).map((address) => address.replace(/ .*/, '')))].map((id) => {

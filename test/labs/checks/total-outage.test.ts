@@ -1,5 +1,6 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { members } from '../../../src/demo/rack.ts';
+import { lossesOf } from '../../../src/verdict/affected.ts';
 import { runLast } from '../../support/labs/priority.ts';
 import { passTimeTo, passTimeUntil } from '../../support/scenarios/simulated-time.ts';
 import { watchDemo } from '../../support/scenarios/watched-demo.ts';
@@ -41,13 +42,18 @@ test('the loss of all servers is one outage until their return, also across a re
   await run(2);
   expectOutage(/last seen [5-7] min ago/);
   expect(records().history.entries).toMatchObject([{ check: 'ClusterSilent', state: 'broken' }]);
-  expect(
-    records().archive?.uptime.recent(Date.now()).of({ kind: 'probe', name: '203.0.113.65:25565' }).down,
-  ).toBeGreaterThan(300_000);
+  for (const subject of [
+    { kind: 'probe', name: '203.0.113.65:25565' },
+    { kind: 'instance', name: 'web/blog' },
+  ] as const)
+    expect(records().uptime([subject], Date.now())?.of(subject).down).toBeGreaterThan(300_000);
   await demo.restart();
   await passTimeTo(Date.now() + 3 * 3_600_000);
   await run(3);
   expectOutage(/last seen 3 h/);
+  expect(lossesOf(records().history.entries[0]?.affected, { kind: 'instance', name: 'web/blog' })).toMatchObject([
+    { condition: 'down', toMs: records().latest?.input.nowMs },
+  ]);
   for (const { name } of members) demo.state.revive(name);
   await run(5);
   expect(demo.app.verdict().state).toBe('ok');

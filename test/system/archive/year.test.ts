@@ -44,7 +44,7 @@ async function simulate({ archive, latest, usage }: Records, stateFile: string, 
     values.append(hour, means);
     archive?.uptime.add(hour, isOutage ? outage : up);
     if (!isOutage) continue;
-    const affected = addAffected([], { ...hour, observations: outage }, () => true);
+    const affected = addAffected([], { ...hour, observations: outage }, outage, outage);
     archive?.incidents.add([
       {
         check: 'MemberOffline',
