@@ -63,7 +63,8 @@ export class Intervals {
         this.#stopped.delete(key);
         return { ...one, condition };
       }
-      if (condition === 'unknown' && this.#stopped.has(key)) return { ...one, condition: 'stopped', faults: [] };
+      const hasOwnFault = one.faults?.some(({ cause, subject }) => subject.kind === 'instance' && !cause);
+      if (!hasOwnFault && this.#stopped.has(key)) return { ...one, condition: 'stopped', faults: [] };
       const waitedMs = waitingMs.get(key);
       const earlierMs = waitedMs === undefined ? 0 : waitedMs + toMs - fromMs;
       // What an outage hides, such as an instance on a dead server, counts as down.

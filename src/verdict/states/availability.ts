@@ -86,7 +86,9 @@ function listInstances({ findings, input, states }: Judged, earlier: readonly Av
     const name = instanceName(instance);
     const judgement = judgeInstance(instance, states);
     const isUnread = judgement.condition === 'unknown' || !hasKnownState(instance, view);
-    return isUnread && !judgement.faults ? unread(name) : { kind: 'instance', name, ...judgement };
+    return isUnread && (!judgement.faults || stopped.has(name))
+      ? unread(name)
+      : { kind: 'instance', name, ...judgement };
   });
 }
 

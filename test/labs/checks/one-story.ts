@@ -3,7 +3,7 @@ import type { App } from '../../../src/app.ts';
 import { renderStatus } from '../../../src/cli/status-text.ts';
 import { instances } from '../../../src/demo/rack.ts';
 import { toVerdictResponse } from '../../../src/http/responses/verdict.ts';
-import { createReport } from '../../../src/report/report.ts';
+import { reportOf } from '../../../src/report/report.ts';
 import type { LatestResult } from '../../../src/verdict/records.ts';
 import { listRows, render } from './one-model.ts';
 
@@ -102,7 +102,7 @@ function expectOneDescription(app: App, metrics: string): void {
     expect([cards[0], status]).toEqual([expect.stringContaining(text), expect.stringContaining(text)]);
   if (!first.isMaintenance && !first.cause.isUnconfirmed)
     expect(
-      createReport(app.assessment.records, latest)
+      reportOf(app.assessment.records, latest)
         .todo.map(({ detail }) => detail)
         .join(),
     ).toContain(first.what);

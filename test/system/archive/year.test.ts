@@ -85,7 +85,7 @@ const pages = [
   ['/?range=week', { values: 7 }, 16],
   ['/instances/web/blog?range=month', { values: 30, space: 30, uptime: 90, incidents: 90 }, 1],
   ['/instances/web/blog?range=year', { values: 365, space: 365, incidents: 90 }, 1],
-  ['/week', { values: 7, space: 28, uptime: 14, incidents: 7 }, 1],
+  ['/week', { values: 7, space: 28, uptime: 14, incidents: 14 }, 1],
   ['/history', { incidents: 397 }, 0],
 ] as const;
 
