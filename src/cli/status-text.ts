@@ -3,8 +3,7 @@ import { plainText } from '../engine/plain-text.ts';
 import type { ServerResponse } from '../http/responses/servers.ts';
 import type { VerdictResponse } from '../http/responses/verdict.ts';
 import { shellWord } from '../verdict/acceptances/command.ts';
-import { stateWord } from '../verdict/describe.ts';
-import { describeCounts } from '../verdict/states/counts.ts';
+import { describeCounts, stateWord } from '../verdict/describe.ts';
 import { alignColumns } from './layout.ts';
 
 export type Status = VerdictResponse & { readonly servers: readonly ServerResponse[] };

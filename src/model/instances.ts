@@ -19,6 +19,12 @@ export const isStoppedOnPurpose = (instance: InstanceFacts, view: ClusterView): 
   !isInService(instance) &&
   !view.endedInstances.some((ended) => instanceName(ended) === instanceName(instance));
 
+/** Whether an instance that its server no longer reports was stopped before. */
+export const wasStopped = (instance: InstanceFacts): boolean =>
+  instance.configUnknown
+    ? instance.lastKnownState === 'stopped'
+    : instance.state === 'error' && !instance.lastPowerRunning && !isInService(instance);
+
 /** Instances that have not returned after an evacuation, although their member is online and not in maintenance. */
 export function displacedInstances(view: ClusterView): readonly InstanceFacts[] {
   const inService = membersInService(view);

@@ -2,7 +2,7 @@ import type { FactsView } from '../engine/insight.ts';
 import { type FrrRoutes, frrFacts } from '../sources/frr/facts.ts';
 import { changeFacts, changeTargets } from './changed-facts.ts';
 import { families } from './routes/announcements.ts';
-import { type Audit, auditDestination, auditTable, type RouteAudit } from './routes/audit.ts';
+import { type Audit, auditTable, type RouteAudit } from './routes/audit.ts';
 import { type Plan, type PlanOptions, planRoutes } from './routes/plan.ts';
 
 /** Differences between expected routes and the tables of reachable routers. */
@@ -13,17 +13,6 @@ export function routeFaults(facts: FactsView, config: PlanOptions) {
     ...findMissing(audits.flatMap(routesOf)),
     strayRoutes: [...new Map(strayRoutes.map((route) => [`${route.prefix} ${route.nexthop}`, route])).values()],
   };
-}
-
-/** Like `routeFaults`, without the search for stray routes, which walks through the whole tables. */
-export function missingRoutesOf(facts: FactsView, config: PlanOptions) {
-  const plan = planRoutes(facts, config);
-  const destinations = plan.destinations.filter(({ nexthops }) => nexthops.length > 0);
-  return findMissing(
-    requestTables(plan, facts).flatMap(({ router, table }) =>
-      destinations.flatMap((destination) => auditDestination(router, destination, table)?.routes ?? []),
-    ),
-  );
 }
 
 function findMissing(expectedRoutes: readonly RouteAudit[]) {

@@ -90,14 +90,17 @@ export function weeklyDigest(records: Records, week: Week): Digest | undefined {
 }
 
 /** An outage has its own start and duration, which can be a part of those of its incident. */
-export function lineOfIncident(incident: ReportedIncident, { atMs }: Pick<Report, 'atMs'>): Line {
-  const { affected, cause, outageMs, outages, toMs = atMs, worstEffect } = incident;
+export function lineOfIncident(
+  incident: ReportedIncident,
+  { atMs, probeTitles }: Pick<Report, 'atMs' | 'probeTitles'>,
+): Line {
+  const { cause, outageMs, outages, toMs = atMs, worstEffect } = incident;
   const { fromMs } = (outageMs !== undefined && outages?.[0]) || incident;
   const isOpen = incident.toMs === undefined && (outages?.at(-1)?.toMs ?? atMs) >= atMs;
   return {
     text: cause,
     value: formatDuration(outageMs ?? toMs - fromMs) + (isOpen ? ' so far' : ''),
-    detail: [formatMoment(fromMs), describeAffected(affected) || worstEffect].filter(Boolean).join(' · '),
+    detail: [formatMoment(fromMs), describeAffected(incident, probeTitles) || worstEffect].filter(Boolean).join(' · '),
   };
 }
 
@@ -114,7 +117,7 @@ function describeOutages(report: Report, count: number): string {
   if (monitoredMs === 0)
     return report.uptime.length + incidents.length > 0 ? 'No outage is on record' : 'Nothing was recorded';
   // An accepted outage is no incident, and lost requests are no outage.
-  const down = report.uptime.flatMap(({ name, times }) => (times.down > 0 ? name : []));
+  const down = report.uptime.filter(({ times }) => times.down > 0).map(({ title }) => title);
   if (down.length > 0) return `No new outage, but ${enumerate(down, 2)} had downtime`;
   if (monitoredMs < MOST * elapsedMs(report)) return `No outage in ${formatDuration(monitoredMs)} of monitoring`;
   return incidents.some(({ state }) => state === 'unknown') ? 'No outage was seen' : 'No outage';

@@ -1,5 +1,6 @@
 import { addDays, coveredMs, lastDays, type Period } from '../archive/calendar.ts';
 import { keyOfSubject, MONITORING, type Subject, sumTimes, type Times, UptimeByDay } from '../archive/uptime.ts';
+import { listProbeTitles } from '../checks/probes/titles.ts';
 import { DAY_MS } from '../checks/units.ts';
 import { groupBy } from '../engine/list-at.ts';
 import { listDrives } from '../model/drives/drives.ts';
@@ -16,6 +17,7 @@ import { type Expiry, listExpiries } from './expiries.ts';
 import { addGrowth, listOutlooks, listSpaces, type Outlook, type Space, type WithGrowth } from './spaces.ts';
 import { listTasks, type Task } from './todo.ts';
 import type { Week } from './weeks.ts';
+import { titleOfSubject } from './words.ts';
 
 export interface ReportedIncident extends Omit<LogEntry, 'causeKeys' | 'size'> {
   /** How long it was an outage within the period. Absent if it was none. */
@@ -23,6 +25,7 @@ export interface ReportedIncident extends Omit<LogEntry, 'causeKeys' | 'size'> {
 }
 
 export interface ReportedUptime extends Subject {
+  readonly title: string;
   readonly times: Times;
   readonly noDataMs: number;
   readonly outageCount: number;
@@ -40,6 +43,7 @@ export interface Report extends Period {
   readonly week: Week | undefined;
   readonly atMs: number;
   readonly hasArchive: boolean;
+  readonly probeTitles: ReadonlyMap<string, string>;
   readonly monitored: readonly Period[];
   readonly monitoredMs: number;
   /** Time with at least one outage. */
@@ -94,7 +98,7 @@ function createReport(records: Sources, present: Present, week: Week | undefined
   return {
     ...present,
     ...{ week, fromMs, toMs },
-    ...readPast(records, { fromMs, toMs }, present.atMs),
+    ...readPast(records, { fromMs, toMs }, present),
     filling: addGrowth(records.archive, present.filling, elapsed),
     largestVolumes: addGrowth(records.archive, present.largestVolumes, elapsed),
   };
@@ -114,6 +118,7 @@ function readPresent({ archive, usage }: Sources, result: LatestResult) {
   return {
     atMs: nowMs,
     hasArchive: archive !== undefined,
+    probeTitles: listProbeTitles(result.input),
     todo: listTasks(result, { outlooks, certificates }),
     mayHaveMoreTodo: result.findings.some(({ isPending, isUnconfirmed }) => isPending || isUnconfirmed),
     unreadLayers: describeUnreadLayers(result.input.layers),
@@ -131,8 +136,9 @@ function readPresent({ archive, usage }: Sources, result: LatestResult) {
 export const hasRecentSnapshot = ({ isOverdue, lastSnapshotMs = 0 }: InstanceCopies, nowMs: number): boolean =>
   !isOverdue && nowMs - lastSnapshotMs <= 7 * DAY_MS;
 
-function readPast(records: Sources, period: Period, nowMs: number) {
+function readPast(records: Sources, period: Period, present: Present) {
   const { archive } = records;
+  const nowMs = present.atMs;
   const before = { fromMs: addDays(period.fromMs, -7), toMs: period.fromMs };
   const uptimeOf = (days: Period, all: readonly LogEntry[]) =>
     archive ? addDowntime(archive.uptime.read(days), all) : new UptimeByDay(days);
@@ -155,7 +161,7 @@ function readPast(records: Sources, period: Period, nowMs: number) {
       period,
     ),
     incidents,
-    uptime: listUptime(uptime, incidents, nowMs),
+    uptime: listUptime(uptime, incidents, present),
     totals: totalsOf(uptime),
     totalsBefore: totalsOf(uptimeOf(before, records.entries(before))),
     energy: energyOf(archive, period),
@@ -165,7 +171,7 @@ function readPast(records: Sources, period: Period, nowMs: number) {
 function listUptime(
   uptime: UptimeByDay,
   entries: readonly ReportedIncident[],
-  nowMs: number,
+  { atMs, probeTitles }: Present,
 ): readonly ReportedUptime[] {
   const losses = entries.flatMap(({ affected = [], outages }) =>
     affected.filter((loss) => downtimeOf(loss, outages).length > 0),
@@ -178,7 +184,8 @@ function listUptime(
     .map((subject) => ({
       ...subject,
       times: uptime.of(subject),
-      noDataMs: uptime.noDataMs(subject, nowMs),
+      noDataMs: uptime.noDataMs(subject, atMs),
+      title: titleOfSubject(subject, probeTitles),
       outageCount: outages.get(keyOfSubject(subject))?.length ?? 0,
     }))
     .filter(({ kind, times }) => (kind === 'instance' || kind === 'probe') && times.up + times.down > 0)

@@ -80,8 +80,8 @@ function uptimeSection({ hasArchive, outageMs, uptime }: Report) {
     rows.some(({ times }) => times.down >= outageMs + MINUTE_MS) &&
       'Downtime also includes faults that are no outage, such as accepted ones.',
   ];
-  return section('Uptime', rows, notes.filter(Boolean).join(' '), ({ name, noDataMs, times }) => ({
-    text: name,
+  return section('Uptime', rows, notes.filter(Boolean).join(' '), ({ noDataMs, times, title }) => ({
+    text: title,
     value: formatUptime(uptimePercent(times) ?? 0),
     detail: [`down for ${formatDuration(times.down)}`, describeNoData([noDataMs])].filter(Boolean).join(', '),
   }));

@@ -63,22 +63,33 @@ export function describeOutlook({ forecast, hasEnoughHistory }: Outlook, nowMs: 
   return hasEnoughHistory ? 'no steady growth fills it within a year' : 'too little history for a forecast';
 }
 
+export const titleOfSubject = ({ kind, name }: Subject, probeTitles: ReadonlyMap<string, string>): string =>
+  kind === 'probe' ? (probeTitles.get(name) ?? name) : name;
+
 const lossWords = { down: '', planned: 'stopped as planned: ', unknown: 'state unknown: ' };
 
 /**
  * The names with the worst loss, services first. Empty if there are none.
  * @param isSought selects names, such as those that a filter has found. It is ignored if it selects none.
  */
-export function describeAffected(affected: readonly Affected[] = [], isSought = (_: Subject) => false): string {
+export function describeAffected(
+  { affected = [] }: { readonly affected?: readonly Affected[] | undefined },
+  probeTitles: ReadonlyMap<string, string>,
+  isSought = (_: Subject) => false,
+): string {
   const all = affected.flatMap(({ condition, kind, names }) => names.map((name) => ({ condition, kind, name })));
   const { condition } = all.find(isSought) ?? all[0] ?? {};
   const rank = (one: Subject) => (isSought(one) ? 0 : one.kind === 'probe' ? 1 : 2);
   const shown = all.filter((one) => one.condition === condition);
   // A DNS server is one of the instances.
   const others = shown.filter((one) => one.kind !== 'dns' || isSought(one));
-  const names = (others.length > 0 ? others : shown).sort((a, b) => rank(a) - rank(b)).map(({ name }) => name);
+  const names = (others.length > 0 ? others : shown)
+    .sort((a, b) => rank(a) - rank(b))
+    .map((one) => titleOfSubject(one, probeTitles));
   const instanceCount = new Set(shown.flatMap(({ kind, name }) => (kind === 'instance' ? name : []))).size;
   if (condition === 'planned' && instanceCount > 2 && !all.some(isSought))
     return `${instanceCount} instances stopped as planned`;
-  return condition ? lossWords[condition] + enumerate([...new Set(names)]) : '';
+  const [first = ''] = names;
+  const unique = new Set(names.filter((name) => !first.endsWith(` of ${name}`)));
+  return condition ? lossWords[condition] + enumerate([...unique]) : '';
 }

@@ -1,6 +1,7 @@
 import type { CheckInput } from '../checks/check.ts';
 import { enumerate, type FindingState, plural, type VerdictState } from '../checks/finding.ts';
 import type { Incident } from './incidents.ts';
+import type { InstanceCounts } from './states/counts.ts';
 
 /** The states as words at the start of a sentence. */
 export const stateNames: Readonly<Record<VerdictState | FindingState, string>> = {
@@ -53,3 +54,10 @@ export function describeUnreadLayers(layers: CheckInput['layers']): string | und
   if (titles.length === 0) return undefined;
   return `${enumerate(titles, titles.length)} ${titles.length === 1 ? 'is' : 'are'} in use and not monitored`;
 }
+
+/** `61 of 63 running, 22 of them affected` */
+export const describeCounts = (
+  { affected, running, total }: InstanceCounts,
+  format: (count: number) => string = String,
+): string =>
+  `${format(running)} of ${format(total)} running${affected ? `, ${format(affected)} of them affected` : ''}`;

@@ -2,6 +2,7 @@ import { type DatedFinding, enumerate, lacksCollector, plural, titleOf } from '.
 import { fillIn } from '../checks/index.ts';
 import type { StepKind } from '../model/paths/path.ts';
 import { describeGroup, groupEffects, isOutage } from './clauses.ts';
+import { SAME_EVENT_MS } from './log-entry.ts';
 import { type Availability, isLostInstance } from './states/availability.ts';
 
 /** What has happened in an incident. */
@@ -22,7 +23,7 @@ export interface Description {
   readonly stableWhat: string;
   /** The servers of the causes, unless `what` names them. */
   readonly where: string | undefined;
-  /** Start of the first cause, in milliseconds since the epoch. */
+  /** Start of the first cause, or of the outage if that has come later, in milliseconds since the epoch. */
   readonly sinceMs: number;
   /** `Ceph has no quorum, so 61 instances hang`. Undefined if no effect adds to the causes. */
   readonly worstEffect: string | undefined;
@@ -52,13 +53,23 @@ export function describeIncident(story: Story): Description {
     what,
     stableWhat: causes.length === 1 ? stableTextOf(cause) : describeGroup(stableCauses, true),
     where: members.every((member) => what.includes(member)) ? undefined : enumerate(members),
-    sinceMs: causes.reduce((first, { sinceMs }) => Math.min(first, sinceMs), cause.sinceMs),
+    sinceMs: startOf(story),
     worstEffect,
     title: unknown?.text ?? title,
     otherOutages,
     affected: describeAffected(story),
     hint: hintOf(story),
   };
+}
+
+const firstStartOf = (findings: readonly DatedFinding[]): number =>
+  findings.reduce((first, { sinceMs }) => Math.min(first, sinceMs), Number.POSITIVE_INFINITY);
+
+/** A monitor can be down for a week before the second one ends the quorum. */
+function startOf({ causes, effects }: Story): number {
+  const causedAtMs = firstStartOf(causes);
+  const brokenAtMs = firstStartOf([...causes, ...effects].filter(isOutage));
+  return Number.isFinite(brokenAtMs) && brokenAtMs - causedAtMs > SAME_EVENT_MS ? brokenAtMs : causedAtMs;
 }
 
 /** The instances behind a cut path have no findings, so a clause of their own counts them. */
@@ -101,10 +112,8 @@ export function describeLostInstances(lost: readonly Availability[]): string {
 function describeAffected({ causes, effects, losses }: Story): string {
   const things = new Set(causes.map(({ thing }) => thing));
   const services = effects.filter(({ subject, thing }) => subject.kind === 'probe' && !things.has(thing));
-  // A list that cannot be read affects no instance, unless the servers are gone.
-  const isInDoubt = ({ faults = [], kind }: Availability) =>
-    kind === 'instance' && (causes[0].silence === 'total' || faults.some(({ subject }) => subject.kind === 'instance'));
-  const instances = losses.filter(losses.some(isLostInstance) ? isLostInstance : isInDoubt).map(({ name }) => name);
+  const isPlanned = ({ condition, kind }: Availability) => kind === 'instance' && condition === 'planned';
+  const instances = losses.filter(losses.some(isLostInstance) ? isLostInstance : isPlanned).map(({ name }) => name);
   const known = new Set([...causes, ...services.slice(0, 3)].flatMap(instancesInTitle));
   const clients = services.length > 0 && `clients of ${enumerate(services.map(titleOf))}`;
   return [clients, instances.some((name) => !known.has(name)) && enumerate(instances)].filter(Boolean).join('; ');

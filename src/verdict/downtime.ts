@@ -3,13 +3,12 @@ import { keyOfSubject, listTimes, noTimes, type Subject, type UptimeByDay } from
 import type { Affected } from './affected.ts';
 import type { LogEntry } from './log-entry.ts';
 
-/** When the subjects of a loss were down. 0.5.0 has stored those that an outage hid as unknown. */
+/** When the subjects of a loss were down. */
 export function downtimeOf(loss: Affected, outages: readonly Period[] = []): readonly Period[] {
   const { condition, durationMs, fromMs, toMs } = loss;
-  if (condition === 'planned') return [];
+  if (condition !== 'down') return [];
   const within = outages.filter((outage) => overlapMs(outage, loss) > 0);
-  if (within.length === 0)
-    return condition === 'down' ? [{ fromMs, toMs: durationMs < toMs - fromMs ? fromMs : toMs }] : [];
+  if (within.length === 0) return [{ fromMs, toMs: durationMs < toMs - fromMs ? fromMs : toMs }];
   // Joined losses also span the time between them.
   const share = Math.min(1, durationMs / coveredMs(within, loss));
   return within.map((outage) => {

@@ -171,10 +171,8 @@ function continueEntry(open: OpenEntry, incidents: readonly Incident[], interval
 }
 
 /** The outages and the losses get the same time, so an instance is only down within an outage. */
-function addInterval(open: OpenEntry, interval: Interval, own: readonly Observed[], isBroken: boolean): void {
+function addInterval(open: OpenEntry, interval: Interval, own: readonly Observed[], isOutage: boolean): void {
   const down = own.filter(({ condition }) => condition === 'down');
-  // An instance that stops by itself does not break the cluster. Other DNS servers replace one that fails.
-  const isOutage = isBroken || down.some(({ kind }) => kind === 'instance');
   const waitedMs = down.reduce((longest, { earlierMs = 0 }) => Math.max(longest, earlierMs), 0);
   open.entry = {
     ...open.entry,

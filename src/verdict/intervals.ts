@@ -2,7 +2,6 @@ import type { Period } from '../archive/calendar.ts';
 import { keyOfSubject, type UptimeByDay } from '../archive/uptime.ts';
 import type { Observation } from '../archive/uptime-recorder.ts';
 import { isGap } from '../usage/series.ts';
-import type { Incident } from './incidents.ts';
 import type { Availability } from './states/availability.ts';
 
 export type Observed = Observation & Pick<Availability, 'faults'>;
@@ -46,7 +45,7 @@ export class Intervals {
     this.#lastMs = undefined;
   }
 
-  next(all: readonly Availability[], incidents: readonly Incident[], nowMs: number): Interval {
+  next(all: readonly Availability[], nowMs: number): Interval {
     const lastMs = this.#lastMs ?? nowMs;
     const [fromMs, toMs] = [Math.round(this.isContinuous(nowMs) ? lastMs : nowMs), Math.round(nowMs)];
     if (!this.isContinuous(nowMs)) this.#resumedAtMs = toMs;
@@ -54,8 +53,6 @@ export class Intervals {
     this.#lastMs = nowMs;
     const waitingMs = this.#waitingMs;
     this.#waitingMs = new Map();
-    const outages = incidents.filter(({ state }) => state === 'broken');
-    const keysOfOutages = new Set(outages.flatMap(({ findings }) => findings).map(({ key }) => key));
     this.observations = all.map((one): Observed => {
       const { condition } = one;
       const key = keyOfSubject(one);
@@ -67,9 +64,6 @@ export class Intervals {
       if (!hasOwnFault && this.#stopped.has(key)) return { ...one, condition: 'stopped', faults: [] };
       const waitedMs = waitingMs.get(key);
       const earlierMs = waitedMs === undefined ? 0 : waitedMs + toMs - fromMs;
-      // What an outage hides, such as an instance on a dead server, counts as down.
-      const hiding = condition === 'unknown' ? one.faults?.filter((fault) => keysOfOutages.has(fault.key)) : undefined;
-      if (hiding?.length) return { ...one, condition: 'down', faults: hiding, earlierMs };
       if (condition !== 'unconfirmed') return { ...one, condition, earlierMs };
       this.#waitingMs.set(key, earlierMs);
       return { ...one, condition: 'unknown', faults: [] };

@@ -102,7 +102,7 @@ export class Records {
     const latest = this.#setLatest(result);
     this.lastKnown = updateLastKnown(this.lastKnown, input, () => this.#lastReadMs(latest));
     const held = this.#intervals.observations;
-    const interval = this.#intervals.next(verdict.availability, verdict.incidents, nowMs);
+    const interval = this.#intervals.next(verdict.availability, nowMs);
     if (this.#isFollower) return;
     this.history.add(verdict, interval);
     this.archive?.uptime.add(interval, held);

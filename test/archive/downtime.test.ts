@@ -158,7 +158,7 @@ test('a small step back of the clock loses no time', () => {
   expect(new Serving().pass(2).stepClock(-2000).read(up).pass(20).minutesOf('p/web')).toEqual({ up: 22 });
 });
 
-test('0.5.0 has stored the instances of a dead member as unknown', () => {
+test('what 0.5.0 has stored as unknown keeps its figure, with the time without data beside it', () => {
   const serving = new Serving('UTC', '2026-12-21T01:00');
   const journal = new Journal(serving.stateFile, () => undefined);
   const period = { fromMs: serving.nowMs - 15 * MINUTE_MS, toMs: serving.nowMs };
@@ -168,5 +168,6 @@ test('0.5.0 has stored the instances of a dead member as unknown', () => {
   ];
   const entry = { check: 'MemberOffline', thing: 'server.a', cause: 'a is offline', state: 'broken', ...period };
   journal.append('incidents', period.fromMs, () => [{ ...entry, outages: [period], affected }]);
-  expect(serving.pass(5).minutesOf('p/web')).toEqual({ up: 5, down: 15 });
+  expect(serving.pass(5).minutesOf('p/web')).toEqual({ up: 5 });
+  expect(serving.report().uptime.find(({ name }) => name === 'p/web')?.noDataMs).toBe(15 * MINUTE_MS);
 });

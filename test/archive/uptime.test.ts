@@ -12,7 +12,13 @@ import { clusterWith, Serving } from './serving.ts';
 const down = clusterWith({ state: 'stopped' });
 const unread = { state: 'error', configUnknown: true };
 const silent = lxd(
-  { instances: [instance('web', 'a', unread), instance('old', 'a', unread), instance('db', 'b')] },
+  {
+    instances: [
+      instance('web', 'a', unread),
+      instance('old', 'a', { ...unread, lastKnownState: 'stopped' }),
+      instance('db', 'b'),
+    ],
+  },
   { a: 'offline' },
 );
 const poweredOff = { ...silent, bmc: [{ target: 'a', facts: { member: 'a', powerOn: false } }] };
@@ -51,7 +57,7 @@ test('a probe is down from its first failed round, and a single one counts as no
   const html = serving.page('/probes');
   expect(rowsOf(html, 'Probes and DNS queries')[0]).toContain('73.333 % no data for 1 min');
   expect(rowsOf(html, 'Earlier failures')).toEqual([
-    ['00:12 UTC', '4 min', `${PUBLIC}:80 of p/web refuses connections`, `${PUBLIC}:80`],
+    ['00:12 UTC', '4 min', `${PUBLIC}:80 of p/web refuses connections`, `${PUBLIC}:80 of p/web`],
   ]);
 });
 

@@ -178,7 +178,9 @@ test('an instance has its own outages within a shared incident, and only in thei
   const durationsOf = (name: string) =>
     rowsOf(serving.page(`/instances/p/${name}`), 'Uptime and outages').map((row) => row[1]);
   expect(['db', 'web'].map(durationsOf)).toEqual([['3 min', '2 min'], ['14 min so far']]);
-  expect(serving.report('2026-W53').incidents.map(({ affected }) => describeAffected(affected))).toEqual(['p/web']);
+  expect(serving.report('2026-W53').incidents.map((incident) => describeAffected(incident, new Map()))).toEqual([
+    'p/web',
+  ]);
 });
 
 test('does not say that there is nothing to do before the first read', () => {

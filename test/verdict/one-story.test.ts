@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { faults } from '../../src/checks/index.ts';
+import { DAY_MS } from '../../src/checks/units.ts';
 import { toVerdictResponse } from '../../src/http/responses/verdict.ts';
 import { listDiagnoses } from '../../src/verdict/diagnoses.ts';
 import { computeVerdict, listLostInstances, type Verdict } from '../../src/verdict/verdict.ts';
@@ -9,8 +10,8 @@ import { ceph, instance, lxd, provider } from './small-cluster.ts';
 
 // test/labs/checks/one-story.ts compares all outputs in each scenario of the demo. These are cases that it lacks.
 
-function judge(observed: ObservedCluster, previous?: Verdict) {
-  const bare = inputOf(observed);
+function judge(observed: ObservedCluster, previous?: Verdict, nowMs = 0) {
+  const bare = inputOf(observed, { nowMs });
   const input = { ...bare, rows: bare.services.rows };
   const verdict = computeVerdict(input, previous);
   const lost = listLostInstances(verdict).map(({ name }) => name);
@@ -86,6 +87,13 @@ describe('a lost quorum', () => {
       cause: '2 monitors are down (b and c)',
       affected: 'p/db and p/web',
     });
+  });
+
+  test('begins with the loss of the second monitor', () => {
+    const first = mons.map((mon) => ({ ...mon, reachable: mon.name !== 'b', isDown: mon.name === 'b' }));
+    const { verdict } = judge({ ...lxd(facts), ...ceph([], [], { mons: { majority: 2, mons: first } }) });
+    const { incidents } = judge({ ...lxd(facts), ...storage }, verdict, DAY_MS);
+    expect(incidents).toMatchObject([{ cause: { thing: 'mon.b', sinceMs: 0 }, sinceMs: DAY_MS }]);
   });
 
   test('names all voters if they are missing for different reasons', () => {

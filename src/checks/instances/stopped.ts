@@ -2,7 +2,7 @@ import type { FactsView } from '../../engine/insight.ts';
 import { hasKnownState, isRunning, viewCluster } from '../../model/cluster-view.ts';
 import { instanceName } from '../../model/index-of-instances.ts';
 import { powerByMember } from '../../model/index-of-members.ts';
-import { isInService } from '../../model/instances.ts';
+import { isInService, wasStopped } from '../../model/instances.ts';
 import { knownList } from '../../model/known-list.ts';
 import { memberThatMoves, type Phase, phaseOf } from '../../model/maintenance.ts';
 import { instancesOfRouters } from '../../model/survival/absences.ts';
@@ -41,9 +41,7 @@ export function findDownInstances(context: CheckContext): readonly Fault[] {
     previousFindings.filter((one) => one.isOutOfService || one.check === check).map(({ thing }) => thing),
   );
   // The failure of a server does not affect an instance that its owner has stopped.
-  const inUse = view.instances?.filter(
-    (one) => one.lastKnownState !== 'stopped' || wereDown.has(instanceThing(one).id),
-  );
+  const inUse = view.instances?.filter((one) => !wasStopped(one) || wereDown.has(instanceThing(one).id));
   return (inUse ?? []).flatMap((instance): Fault[] => {
     const hasPower = powerByMember(facts).get(instance.member) !== false;
     const isKnown = hasKnownState(instance, view);

@@ -2,7 +2,6 @@ import { instanceName, knownInstances } from '../../model/index-of-instances.ts'
 import { knowsNetworks } from '../../model/index-of-networks.ts';
 import type { PlacedProbe } from '../../model/probes/probes.ts';
 import { listProbes, reasonOf } from '../../model/probes/probes.ts';
-import { canonicalAddress } from '../../model/routes/prefix.ts';
 import { partOf, thingId, thingOf } from '../../model/things.ts';
 import { lxdFacts } from '../../sources/lxd/facts.ts';
 import { LOSS_ROUNDS } from '../../sources/probes/facts.ts';
@@ -14,6 +13,7 @@ import type { Settling } from '../settling.ts';
 import { NEXT_READ_MS } from '../settling.ts';
 import { findSilentServers, RECENT_MS } from '../watching/silent-servers.ts';
 import { prepareCauses } from './causes.ts';
+import { probeTitle } from './titles.ts';
 
 export const maxLosses = countLimit(
   3,
@@ -35,12 +35,6 @@ export const inALaterRound: Settling = ({ thing }, circumstances) => {
   const isBooting = bootEndOf(probe) > Math.max(nowMs - 1000 * ageSeconds, passedAtMs + BOOT_MS);
   return { afterMs: isBooting ? BOOT_MS : NEXT_READ_MS, ageSeconds, state: 'info' };
 };
-
-/** An address alone does not tell which service it is. The name of a site does, and its proxies would not. */
-export function probeTitle({ host, instances, name }: PlacedProbe): string {
-  const namesInstances = instances.length === 1 || (instances.length > 1 && canonicalAddress(host) !== undefined);
-  return namesInstances ? `${name} of ${enumerate(instances.map(instanceName), 2)}` : name;
-}
 
 const fieldsOf = (probe: PlacedProbe) => ({
   thing: probe.thing,

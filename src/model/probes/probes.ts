@@ -6,7 +6,7 @@ import { type ProbeResult, probesFacts } from '../../sources/probes/facts.ts';
 import { type Backend, backendsOf } from '../backends.ts';
 import { viewCluster } from '../cluster-view.ts';
 import { instanceName } from '../index-of-instances.ts';
-import { isStoppedOnPurpose } from '../instances.ts';
+import { isStoppedOnPurpose, wasStopped } from '../instances.ts';
 import { holdersOf, mustAnswer } from '../inventories/probe-things.ts';
 import { currentList } from '../known-list.ts';
 import { formerHolders } from '../listeners.ts';
@@ -82,7 +82,7 @@ function findOwnFailures(facts: FactsView): (result: ProbeResult) => boolean {
 
 /** An instance stays stopped while its member does not answer. */
 export const isIdle = (facts: FactsView, instance: InstanceFacts): boolean =>
-  instance.lastKnownState === 'stopped' || isStoppedOnPurpose(instance, viewCluster(facts));
+  wasStopped(instance) || isStoppedOnPurpose(instance, viewCluster(facts));
 
 function placeProbes(facts: FactsView, hasSeen: HasSeen): readonly PlacedProbe[] {
   const targets = probeTargets(facts);

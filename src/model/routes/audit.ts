@@ -50,7 +50,7 @@ export function auditTable(plan: Plan, router: string, table: FrrRoutes, peers: 
 }
 
 /** Returns undefined if the prefix was not requested from the router yet. */
-export function auditDestination(
+function auditDestination(
   router: string,
   { allowed, nexthops, prefix: { family, text } }: Destination,
   table: FrrRoutes,

@@ -1,7 +1,7 @@
 import { lastDays } from '../../archive/calendar.ts';
 import { UPTIME_DAYS } from '../../archive/uptime-recorder.ts';
 import { enumerate, plural } from '../../checks/finding.ts';
-import { probeTitle } from '../../checks/probes/faults.ts';
+import { probeTitle } from '../../checks/probes/titles.ts';
 import type { SourceSettings } from '../../engine/source.ts';
 import { listUnprobed, type ProbeCondition } from '../../model/probes/probes.ts';
 import { servedCertificateThing } from '../../model/served-certificates.ts';

@@ -115,8 +115,8 @@ const nameOfInstance = (id: string): Named => {
 };
 
 const downtimeColumns: readonly Column<ReportedUptime>[] = [
-  nameColumn(({ kind, name }) =>
-    kind === 'instance' ? nameOfInstance(name) : { name, note: kind, url: probeUrl(name) },
+  nameColumn(({ kind, name, title }) =>
+    kind === 'instance' ? nameOfInstance(name) : { name: title, note: kind, url: probeUrl(name) },
   ),
   { title: 'Outages', kind: 'number', isExtra: true, value: ({ outageCount }) => outageCount || undefined },
   {

@@ -1,4 +1,5 @@
 import type { Subject } from '../../archive/uptime.ts';
+import { listProbeTitles } from '../../checks/probes/titles.ts';
 import { MINUTE_MS } from '../../checks/units.ts';
 import { describeAffected } from '../../report/words.ts';
 import type { LogEntry } from '../../verdict/log-entry.ts';
@@ -24,8 +25,9 @@ function showDuration({ fromMs, outages = [], toMs }: Entry, atMs: number) {
 }
 
 /** @param isSought selects the affected names that come first */
-export const entryColumns = ({ atMs }: Page, isSought?: (subject: Subject) => boolean) =>
-  ({
+export function entryColumns({ atMs, result }: Page, isSought?: (subject: Subject) => boolean) {
+  const titles = listProbeTitles(result.input);
+  return {
     start: { title: 'Start', value: ({ fromMs }) => fromMs, cell: ({ fromMs }) => <Time atMs={fromMs} /> },
     duration: {
       title: 'Duration',
@@ -43,7 +45,7 @@ export const entryColumns = ({ atMs }: Page, isSought?: (subject: Subject) => bo
       title: 'Affected',
       kind: 'prose',
       value: ({ affected }) => affected?.reduce((count, { names }) => count + names.length, 0) || undefined,
-      cell: ({ affected }) => <span class="soft">{describeAffected(affected, isSought)}</span>,
+      cell: (entry) => <span class="soft">{describeAffected(entry, titles, isSought)}</span>,
     },
     runbook: {
       title: 'Runbook',
@@ -52,4 +54,5 @@ export const entryColumns = ({ atMs }: Page, isSought?: (subject: Subject) => bo
       value: ({ check }) => check,
       cell: ({ check }) => <Link to={urlOf('runbooks', check)}>{check}</Link>,
     },
-  }) satisfies Record<string, Column<Entry>>;
+  } satisfies Record<string, Column<Entry>>;
+}

@@ -39,7 +39,8 @@ export const unexplainedErrors = (events: readonly SystemEvent[], nowMs: number)
 
 /** The errors and warnings that concern an incident, and then the others that came just before it. */
 export function eventsOfIncident(events: readonly SystemEvent[], incident: Incident): readonly SystemEvent[] {
-  const { causes, effects, sinceMs } = incident;
+  const { causes, effects } = incident;
+  const sinceMs = Math.min(incident.sinceMs, incident.cause.sinceMs);
   const nearby = events.filter(({ atMs, level }) => level !== 'info' && atMs >= sinceMs - NEARBY_MS);
   return [
     ...new Set([

@@ -21,7 +21,7 @@ export interface Availability extends Subject {
   readonly faults?: readonly DatedFinding[];
   /** The steps at which the paths of an instance are cut, unless it has stopped. */
   readonly cuts?: readonly Step[];
-  /** The condition is that of an earlier read. */
+  /** Its server has not reported it. */
   readonly isUnread?: true;
 }
 
@@ -68,16 +68,25 @@ function judgeProbe({ condition, thing }: PlacedProbe, states: States): Judgemen
 const hidesInstances = ({ part, state, subject }: DatedFinding): boolean =>
   part === 'instances' && state === 'unknown' && subject.kind !== 'instance';
 
+/** No server answers, and a probe, a BMC or another daemon shows that this is an outage. */
+function isTotalOutage(findings: readonly DatedFinding[]): boolean {
+  const silent = findings.find(({ silence }) => silence === 'total');
+  return (
+    silent !== undefined && findings.some(({ cause, state }) => state === 'broken' && cause?.thing === silent.thing)
+  );
+}
+
 function listInstances({ findings, input, states }: Judged, earlier: readonly Availability[]): readonly Availability[] {
   const view = viewCluster(input.facts);
   const ofList = findings.filter(hidesInstances);
+  const condition = isTotalOutage(findings) ? 'down' : 'unknown';
   const known = earlier.filter(({ kind }) => kind === 'instance');
   // A server that fails does not affect the instances that were stopped at their last read.
   const stopped = new Set(known.filter(({ condition }) => condition === 'stopped').map(({ name }) => name));
   const unread = (name: string): Availability =>
     stopped.has(name)
       ? { kind: 'instance', name, condition: 'stopped', isUnread: true }
-      : { kind: 'instance', name, condition: 'unknown', faults: ofList };
+      : { kind: 'instance', name, condition, faults: ofList, isUnread: true };
   if (!view.instances) {
     const names = known.length > 0 ? known.map(({ name }) => name) : rememberedInstances(input).map(instanceName);
     return ofList.length > 0 ? names.map(unread) : [];
@@ -86,9 +95,7 @@ function listInstances({ findings, input, states }: Judged, earlier: readonly Av
     const name = instanceName(instance);
     const judgement = judgeInstance(instance, states);
     const isUnread = judgement.condition === 'unknown' || !hasKnownState(instance, view);
-    return isUnread && (!judgement.faults || stopped.has(name))
-      ? unread(name)
-      : { kind: 'instance', name, ...judgement };
+    return isUnread && !judgement.faults ? unread(name) : { kind: 'instance', name, ...judgement };
   });
 }
 

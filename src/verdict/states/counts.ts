@@ -15,10 +15,3 @@ export function countInstances(instances: readonly InstanceFacts[], states: Stat
   const affected = states.hasFaults ? running.filter((one) => states.of(instanceThing(one)) === 'broken') : [];
   return { running: running.length, total: instances.length, affected: affected.length || undefined };
 }
-
-/** `61 of 63 running, 22 of them affected` */
-export const describeCounts = (
-  { affected, running, total }: InstanceCounts,
-  format: (count: number) => string = String,
-): string =>
-  `${format(running)} of ${format(total)} running${affected ? `, ${format(affected)} of them affected` : ''}`;

@@ -4,6 +4,7 @@ import { faultsForPaths } from '../../checks/path-faults.ts';
 import type { FactsView } from '../../engine/insight.ts';
 import { hasKnownState, isRunning, viewCluster } from '../../model/cluster-view.ts';
 import { instancesByName } from '../../model/index-of-instances.ts';
+import { wasStopped } from '../../model/instances.ts';
 import type { Path, PathFaults, Step } from '../../model/paths/path.ts';
 import { cutOf } from '../../model/paths/path.ts';
 import { listProbes, type ProbeCondition, type ProbeInput } from '../../model/probes/probes.ts';
@@ -120,14 +121,14 @@ export class States {
       faults.length === 0 ? reading : worstLook(faults.map((fault) => (isDown(fault) ? 'broken' : lookOf(fault))));
     const isInUse =
       reading !== 'off' &&
-      !this.#wasStopped(thing) &&
+      !this.#isListedAsStopped(thing) &&
       !faults.some((fault) => fault.isMaintenance && fault.thing === thing.id);
     const isAccepted = ({ fault }: Step) => faults.some((own) => own === fault) && look === 'accepted';
     return isInUse && !this.cutsOf(thing).every(isAccepted) ? 'broken' : look;
   }
 
   /** Also holds while the list of instances is old. */
-  #wasStopped({ keys, kind }: Thing): boolean {
+  #isListedAsStopped({ keys, kind }: Thing): boolean {
     return kind === 'instance' && instancesByName(this.#facts).get(keys.join('/'))?.state === 'stopped';
   }
 
@@ -140,7 +141,7 @@ export class States {
     if (!instance && thing.kind === 'instance' && !viewCluster(facts).instances) return 'unknown';
     if (!instance) return this.#idle.has(thing.id) ? 'off' : 'ok';
     if (hasKnownState(instance, viewCluster(facts))) return isRunning(instance) ? 'ok' : 'off';
-    return instance.lastKnownState === 'stopped' ? 'off' : 'unknown';
+    return wasStopped(instance) ? 'off' : 'unknown';
   }
 
   /** Its own faults, and those that begin on it. Its instances have states of their own. */

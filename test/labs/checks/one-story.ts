@@ -20,11 +20,19 @@ const seriesOf = (metrics: string, name: string): readonly string[] =>
 const labelOf = (series: string, name: string): string =>
   new RegExp(`[{,]${name}="((?:[^"\\\\]|\\\\.)*)"`).exec(series)?.[1] ?? '';
 
+const inUse = instances
+  .filter(({ stopped }) => !stopped)
+  .map(({ key }) => key)
+  .sort();
+
 const latestOf = (app: App) => app.assessment.records.latest as LatestResult;
 
 /** Expects that all outputs agree with the table of instances on who has lost a service. @param metrics of the last result */
 export function expectOneStory(app: App, metrics: string): void {
-  const lost = brokenIn(render(app, '/instances') + render(app, '/instances?page=2'), 'instances');
+  // Without any server, the table shows the last known instances in grey.
+  const lost = latestOf(app).findings.some(({ silence }) => silence === 'total')
+    ? inUse
+    : brokenIn(render(app, '/instances') + render(app, '/instances?page=2'), 'instances');
   expectInVerdict(app, lost, metrics);
   expectInPast(app, lost);
   expectInMessages(lost, metrics);
@@ -40,12 +48,11 @@ function expectInVerdict(app: App, lost: readonly string[], metrics: string): vo
   if (lost.length === 0) return;
   expect(state).toBe('broken');
   const told = [sentence, ...groups.map(({ affected }) => affected)].join(' ');
-  if (lost.length > 3) expect(sentence).toContain(`${lost.length} instances`);
+  if (lost.length > 3) expect(sentence).toContain(lost === inUse ? 'do not answer' : `${lost.length} instances`);
   else for (const name of lost) expect(told).toContain(name);
-  const inUse = instances.filter(({ stopped }) => !stopped).length;
   for (const line of verified.filter((one) => one.includes('instances run'))) {
     const [running = 0, total = 0, affected = 0] = line.match(/\d+/g)?.map(Number) ?? [];
-    expect([total, total - running + affected], line).toEqual([inUse, lost.length]);
+    expect([total, total - running + affected], line).toEqual([inUse.length, lost.length]);
   }
 }
 
@@ -56,9 +63,7 @@ function expectInPast(app: App, lost: readonly string[]): void {
     .flatMap(({ affected = [] }) => affected)
     .filter(({ condition, kind, lasts }) => kind === 'instance' && condition === 'down' && lasts)
     .flatMap(({ names }) => names);
-  // The history keeps an instance as down while its state is unknown.
-  const isSilent = latestOf(app).findings.some(({ silence }) => silence);
-  expect([...new Set(named)].sort(), 'history').toEqual(isSilent ? expect.arrayContaining([...lost]) : lost);
+  expect([...new Set(named)].sort(), 'history').toEqual(lost);
   for (const name of lost.slice(0, 2))
     expect(render(app, `/instances?show=uptime&q=${name}`), `uptime of ${name}`).not.toMatch(/>100\s%/);
 }
