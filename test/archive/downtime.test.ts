@@ -162,7 +162,14 @@ test('what 0.5.0 has stored as unknown keeps its figure, with the time without d
   const serving = new Serving('UTC', '2026-12-21T01:00');
   const journal = new Journal(serving.stateFile, () => undefined);
   const period = { fromMs: serving.nowMs - 15 * MINUTE_MS, toMs: serving.nowMs };
-  new UptimeFile(journal).append(period, new Map([['instance p/web', noTimes()]]));
+  const monitored = { ...noTimes(), up: 15 * MINUTE_MS };
+  new UptimeFile(journal).append(
+    period,
+    new Map([
+      ['instance p/web', noTimes()],
+      ['monitoring ', monitored],
+    ]),
+  );
   const affected = [
     { kind: 'instance', names: ['p/web'], condition: 'unknown', ...period, durationMs: 15 * MINUTE_MS },
   ];

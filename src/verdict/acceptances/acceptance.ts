@@ -29,7 +29,9 @@ export const isInForce = ({ isReplaced, untilMs }: Acceptance, nowMs: number): b
 export function covers(acceptance: Acceptance, fault: Pick<Fault, 'state' | 'items'>, nowMs: number): boolean {
   const { items, state = fault.state } = acceptance;
   const hasNewItem = items !== undefined && fault.items?.some((item) => !items.includes(item)) === true;
-  return isInForce(acceptance, nowMs) && !isWorse(fault.state, state) && !hasNewItem;
+  // Releases before 0.6.0 have stored this fault as degraded.
+  const hasWorsened = isWorse(fault.state, state) && acceptance.check !== 'InstanceEndedByItself';
+  return isInForce(acceptance, nowMs) && !hasWorsened && !hasNewItem;
 }
 
 /** `2027-01-31` in the local time zone, in which `--until` is given. */

@@ -9,6 +9,7 @@ import type { ObservedCluster } from '../../insights/targets.ts';
 import { temporaryFile } from '../../support/temporary.ts';
 import { renderAt } from '../../ui/render.ts';
 import { start, viewsOf } from '../assessing.ts';
+import { lxd } from '../small-cluster.ts';
 
 const member = (name: string, status: string) => ({ name, url: `https://${name}:8443`, status, roles: [] });
 const instance = { project: 'p', name: 'i', kind: 'container', member: 'a', state: 'error', lastPowerRunning: true };
@@ -50,6 +51,15 @@ test('an accepted fault stays visible until its date, without making a part degr
   expect([verdict.state, verdict.sentence]).toEqual(['ok', 'All is well.']);
   expect(findingsOf(verdict)).toMatchObject([{ ...blocked, acceptedUntilMs: 1000 }]);
   expect(evaluate(clusterWith('blocked'), 1000).state).toBe('degraded');
+});
+
+test('an instance that has stopped by itself stays accepted with the state that 0.5.0 has stored', () => {
+  const file = newFile();
+  const ended = { ...instance, state: 'stopped', lastPowerRunning: false, nics: [], pools: [] };
+  const observed = lxd({ instances: [ended], endedInstances: [ended] });
+  expect(judge(file, observed).sentence).toBe('Broken: p/i has stopped by itself.');
+  appendAcceptance(file, { check: 'InstanceEndedByItself', thing: 'instance.p.i', state: 'degraded', untilMs: 1000 });
+  expect(judge(file, observed).state).toBe('ok');
 });
 
 test('a fault that comes and goes stays accepted, also across a restart', () => {
