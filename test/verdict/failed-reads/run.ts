@@ -94,6 +94,7 @@ export class Run {
     const { observe, violations } = await this.#startCase();
     this.#requests.disturbance = disturbance;
     await this.#demo.restart();
+    this.#readAtMs = Date.now();
     await this.#demo.scrape();
     await observe('lasting', disturbance);
     await observe('lasting', disturbance);
