@@ -17,6 +17,8 @@ export const UPTIME_DAYS = 90;
 
 /** The days of all time zones start at a multiple of this. */
 const ROW_MS = 15 * MINUTE_MS;
+/** A row also ends with the start of an outage, so that a crash cannot leave only its downtime. This limits those of a fault that flaps. */
+const MAX_EARLY_ROWS = 2;
 
 /** The condition of a subject from one result to the next. */
 export interface Observation extends Subject {
@@ -30,6 +32,8 @@ export class UptimeRecorder {
   readonly #file: UptimeFile;
   readonly #write: (append: () => void) => void;
   #row: { fromMs: number; toMs: number; readonly times: Map<string, Times> } | undefined;
+  #downCount = 0;
+  #earlyRows = 0;
   #startedAtMs = Number.POSITIVE_INFINITY;
   /** An open page needs this after each result, and it comes from 8,640 rows. Kept until the next row. */
   #recent: { readonly stored: UptimeByDay; readonly keys: ReadonlySet<string> } | undefined;
@@ -46,8 +50,13 @@ export class UptimeRecorder {
     for (let fromMs = period.fromMs, toMs = 0; fromMs < period.toMs; fromMs = toMs) {
       toMs = Math.min(period.toMs, (Math.floor(fromMs / ROW_MS) + 1) * ROW_MS);
       this.#addToRow({ fromMs, toMs }, observations, fromMs === period.fromMs);
-      if (toMs % ROW_MS === 0) this.flush();
+      if (toMs % ROW_MS !== 0) continue;
+      this.flush();
+      this.#earlyRows = 0;
     }
+    const downCount = observations.filter(({ condition }) => condition === 'down').length;
+    if (downCount > this.#downCount && this.#earlyRows++ < MAX_EARLY_ROWS) this.flush();
+    this.#downCount = downCount;
   }
 
   #addToRow({ fromMs, toMs }: Period, observations: readonly Observation[], isFirstPart: boolean): void {

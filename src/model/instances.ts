@@ -1,5 +1,6 @@
+import type { FactsView } from '../engine/insight.ts';
 import type { InstanceFacts } from '../sources/lxd/facts.ts';
-import type { ClusterView } from './cluster-view.ts';
+import { type ClusterView, viewCluster } from './cluster-view.ts';
 import { instanceName } from './index-of-instances.ts';
 
 /**
@@ -24,6 +25,10 @@ export const wasStopped = (instance: InstanceFacts): boolean =>
   instance.configUnknown
     ? instance.lastKnownState === 'stopped'
     : instance.state === 'error' && !instance.lastPowerRunning && !isInService(instance);
+
+/** An instance stays stopped while its member does not answer. */
+export const isIdle = (facts: FactsView, instance: InstanceFacts): boolean =>
+  wasStopped(instance) || isStoppedOnPurpose(instance, viewCluster(facts));
 
 /** Instances that have not returned after an evacuation, although their member is online and not in maintenance. */
 export function displacedInstances(view: ClusterView): readonly InstanceFacts[] {

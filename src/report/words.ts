@@ -89,7 +89,8 @@ export function describeAffected(
   const instanceCount = new Set(shown.flatMap(({ kind, name }) => (kind === 'instance' ? name : []))).size;
   if (condition === 'planned' && instanceCount > 2 && !all.some(isSought))
     return `${instanceCount} instances stopped as planned`;
-  const [first = ''] = names;
-  const unique = new Set(names.filter((name) => !first.endsWith(` of ${name}`)));
+  // The title of a probe already names its instance.
+  const first = names.slice(0, 3);
+  const unique = new Set(names.filter((name) => !first.some((title) => title.endsWith(` of ${name}`))));
   return condition ? lossWords[condition] + enumerate([...unique]) : '';
 }

@@ -2,7 +2,7 @@ import { type DatedFinding, enumerate, lacksCollector, plural, titleOf } from '.
 import { fillIn } from '../checks/index.ts';
 import type { StepKind } from '../model/paths/path.ts';
 import { describeGroup, groupEffects, isOutage } from './clauses.ts';
-import { SAME_EVENT_MS } from './log-entry.ts';
+import { SAME_EVENT_MS } from './start-times.ts';
 import { type Availability, isLostInstance } from './states/availability.ts';
 
 /** What has happened in an incident. */

@@ -1,7 +1,8 @@
 import type { Period } from '../archive/calendar.ts';
 import { type Journal, startOfWeek } from '../archive/journal.ts';
 import { DAY_MS } from '../checks/units.ts';
-import { hasLastedIn, type LogEntry, SAME_EVENT_MS } from './log-entry.ts';
+import { hasLastedIn, type LogEntry } from './log-entry.ts';
+import { SAME_EVENT_MS } from './start-times.ts';
 
 const FILE = 'incidents';
 

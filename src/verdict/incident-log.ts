@@ -4,7 +4,8 @@ import { DAY_MS } from '../checks/units.ts';
 import { addAffected, joinAffected } from './affected.ts';
 import { type Incident, mergeIncidents } from './incidents.ts';
 import type { Interval, Observed } from './intervals.ts';
-import { extendOutages, type LogEntry, SAME_EVENT_MS, shiftEntry } from './log-entry.ts';
+import { extendOutages, type LogEntry, shiftEntry } from './log-entry.ts';
+import { SAME_EVENT_MS } from './start-times.ts';
 
 interface OpenEntry {
   entry: LogEntry;

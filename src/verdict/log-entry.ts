@@ -2,9 +2,7 @@ import { type Period, unite } from '../archive/calendar.ts';
 import type { VerdictState } from '../checks/finding.ts';
 import type { Affected } from './affected.ts';
 import type { Interval } from './intervals.ts';
-
-/** Sources notice one event at different times. Faults that start within this time can become one entry. */
-export const SAME_EVENT_MS = 180_000;
+import { SAME_EVENT_MS } from './start-times.ts';
 
 /** An incident or a maintenance, as it was at its worst. */
 export interface LogEntry {

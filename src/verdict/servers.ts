@@ -21,11 +21,12 @@ export interface ServerSummary {
 /** The members of the cluster, each with its state. Empty while their list is unknown. */
 export function summariseServers(facts: FactsView, verdict: Verdict): readonly ServerSummary[] {
   const { states } = verdict;
+  const current = states.of(thingOf('instance')) === 'unknown' ? undefined : knownInstances(facts);
   return [...membersByName(facts).values()].map(({ answers, name, status }) => {
     const look = states.of(thingOf('server', name));
     const isMaintenance = look === 'maintenance';
     const state = verdictStates.find((candidate) => candidate === look) ?? (answers ? 'ok' : 'unknown');
-    const instances = knownInstances(facts)?.filter(({ member }) => member === name);
+    const instances = current?.filter(({ member }) => member === name);
     return {
       name,
       status,

@@ -2,6 +2,9 @@ import type { DatedFinding, Finding } from '../checks/finding.ts';
 import { findingKey, isWorse, lacksCollector } from '../checks/finding.ts';
 import { merge } from '../engine/merge.ts';
 
+/** Sources notice one event at different times. Faults that start within this time can become one entry. */
+export const SAME_EVENT_MS = 180_000;
+
 /** What the start times need of the last verdict. */
 interface Past {
   readonly atMs?: number;

@@ -110,8 +110,7 @@ test('the instances are down in a total outage', () => {
   const results = [{ passedAtMs: serving.nowMs, failure: { step: 'connect', reason: 'times out' } }] as const;
   serving.pass(10, { ...cluster({ results }), ...silent }).pass(2, cluster());
   expect(serving.report().outageMs).toBe(10 * MINUTE_MS);
-  // Until the second read, it is only a silent API.
-  expect(serving.minutesOf('p/web')).toEqual({ up: 7, down: 9 });
+  expect(serving.minutesOf('p/web')).toEqual({ up: 7, down: 10 });
   expectOneFigure(serving);
 });
 

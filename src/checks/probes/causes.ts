@@ -1,9 +1,10 @@
 import type { FactsView } from '../../engine/insight.ts';
 import { isRunning } from '../../model/cluster-view.ts';
+import { isIdle } from '../../model/instances.ts';
 import { stepsFromClient } from '../../model/paths/from-client.ts';
 import type { PathFaults } from '../../model/paths/path.ts';
 import { pathsToDisks } from '../../model/paths/to-disks.ts';
-import { isIdle, type PlacedProbe } from '../../model/probes/probes.ts';
+import type { PlacedProbe } from '../../model/probes/probes.ts';
 import { mappingsOf } from '../../model/probes/published.ts';
 import { contains, hostInUrl, parsePrefix } from '../../model/routes/prefix.ts';
 import { servedCertificateThing } from '../../model/served-certificates.ts';

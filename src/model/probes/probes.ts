@@ -4,9 +4,8 @@ import { dnsFacts } from '../../sources/dns/facts.ts';
 import type { InstanceFacts } from '../../sources/lxd/facts.ts';
 import { type ProbeResult, probesFacts } from '../../sources/probes/facts.ts';
 import { type Backend, backendsOf } from '../backends.ts';
-import { viewCluster } from '../cluster-view.ts';
 import { instanceName } from '../index-of-instances.ts';
-import { isStoppedOnPurpose, wasStopped } from '../instances.ts';
+import { isIdle } from '../instances.ts';
 import { holdersOf, mustAnswer } from '../inventories/probe-things.ts';
 import { currentList } from '../known-list.ts';
 import { formerHolders } from '../listeners.ts';
@@ -79,10 +78,6 @@ function findOwnFailures(facts: FactsView): (result: ProbeResult) => boolean {
   const resolves = results.some(({ seconds }) => seconds.resolve !== undefined);
   return ({ failure }) => failure?.isLocal === true && !(failure.step === 'resolve' && resolves);
 }
-
-/** An instance stays stopped while its member does not answer. */
-export const isIdle = (facts: FactsView, instance: InstanceFacts): boolean =>
-  wasStopped(instance) || isStoppedOnPurpose(instance, viewCluster(facts));
 
 function placeProbes(facts: FactsView, hasSeen: HasSeen): readonly PlacedProbe[] {
   const targets = probeTargets(facts);

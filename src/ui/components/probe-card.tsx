@@ -1,5 +1,6 @@
 import type { DatedFinding } from '../../checks/finding.ts';
 import { findingKey } from '../../checks/finding.ts';
+import { probeTitle } from '../../checks/probes/titles.ts';
 import { stepsFromClient } from '../../model/paths/from-client.ts';
 import type { Step, StepState } from '../../model/paths/path.ts';
 import { withFaults } from '../../model/paths/path.ts';
@@ -89,7 +90,7 @@ function listSteps(page: Page, probe: PlacedProbe, causes: readonly DatedFinding
 }
 
 /** The state of a probe with its cause, its phases, and its path through the cluster. */
-export function ProbeCard({ row: { name, probe, status } }: { readonly row: ProbeRow }) {
+export function ProbeCard({ row: { probe, status } }: { readonly row: ProbeRow }) {
   const page = usePage();
   if (!probe) return null;
   const [finding] = page.states.findingsOf(probe.thing);
@@ -104,7 +105,7 @@ export function ProbeCard({ row: { name, probe, status } }: { readonly row: Prob
       <div class="summary">
         <div class="text">
           <h2>
-            {name} {probe.failure ? reasonOf(probe) : finding ? 'keeps losing requests' : 'answers'}
+            {probeTitle(probe)} {probe.failure ? reasonOf(probe) : finding ? 'keeps losing requests' : 'answers'}
             {root && [', because ', <Link to={urlOfThing(page.facts, root)}>{root.text}</Link>]}
           </h2>
           <p>

@@ -10,6 +10,7 @@ import { listProbes, type PlacedProbe } from '../../model/probes/probes.ts';
 import { dnsThing, instanceThing } from '../../model/things-of-facts.ts';
 import { dnsFacts } from '../../sources/dns/facts.ts';
 import type { InstanceFacts } from '../../sources/lxd/facts.ts';
+import { SAME_EVENT_MS } from '../start-times.ts';
 import { rememberedInstances } from './last-known.ts';
 import type { States } from './states.ts';
 
@@ -68,18 +69,20 @@ function judgeProbe({ condition, thing }: PlacedProbe, states: States): Judgemen
 const hidesInstances = ({ part, state, subject }: DatedFinding): boolean =>
   part === 'instances' && state === 'unknown' && subject.kind !== 'instance';
 
-/** No server answers, and a probe, a BMC or another daemon shows that this is an outage. */
-function isTotalOutage(findings: readonly DatedFinding[]): boolean {
-  const silent = findings.find(({ silence }) => silence === 'total');
-  return (
-    silent !== undefined && findings.some(({ cause, state }) => state === 'broken' && cause?.thing === silent.thing)
-  );
+/** Instances that cannot be listed are down if no server answers, and a probe, a BMC or another daemon shows an outage. */
+function judgeUnlisted(findings: readonly DatedFinding[], nowMs: number): Availability['condition'] {
+  const silent = findings.find(({ silence }) => silence);
+  if (!silent) return 'unknown';
+  const isOutage = findings.some(({ cause, state }) => state === 'broken' && cause?.thing === silent.thing);
+  if (isOutage && silent.silence === 'total') return 'down';
+  // The probes need two rounds.
+  return nowMs - silent.sinceMs < SAME_EVENT_MS ? 'unconfirmed' : 'unknown';
 }
 
 function listInstances({ findings, input, states }: Judged, earlier: readonly Availability[]): readonly Availability[] {
   const view = viewCluster(input.facts);
   const ofList = findings.filter(hidesInstances);
-  const condition = isTotalOutage(findings) ? 'down' : 'unknown';
+  const condition = judgeUnlisted(findings, input.nowMs);
   const known = earlier.filter(({ kind }) => kind === 'instance');
   // A server that fails does not affect the instances that were stopped at their last read.
   const stopped = new Set(known.filter(({ condition }) => condition === 'stopped').map(({ name }) => name));
