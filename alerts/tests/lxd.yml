@@ -62,6 +62,8 @@ tests:
         values: '1x10'
       - series: 'rackwatch_finding{cluster="c",check="MemberOffline",thing="server.abydos",name="abydos",state="broken"}'
         values: '1x10'
+      - series: 'rackwatch_finding{cluster="c",check="InstanceDown",thing="instance.default.www1",name="default/www1",state="broken"}'
+        values: '1x10'
       - series: 'rackwatch_verdict_instances_down{cluster="c"}'
         values: '1x10'
       - series: 'rackwatch_verdict{cluster="c",part="cluster",state="broken"}'

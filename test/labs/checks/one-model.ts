@@ -1,5 +1,6 @@
 import { expect } from 'vitest';
 import type { App } from '../../../src/app.ts';
+import { instances } from '../../../src/demo/rack.ts';
 import { serviceLosses } from '../../../src/model/services/losses.ts';
 import { toleratedFailures } from '../../../src/model/services/rows.ts';
 import { renderPage } from '../../../src/ui/render.tsx';
@@ -12,6 +13,9 @@ export function render(app: App, url: string): string {
   const { params, view } = findRoute(pathname);
   return renderPage({ app, path: pathname.slice(1), query, params, nowMs: Date.now(), monitoring: {} }, view).html;
 }
+
+/** A cut path does not affect them, also while they are shown as unknown. */
+const stoppedUrls = instances.filter(({ stopped }) => stopped).map(({ key }) => `instances/${key}`);
 
 const lookIn = (html = ''): string | undefined => /class="state (?:mark )?(\w+)"/.exec(html)?.[1];
 
@@ -45,7 +49,7 @@ export function expectOneState(app: App): void {
       const results = render(app, `/search?q=${url.replace('osds/', 'osd.').split('/').at(-1)}`);
       const [result] = results.split(`href="./${url}"`)[1]?.split('</a>') ?? [];
       expect(lookIn(result) ?? 'ok', `${url} in the search`).toBe(look.replace('off', 'ok'));
-      if (!page.includes('>Cut at ') || ['off', 'maintenance'].includes(look)) continue;
+      if (!page.includes('>Cut at ') || ['off', 'maintenance'].includes(look) || stoppedUrls.includes(url)) continue;
       const [menu] = html.split(`href="./${section}" aria-current`)[1]?.split('</a>') ?? [];
       expect([look, lookIn(menu)], `${url} above a cut path, and its menu`).toEqual(['broken', 'broken']);
     }

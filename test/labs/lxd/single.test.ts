@@ -135,8 +135,9 @@ describeLab('lxd', () => {
     await lxc('s1', '--project', 'web', 'pause', 'w3');
     await rackwatch.scrapeUntil('w3 is frozen', (current) => stateOf(current, 'frozen') === 1);
     await lxc('s1', '--project', 'web', 'delete', 'w3', '--force');
+    // The end of its pause stays for the message that reports it.
     await rackwatch.scrapeUntil('w3 has disappeared', (current) =>
-      current.samples.every(({ labels }) => labels.name !== 'w3'),
+      current.samples.every(({ labels }) => labels.name !== 'w3' || labels['until']),
     );
   });
 

@@ -16,7 +16,7 @@ export const expectations: Readonly<Record<string, Expectation>> = {
   'evacuated-member-dies': ['EvacuatedMemberUnreachable', { members: 'degraded' }],
   'healed-alive': ['HealedMemberStillPowered', { instances: 'broken' }],
   'two-in-maintenance': ['SeveralMembersInMaintenance', { members: 'degraded' }],
-  'all-dark': ['AllSourcesSilent', { members: 'unknown', storage: 'broken', instances: 'unknown' }],
+  'all-dark': ['AllSourcesSilent', { members: 'unknown', storage: 'broken', instances: 'broken' }],
   // Hardware
   'psu-fails': ['BmcPsuFailed', { hardware: 'degraded' }],
   'psu-expects-to-fail': ['BmcPsuFailurePredicted', { hardware: 'degraded' }],

@@ -206,6 +206,12 @@ OvnNorthdStuck:
   - value=3
 PrefixUnreachable:
   - description=203.0.113.53/32 should be announced, but no responding router has a route to it. Its service is not reachable from the internet. Run vtysh -c 'show bgp ipv4 unicast 203.0.113.53/32' on a router, then check the instance or network of this prefix.
+ProbeFailing:
+  - summary=Clients cannot use THING
+ProbeLosingRequests:
+  - summary=THING keeps losing requests
+ProbePathCut:
+  - summary=Another fault affects THING
 ProjectQuotaNear:
   - value=97.92%
 RackwatchDown:
