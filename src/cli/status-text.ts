@@ -10,6 +10,7 @@ export type Status = VerdictResponse & { readonly servers: readonly ServerRespon
 
 /** With these limits, the text has at most 24 lines. */
 const MAX_INCIDENT_ROWS = 10;
+const MAX_NAMES = 5;
 const MAX_SERVERS = 6;
 
 export function renderStatus(status: Status, nowMs: number): string {
@@ -50,15 +51,19 @@ function renderIncidents(incidents: Status['incidents'], nowMs: number): readonl
 }
 
 function rowsOfIncident(incident: Status['incidents'][number], nowMs: number): readonly (readonly string[])[] {
-  const { affected, cause, causes = [], hint, sinceMs, title, where } = incident;
+  const { affected, cause, hint, sinceMs, title, where } = incident;
   const age = cause.lastReadAtMs ? ` (last read ${formatAge(nowMs - cause.lastReadAtMs)} ago)` : '';
   const details = [where && `On ${where}.`, hint && `${hint}.`, affected && `Affected: ${affected}.`].filter(Boolean);
-  const others = causes.length > 1 ? ` (and ${causes.length - 1} more)` : '';
-  const lines = [plainText(details.join(' ')), `${shellWord(cause.check)} ${shellWord(cause.thing)}${others}`];
+  const lines = [plainText(details.join(' ')), ...namesForAccept(incident)];
   return [
     [stateWord(incident), formatAge(nowMs - sinceMs), `${plainText(title)}${age}`],
     ...lines.filter(Boolean).map((line) => ['', '', line]),
   ];
+}
+
+function namesForAccept({ cause, causes = [cause] }: Status['incidents'][number]): readonly string[] {
+  const names = causes.slice(0, MAX_NAMES).map(({ check, thing }) => `${shellWord(check)} ${shellWord(thing)}`);
+  return causes.length > MAX_NAMES ? [...names, `and ${causes.length - MAX_NAMES} more`] : names;
 }
 
 /** A large cluster shows the servers with problems first. */

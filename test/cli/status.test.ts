@@ -69,6 +69,12 @@ m2      Broken  offline  0 of 2 running
 `);
 });
 
+test('equal faults share an entry, which has the name of each for accept', () => {
+  const causes = ['m2', 'm3'].map((name) => ({ check: 'MemberOffline', thing: `server.${name}` }));
+  const text = renderStatus(statusOf({ groups: [incident('m2', { causes })] }), NOW_MS);
+  expect(text).toMatch(/ MemberOffline server\.m2\n +MemberOffline server\.m3\n$/);
+});
+
 test('shows the age of evidence that could not be read again', () => {
   const cause = { check: 'MemberOffline', thing: 'server.m2', lastReadAtMs: NOW_MS - 120_000 };
   const text = renderStatus(statusOf({ incidents: [incident('m2', { cause })] }), NOW_MS);

@@ -15,6 +15,8 @@ const realCall = disk.call;
 /** One call takes effect and times out. test/labs/cli/frozen-folder.test.ts has a real hang. */
 function hangAfter(calls: number): void {
   let count = 0;
+  // If an earlier test of this process has started the thread, that would end the hang.
+  vi.spyOn(disk, 'resume').mockReturnValue();
   vi.spyOn(disk, 'call').mockImplementation((name, ...args) => {
     const run = () => Reflect.apply(realCall, disk, [name, ...args]);
     if (count++ !== calls) return run();

@@ -41,8 +41,8 @@ interface IncidentResponse {
   readonly worstEffect?: string | undefined;
   readonly sinceMs: number;
   readonly cause: FindingResponse;
-  /** The keys of `cause`, and of equal faults of other things. */
-  readonly causes: readonly string[];
+  /** `cause`, and equal faults of other things. */
+  readonly causes: readonly { readonly check: string; readonly thing: string }[];
   /** `Description` describes these three texts. */
   readonly where?: string | undefined;
   readonly affected?: string | undefined;
@@ -116,7 +116,7 @@ const toIncidentResponse = (incident: Incident): IncidentResponse => ({
   worstEffect: incident.worstEffect,
   sinceMs: incident.sinceMs,
   cause: toFindingResponse(incident.cause),
-  causes: incident.causes.map(({ key }) => key),
+  causes: incident.causes.map(({ check, thing }) => ({ check, thing })),
   where: incident.where,
   affected: incident.affected || undefined,
   hint: incident.hint,

@@ -115,9 +115,12 @@ const nameOfInstance = (id: string): Named => {
 };
 
 const downtimeColumns: readonly Column<ReportedUptime>[] = [
-  nameColumn(({ kind, name, title }) =>
-    kind === 'instance' ? nameOfInstance(name) : { name: title, note: kind, url: probeUrl(name) },
-  ),
+  {
+    ...nameColumn<ReportedUptime>(({ kind, name, title }) =>
+      kind === 'instance' ? nameOfInstance(name) : { name: title, note: kind, url: probeUrl(name) },
+    ),
+    kind: 'prose',
+  },
   { title: 'Outages', kind: 'number', isExtra: true, value: ({ outageCount }) => outageCount || undefined },
   {
     title: 'Maintenance',

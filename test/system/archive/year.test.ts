@@ -1,10 +1,10 @@
 import fs from 'node:fs';
-import { syncBuiltinESMExports } from 'node:module';
 import { join } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import { expect, onTestFinished, test, vi } from 'vitest';
+import { disk } from '../../../src/archive/disk.ts';
 import { archiveLimits, Journal } from '../../../src/archive/journal.ts';
 import type { Observation } from '../../../src/archive/uptime-recorder.ts';
 import { ValueFiles } from '../../../src/archive/values.ts';
@@ -70,12 +70,12 @@ async function usedMemory(): Promise<number> {
 
 /** The files of the archive that `run` reads. */
 function listReads(run: () => void): readonly string[] {
-  const spy = vi.spyOn(fs, 'readFileSync');
-  syncBuiltinESMExports();
+  const spy = vi.spyOn(disk, 'call');
   run();
-  const files = spy.mock.calls.map(([file]) => String(file).split('.archive/')[1] ?? '');
+  const files = spy.mock.calls
+    .filter(([name]) => name === 'read')
+    .map(([, file]) => String(file).split('.archive/')[1] ?? '');
   spy.mockRestore();
-  syncBuiltinESMExports();
   return files;
 }
 
