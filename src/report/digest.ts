@@ -153,7 +153,7 @@ function listFigures(report: Report, outagesMs: readonly number[]): readonly Lin
     copies.length > 0 && {
       text: 'With a recent snapshot',
       value: `${copies.filter((one) => hasRecentSnapshot(one, atMs)).length} of ${copies.length}`,
-      detail: 'running instances',
+      detail: `running instances${report.downCount > 0 ? `, and ${report.downCount} down` : ''}`,
     },
     first?.forecast && {
       text: 'First to be full',

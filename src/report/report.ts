@@ -12,6 +12,7 @@ import { describeUnreadLayers } from '../verdict/describe.ts';
 import { addDowntime, downtimeOf } from '../verdict/downtime.ts';
 import { type LogEntry, outagesOf } from '../verdict/log-entry.ts';
 import type { LatestResult, Records } from '../verdict/records.ts';
+import { isLostInstance } from '../verdict/states/availability.ts';
 import { isFine } from '../verdict/states/looks.ts';
 import { type Expiry, listExpiries } from './expiries.ts';
 import { addGrowth, listOutlooks, listSpaces, type Outlook, type Space, type WithGrowth } from './spaces.ts';
@@ -68,6 +69,8 @@ export interface Report extends Period {
   readonly largestVolumes: readonly WithGrowth<Space>[];
   /** Of the running instances, the most urgent first. */
   readonly copies: readonly InstanceCopies[];
+  /** Number of instances that `copies` lacks because they are down. */
+  readonly downCount: number;
   readonly certificates: readonly Expiry[];
   /** Numbers of physical disks. */
   readonly disks: { readonly healthy: number; readonly faulty: number; readonly unknown: number };
@@ -115,6 +118,8 @@ function readPresent({ archive, usage }: Sources, result: LatestResult) {
   const [copies, certificates] = [listCopies(facts, nowMs), listExpiries(result)];
   const looks = listDrives(facts).map(({ thing }) => result.states.of(thing));
   const [healthy, unknown] = [looks.filter(isFine).length, looks.filter((look) => look === 'unknown').length];
+  const counted = copies.filter(({ isOverdue, isRunning }) => isRunning || isOverdue);
+  const countedIds = new Set(counted.map(({ id }) => id));
   return {
     atMs: nowMs,
     hasArchive: archive !== undefined,
@@ -125,9 +130,10 @@ function readPresent({ archive, usage }: Sources, result: LatestResult) {
     filling: outlooks.filter(({ forecast }) => forecast),
     notFilling: { steady: others.length - tooNew, tooNew },
     largestVolumes: listVolumes(facts).slice(0, MAX_VOLUMES),
-    copies: copies
-      .filter(({ isOverdue, isRunning }) => isRunning || isOverdue)
-      .sort((a, b) => Number(b.isOverdue) - Number(a.isOverdue) || (a.lastSnapshotMs ?? 0) - (b.lastSnapshotMs ?? 0)),
+    downCount: result.verdict.availability.filter((one) => isLostInstance(one) && !countedIds.has(one.name)).length,
+    copies: counted.sort(
+      (a, b) => Number(b.isOverdue) - Number(a.isOverdue) || (a.lastSnapshotMs ?? 0) - (b.lastSnapshotMs ?? 0),
+    ),
     certificates,
     disks: { healthy, faulty: looks.length - healthy - unknown, unknown },
   };

@@ -220,3 +220,12 @@ test('the weekly report waits for the first reads, but not for ever', () => {
   };
   expect([0, 5, 11].map(sentenceAfter)).toEqual([undefined, undefined, expect.stringContaining('no result yet')]);
 });
+
+test('the count of snapshots does not leave out an instance that is down', () => {
+  expect(
+    new Serving()
+      .pass(2)
+      .pass(2, clusterWith({ state: 'stopped' }))
+      .report().downCount,
+  ).toBe(1);
+});
