@@ -297,7 +297,8 @@ export class App {
     const options: PoolOptions = {
       log,
       clock: this.#clock,
-      derive: (views, earlier) => deriveForSources(factsView(views), earlier, this.#assessment.remembered),
+      derive: (views, earlier) =>
+        deriveForSources(this.#assessment.factsOf(views, this.#clock.now()), earlier, this.#assessment.remembered),
     };
     return new TargetPool(configuredSources(config, this.#options.sources), options, previous);
   }

@@ -307,6 +307,9 @@ groups:
           verdict: *verdict
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
           last_seen_local: '{{ range printf "time() + frr:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: >-
+            {{ with printf "rackwatch_scrapes:frr_period{alert='BgpSessionFlapping', cluster=%q, router=%q, vrf=%q, peer=%q}" $labels.cluster $labels.router $labels.vrf $labels.peer | query -}}
+            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       - alert: BgpPolicyMissing
         expr: rackwatch_scrapes:frr_finding{check="BgpPolicyMissing"} == 1
@@ -507,6 +510,9 @@ groups:
           verdict: *verdict
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
           last_seen_local: '{{ range printf "time() + frr:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: >-
+            {{ with printf "rackwatch_scrapes:frr_period{alert='BfdSessionFlapping', cluster=%q, router=%q, vrf=%q, peer=%q, interface=%q}" $labels.cluster $labels.router $labels.vrf $labels.peer $labels.interface | query -}}
+            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       - alert: VrrpMasterCount
         expr: >-
@@ -535,13 +541,17 @@ groups:
 
       # VrrpMasterCount misses an address that moves between two scrapes, because each scrape finds one master.
       - alert: VrrpFlapping
-        expr: rackwatch_scrapes:frr_vrrp_state_transitions_increase30m > 6
+        expr: >-
+          (rackwatch_scrapes:frr_vrrp_state_transitions_increase30m > 6)
+          unless on (cluster, router, vrid) rackwatch_scrapes:frr_accepted{alert="VrrpFlapping"}
         for: 1m # the range of the query already delays the alert
         keep_firing_for: 5m
         labels: { severity: warning, component: frr }
         annotations:
           summary: Virtual router {{ $labels.vrid }} moves repeatedly between routers
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='VrrpFlapping', cluster=%q, router=%q, vrid=%q})" $labels.cluster $labels.router $labels.vrid | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             Virtual router {{ $labels.vrid }} on {{ $labels.interface }} of {{ $labels.router }} has changed its state more
             than six times within half an hour. Each time, connections through its address are interrupted. Advertisements are
             lost: check the switch and the load of the routers.
@@ -551,3 +561,6 @@ groups:
           verdict: *verdict
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
           last_seen_local: '{{ range printf "time() + frr:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: >-
+            {{ with printf "rackwatch_scrapes:frr_period{alert='VrrpFlapping', cluster=%q, router=%q, vrid=%q}" $labels.cluster $labels.router $labels.vrid | query -}}
+            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}

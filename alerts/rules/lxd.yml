@@ -55,6 +55,8 @@ groups:
         expr: max without (instance, replica, job) ({__name__=~"(lxd|incus)_storage_pool_used_bytes", driver!~"ceph.*"} / {__name__=~"(lxd|incus)_storage_pool_size_bytes", driver!~"ceph.*"}) or rackwatch_scrapes:local_pool_used_ratio and on (cluster) lxd:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:local_pool_used_ratio[5m]) and on (cluster) lxd:rackwatch_scrapes:down
       - record: rackwatch_scrapes:local_pool_inodes_used_ratio
         expr: max without (instance, replica, job) ({__name__=~"(lxd|incus)_storage_pool_inodes_used", driver!~"ceph.*"} / ({__name__=~"(lxd|incus)_storage_pool_inodes", driver!~"ceph.*"} > 0)) or rackwatch_scrapes:local_pool_inodes_used_ratio and on (cluster) lxd:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:local_pool_inodes_used_ratio[5m]) and on (cluster) lxd:rackwatch_scrapes:down
+      - record: rackwatch_scrapes:instance_failed
+        expr: max without (instance, replica, job) (rackwatch_instance_failed) or rackwatch_scrapes:instance_failed and on (cluster) lxd:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:instance_failed[5m]) and on (cluster) lxd:rackwatch_scrapes:down
       - record: rackwatch_scrapes:instance_down
         expr: max without (instance, replica, job) (rackwatch_instance_down) or rackwatch_scrapes:instance_down and on (cluster) lxd:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:instance_down[5m]) and on (cluster) lxd:rackwatch_scrapes:down
       - record: rackwatch_scrapes:instance_displaced
@@ -67,6 +69,8 @@ groups:
         expr: max without (instance, replica, job) ({__name__=~"(lxd|incus)_instance_agent_up"}) or rackwatch_scrapes:instance_agent_up and on (cluster) lxd:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:instance_agent_up[5m]) and on (cluster) lxd:rackwatch_scrapes:down
       - record: rackwatch_scrapes:instance_agent_seen
         expr: max without (instance, replica, job) (max_over_time(lxd_instance_agent_up[1d]) == 1 or max_over_time(incus_instance_agent_up[1d]) == 1) or rackwatch_scrapes:instance_agent_seen and on (cluster) lxd:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:instance_agent_seen[5m]) and on (cluster) lxd:rackwatch_scrapes:down
+      - record: rackwatch_scrapes:instance_out_of_memory
+        expr: max without (instance, replica, job) (increase(lxd_memory_OOM_kills_total[15m]) and lxd_memory_OOM_kills_total or increase(incus_memory_OOM_kills_total[15m]) and incus_memory_OOM_kills_total) or rackwatch_scrapes:instance_out_of_memory and on (cluster) lxd:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:instance_out_of_memory[5m]) and on (cluster) lxd:rackwatch_scrapes:down
       - record: rackwatch_scrapes:member_memory_used_ratio
         expr: max without (instance, replica, job) ({__name__=~"(lxd|incus)_cluster_member_memory_used_bytes"} / {__name__=~"(lxd|incus)_cluster_member_memory_total_bytes"}) or rackwatch_scrapes:member_memory_used_ratio and on (cluster) lxd:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:member_memory_used_ratio[5m]) and on (cluster) lxd:rackwatch_scrapes:down
       - record: rackwatch_scrapes:member_clock_offset_seconds
@@ -101,8 +105,6 @@ groups:
         expr: max without (instance, replica, job) ({__name__=~"(lxd|incus)_instance_disk_usage_bytes"} / ({__name__=~"(lxd|incus)_instance_disk_size_bytes"} > 0)) or rackwatch_scrapes:instance_disk_used_ratio and on (cluster) lxd:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:instance_disk_used_ratio[5m]) and on (cluster) lxd:rackwatch_scrapes:down
       - record: rackwatch_scrapes:instance_info
         expr: max without (instance, replica, job) ({__name__=~"(lxd|incus)_instance_info"}) or rackwatch_scrapes:instance_info and on (cluster) lxd:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:instance_info[5m]) and on (cluster) lxd:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:instance_out_of_memory
-        expr: max without (instance, replica, job) (increase(lxd_memory_OOM_kills_total[15m]) and lxd_memory_OOM_kills_total or increase(incus_memory_OOM_kills_total[15m]) and incus_memory_OOM_kills_total) or rackwatch_scrapes:instance_out_of_memory and on (cluster) lxd:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:instance_out_of_memory[5m]) and on (cluster) lxd:rackwatch_scrapes:down
       - record: rackwatch_scrapes:network_up
         expr: max without (instance, replica, job) ({__name__=~"(lxd|incus)_network_(up|member_up)"}) or rackwatch_scrapes:network_up and on (cluster) lxd:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:network_up[5m]) and on (cluster) lxd:rackwatch_scrapes:down
       - record: rackwatch_scrapes:network_addresses_free_ratio
@@ -397,9 +399,10 @@ groups:
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       # 0.97, because file systems such as btrfs and ZFS reject writes before they are completely full.
+      # 0.945 for the driver dir, because ext4 reserves the rest for root.
       - alert: StoragePoolFull
         expr: >-
-          (rackwatch_scrapes:local_pool_used_ratio > 0.97 or rackwatch_scrapes:local_pool_inodes_used_ratio > 0.97)
+          (rackwatch_scrapes:local_pool_used_ratio > 0.97 or rackwatch_scrapes:local_pool_used_ratio{driver="dir"} > 0.945 or rackwatch_scrapes:local_pool_inodes_used_ratio > 0.97)
           unless on (cluster, member, pool) rackwatch_scrapes:lxd_accepted{alert="StoragePoolFull"}
         for: 2m # short, because the remaining space can run out within minutes
         keep_firing_for: 7m # longer than StoragePoolNearlyFull, which it mutes
@@ -422,11 +425,15 @@ groups:
             {{ with printf "rackwatch_scrapes:lxd_period{alert='StoragePoolFull', cluster=%q, member=%q, pool=%q}" $labels.cluster $labels.member $labels.pool | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
+      # Only a crash or a failed start fires after `for`. Other stops wait four minutes longer, because a backup or a
+      # move stops a container for a minute or two.
       - alert: InstanceDown
         expr: >-
-          (rackwatch_scrapes:instance_down == 1)
+          (rackwatch_scrapes:instance_failed unless on (cluster) lxd:rackwatch_scrapes:slow or rackwatch_scrapes:instance_failed and rackwatch_scrapes:instance_failed offset 1m
+          or rackwatch_scrapes:instance_down == 1 and on (cluster, project, name, member) ALERTS{alertname="InstanceDown", alertstate="firing"}
+          or rackwatch_scrapes:instance_down == 1 and rackwatch_scrapes:instance_down offset 4m == 1 and min_over_time(rackwatch_scrapes:instance_down[4m]) == 1)
           unless on (cluster, project, name) rackwatch_scrapes:lxd_accepted{alert="InstanceDown"}
-        for: 5m # moving a container stops it for a minute or two
+        for: 1m # an instance that restarts itself stops first
         keep_firing_for: 5m
         labels: { severity: warning, component: instances, absent: "{{ $labels.member }}", scope: member }
         annotations:
@@ -434,8 +441,8 @@ groups:
           description: >-
             {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='InstanceDown', cluster=%q, project=%q, name=%q})" $labels.cluster $labels.project $labels.name | query -}}
             {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
-            {{ $labels.name }} of project {{ $labels.project }} on {{ $labels.member }} should run, but has been down for
-            five minutes. Run lxc (or incus) info --show-log {{ $labels.name }} --project {{ $labels.project }}.
+            {{ $labels.name }} of project {{ $labels.project }} on {{ $labels.member }} should run, but does not.
+            Run lxc (or incus) info --show-log {{ $labels.name }} --project {{ $labels.project }}.
           runbook_url: /runbooks/InstanceDown.md
           dashboard_url: /d/rackwatch-instance
           dashboard_panel: "57250" # Expected state
@@ -496,9 +503,10 @@ groups:
       # If an instance is expected to run, InstanceDown fires instead.
       - alert: InstanceEndedByItself
         expr: >-
-          (rackwatch_scrapes:instance_ended_by_itself == 1)
+          (rackwatch_scrapes:instance_ended_by_itself unless on (cluster) lxd:rackwatch_scrapes:slow or rackwatch_scrapes:instance_ended_by_itself and rackwatch_scrapes:instance_ended_by_itself offset 1m
+          or rackwatch_scrapes:instance_ended_by_itself and on (cluster, project, name, member) ALERTS{alertname="InstanceEndedByItself", alertstate="firing"})
           unless on (cluster, project, name) rackwatch_scrapes:lxd_accepted{alert="InstanceEndedByItself"}
-        for: 5m # an instance that restarts itself stops first
+        for: 1m # an instance that restarts itself stops first
         keep_firing_for: 5m
         labels: { severity: warning, component: instances, absent: "{{ $labels.member }}", scope: member }
         annotations:
@@ -547,12 +555,12 @@ groups:
         keep_firing_for: 5m
         labels: { severity: warning, component: instances, absent: "{{ $labels.member }}", scope: member }
         annotations:
-          summary: "A running instance has lost its address: {{ $labels.name }}"
+          summary: "A running instance has no address: {{ $labels.name }}"
           description: >-
             {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='InstanceAddressLost', cluster=%q, thing=%q})" $labels.cluster $labels.thing | query -}}
             {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
-            The instance had such an address before, and is not reachable by it now. If other instances of the network are
-            affected after their next start, its DHCP server does not run. Otherwise check the network service in the instance.
+            The instance has lost its address, or has not got one from DHCP. If other instances of the network are affected,
+            its DHCP server does not run or has no free address. Otherwise check the network service in the instance.
           runbook_url: /runbooks/InstanceAddressLost.md
           dashboard_url: /d/rackwatch-instances
           dashboard_panel: "59633" # Faults
@@ -561,6 +569,50 @@ groups:
           last_seen_local: '{{ range printf "time() + lxd:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
           fault_period: >-
             {{ with printf "rackwatch_scrapes:lxd_period{alert='InstanceAddressLost', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
+            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+
+      - alert: InstanceAddressDuplicate
+        expr: rackwatch_scrapes:lxd_finding{check="InstanceAddressDuplicate"} == 1
+        for: 7m # the addresses of an instance are read every five minutes
+        keep_firing_for: 5m
+        labels: { severity: warning, component: instances, absent: "{{ $labels.member }}", scope: member }
+        annotations:
+          summary: The address of {{ $labels.name }} is in use twice
+          description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='InstanceAddressDuplicate', cluster=%q, thing=%q})" $labels.cluster $labels.thing | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
+            Another instance of its network, or the gateway, has the same address, so connections reach either of them. Usually
+            a copy has kept the static address or the machine id of its original. Stop the copy, and change that in it.
+          runbook_url: /runbooks/InstanceAddressDuplicate.md
+          dashboard_url: /d/rackwatch-instances
+          dashboard_panel: "59633" # Faults
+          verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + lxd:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: >-
+            {{ with printf "rackwatch_scrapes:lxd_period{alert='InstanceAddressDuplicate', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
+            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+
+      - alert: InstanceOutsideBridge
+        expr: rackwatch_scrapes:lxd_finding{check="InstanceOutsideBridge"} == 1
+        for: 3m # the ports of a bridge are read once a minute
+        keep_firing_for: 5m
+        labels: { severity: warning, component: instances, absent: "{{ $labels.member }}", scope: member }
+        annotations:
+          summary: "A running instance is cut off from its bridge: {{ $labels.name }}"
+          description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='InstanceOutsideBridge', cluster=%q, thing=%q})" $labels.cluster $labels.thing | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
+            Its interface on {{ $labels.member }} is not a port of the bridge, so it keeps its address but reaches nothing.
+            A restart of the network of the host can do that. Restart the instance, or add the interface with ip link.
+          runbook_url: /runbooks/InstanceOutsideBridge.md
+          dashboard_url: /d/rackwatch-instances
+          dashboard_panel: "59633" # Faults
+          verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + lxd:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: >-
+            {{ with printf "rackwatch_scrapes:lxd_period{alert='InstanceOutsideBridge', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       - alert: InstanceMemoryExhausted
@@ -583,6 +635,75 @@ groups:
           last_seen_local: '{{ range printf "time() + lxd:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
           fault_period: >-
             {{ with printf "rackwatch_scrapes:lxd_period{alert='InstanceMemoryExhausted', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
+            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+
+      # Aggregated over members, because a moved instance has series on two members.
+      - alert: InstanceOutOfMemory
+        expr: >-
+          (sum without (member) (rackwatch_scrapes:instance_out_of_memory) > 0)
+          unless on (cluster, project, name) rackwatch_scrapes:lxd_accepted{alert="InstanceOutOfMemory"}
+        keep_firing_for: 30m # a job that fails every few minutes is one fault
+        labels: { severity: warning, component: instances }
+        annotations:
+          summary: "{{ $labels.name }} ({{ $labels.project }}) ran out of memory"
+          description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='InstanceOutOfMemory', cluster=%q, project=%q, name=%q})" $labels.cluster $labels.project $labels.name | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
+            The kernel has killed processes in {{ $labels.name }} of project {{ $labels.project }} within the last 15 minutes,
+            because the instance reached its memory limit. Check which services are missing there, then lxc (or incus) config
+            get {{ $labels.name }} limits.memory --project {{ $labels.project }}.
+          runbook_url: /runbooks/InstanceOutOfMemory.md
+          dashboard_url: /d/rackwatch-instance
+          dashboard_panel: "54048" # OOM kills and crashes
+          verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + lxd:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: >-
+            {{ with printf "rackwatch_scrapes:lxd_period{alert='InstanceOutOfMemory', cluster=%q, project=%q, name=%q}" $labels.cluster $labels.project $labels.name | query -}}
+            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+
+      - alert: InstanceRestartLoop
+        expr: rackwatch_scrapes:lxd_finding{check="InstanceRestartLoop"} == 1
+        for: 2m # the count already delays the alert
+        keep_firing_for: 5m
+        labels: { severity: warning, component: instances, absent: "{{ $labels.member }}", scope: member }
+        annotations:
+          summary: "{{ $labels.name }} restarts again and again"
+          description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='InstanceRestartLoop', cluster=%q, thing=%q})" $labels.cluster $labels.thing | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
+            The instance crashes or reboots soon after each start, and the server starts it again. It is listed as running,
+            but its services are interrupted. lxc (or incus) console --show-log shows its last messages.
+          runbook_url: /runbooks/InstanceRestartLoop.md
+          dashboard_url: /d/rackwatch-instances
+          dashboard_panel: "59633" # Faults
+          verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + lxd:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: >-
+            {{ with printf "rackwatch_scrapes:lxd_period{alert='InstanceRestartLoop', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
+            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+
+      - alert: InstanceProcessesExhausted
+        expr: rackwatch_scrapes:lxd_finding{check="InstanceProcessesExhausted"} == 1
+        for: 7m # the state of an instance is read every five minutes
+        keep_firing_for: 5m
+        labels: { severity: warning, component: instances, absent: "{{ $labels.member }}", scope: member }
+        annotations:
+          summary: "{{ $labels.name }} is at its limit of processes"
+          description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='InstanceProcessesExhausted', cluster=%q, thing=%q})" $labels.cluster $labels.thing | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
+            At the limit, its programs cannot start processes or threads, and logins fail too. Raise limits.processes, which
+            needs no restart, and then look for the program that has too many.
+          runbook_url: /runbooks/InstanceProcessesExhausted.md
+          dashboard_url: /d/rackwatch-instances
+          dashboard_panel: "59633" # Faults
+          verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + lxd:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: >-
+            {{ with printf "rackwatch_scrapes:lxd_period{alert='InstanceProcessesExhausted', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       # The ratio excludes caches. At 0.95, the kernel has already freed them and is about to kill processes.
@@ -884,24 +1005,6 @@ groups:
             {{ with printf "rackwatch_scrapes:lxd_period{alert='InstanceDiskNearlyFull', cluster=%q, project=%q, name=%q}" $labels.cluster $labels.project $labels.name | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
-      # Aggregated over members, because a moved instance has series on two members.
-      - alert: InstanceOutOfMemory
-        expr: sum without (member) (rackwatch_scrapes:instance_out_of_memory) > 0
-        keep_firing_for: 30m # a job that fails every few minutes is one fault
-        labels: { severity: warning, component: instances }
-        annotations:
-          summary: "{{ $labels.name }} ({{ $labels.project }}) ran out of memory"
-          description: >-
-            The kernel has killed processes in {{ $labels.name }} of project {{ $labels.project }} within the last 15 minutes,
-            because the instance reached its memory limit. Check which services are missing there, then lxc (or incus) config
-            get {{ $labels.name }} limits.memory --project {{ $labels.project }}.
-          runbook_url: /runbooks/InstanceOutOfMemory.md
-          dashboard_url: /d/rackwatch-instance
-          dashboard_panel: "54048" # OOM kills and crashes
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + lxd:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
-
       - alert: NetworkUnavailable
         expr: >-
           (rackwatch_scrapes:network_up == 0)
@@ -1108,8 +1211,9 @@ groups:
           description: >-
             {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='ForwardTargetMissing', cluster=%q, thing=%q})" $labels.cluster $labels.thing | query -}}
             {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
-            Connections to this target fail. Its instance has got another address, or was deleted. Compare lxc (or incus) list
-            with the forward or load balancer, correct the target, and give the instance a fixed address.
+            Connections to this target fail. Its instance has got another address, has left the member of a bridge, or was
+            deleted. Compare lxc (or incus) list with the forward or load balancer, correct the target, and give the instance a
+            fixed address.
           runbook_url: /runbooks/ForwardTargetMissing.md
           dashboard_url: /d/rackwatch-network
           dashboard_panel: "59633" # Faults

@@ -491,13 +491,17 @@ groups:
 
       # After each crash, a new northd process takes over and responds, so no other alert detects the crashes.
       - alert: OvnNorthdCrashing
-        expr: rackwatch_scrapes:ovn_northd_start_timestamp_seconds_changes15m >= 4
+        expr: >-
+          (rackwatch_scrapes:ovn_northd_start_timestamp_seconds_changes15m >= 4)
+          unless on (cluster) rackwatch_scrapes:ovn_accepted{alert="OvnNorthdCrashing"}
         for: 1m # the range of the query already delays the alert
         keep_firing_for: 15m # a process that has been up for a while may still be unstable
         labels: { severity: warning, component: ovn }
         annotations:
           summary: ovn-northd restarts repeatedly
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='OvnNorthdCrashing', cluster=%q})" $labels.cluster | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             The ovn-northd on the host of rackwatch has started {{ $value }} times within 15 minutes. Network changes are
             applied late, so instances may wait for their network. journalctl -u ovn-northd there shows the reason. Possible
             causes are too little memory, or an invalid entry in a database, which stops all ovn-northd processes.
@@ -507,6 +511,9 @@ groups:
           verdict: *verdict
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
           last_seen_local: '{{ range printf "time() + ovn:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: >-
+            {{ with printf "rackwatch_scrapes:ovn_period{alert='OvnNorthdCrashing', cluster=%q}" $labels.cluster | query -}}
+            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       # Muted while the member at either end is offline or in maintenance.
       - alert: OvnTunnelDown
@@ -556,6 +563,9 @@ groups:
           verdict: *verdict
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
           last_seen_local: '{{ range printf "time() + ovn:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: >-
+            {{ with printf "rackwatch_scrapes:ovn_period{alert='OvnTunnelFlapping', cluster=%q, member=%q, peer=%q}" $labels.cluster $labels.member $labels.peer | query -}}
+            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       # A stopped ovn-controller is only detected at the next change of a network. A chassis is not stuck if it
       # remains equally far behind while the configuration changes. Aggregated over all labels of ovn_sb_cfg,

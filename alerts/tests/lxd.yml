@@ -387,6 +387,21 @@ tests:
         eval_time: 40m # in maintenance
         exp_samples: [{ value: 1, labels: '{absent="abydos", component="instances", member="abydos", name="dns1", project="infra", scope="member", severity="warning"}' }]
 
+  - name: InstanceDown after a crash, and not if the instance restarts at once
+    interval: 15s
+    input_series:
+      - series: 'rackwatch_instance_down{project="infra",name="dns1",member="abydos"}'
+        values: '0x19 1 0x18 1x40'
+      - series: 'rackwatch_instance_failed{project="infra",name="dns1",member="abydos"}'
+        values: '_x20 1 stale _x18 1x40'
+    promql_expr_test:
+      - expr: *InstanceDown
+        eval_time: 9m
+        exp_samples: []
+      - expr: *InstanceDown
+        eval_time: 11m
+        exp_samples: [{ value: 1, labels: '{absent="abydos", component="instances", member="abydos", name="dns1", project="infra", scope="member", severity="warning"}' }]
+
   - name: InstanceDisplaced
     interval: 1m
     input_series:

@@ -6,12 +6,12 @@ import { merge } from '../engine/merge.ts';
 import type { KnownThing, Remembered } from '../model/inventories/things.ts';
 import type { Layer } from '../model/layers.ts';
 import type { Setup } from '../model/not-verified/setup.ts';
-import type { Progress } from '../model/progress.ts';
 import type { ServiceRow } from '../model/services/rows.ts';
 import type { Services } from '../model/services.ts';
 import type { ServerMembers } from '../model/survival/server-members.ts';
 import { thingOf } from '../model/things.ts';
 import type { LxdFacts } from '../sources/lxd/facts.ts';
+import type { Counter, Counts } from './counts.ts';
 import type { DatedFinding, Fault, Finding } from './finding.ts';
 import type { Limits } from './template.ts';
 
@@ -56,7 +56,7 @@ export interface CheckInput {
   /** The layers that the cluster uses, and whether a source reads them. */
   readonly layers: readonly Layer[];
   readonly setup?: Setup | undefined;
-  readonly progress: Progress;
+  readonly counts: Counts;
   readonly services: Services;
   /** The rows of `services`. Empty if the insight `redundancy` is disabled. */
   readonly rows: readonly ServiceRow[];
@@ -108,6 +108,8 @@ export type Find = (context: CheckContext) => readonly Fault[];
 export interface Check {
   readonly part: ClusterPart;
   readonly needs?: RequiredCollectors;
+  /** What `counts` must follow for this check. */
+  readonly counter?: Counter;
   readonly find: Find;
 }
 

@@ -12,7 +12,9 @@ import { eventLogFaults } from './hardware/event-log.ts';
 import { sensorFaults } from './hardware/sensors.ts';
 import { supplieFaults } from './hardware/supplies.ts';
 import { addressFaults } from './instances/addresses.ts';
+import { interfaceFaults } from './instances/interfaces.ts';
 import { memoryFaults } from './instances/memory.ts';
+import { processFaultsOfInstances } from './instances/processes.ts';
 import { resourceFaults } from './instances/resources.ts';
 import { stateFaults } from './instances/state.ts';
 import { absenceFaults } from './members/absence.ts';
@@ -86,7 +88,9 @@ export const faults: readonly FaultDefinition[] = [
   ...localPoolFaults,
   ...stateFaults,
   ...addressFaults,
+  ...interfaceFaults,
   ...memoryFaults,
+  ...processFaultsOfInstances,
   ...hostFaults,
   ...nodeExporterFaults,
   ...certificateFaults,
@@ -152,6 +156,8 @@ export const faults: readonly FaultDefinition[] = [
 export const faultsWithoutPromql = faults.filter(({ alert }) => alert.expr === fromFindings);
 
 export const checkNames: readonly string[] = faults.flatMap(({ check, name }) => (check ? [name] : []));
+
+export const counters = faults.map(({ check }) => check?.counter).filter((counter) => counter !== undefined);
 
 const byName = new Map(faults.map((fault) => [fault.name, fault]));
 

@@ -8,6 +8,8 @@ export interface Placement {
   readonly since: number;
   /** The member from which the instance was evacuated. */
   readonly origin?: string;
+  /** It has stopped without a request. */
+  readonly hasCrashed?: boolean;
 }
 
 /** Past, current and planned placements of each instance, oldest first. The clock selects the current one. */
@@ -24,6 +26,12 @@ export class Placements {
     const now = this.#clock.now();
     const placements = this.#allPlacements(instance);
     return placements.findLast(({ since }) => since <= now) ?? (placements[0] as Placement);
+  }
+
+  /** The last start, or the first placement of an instance that has never run. */
+  startedAt(instance: DemoInstance): number {
+    return (this.#pastAndCurrentPlacements(instance).findLast(({ running }) => running) ?? this.current(instance))
+      .since;
   }
 
   /** Periods up to now in which the instance ran on a member. */

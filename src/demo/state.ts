@@ -93,6 +93,10 @@ export class RackState {
     return this.#placements.current(instance);
   }
 
+  lastStartOf(instance: DemoInstance): number {
+    return this.#placements.startedAt(instance);
+  }
+
   /** Periods up to now in which the instance ran on a member. */
   runsOn(member: string, instance: DemoInstance): readonly Required<Span>[] {
     return this.#placements.runsOn(member, instance);
@@ -221,12 +225,12 @@ export class RackState {
     this.#placements.append(instance, { location: instance.home, running, since: this.clock.now() });
   }
 
-  stop(instance: DemoInstance): void {
-    this.#updatePlacement(instance, { running: false });
+  stop(instance: DemoInstance, { hasCrashed = false } = {}): void {
+    this.#updatePlacement(instance, { running: false, hasCrashed });
   }
 
   start(instance: DemoInstance): void {
-    this.#updatePlacement(instance, { running: true });
+    this.#updatePlacement(instance, { running: true, hasCrashed: false });
   }
 
   #updatePlacement(instance: DemoInstance, change: Partial<Placement>): void {

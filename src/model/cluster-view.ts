@@ -1,5 +1,4 @@
 import {
-  type EndedInstanceFacts,
   type HistoryFacts,
   type InstanceFacts,
   type LxdFacts,
@@ -15,7 +14,6 @@ export interface ClusterView {
   readonly members: readonly MemberFacts[] | undefined;
   readonly maintenance: readonly MaintenanceFacts[] | undefined;
   readonly instances: readonly InstanceFacts[] | undefined;
-  readonly endedInstances: readonly EndedInstanceFacts[];
   /** LXD's `cluster.healing_threshold`. 0 if healing is disabled. */
   readonly healingAfterSeconds: number | undefined;
   /** Start of the current outage of each unreachable member, in seconds since the epoch. */
@@ -41,7 +39,6 @@ export const viewCluster = oncePerView((facts): ClusterView => {
     // LXD's operations may be unreadable. They are not needed if members have the states `evacuating` and `restoring`.
     maintenance: findFact('maintenance') ?? (findFact('statesShowMaintenance') ? [] : undefined),
     instances: findFact('instances'),
-    endedInstances: findFact('endedInstances') ?? [],
     healingAfterSeconds: findFact('healingAfterSeconds'),
     currentOutages: currentOutages && new Map(currentOutages.map(({ member, since }) => [member, since])),
     pastOutages: findFact('pastOutages') ?? [],

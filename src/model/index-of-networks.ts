@@ -1,6 +1,6 @@
 import type { FactsView } from '../engine/insight.ts';
 import { groupBy } from '../engine/list-at.ts';
-import { type InstanceFacts, lxdFacts, type NetworkFacts } from '../sources/lxd/facts.ts';
+import { type InstanceFacts, lxdFacts, type NetworkFacts, type NicFacts } from '../sources/lxd/facts.ts';
 import type { GatewayFacts } from '../sources/ovn/facts.ts';
 import { ovnFacts, type PortFacts, type RouterFacts } from '../sources/ovn/facts.ts';
 import { instancesByUuid } from './index-of-instances.ts';
@@ -39,6 +39,10 @@ export const networksByName = oncePerView(
       (knownList(facts, lxdFacts, 'networks') ?? []).map((network) => [`${network.project}/${network.name}`, network]),
     ),
 );
+
+/** Undefined for an interface of the host. Bridges are always in the project `default`. */
+export const networkOfNic = (facts: FactsView, { project }: InstanceFacts, nic: NicFacts): NetworkFacts | undefined =>
+  networksByName(facts).get(`${project}/${nic.network}`) ?? networksByName(facts).get(`default/${nic.network}`);
 
 /** Returns a function that maps an instance's project to the project of its networks: the same one or `default`. */
 export const networkProjectLookup = oncePerView((facts): ((project: string) => string) => {

@@ -1,7 +1,5 @@
-import type { FactsView } from '../engine/insight.ts';
 import type { InstanceFacts } from '../sources/lxd/facts.ts';
-import { type ClusterView, viewCluster } from './cluster-view.ts';
-import { instanceName } from './index-of-instances.ts';
+import type { ClusterView } from './cluster-view.ts';
 
 /**
  * Whether LXD starts the instance at boot. `lastPowerRunning` stays true if an evacuation stops the instance, and
@@ -11,14 +9,22 @@ export const expectsRunning = (instance: InstanceFacts): boolean =>
   !instance.startProtected && (instance.autorestart === true || (instance.autostart ?? instance.lastPowerRunning));
 
 /** Whether the instance must be running now. A new instance or a copy with `boot.autostart` need not. */
-export const isInService = (instance: InstanceFacts): boolean =>
-  instance.startError !== undefined || (expectsRunning(instance) && !instance.neverStarted);
+export function isInService(instance: InstanceFacts): boolean {
+  // A pause counts like a requested stop.
+  if (instance.stopReason === 'pause') return expectsRunning({ ...instance, lastPowerRunning: false });
+  return instance.startError !== undefined || (expectsRunning(instance) && !instance.neverStarted);
+}
 
-/** Whether a user has stopped the instance, or has not started it yet. */
-export const isStoppedOnPurpose = (instance: InstanceFacts, view: ClusterView): boolean =>
-  instance.state === 'stopped' &&
-  !isInService(instance) &&
-  !view.endedInstances.some((ended) => instanceName(ended) === instanceName(instance));
+/** Whether a user has stopped or paused the instance, or has not started it yet. */
+export const isStoppedOnPurpose = (instance: InstanceFacts): boolean =>
+  (instance.stopReason ? instance.stopReason === 'pause' : instance.state === 'stopped') && !isInService(instance);
+
+/** A shutdown of the host stops instances without a request too, but leaves `lastPowerRunning` true. */
+export const hasEndedByItself = ({ lastPowerRunning, state, stopReason }: InstanceFacts): boolean =>
+  stopReason === 'itself' && state === 'stopped' && !lastPowerRunning;
+
+export const hasFailed = (instance: InstanceFacts): boolean =>
+  instance.startError !== undefined || hasEndedByItself(instance);
 
 /** Whether an instance that its server no longer reports was stopped before. */
 export const wasStopped = (instance: InstanceFacts): boolean =>
@@ -27,8 +33,8 @@ export const wasStopped = (instance: InstanceFacts): boolean =>
     : instance.state === 'error' && !instance.lastPowerRunning && !isInService(instance);
 
 /** An instance stays stopped while its member does not answer. */
-export const isIdle = (facts: FactsView, instance: InstanceFacts): boolean =>
-  wasStopped(instance) || isStoppedOnPurpose(instance, viewCluster(facts));
+export const isIdle = (instance: InstanceFacts): boolean =>
+  (wasStopped(instance) && !instance.stopReason) || isStoppedOnPurpose(instance);
 
 /** Instances that have not returned after an evacuation, although their member is online and not in maintenance. */
 export function displacedInstances(view: ClusterView): readonly InstanceFacts[] {
@@ -47,19 +53,10 @@ function membersInService({ maintenance, members }: ClusterView): ReadonlySet<st
   return new Set(onlineNames.filter((name) => !inMaintenance.has(name)));
 }
 
-/**
- * Instances that stopped without a stop request. Excludes instances on evacuated members, and instances stopped by a
- * host shutdown or an evacuation, which leave `lastPowerRunning` true.
- */
+/** Instances that have stopped by themselves and need not run. Excludes those on evacuated members. */
 export function selfStoppedInstances(view: ClusterView): readonly InstanceFacts[] {
   const inService = membersInService(view);
-  const endedNames = new Set(view.endedInstances.map(instanceName));
   return (view.instances ?? []).filter(
-    (instance) =>
-      instance.state === 'stopped' &&
-      inService.has(instance.member) &&
-      !instance.lastPowerRunning &&
-      !isInService(instance) &&
-      endedNames.has(instanceName(instance)),
+    (instance) => hasEndedByItself(instance) && inService.has(instance.member) && !isInService(instance),
   );
 }

@@ -16,6 +16,7 @@ import { currentList, knownList } from './known-list.ts';
 import { oncePerView } from './once-per-view.ts';
 import { families } from './routes/announcements.ts';
 import { canonicalAddress, contains, familyOf, parsePrefix } from './routes/prefix.ts';
+import { isRouted } from './segments.ts';
 import type { Thing } from './things.ts';
 import { thingOf } from './things.ts';
 /** A forward or load balancer, with the instances behind it. */
@@ -29,6 +30,8 @@ export interface Listener extends ListenerFacts {
 interface ListenerTarget extends ListenerTargetFacts {
   /** The instances that have the address, or get it when they start. */
   readonly instances: readonly InstanceFacts[];
+  /** Those that have it on the bridge of another member. */
+  readonly elsewhere: readonly InstanceFacts[];
 }
 
 interface Attachment {
@@ -66,11 +69,9 @@ function createInstanceLookup(attachments: readonly Attachment[] = []) {
       ...(one.instance.innerAddresses ?? []),
     ])
       listAt(byAddress, canonicalAddress(address)).push(one.instance);
-  const hasRoute = ({ externalRoutes, routes = [] }: NicFacts, address: string) =>
-    [...routes, ...externalRoutes].some((route) => contains(parsePrefix(route), parsePrefix(address)));
   return (address: string): readonly InstanceFacts[] => [
     ...new Set(
-      byAddress.get(address) ?? attachments.flatMap(({ instance, nic }) => (hasRoute(nic, address) ? instance : [])),
+      byAddress.get(address) ?? attachments.flatMap(({ instance, nic }) => (isRouted(nic, address) ? instance : [])),
     ),
   ];
 }
@@ -93,12 +94,28 @@ export const knownListeners = oncePerView((facts): readonly Listener[] =>
         thing: thingOf('listener', project, name, listener.address, ...(listener.member ? [listener.member] : [])),
         targets: (listener.targets ?? []).map((target) => {
           const address = canonicalAddress(target.address) ?? target.address;
-          return { ...target, address, instances: instancesWith(address) };
+          const holders = instancesWith(address);
+          const local = holders.filter(({ member }) => member === listener.member);
+          const instances = local.length > 0 ? local : holders.filter((one) => serves(facts, network, listener, one));
+          return { ...target, address, instances, elsewhere: holders.filter((one) => !instances.includes(one)) };
         }),
       });
     return [...forwards.map(describe('forward')), ...loadBalancers.map(describe('load balancer'))];
   }),
 );
+
+/**
+ * The forward of a bridge only reaches the instances of its member, unless a tunnel or an interface joins the bridges.
+ * An owner can also create it on each member, so that its address can follow the instance.
+ */
+const serves = (facts: FactsView, network: NetworkFacts, listener: ListenerFacts, { member }: InstanceFacts): boolean =>
+  listener.member === undefined ||
+  network.kind !== 'bridge' ||
+  network.forwards?.some((one) => one.address === listener.address && one.member === member) ||
+  isExtended(facts, network);
+
+const isExtended = (facts: FactsView, network: NetworkFacts): boolean =>
+  network.isExtended ?? knownList(facts, lxdFacts, 'extendedNetworks')?.includes(keyOf(network)) ?? false;
 
 const TARGET = 'forward_target';
 const targetName = (network: NetworkFacts, address: string): string => `${keyOf(network)} ${address}`;
@@ -138,6 +155,7 @@ export function doubtAbout(facts: FactsView, listener: Listener, address: string
   if (!former && mayBeOutside(facts, network, address)) return 'outside';
   const candidates = (attachmentsByNetwork(facts).get(keyOf(network)) ?? []).filter((one) => {
     const { instance } = one;
+    if (!serves(facts, network, listener, instance)) return false;
     const hasNone = addressesOf(one, family).length === 0;
     // `InstanceAddressLost` reports an instance that runs without its address.
     if (former?.includes(one)) return hasNone || !instance.reportsAddresses;
@@ -152,7 +170,7 @@ export function doubtAbout(facts: FactsView, listener: Listener, address: string
 /** Whether the host itself, or a device beyond the network, may have the address. */
 function mayBeOutside(facts: FactsView, network: NetworkFacts, address: string): boolean {
   const { address: subnet = '' } = network[familyOf(address)];
-  if (network.isExtended || knownList(facts, lxdFacts, 'extendedNetworks')?.includes(keyOf(network))) return true;
+  if (isExtended(facts, network)) return true;
   return (
     !contains(parsePrefix(subnet), parsePrefix(address)) || canonicalAddress(subnet.replace(/\/.*/, '')) === address
   );

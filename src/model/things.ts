@@ -43,6 +43,8 @@ export type ThingKind =
   /** A physical disk. */
   | 'drive'
   | 'project'
+  | 'profile'
+  | 'acl'
   | 'volume'
   | 'certificate'
   | 'operation'

@@ -1,4 +1,5 @@
 import type { Snapshot } from '../engine/snapshot.ts';
+import type { TargetView } from '../engine/target.ts';
 
 export type Texts = Pick<Snapshot, 'texts'>;
 
@@ -15,6 +16,13 @@ export function forEachSample({ texts }: Texts, family: string, labelNames: read
   for (const families of texts)
     for (const chunk of (families.get(family) ?? families.get(summary))?.chunks ?? [])
       visitLines(chunk.toString(), family, labelNames, labels, visit);
+}
+
+/** Returns `forEachSample` for all targets that are up. */
+export function samplesOf(views: readonly TargetView[]) {
+  const texts = views.filter(({ up }) => up).flatMap(({ snapshot }) => snapshot?.texts ?? []);
+  return (family: string, labelNames: readonly string[], visit: Visit) =>
+    forEachSample({ texts }, family, labelNames, visit);
 }
 
 function visitLines(text: string, name: string, labelNames: readonly string[], labels: string[], visit: Visit): void {

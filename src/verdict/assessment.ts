@@ -1,6 +1,7 @@
 import type { z } from 'zod';
 import type { CheckInput } from '../checks/check.ts';
-import { findFaults } from '../checks/index.ts';
+import { advanceCounts, type Counts, shiftCounts } from '../checks/counts.ts';
+import { counters, findFaults } from '../checks/index.ts';
 import type { Limits } from '../checks/template.ts';
 import { toWatchedTarget } from '../checks/watching/targets.ts';
 import type { ExpectationsConfig } from '../config/expectations.ts';
@@ -21,11 +22,11 @@ import { survival } from '../insights/survival.ts';
 import { membersByName } from '../model/index-of-members.ts';
 import { listLayers } from '../model/layers.ts';
 import type { FailureImpact } from '../model/next-failure/next-failure.ts';
-import { type Progress, shiftProgress, trackProgress } from '../model/progress.ts';
 import { routeFaults, withoutRequests } from '../model/routes.ts';
 import type { ServerMembers } from '../model/survival/server-members.ts';
 import { osdLosses } from '../model/survival/storage.ts';
 import { listLosses } from '../model/survival.ts';
+import { samplesOf } from '../usage/samples.ts';
 import { settle } from './acceptances/settle.ts';
 import { AcceptedAlerts } from './accepted-alerts.ts';
 import { AlertPeriods } from './alert-periods.ts';
@@ -73,7 +74,7 @@ export class Assessment {
   #settings: AssessmentSettings;
   #previousVerdict: PreviousVerdict | undefined;
   #sightings: Sightings = new Map();
-  #progress: Progress = new Map();
+  #counts: Counts = new Map();
 
   constructor(settings: AssessmentSettings, options: StateFolderOptions) {
     this.#settings = settings;
@@ -96,9 +97,14 @@ export class Assessment {
   /** Keeps all ages as they are after a step of the wall clock. The start times are shown and stored, so they are wall times. */
   followClock(stepMs: number): void {
     this.#previousVerdict &&= shiftVerdict(this.#previousVerdict, stepMs);
-    this.#progress = shiftProgress(this.#progress, stepMs);
+    this.#counts = shiftCounts(this.#counts, stepMs);
     this.acceptedAlerts.followClock(stepMs);
     this.records.followClock(stepMs);
+  }
+
+  /** The facts of the targets, with the stored reasons for which instances do not run. */
+  factsOf(views: readonly TargetView[], nowMs: number): FactsView {
+    return this.#stores.events.complete(factsView(views), nowMs);
   }
 
   /** The verdict that `update` would reach now. */
@@ -119,7 +125,7 @@ export class Assessment {
     const input = this.#createInput(views, nowMs, known, errors);
     const { state_file } = this.#settings.expectations;
     const { added, previous, sightings, verdict } = this.#judge(input, views);
-    this.#progress = input.progress;
+    this.#counts = input.counts;
     this.#stores.acceptances.add(state_file, added, nowMs);
     // After a restart, keep using the verdict from the file as `previous` until all targets have been read.
     const isRestarting = previous !== this.#previousVerdict && input.targets.some(({ isPending }) => isPending);
@@ -166,7 +172,7 @@ export class Assessment {
   #withOtherFacts(input: CheckInput, views: readonly TargetView[]): CheckInput {
     const { nowMs } = input;
     const { hasSeen, missing } = this.#stores.expectations.preview(this.#observation(views, nowMs));
-    const assumed = withoutRequests(this.#stores.events.complete(factsView(views), nowMs));
+    const assumed = withoutRequests(this.factsOf(views, nowMs));
     const facts = withReachabilityOf(input.facts, assumed);
     return { ...input, facts, missing, ...this.#services(facts, nowMs, hasSeen), ...this.#routeFaults(facts) };
   }
@@ -177,7 +183,7 @@ export class Assessment {
 
   #observation(views: readonly TargetView[], nowMs: number): Observation {
     const targets = views.map(({ lastCycle, source, target, up }) => ({ source, target, up, isUnread: !lastCycle }));
-    return { facts: factsView(views), targets, sources: this.#settings.digests, nowMs };
+    return { facts: this.factsOf(views, nowMs), targets, sources: this.#settings.digests, nowMs };
   }
 
   #createInput(
@@ -186,7 +192,8 @@ export class Assessment {
     known: KnownThings,
     stateErrors = this.#folder.errors,
   ): CheckInput {
-    const facts = this.#stores.events.complete(factsView(views), nowMs);
+    const facts = this.factsOf(views, nowMs);
+    const findings = this.#previousVerdict ? findingsOf(this.#previousVerdict) : [];
     return {
       facts,
       nowMs,
@@ -202,7 +209,7 @@ export class Assessment {
         sources: views.map(({ source }) => source),
         notMonitored: this.#settings.notMonitored,
       }),
-      progress: trackProgress(this.#progress, facts, nowMs),
+      counts: advanceCounts(this.#counts, counters, { facts, findings, nowMs, samples: samplesOf(views) }),
       ...this.#services(facts, nowMs, known.hasSeen),
       servers: this.serverMembers,
       ...this.#routeFaults(facts),

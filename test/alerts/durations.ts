@@ -53,7 +53,7 @@ export const countsEvents = (expr: string): boolean =>
 
 /** Whether the expression itself waits for a second reading if scrapes are more than a minute apart. */
 const waitsIfSlow = (expr: string): boolean =>
-  /^\(?(\S+) unless on \(cluster\) \w+:rackwatch_scrapes:slow or \1 and \1 offset 1m($|\) unless | or \1 and on .* ALERTS)/.test(
+  /^\(?(\S+) unless on \(cluster\) \w+:rackwatch_scrapes:slow or \1 and \1 offset 1m($|\) unless | or \S+( == 1)? and on .* ALERTS)/.test(
     expr,
   );
 

@@ -29,7 +29,7 @@ export const inputOf = (observed: ObservedCluster, given: GivenInput = {}): Chec
   facts: viewOf(observed),
   targets: targetsOf(observed),
   layers: listLayers(viewOf(observed), { sources: Object.keys(observed), notMonitored: [] }),
-  progress: new Map(),
+  counts: new Map(),
   services: listServices(given.facts ?? viewOf(observed), { nowMs: 0, ...given }),
   rows: [],
   missingRoutes: [],

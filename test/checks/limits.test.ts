@@ -1,8 +1,10 @@
 import { expect, test } from 'vitest';
+import type { Counts } from '../../src/checks/counts.ts';
 import { faults } from '../../src/checks/index.ts';
 import { createLimits } from '../../src/checks/limits.ts';
 import type { ObservedCluster } from '../insights/targets.ts';
 import { cluster as probed } from '../verdict/probes/cluster.ts';
+import { instance as running } from '../verdict/small-cluster.ts';
 import { findingsOf } from './judging.ts';
 
 const DAY = 86_400;
@@ -35,7 +37,14 @@ const server = {
   hasAnswered: true,
 };
 
-const progress = new Map([['ceph', { value: 9, sinceMs: 0, changesAtMs: [1, 2, 3] }] as const]);
+const twice = { keys: [], value: 9, sinceMs: 0, steps: [{ atMs: 1, size: 2 }] };
+
+/** The counter of a check has counted two events of one thing. */
+function countsFor(name: string): Counts {
+  const counter = faults.find((fault) => fault.name === name)?.check?.counter;
+  const keys = name === 'InstanceRestartLoop' ? ['p/web'] : ['ceph', 'b', 'c', 'd', 'e'];
+  return new Map(counter && [[counter, new Map([['', { ...twice, keys }]])]]);
+}
 
 /** For each check with a threshold: facts that are fine by default, and a value that makes them a fault. */
 const cases: Readonly<Record<string, readonly [facts: object, limit: number]>> = {
@@ -89,7 +98,15 @@ const cases: Readonly<Record<string, readonly [facts: object, limit: number]>> =
     }),
     50,
   ],
-  LeaderUnstable: [{}, 2],
+  LeaderUnstable: [{}, 1],
+  CephOsdFlapping: [{}, 1],
+  BgpSessionFlapping: [{}, 1],
+  BfdSessionFlapping: [{}, 1],
+  VrrpFlapping: [{}, 1],
+  OvnTunnelFlapping: [{}, 1],
+  OvnNorthdCrashing: [{}, 1],
+  InstanceRestartLoop: [lxd({ instances: [running('web', 'a')] }), 2],
+  InstanceProcessesExhausted: [lxd({ instances: [running('web', 'a', { processes: { count: 6, limit: 10 } })] }), 0.5],
   ServedCertificateExpiring: [
     haproxy({ certificates: [{ subject: 'a', fingerprint: 'ab', validFrom: 0, expiresAt: now + 40 * DAY }] }),
     50,
@@ -100,9 +117,11 @@ const cases: Readonly<Record<string, readonly [facts: object, limit: number]>> =
 
 test.each(Object.entries(cases))('the limit %s applies to its check', (name, [facts, limit]) => {
   const isFound = (settings: Record<string, number>) =>
-    findingsOf(facts as ObservedCluster, { nowMs: now * 1000, progress, limits: createLimits(settings) }).some(
-      ({ check }) => check === name,
-    );
+    findingsOf(facts as ObservedCluster, {
+      nowMs: now * 1000,
+      counts: countsFor(name),
+      limits: createLimits(settings),
+    }).some(({ check }) => check === name);
   expect([isFound({}), isFound({ [name]: limit })]).toEqual([false, true]);
 });
 

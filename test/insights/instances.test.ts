@@ -75,9 +75,8 @@ test.each([
   ['is expected to run', { autostart: true }, false],
   ['runs again', { state: 'running' }, false],
 ])('an instance that %s', (_name, more, isReported) => {
-  const stopped = instance({ state: 'stopped', lastPowerRunning: false, ...more });
-  const endedInstances = [{ project: 'web', name: 'www', endedAt: 1 }];
-  const lines = derive(instances, { lxd: { instances: [stopped], members, maintenance: [], endedInstances } });
+  const stopped = instance({ state: 'stopped', lastPowerRunning: false, stopReason: 'itself', ...more });
+  const lines = derive(instances, { lxd: { instances: [stopped], members, maintenance: [] } });
   expect(lines.filter((line) => line.includes('ended_by_itself'))).toEqual(
     isReported ? [`rackwatch_instance_ended_by_itself{${labels}} 1`] : [],
   );

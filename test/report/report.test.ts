@@ -154,10 +154,7 @@ test('`report` asks the running rackwatch', async () => {
 });
 
 test('an instance that stops by itself has an outage', () => {
-  const ended = clusterWith(
-    { state: 'stopped', lastPowerRunning: false },
-    { endedInstances: [{ project: 'p', name: 'web' }] },
-  );
+  const ended = clusterWith({ state: 'stopped', lastPowerRunning: false, stopReason: 'itself' });
   expect(sentenceOf(new Serving().pass(5).pass(4, ended).pass(1))).toBe('One outage of 4 min. Nothing to do.');
 });
 

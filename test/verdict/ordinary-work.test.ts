@@ -78,8 +78,7 @@ test('stopped copies are no anycast origins, and are not down', () => {
   expect(countOrigins([instance('a'), copy])).toEqual([]);
   expect(findingsOf(cluster({ instances: [copy] }))).toEqual([]);
   expect(countOrigins([instance('a'), instance('b', { ...stopped, autostart: true })])).toEqual(['1/2']);
-  const endedInstances = [{ project: 'web', name: 'b' }];
-  expect(countOrigins([instance('a'), instance('b', stopped)], { endedInstances })).toEqual(['1/2']);
+  expect(countOrigins([instance('a'), instance('b', { ...stopped, stopReason: 'itself' })])).toEqual(['1/2']);
 });
 
 /** Observes the states one after the other, and returns the things that are missing in the end. */

@@ -1,25 +1,26 @@
-import { isRunning, viewCluster } from '../../model/cluster-view.ts';
 import { instanceName } from '../../model/index-of-instances.ts';
-import { networkProjectLookup } from '../../model/index-of-networks.ts';
-import { ADDRESS, addressSlots } from '../../model/inventories/connectivity-things.ts';
-import { partOf, thingId, thingOf } from '../../model/things.ts';
-import type { CheckInput } from '../check.ts';
+import { ADDRESS, addressName } from '../../model/inventories/connectivity-things.ts';
+import { families } from '../../model/routes/announcements.ts';
+import { hasInnerAddress, lacksLease, listPorts } from '../../model/segments.ts';
+import { partOf } from '../../model/things.ts';
+import type { CheckContext } from '../check.ts';
 import { defineFault, type FaultDefinition, mutedWithMember } from '../definition.ts';
 import type { Fault } from '../finding.ts';
 import { fromFindings } from '../recordings.ts';
 import { ifItLasts } from '../settling.ts';
 import { template } from '../template.ts';
 import { familyTitle } from '../units.ts';
+import { networkIds, type PortFault, portThing, withSegmentFaults } from './port-faults.ts';
 
 /** A state that was read before DHCP had answered is cached for five minutes. */
-export const ADDRESS_DELAY_SECONDS = 360;
+export const STATE_DELAY_SECONDS = 360;
 
 const instanceAddressLost = defineFault({
   name: 'InstanceAddressLost',
   action: 'Check DHCP for NAME',
   inputs: ['guest-agent'],
-  settles: [ifItLasts(ADDRESS_DELAY_SECONDS)],
-  check: { part: 'instances', find: findLostAddresses },
+  settles: [ifItLasts(STATE_DELAY_SECONDS)],
+  check: { part: 'instances', find: findMissingAddresses },
   alert: {
     file: 'lxd',
     component: 'instances',
@@ -27,34 +28,40 @@ const instanceAddressLost = defineFault({
     expr: fromFindings,
     for: ['7m', 'the addresses of an instance are read every five minutes'],
     labels: mutedWithMember,
-    summary: 'A running instance has lost its address: {{ $labels.name }}',
+    summary: 'A running instance has no address: {{ $labels.name }}',
     description: template`
-      The instance had such an address before, and is not reachable by it now. If other instances of the network are
-      affected after their next start, its DHCP server does not run. Otherwise check the network service in the instance.
+      The instance has lost its address, or has not got one from DHCP. If other instances of the network are affected,
+      its DHCP server does not run or has no free address. Otherwise check the network service in the instance.
     `,
     dashboard: ['rackwatch-instances', 'Faults'],
   },
 });
 
-function findLostAddresses({ facts, missing }: CheckInput): readonly Fault[] {
-  const lost = new Set(missing.flatMap(({ kind, name }) => (kind === ADDRESS ? name : [])));
-  if (lost.size === 0) return [];
-  return (viewCluster(facts).instances ?? []).filter(isRunning).flatMap((instance) =>
-    addressSlots(instance)
-      .filter(({ name }) => lost.has(name))
-      .map(({ family, name, nic: { device, network = '' } }): Fault => {
-        const { member, project } = instance;
-        const port = thingOf('nic', project, instance.name, device);
-        return {
-          state: 'broken',
-          thing: partOf(port, family),
-          name,
-          member,
-          text: `${instanceName(instance)} has lost its ${familyTitle(family)} address on ${device}`,
-          plural: 'addresses of running instances are gone',
-          possibleCauses: [port.id, thingId('network', networkProjectLookup(facts)(project), network)],
-        };
-      }),
+function findMissingAddresses(context: CheckContext): readonly Fault[] {
+  const lost = new Set(context.missing.filter(({ kind }) => kind === ADDRESS).map(({ name }) => name));
+  const found: PortFault[] = [];
+  for (const port of listPorts(context.facts).filter((one) => lost.size > 0 || lacksLease(one)))
+    for (const family of families) {
+      const { instance, nic } = port;
+      const name = addressName(instance, nic, family);
+      const isMissing = lost.has(name) || (family === 'ipv4' && lacksLease(port));
+      if (!isMissing || hasInnerAddress(port, family)) continue;
+      const fault: Fault = {
+        state: 'broken',
+        thing: partOf(portThing(port), family),
+        name,
+        member: instance.member,
+        text: `${instanceName(instance)} has ${lost.has(name) ? 'lost its' : 'no'} ${familyTitle(family)} address on ${nic.device}`,
+        plural: 'addresses of running instances are missing',
+        possibleCauses: [portThing(port).id, ...networkIds(port)],
+      };
+      found.push({ port, fault });
+    }
+  return withSegmentFaults(
+    found,
+    context,
+    STATE_DELAY_SECONDS,
+    (name) => `instances get no address from the network ${name}`,
   );
 }
 

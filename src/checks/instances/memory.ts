@@ -1,13 +1,15 @@
-import { instanceName } from '../../model/index-of-instances.ts';
+import { allInstances, instanceName, instancesByName } from '../../model/index-of-instances.ts';
+import { isIdle } from '../../model/instances.ts';
 import { instanceThing } from '../../model/things-of-facts.ts';
 import { lxdFacts, type MemoryFacts } from '../../sources/lxd/facts.ts';
-import { forEachTarget } from '../check.ts';
+import { type CheckInput, forEachTarget } from '../check.ts';
+import { type Counter, countsOf, totalOf } from '../counts.ts';
 import { defineFault, type FaultDefinition } from '../definition.ts';
 import type { Fault } from '../finding.ts';
 import { ratioLimit } from '../limit.ts';
-import { fromFindings } from '../recordings.ts';
+import { fromFindings, heldAs } from '../recordings.ts';
 import { ifItLasts } from '../settling.ts';
-import { template } from '../template.ts';
+import { promql, template } from '../template.ts';
 import { percent } from '../units.ts';
 
 const maxMemoryUsed = ratioLimit(0.97, 'Used memory of an instance without its page cache, as a ratio of its limit.');
@@ -59,4 +61,69 @@ function describeMemory(memory: MemoryFacts): Pick<Fault, 'state' | 'text' | 'pl
   return { state: 'degraded', text, plural: 'instances are at their memory limit' };
 }
 
-export const memoryFaults: readonly FaultDefinition[] = [instanceMemoryExhausted];
+const oomKills = heldAs(
+  'instance_out_of_memory',
+  'increase(lxd_memory_OOM_kills_total[15m]) and lxd_memory_OOM_kills_total or increase(incus_memory_OOM_kills_total[15m]) and incus_memory_OOM_kills_total',
+);
+
+/** The member is a key, because two of them can report an instance that has just moved. */
+const kills: Counter = {
+  counts: 'increase',
+  windowMinutes: 15,
+  read({ samples }, visit) {
+    for (const server of ['lxd', 'incus'])
+      samples(`${server}_memory_OOM_kills_total`, ['project', 'name', 'member'], visit);
+  },
+};
+
+const instanceOutOfMemory = defineFault({
+  name: 'InstanceOutOfMemory',
+  action: 'Raise the memory limit of NAME, and check its services',
+  stableText: 'NAME has run out of memory',
+  subject: 'out-of-memory kills in instances',
+  collectors: ['native'],
+  check: { part: 'instances', counter: kills, find: findKills },
+  alert: {
+    file: 'lxd',
+    component: 'instances',
+    severity: 'warning',
+    comment: ['Aggregated over members, because a moved instance has series on two members.'],
+    expr: promql`sum without (member) (${oomKills}) > 0`,
+    keepFiringFor: ['30m', 'a job that fails every few minutes is one fault'],
+    thingLabels: ['project', 'name'],
+    summary: '{{ $labels.name }} ({{ $labels.project }}) ran out of memory',
+    description: template`
+      The kernel has killed processes in {{ $labels.name }} of project {{ $labels.project }} within the last 15 minutes,
+      because the instance reached its memory limit. Check which services are missing there, then lxc (or incus) config
+      get {{ $labels.name }} limits.memory --project {{ $labels.project }}.
+    `,
+    dashboard: ['rackwatch-instance', 'OOM kills and crashes', 54048],
+  },
+});
+
+function findKills({ counts, facts }: CheckInput): readonly Fault[] {
+  const faults: Fault[] = [];
+  for (const count of countsOf(counts, kills).filter(({ steps }) => steps.length > 0)) {
+    const [project = '', ownName = '', member = ''] = count.keys;
+    const labels = { project, name: ownName };
+    const name = instanceName(labels);
+    const instance = instancesByName(facts).get(name);
+    if (instance ? isIdle(instance) : allInstances(facts)) continue;
+    const victims = totalOf(count) === 1 ? 'a process' : `${totalOf(count)} processes`;
+    const text = `${name} has run out of memory, and the kernel has killed ${victims}`;
+    const plural = 'instances have run out of memory';
+    faults.push({
+      state: 'degraded',
+      thing: instanceThing(labels),
+      name,
+      member,
+      labels,
+      text,
+      plural,
+      stopsProcesses: true,
+    });
+  }
+  return faults;
+}
+
+export const memoryFaults: readonly FaultDefinition[] = [instanceMemoryExhausted, instanceOutOfMemory];

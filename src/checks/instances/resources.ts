@@ -209,36 +209,9 @@ function findFullDisks({ facts, limits }: CheckInput): readonly Fault[] {
   }));
 }
 
-const oomKills = heldAs(
-  'instance_out_of_memory',
-  'increase(lxd_memory_OOM_kills_total[15m]) and lxd_memory_OOM_kills_total or increase(incus_memory_OOM_kills_total[15m]) and incus_memory_OOM_kills_total',
-);
-
-const instanceOutOfMemory = defineFault({
-  name: 'InstanceOutOfMemory',
-  subject: 'out-of-memory kills in instances',
-  collectors: ['native'],
-  alert: {
-    file: 'lxd',
-    component: 'instances',
-    severity: 'warning',
-    comment: ['Aggregated over members, because a moved instance has series on two members.'],
-    expr: promql`sum without (member) (${oomKills}) > 0`,
-    keepFiringFor: ['30m', 'a job that fails every few minutes is one fault'],
-    summary: '{{ $labels.name }} ({{ $labels.project }}) ran out of memory',
-    description: template`
-      The kernel has killed processes in {{ $labels.name }} of project {{ $labels.project }} within the last 15 minutes,
-      because the instance reached its memory limit. Check which services are missing there, then lxc (or incus) config
-      get {{ $labels.name }} limits.memory --project {{ $labels.project }}.
-    `,
-    dashboard: ['rackwatch-instance', 'OOM kills and crashes', 54048],
-  },
-});
-
 export const resourceFaults: readonly FaultDefinition[] = [
   imagesNotUpdated,
   projectQuotaNear,
   snapshotOverdue,
   instanceDiskNearlyFull,
-  instanceOutOfMemory,
 ];

@@ -7,16 +7,28 @@ import { lxdFacts } from '../../sources/lxd/facts.ts';
 import { withVirtualMachines } from '../applies.ts';
 import { defineFault, type FaultDefinition, mutedWithMember } from '../definition.ts';
 import { ofMember } from '../finding.ts';
-import { fromFindings, held, heldAs, heldLxd } from '../recordings.ts';
+import { fromFindings, held, heldAs, heldLxd, readTwice } from '../recordings.ts';
 import { afterAChange } from '../settling.ts';
-import { delay, promql, template } from '../template.ts';
-import { findDownInstances, instanceFields } from './stopped.ts';
+import { cluster, delay, promql, type Template, template } from '../template.ts';
+import { findDownInstances, instanceFields, whileItMayRestart } from './stopped.ts';
+
+const down = held('rackwatch_instance_down');
+const ended = held('rackwatch_instance_ended_by_itself');
+
+/** Conditions on the past must not end an alert while scrapes fail. */
+const stillFiring = (alert: string) =>
+  promql`on (${cluster}, project, name, member) ALERTS{alertname="${alert}", alertstate="firing"}`;
+
+/** A delay that the operator has set is the only one. */
+const unlessDelayIsSet = (byDefault: Template, plain: Template): Template => ({
+  render: (context) => (context.limits.delayOf(context.alert) ? plain : byDefault).render(context),
+});
 
 const instanceDown = defineFault({
   name: 'InstanceDown',
   action: 'Start NAME',
   inputs: ['all-instances'],
-  settles: [afterAChange],
+  settles: [afterAChange, whileItMayRestart],
   check: {
     part: 'instances',
     needs: { source: lxdFacts, collectors: ['instances'], subject: 'the state of the instances' },
@@ -26,14 +38,25 @@ const instanceDown = defineFault({
     file: 'lxd',
     component: 'instances',
     severity: 'warning',
-    expr: promql`${held('rackwatch_instance_down')} == 1`,
-    for: ['5m', 'moving a container stops it for a minute or two'],
+    comment: [
+      'Only a crash or a failed start fires after `for`. Other stops wait four minutes longer, because a backup or a',
+      'move stops a container for a minute or two.',
+    ],
+    expr: unlessDelayIsSet(
+      promql`
+        ${readTwice(held('rackwatch_instance_failed'))}
+        or ${down} == 1 and ${stillFiring('InstanceDown')}
+        or ${down} == 1 and ${down} offset 4m == 1 and min_over_time(${down}[4m]) == 1
+      `,
+      promql`${down} == 1`,
+    ),
+    for: ['1m', 'an instance that restarts itself stops first'],
     labels: mutedWithMember,
     thingLabels: ['project', 'name'],
     summary: '{{ $labels.name }} ({{ $labels.project }}) is down',
     description: template`
-      {{ $labels.name }} of project {{ $labels.project }} on {{ $labels.member }} should run, but has been down for
-      ${delay}. Run lxc (or incus) info --show-log {{ $labels.name }} --project {{ $labels.project }}.
+      {{ $labels.name }} of project {{ $labels.project }} on {{ $labels.member }} should run, but does not.
+      Run lxc (or incus) info --show-log {{ $labels.name }} --project {{ $labels.project }}.
     `,
     dashboard: ['rackwatch-instance', 'Expected state', 57250],
   },
@@ -105,6 +128,7 @@ const instanceEndedByItself = defineFault({
   name: 'InstanceEndedByItself',
   action: 'Read the log, and start NAME',
   collectors: ['events'],
+  settles: [whileItMayRestart],
   check: {
     part: 'instances',
     find: ({ facts }) =>
@@ -124,8 +148,14 @@ const instanceEndedByItself = defineFault({
     component: 'instances',
     severity: 'warning',
     comment: ['If an instance is expected to run, InstanceDown fires instead.'],
-    expr: promql`${held('rackwatch_instance_ended_by_itself')} == 1`,
-    for: ['5m', 'an instance that restarts itself stops first'],
+    expr: unlessDelayIsSet(
+      promql`
+        ${readTwice(ended)}
+        or ${ended} and ${stillFiring('InstanceEndedByItself')}
+      `,
+      promql`${ended} == 1`,
+    ),
+    for: ['1m', 'an instance that restarts itself stops first'],
     labels: mutedWithMember,
     thingLabels: ['project', 'name'],
     summary: '{{ $labels.name }} ({{ $labels.project }}) has stopped by itself',

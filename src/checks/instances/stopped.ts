@@ -1,8 +1,8 @@
 import type { FactsView } from '../../engine/insight.ts';
 import { hasKnownState, isRunning, viewCluster } from '../../model/cluster-view.ts';
-import { instanceName } from '../../model/index-of-instances.ts';
+import { instanceName, instancesByName } from '../../model/index-of-instances.ts';
 import { powerByMember } from '../../model/index-of-members.ts';
-import { isInService, wasStopped } from '../../model/instances.ts';
+import { hasEndedByItself, isInService, wasStopped } from '../../model/instances.ts';
 import { knownList } from '../../model/known-list.ts';
 import { memberThatMoves, type Phase, phaseOf } from '../../model/maintenance.ts';
 import { instancesOfRouters } from '../../model/survival/absences.ts';
@@ -15,6 +15,7 @@ import { type InstanceFacts, lxdFacts } from '../../sources/lxd/facts.ts';
 import type { CheckContext, WatchedTarget } from '../check.ts';
 import { dependingOn, type Fault } from '../finding.ts';
 import { findEarlierFaults } from '../members/earlier-faults.ts';
+import type { Settling } from '../settling.ts';
 
 export const instanceFields = (instance: InstanceFacts) => ({
   thing: instanceThing(instance),
@@ -69,7 +70,7 @@ export function findDownInstances(context: CheckContext): readonly Fault[] {
           state: 'broken',
           text: `${name} is down`,
           plural: 'instances are down',
-          ...describeFailedStart(instance),
+          ...describeReason(instance, isKnown),
           ...lostService,
         },
       ];
@@ -84,8 +85,30 @@ export function findDownInstances(context: CheckContext): readonly Fault[] {
   });
 }
 
-const describeFailedStart = (instance: InstanceFacts) =>
-  instance.startError === undefined ? {} : { hint: 'Its last start has failed', details: [instance.startError] };
+function describeReason(instance: InstanceFacts, isKnown: boolean): Partial<Fault> {
+  const { startError, state, stopReason } = instance;
+  const name = instanceName(instance);
+  if (startError !== undefined) return { hint: 'Its last start has failed', details: [startError] };
+  if (hasEndedByItself(instance)) return { hint: 'It has stopped by itself' };
+  if (stopReason === 'pause') return { text: `${name} was paused, and is frozen`, plural: 'instances were paused' };
+  if (state === 'frozen') return { text: `${name} is frozen`, plural: 'instances are frozen' };
+  if (state !== 'error' || !isKnown) return {};
+  return {
+    text: `${name} is in the state Error`,
+    plural: 'instances are in the state Error',
+    hint: 'Its processes may still run',
+  };
+}
+
+/** An instance that reboots, or has `boot.autorestart`, is listed as stopped for some seconds. */
+export const whileItMayRestart: Settling = ({ name }, { facts, nowMs }) => {
+  const instance = instancesByName(facts).get(name);
+  if (!instance || !hasEndedByItself(instance)) return undefined;
+  const afterMs = instance.kind === 'container' ? 5000 : 15_000;
+  const { ageSeconds = 0 } = facts.of(lxdFacts).find((target) => target.facts.instances) ?? {};
+  const isRecent = nowMs - 1000 * ageSeconds - (instance.stoppedAtMs ?? Number.NEGATIVE_INFINITY) < afterMs;
+  return isRecent ? { afterMs, ageSeconds, state: 'info', includesEffects: true } : undefined;
+};
 
 /** The member whose maintenance has stopped the instance, for its duration or for a move. */
 function memberThatStopped(

@@ -8,7 +8,7 @@ import { dependingOn, type Fault, ofMember } from '../finding.ts';
 import { ratioLimit } from '../limit.ts';
 import { heldAs, heldLxd } from '../recordings.ts';
 import { afterAChange } from '../settling.ts';
-import { delay, type Limit, promql, template } from '../template.ts';
+import { delay, type Limit, type Limits, promql, type Template, template } from '../template.ts';
 import { percent } from '../units.ts';
 
 /** The fields of a fault that identify a storage pool. Shared pools have no member. */
@@ -111,18 +111,43 @@ const storagePoolNearlyFull = defineFault({
 
 const full = ratioLimit(0.97, 'Used space of a local storage pool at which its instances may stop, as a ratio.');
 
+/**
+ * The server counts the blocks that ext4 reserves for root as free, and does not name the file system. They are 5 % of
+ * the device (mke2fs(8)), which is a little more of the reported size.
+ */
+const FULL_WITH_RESERVE = 0.945;
+
+/** A threshold that the operator has set applies to all drivers. */
+const fullDirRatio = (limits: Limits): number =>
+  limits.of(full) === full.defaultValue ? FULL_WITH_RESERVE : limits.of(full);
+const fullDir: Template = { render: ({ limits }) => String(fullDirRatio(limits)) };
+
+type PoolUse = LxdFacts['poolUse'][number];
+
+/** Completes a sentence about the pool. Undefined if it is below the limit. */
+function describeUse({ driver, spaceRatio, usedRatio }: PoolUse, limit: Limit, limits: Limits): string | undefined {
+  if (usedRatio > limits.of(limit)) {
+    if (spaceRatio === undefined) return `is ${percent(usedRatio)} full`;
+    return `${limit === full ? 'is out of' : 'is running out of'} inodes (${percent(usedRatio)} used, and ${percent(spaceRatio)} of its space)`;
+  }
+  const hasOnlyReserve = limit === full && driver === 'dir' && (spaceRatio ?? usedRatio) > fullDirRatio(limits);
+  return hasOnlyReserve
+    ? `is full (${percent(spaceRatio ?? usedRatio)}; the rest is usually reserved for root)`
+    : undefined;
+}
+
 /** Excludes pools on Ceph, which the storage checks cover. */
 function findFullPools(limit: Limit, state: Fault['state']): FindOnTarget<LxdFacts> {
   return ({ poolUse = [] }, { limits }) =>
     poolUse
-      .filter(({ driver, usedRatio }) => !driver.startsWith('ceph') && usedRatio > limits.of(limit))
+      .filter((pool) => !pool.driver.startsWith('ceph') && describeUse(pool, limit, limits))
       .map((pool) => {
         // Drops `dependsOn`, because a member that is down or in maintenance is not the cause of a full pool.
         const { dependsOn: _, ...fields } = poolFields(pool);
         return {
           ...fields,
           state,
-          text: `the storage pool ${fields.name} is ${percent(pool.usedRatio)} full`,
+          text: `the storage pool ${fields.name} ${describeUse(pool, limit, limits)}`,
         };
       });
 }
@@ -144,8 +169,9 @@ const storagePoolFull = defineFault({
     severity: 'critical',
     comment: [
       template`${full}, because file systems such as btrfs and ZFS reject writes before they are completely full.`,
+      template`${fullDir} for the driver dir, because ext4 reserves the rest for root.`,
     ],
-    expr: promql`${localPoolUsedRatio} > ${full} or ${localPoolInodesUsedRatio} > ${full}`,
+    expr: promql`${localPoolUsedRatio} > ${full} or ${localPoolUsedRatio}{driver="dir"} > ${fullDir} or ${localPoolInodesUsedRatio} > ${full}`,
     for: ['2m', 'short, because the remaining space can run out within minutes'],
     keepFiringFor: ['7m', 'longer than StoragePoolNearlyFull, which it mutes'],
     thingLabels: ['member', 'pool'],

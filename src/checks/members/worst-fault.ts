@@ -14,7 +14,7 @@ import { describeTlsError } from '../watching/unreachable.ts';
 /** The worst fault of a member, and the check that reports it. */
 type MemberFault = Pick<
   Fault,
-  'state' | 'text' | 'plural' | 'planned' | 'isCertain' | 'isOutOfService' | 'possibleCauses'
+  'state' | 'text' | 'plural' | 'hint' | 'planned' | 'isCertain' | 'isOutOfService' | 'possibleCauses'
 > & {
   readonly check: FaultName;
 };
@@ -93,6 +93,7 @@ function describeOffline(name: string, { reachable }: ClusterView): MemberFault 
         ...common,
         text: `${name} is listed as offline, but answers`,
         plural: 'servers are listed as offline, but answer',
+        hint: 'Such a server is overloaded, or the disk of its database is full',
       }
     : { ...common, isCertain: true, text: `${name} is offline`, plural: 'servers are offline' };
 }

@@ -2,12 +2,13 @@ import { groupBy } from '../../engine/list-at.ts';
 import { instanceName } from '../../model/index-of-instances.ts';
 import type { Listener } from '../../model/listeners.ts';
 import { doubtAbout, formerHolders, listListeners } from '../../model/listeners.ts';
+import { thingId } from '../../model/things.ts';
 import type { CheckContext } from '../check.ts';
 import type { FaultDefinition } from '../definition.ts';
 import { defineFault } from '../definition.ts';
 import type { Fault } from '../finding.ts';
 import { enumerate, memberSuffix } from '../finding.ts';
-import { ADDRESS_DELAY_SECONDS } from '../instances/addresses.ts';
+import { STATE_DELAY_SECONDS } from '../instances/addresses.ts';
 import { fromFindings } from '../recordings.ts';
 import { ifItLasts } from '../settling.ts';
 import { template } from '../template.ts';
@@ -16,7 +17,7 @@ const forwardTargetMissing = defineFault({
   name: 'ForwardTargetMissing',
   action: 'Correct the target of the NAME',
   inputs: ['forward-targets'],
-  settles: [ifItLasts(ADDRESS_DELAY_SECONDS)],
+  settles: [ifItLasts(STATE_DELAY_SECONDS)],
   check: {
     part: 'network',
     find: (context) => listListeners(context.facts).flatMap((listener) => checkTargets(listener, context)),
@@ -29,8 +30,9 @@ const forwardTargetMissing = defineFault({
     for: ['7m', 'the addresses of an instance are read every five minutes'],
     summary: 'The {{ $labels.name }} has a target that no instance has',
     description: template`
-      Connections to this target fail. Its instance has got another address, or was deleted. Compare lxc (or incus) list
-      with the forward or load balancer, correct the target, and give the instance a fixed address.
+      Connections to this target fail. Its instance has got another address, has left the member of a bridge, or was
+      deleted. Compare lxc (or incus) list with the forward or load balancer, correct the target, and give the instance a
+      fixed address.
     `,
     dashboard: ['rackwatch-network', 'Faults'],
   },
@@ -58,16 +60,25 @@ function checkTargets(listener: Listener, { facts, hasSeen, previousFindings = [
       thing,
       name,
       items,
-      text: `the ${name} leads to ${enumerate(items)}, which no instance has`,
+      text: `the ${name} leads to ${enumerate(items)}, which no instance has${member ? ' there' : ''}`,
       plural: 'forwards and load balancers have a target that no instance has',
-      details: items.flatMap((address) =>
-        holdersOf(address).map(
-          ({ instance, nic }) =>
-            `${instanceName(instance)} had ${address}, and now has ${enumerate(nic.addresses) || 'no address'}.`,
-        ),
-      ),
+      details: items.flatMap((address) => describeHolders(listener, address, holdersOf(address))),
+      dependsOn: member === undefined ? [] : [thingId('server', member)],
     },
   ];
+}
+
+function describeHolders(
+  { targets }: Listener,
+  address: string,
+  former: ReturnType<typeof formerHolders> = [],
+): readonly string[] {
+  const elsewhere = targets.find((target) => target.address === address)?.elsewhere ?? [];
+  if (elsewhere.length > 0) return elsewhere.map((one) => `${instanceName(one)} has ${address} on ${one.member}.`);
+  return former.map(
+    ({ instance, nic }) =>
+      `${instanceName(instance)} had ${address}, and now has ${enumerate(nic.addresses) || 'no address'}.`,
+  );
 }
 
 export const forwardFaults: readonly FaultDefinition[] = [forwardTargetMissing];

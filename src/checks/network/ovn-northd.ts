@@ -3,6 +3,7 @@ import { MAX_CHANGE_DELAY_MS, type OvnFacts, ovnFacts } from '../../sources/ovn/
 import { type CheckInput, forEachTarget } from '../check.ts';
 import { defineFault, type FaultDefinition, mutedWithMember } from '../definition.ts';
 import type { Fault } from '../finding.ts';
+import { flappingCheck } from '../flapping.ts';
 import { amountLimit } from '../limit.ts';
 import { fromFindings, held, heldAs } from '../recordings.ts';
 import { ifItRepeats } from '../settling.ts';
@@ -113,8 +114,19 @@ const northdStartChanges15m = heldAs(
 
 const ovnNorthdCrashing = defineFault({
   name: 'OvnNorthdCrashing',
+  action: 'Read the log of ovn-northd',
+  stableText: 'ovn-northd restarts repeatedly',
   subject: 'restarts of ovn-northd',
   limit: crashingStarts,
+  check: flappingCheck({
+    part: 'network',
+    metric: 'ovn_northd_start_timestamp_seconds',
+    labels: [],
+    counts: 'changes',
+    windowMinutes: 15,
+    isTooOften: (count, limits) => count >= limits.of(crashingStarts),
+    describe: () => ({ thing: thingOf('northd', 'local'), name: 'ovn-northd', text: 'ovn-northd has restarted' }),
+  }),
   alert: {
     file: 'ovn',
     component: 'ovn',
@@ -123,6 +135,7 @@ const ovnNorthdCrashing = defineFault({
     expr: promql`${northdStartChanges15m} >= ${crashingStarts}`,
     for: ['1m', 'the range of the query already delays the alert'],
     keepFiringFor: ['15m', 'a process that has been up for a while may still be unstable'],
+    thingLabels: [],
     summary: 'ovn-northd restarts repeatedly',
     description: template`
       The ovn-northd on the host of rackwatch has started {{ $value }} times within 15 minutes. Network changes are

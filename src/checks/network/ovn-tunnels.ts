@@ -5,6 +5,7 @@ import { ovnFacts } from '../../sources/ovn/facts.ts';
 import { withSeveralServers } from '../applies.ts';
 import { type CheckInput, forEachTarget } from '../check.ts';
 import { defineFault, type FaultDefinition, findingsOfChecks } from '../definition.ts';
+import { flappingCheck } from '../flapping.ts';
 import { amountLimit, inWords } from '../limit.ts';
 import { held, heldAs } from '../recordings.ts';
 import { afterAChange } from '../settling.ts';
@@ -70,9 +71,28 @@ const tunnelFlapsIncrease30m = heldAs(
 
 const ovnTunnelFlapping = defineFault({
   name: 'OvnTunnelFlapping',
+  action: 'Check the network from NAME',
+  stableText: 'the tunnel from NAME flaps',
+  explains: 'OvnTunnelDown',
   applies: withSeveralServers,
   inputs: ['tunnels'],
   limit: maxFlaps,
+  check: flappingCheck({
+    part: 'network',
+    metric: 'ovn_tunnel_flaps_total',
+    labels: ['member', 'peer', 'interface'],
+    counts: 'increase',
+    windowMinutes: 30,
+    losses: ['OvnTunnelDown'],
+    isTooOften: (count, limits) => count > limits.of(maxFlaps),
+    describe: ({ member, peer }) => ({
+      thing: thingOf('tunnel', member, peer),
+      name: `${member} to ${peer}`,
+      member,
+      text: `the tunnel from ${member} to ${peer} has failed or returned`,
+      plural: 'tunnels flap',
+    }),
+  }),
   alert: {
     file: 'ovn',
     component: 'ovn',

@@ -38,7 +38,7 @@ export function prepareCauses(context: CheckContext): (probe: PlacedProbe) => re
   const previous = new Map(previousFindings.map((finding) => [finding.key, finding]));
   return (probe) => {
     const { failure, instances, passedAtMs = 0 } = probe;
-    const inUse = instances.filter((instance) => !isIdle(facts, instance));
+    const inUse = instances.filter((instance) => !isIdle(instance));
     const byInstance = inUse.map((instance) => faultsOfInstance(evidence, probe, instance));
     const ofAddress = faultsOfAddress(evidence, probe);
     if (!failure) return [...byInstance.flat(), ...ofAddress];
@@ -74,7 +74,7 @@ function faultsOfInstance(evidence: Evidence, probe: PlacedProbe, instance: Inst
     ...pathsToDisks(facts, instance, paths).flatMap((path) => path.steps),
   ];
   return [
-    ...about(instanceThing(instance)).filter((one) => isOutage(one) || one.isOutOfService),
+    ...about(instanceThing(instance)).filter((one) => isOutage(one) || one.isOutOfService || one.stopsProcesses),
     ...about(thingOf('server', instance.member)).filter(
       (one) => one.isOutOfService && (isOutage(one) || !isRunning(instance)),
     ),

@@ -1,6 +1,10 @@
 import type { ClusterPart } from '../../engine/cluster-part.ts';
-import { PROGRESS_WINDOW_MS, type QuorumName, quorumNames } from '../../model/progress.ts';
+import { currentList } from '../../model/known-list.ts';
 import { thingOf } from '../../model/things.ts';
+import { cephFacts } from '../../sources/ceph/facts.ts';
+import { lxdFacts } from '../../sources/lxd/facts.ts';
+import { type OvnFacts, ovnFacts } from '../../sources/ovn/facts.ts';
+import { type Counter, countsOf, totalOf } from '../counts.ts';
 import { defineFault, type FaultDefinition } from '../definition.ts';
 import { countLimit } from '../limit.ts';
 import { fromFindings } from '../recordings.ts';
@@ -12,12 +16,42 @@ const maxElections = countLimit(
   'Maximum number of reads within ten minutes that find a new leader or term in a quorum.',
 );
 
+type QuorumName = 'cluster' | 'ceph' | 'northbound' | 'southbound';
+
 const quorums: Readonly<Record<QuorumName, { readonly name: string; readonly part: ClusterPart }>> = {
   cluster: { name: 'the cluster database', part: 'members' },
   ceph: { name: "Ceph's quorum", part: 'storage' },
   northbound: { name: "OVN's northbound database", part: 'network' },
   southbound: { name: "OVN's southbound database", part: 'network' },
 };
+
+const elections: Counter = {
+  counts: 'changes',
+  windowMinutes: 10,
+  read({ facts }, visit) {
+    const ovn = facts.of(ovnFacts).find((target) => target.facts.databases)?.facts ?? {};
+    visit(
+      ['cluster'],
+      currentList(facts, lxdFacts, 'members').find(({ roles }) => roles.includes('database-leader'))?.name,
+    );
+    visit(['ceph'], facts.of(cephFacts)[0]?.facts.electionEpoch);
+    for (const name of ['northbound', 'southbound'] as const) visit([name], describeLeadership(ovn, name));
+  },
+};
+
+/** The term, or without a control socket the leader. Undefined without a quorum, when the term grows on its own. */
+function describeLeadership(
+  { databases, raftServers }: Partial<OvnFacts>,
+  name: QuorumName,
+): string | number | undefined {
+  const servers =
+    databases
+      ?.find(({ db }) => db === name)
+      ?.servers.filter(({ connected, model }) => connected && model === 'clustered') ?? [];
+  const local = raftServers?.find(({ db }) => db === name);
+  if (servers.length === 0) return undefined;
+  return local ? (local.status === 'member' ? local.term : undefined) : servers.find(({ leader }) => leader)?.server;
+}
 
 const leaderUnstable = defineFault({
   name: 'LeaderUnstable',
@@ -27,14 +61,15 @@ const leaderUnstable = defineFault({
   check: {
     // Each finding has the part of its quorum.
     part: 'members',
-    find: ({ limits, progress }) =>
-      quorumNames.flatMap((quorum) => {
-        const count = progress.get(quorum)?.changesAtMs.length ?? 0;
-        if (count <= limits.of(maxElections)) return [];
-        const { name, part } = quorums[quorum];
-        const text = `${name} has elected a leader at least ${count} times in ${PROGRESS_WINDOW_MS / 60_000} minutes`;
-        return [{ state: 'degraded', thing: thingOf('database', quorum), name, part, text }];
-      }),
+    counter: elections,
+    find: ({ counts, limits }) =>
+      countsOf(counts, elections)
+        .filter((count) => totalOf(count) > limits.of(maxElections))
+        .map((count) => {
+          const { name, part } = quorums[count.keys[0] as QuorumName];
+          const text = `${name} has elected a leader at least ${totalOf(count)} times in ${elections.windowMinutes} minutes`;
+          return { state: 'degraded', thing: thingOf('database', ...count.keys), name, part, text };
+        }),
   },
   alert: {
     file: 'insights',

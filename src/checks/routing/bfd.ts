@@ -6,6 +6,7 @@ import { withBfd } from '../applies.ts';
 import { forEachTarget } from '../check.ts';
 import { defineFault, type FaultDefinition, findingsOfChecks, mutedInMaintenance } from '../definition.ts';
 import { type Fault, ofMember } from '../finding.ts';
+import { flappingCheck } from '../flapping.ts';
 import { amountLimit, inWords } from '../limit.ts';
 import { held, heldAs } from '../recordings.ts';
 import { cluster, delay, promql, template } from '../template.ts';
@@ -44,7 +45,7 @@ const bfdSessionDown = defineFault({
 });
 
 function describeBfdSession(
-  { interface: device, peer, vrf }: FrrBfdSession,
+  { interface: device, peer, vrf }: Pick<FrrBfdSession, 'interface' | 'peer' | 'vrf'>,
   router: string,
   member: string | undefined,
 ): Fault {
@@ -71,8 +72,24 @@ const bfdPeerSessionDownIncrease30m = heldAs(
 
 const bfdSessionFlapping = defineFault({
   name: 'BfdSessionFlapping',
+  action: 'Check the link of NAME',
+  stableText: 'the BFD session of NAME flaps',
+  explains: 'BfdSessionDown',
   applies: withBfd,
   limit: flappingDrops,
+  check: flappingCheck({
+    part: 'routing',
+    metric: 'frr_bfd_peer_session_down_total',
+    labels: ['router', 'vrf', 'peer', 'interface', 'local'],
+    counts: 'increase',
+    windowMinutes: 30,
+    losses: ['BfdSessionDown'],
+    isTooOften: (count, limits) => count >= limits.of(flappingDrops),
+    describe(session) {
+      const fault = describeBfdSession(session, session.router, undefined);
+      return { ...fault, text: `the BFD session of ${fault.name} was lost`, plural: 'BFD sessions flap' };
+    },
+  }),
   alert: {
     file: 'frr',
     component: 'frr',

@@ -1,3 +1,4 @@
+import { sessionThing } from '../../model/things-of-facts.ts';
 import { frrFacts } from '../../sources/frr/facts.ts';
 import { forEachTarget } from '../check.ts';
 import {
@@ -7,6 +8,7 @@ import {
   mutedInMaintenance,
   mutedWithMember,
 } from '../definition.ts';
+import { flappingCheck } from '../flapping.ts';
 import { amountLimit } from '../limit.ts';
 import { fromFindings, held, heldAs } from '../recordings.ts';
 import { cluster, delay, promql, template } from '../template.ts';
@@ -56,8 +58,26 @@ const bgpPeerDroppedIncrease30m = heldAs(
 
 const bgpSessionFlapping = defineFault({
   name: 'BgpSessionFlapping',
+  action: 'Check the link and the log of NAME',
+  stableText: 'the session of NAME flaps',
+  explains: 'BgpSessionDown',
   subject: 'flapping BGP sessions',
   limit: flappingDrops,
+  check: flappingCheck({
+    part: 'routing',
+    metric: 'frr_bgp_peer_dropped_total',
+    labels: ['router', 'vrf', 'peer'],
+    counts: 'increase',
+    windowMinutes: 30,
+    losses: ['BgpSessionDown', 'BgpTransitSessionDown'],
+    isTooOften: (count, limits) => count >= limits.of(flappingDrops),
+    describe: ({ peer, router, vrf }) => ({
+      thing: sessionThing(router, { name: peer, vrf }),
+      name: `${router} with ${peer}`,
+      text: `${router} has lost its session with ${peer}`,
+      plural: 'BGP sessions flap',
+    }),
+  }),
   alert: {
     file: 'frr',
     component: 'frr',

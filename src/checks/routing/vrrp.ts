@@ -3,6 +3,7 @@ import { countMasters } from '../../model/vrrp.ts';
 import { frrFacts } from '../../sources/frr/facts.ts';
 import { withVrrp } from '../applies.ts';
 import { defineFault, type FaultDefinition } from '../definition.ts';
+import { flappingCheck } from '../flapping.ts';
 import { amountLimit, inWords } from '../limit.ts';
 import { held, heldAs, readTwice, recorded } from '../recordings.ts';
 import { promql, template } from '../template.ts';
@@ -60,8 +61,24 @@ const vrrpStateTransitionsIncrease30m = heldAs(
 
 const vrrpFlapping = defineFault({
   name: 'VrrpFlapping',
+  action: 'Check VRRP and the uplink VLAN of the routers',
+  stableText: 'virtual router NAME changes its state repeatedly',
   applies: withVrrp,
   limit: maxTransitions,
+  check: flappingCheck({
+    part: 'routing',
+    metric: 'frr_vrrp_state_transitions_total',
+    labels: ['router', 'vrid', 'proto', 'interface'],
+    counts: 'increase',
+    windowMinutes: 30,
+    isTooOften: (count, limits) => count > limits.of(maxTransitions),
+    describe: ({ router, vrid }) => ({
+      thing: thingOf('vrrp', vrid, router),
+      name: `${vrid} of ${router}`,
+      text: `virtual router ${vrid} of ${router} has changed its state`,
+      plural: 'virtual routers change their state repeatedly',
+    }),
+  }),
   alert: {
     file: 'frr',
     component: 'frr',
@@ -71,6 +88,7 @@ const vrrpFlapping = defineFault({
     ],
     expr: promql`${vrrpStateTransitionsIncrease30m} > ${maxTransitions}`,
     for: ['1m', 'the range of the query already delays the alert'],
+    thingLabels: ['router', 'vrid'],
     summary: 'Virtual router {{ $labels.vrid }} moves repeatedly between routers',
     description: template`
       Virtual router {{ $labels.vrid }} on {{ $labels.interface }} of {{ $labels.router }} has changed its state more

@@ -1,6 +1,7 @@
 import { thingId, thingOf } from '../../model/things.ts';
 import type { CephFacts } from '../../sources/ceph/facts.ts';
 import type { TargetInput } from '../check.ts';
+import { countsOf } from '../counts.ts';
 import { defineFault, type FaultDefinition, mutedInMaintenance } from '../definition.ts';
 import type { Fault } from '../finding.ts';
 import { serversInMaintenance } from '../members/worst-fault.ts';
@@ -8,6 +9,7 @@ import { oneOf } from '../pattern.ts';
 import { held, recorded } from '../recordings.ts';
 import { cluster, delay, promql, template } from '../template.ts';
 import { ifFresh } from './freshness.ts';
+import { cephWrites } from './stalled.ts';
 
 const pausingFlags = oneOf('pause', 'pauserd', 'pausewr', 'full');
 
@@ -34,15 +36,15 @@ function inferPause(
   { completedWrites, health, unreported = [] }: Partial<CephFacts>,
   input: TargetInput,
 ): readonly Fault[] {
-  const { nowMs, previousFindings = [], progress, target } = input;
+  const { counts, nowMs, previousFindings = [], target } = input;
   const hasUnnamedFlag =
     unreported.some(({ subject }) => subject === 'monitors_word') &&
     health?.flags.length === 0 &&
     health.checks.some(({ name }) => name === 'OSDMAP_FLAGS');
-  const writes = progress.get('cephWrites');
+  const [writes] = countsOf(counts, cephWrites);
   if (!hasUnnamedFlag || !writes || writes.value !== completedWrites || nowMs - writes.sinceMs < PAUSE_MS) return [];
   const thing = thingOf('ceph', target, 'pause');
-  if (writes.changesAtMs.length === 0 && !previousFindings.some((finding) => finding.thing === thing.id)) return [];
+  if (writes.steps.length === 0 && !previousFindings.some((finding) => finding.thing === thing.id)) return [];
   const brief = 'Ceph seems to be paused';
   const text = `${brief}: a flag is set, and no client writes any more`;
   return [{ state: 'broken', thing, name: 'pause', text, brief, affectsAll: true, cuts: 'cephPool' }];

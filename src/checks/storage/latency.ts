@@ -105,7 +105,7 @@ const classLatency = recorded(
 
 const cephOsdSlow = defineFault({
   name: 'CephOsdSlow',
-  subject: 'slow or flapping OSDs',
+  subject: 'slow OSDs',
   limit: slowLatency,
   otherLimits: { factor: slowFactor },
   alert: {

@@ -5,6 +5,7 @@ import { type CephFacts, type CephOsdFacts, cephFacts } from '../../sources/ceph
 import type { Find, TargetInput } from '../check.ts';
 import { defineFault, type FaultDefinition, findingsOfChecks, mutedWithMember } from '../definition.ts';
 import type { Fault } from '../finding.ts';
+import { flappingCheck } from '../flapping.ts';
 import { eachDrive, serialAndBay } from '../hardware/drive-texts.ts';
 import { driveCausesOf } from '../hardware/drives.ts';
 import { amountLimit, ratioLimit } from '../limit.ts';
@@ -92,8 +93,28 @@ const osdUpChanges30m = heldAs(
 
 const cephOsdFlapping = defineFault({
   name: 'CephOsdFlapping',
-  subject: 'slow or flapping OSDs',
+  action: 'Check the disk and the log of NAME',
+  stableText: 'NAME repeatedly goes down and returns',
+  explains: 'CephOsdDown',
+  subject: 'flapping OSDs',
   limit: flappingChanges,
+  check: flappingCheck({
+    part: 'storage',
+    metric: 'rackwatch_ceph_osd_up',
+    labels: ['osd', 'member'],
+    counts: 'changes',
+    windowMinutes: 30,
+    losses: ['CephOsdDown'],
+    isTooOften: (count, limits) => count >= limits.of(flappingChanges),
+    describe({ member, osd }) {
+      const identity = identifyOsd({ id: osd, member });
+      return {
+        ...identity,
+        text: `${identity.name} has gone down or returned`,
+        plural: 'OSDs repeatedly go down and return',
+      };
+    },
+  }),
   alert: {
     file: 'ceph',
     component: 'ceph',

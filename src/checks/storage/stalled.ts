@@ -1,7 +1,9 @@
 import { isFresh } from '../../model/ceph-layout.ts';
 import { thingId, thingOf } from '../../model/things.ts';
 import type { CephFacts } from '../../sources/ceph/facts.ts';
+import { cephFacts } from '../../sources/ceph/facts.ts';
 import type { TargetInput } from '../check.ts';
+import { type Counter, countsOf } from '../counts.ts';
 import { defineFault, type FaultDefinition } from '../definition.ts';
 import { type Fault, plural } from '../finding.ts';
 import { amountLimit } from '../limit.ts';
@@ -13,13 +15,22 @@ import { evenIfStale } from './freshness.ts';
 /** Linux reports a task as hung after this time. */
 const maxBlockedSeconds = amountLimit(120, 'Maximum time for which operations of Ceph are blocked, in seconds.');
 
+export const cephWrites: Counter = {
+  counts: 'changes',
+  windowMinutes: 10,
+  read({ facts }, visit) {
+    const ceph = facts.of(cephFacts)[0]?.facts ?? {};
+    if (isFresh(ceph)) visit([], ceph.completedWrites);
+  },
+};
+
 const cephWritesStalled = defineFault({
   name: 'CephWritesStalled',
   action: 'Check the disks and the network of the OSDs',
   stableText: 'Ceph does not complete writes',
   settles: [ifItLasts(maxBlockedSeconds)],
   limit: maxBlockedSeconds,
-  check: { part: 'storage', find: evenIfStale(findStall) },
+  check: { part: 'storage', counter: cephWrites, find: evenIfStale(findStall) },
   alert: {
     file: 'ceph',
     component: 'ceph',
@@ -79,7 +90,7 @@ function findEvidence(
     return { text: `an operation has been blocked for ${blockedSeconds} s`, hasLasted: true };
   if (health?.laggyPgs)
     return { text: `OSDs do not answer each other in ${plural(health.laggyPgs, 'placement group')}` };
-  const writes = input.progress.get('cephWrites');
+  const [writes] = countsOf(input.counts, cephWrites);
   if (
     slowOsds.length > 0 &&
     writes &&

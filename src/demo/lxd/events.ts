@@ -5,6 +5,7 @@ import type { Placement } from '../placements.ts';
 import { instances } from '../rack.ts';
 import type { RackState } from '../state.ts';
 import { maintenanceOperations } from './activity.ts';
+import { eventsOfChange } from './instance-events.ts';
 import { formatTime, urlOf } from './request.ts';
 import { snapshotTimes } from './volumes.ts';
 import { acceptWebSocket } from './websocket.ts';
@@ -98,20 +99,11 @@ export class EventServer {
 
   #pollInstances(): void {
     const placements = instances.map((instance) => this.#state.placementOf(instance));
-    for (const [index, { name, project, uuid }] of instances.entries()) {
+    for (const [index, instance] of instances.entries()) {
       const [before, after] = [this.#placements[index], placements[index]];
-      if (!before || !after) continue;
-      const hasMoved = before.location !== after.location;
-      const send = (action: string, location: string, instanceName = name) =>
-        this.#sendLifecycle(action, urlOf('instances', instanceName, project), location, project);
-      if (before.running && (hasMoved || !after.running)) send('instance-shutdown', before.location);
-      if (hasMoved) {
-        // LXD moves an instance by creating a copy under a temporary name, which then replaces the original.
-        send('instance-created', after.location, `lxd-move-of-${uuid}`);
-        send('instance-deleted', before.location);
-        send('instance-renamed', after.location);
-      }
-      if (after.running && (hasMoved || !before.running)) send('instance-started', after.location);
+      if (!before || !after || before === after) continue;
+      for (const { location, metadata, type } of eventsOfChange(instance, before, after, this.#state))
+        this.#send(type, metadata, location, instance.project);
     }
     this.#placements = placements;
   }

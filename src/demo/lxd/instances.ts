@@ -88,7 +88,7 @@ function describeReachable(instance: DemoInstance, state: RackState) {
     expanded_devices: { ...devices, root: { path: '/', pool: poolOf(instance.project), type: 'disk' } },
     name: instance.name,
     ...(placement.running ? { status: 'Running', status_code: 103 } : { status: 'Stopped', status_code: 102 }),
-    last_used_at: formatTime(placement.since),
+    last_used_at: formatTime(state.lastStartOf(instance)),
     location: placement.location,
     type: instance.kind,
     project: instance.project,

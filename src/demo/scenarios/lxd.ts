@@ -11,7 +11,7 @@ const stopInstanceScenario = (name: string, help: string, instanceName: string):
   return faultScenario(
     name,
     help,
-    [(state) => state.stop(instance), (state) => state.start(instance)],
+    [(state) => state.stop(instance, { hasCrashed: true }), (state) => state.start(instance)],
     `${instance.key} stops`,
     `${instance.key} starts`,
   );

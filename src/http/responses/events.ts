@@ -29,9 +29,10 @@ const MAX_INCIDENTS = 50;
 
 export function toEventsResponse(result: Result | undefined): EventsResponse {
   const { events = [], input, verdict } = result ?? {};
-  const related = (verdict?.incidents ?? [])
-    .slice(0, MAX_INCIDENTS)
-    .map((incident) => ({ key: incident.key, events: new Set(eventsOfIncident(events, incident)) }));
+  const related = (verdict?.incidents ?? []).slice(0, MAX_INCIDENTS).map((incident) => ({
+    key: incident.key,
+    events: new Set(input && eventsOfIncident(events, incident, input.facts)),
+  }));
   return {
     unexplainedErrors: unexplainedErrors(events, input?.nowMs ?? 0).length,
     events: events.map((event): EventResponse => {

@@ -1,6 +1,6 @@
 import type { FactsView } from '../../engine/insight.ts';
 import type { Entity } from '../../sources/lxd/facts.ts';
-import { lxdFacts } from '../../sources/lxd/facts.ts';
+import { lxdFacts, OFFLINE_WARNING } from '../../sources/lxd/facts.ts';
 import { viewCluster } from '../cluster-view.ts';
 import { thingOf } from '../things.ts';
 import type { Message, Origin } from './event.ts';
@@ -15,32 +15,65 @@ const featureWarning = new RegExp(`^(${featureWarnings.join('|')})$`);
 /** They fail for a mistyped command, and each day on a server without access to the internet. */
 const minorOperations = ['Executing command', 'Showing console', 'Updating instance types'];
 
-/** Failed operations and warnings of LXD or Incus. */
+/** Failed operations, warnings and changes of LXD or Incus. */
 export const lxdMessages = (facts: FactsView): readonly Message[] =>
-  facts.of(lxdFacts).flatMap(({ facts: { failedOperations = [], warnings = [] }, source = lxdFacts.source }) => [
-    ...failedOperations.map(
-      ({ at, description, entity, error, id, isNew = false, location }): Message => ({
-        ...originOf(facts, entity, location),
-        ...{ id: `${id} ${at}`, atMs: at, source },
-        level: minorOperations.includes(description) ? 'info' : 'error',
-        text: `${description} failed: ${error}`,
-        ...(isFailedStart(description, error) && { failedStart: { error, isNew } }),
-      }),
-    ),
-    ...warnings
-      .filter(({ type }) => !featureWarning.test(type))
-      .flatMap(({ member, messages = [], type }) =>
-        messages.map(
-          ({ atMs, count, entity, text }): Message => ({
-            ...originOf(facts, entity, member),
-            ...{ id: `${member} ${entity?.name} ${atMs}`, atMs, source, count },
-            level: 'warning',
-            text: text === '' ? type : `${type}: ${text}`,
-            ...(type.includes('autostart') && { failedStart: { error: text, isNew: false } }),
-          }),
-        ),
+  facts
+    .of(lxdFacts)
+    .flatMap(({ facts: { changes = [], failedOperations = [], warnings = [] }, source = lxdFacts.source }) => [
+      ...changes.map(
+        ({ action, at, entity, location }): Message => ({
+          ...originOf(facts, entity, location),
+          ...{ id: `${CHANGE} ${action} ${at}`, atMs: at, source },
+          level: 'info',
+          text: describeChange(action),
+        }),
       ),
-  ]);
+      ...failedOperations.map(
+        ({ at, description, entity, error, id, isNew = false, location }): Message => ({
+          ...originOf(facts, entity, location),
+          ...{ id: `${id} ${at}`, atMs: at, source },
+          level: minorOperations.includes(description) ? 'info' : 'error',
+          text: `${description} failed: ${error}`,
+          ...(isFailedStart(description, error) && { failedStart: { error, isNew } }),
+        }),
+      ),
+      ...warnings
+        .filter(({ type }) => !featureWarning.test(type))
+        .flatMap(({ member, messages = [], type }) =>
+          messages.map(
+            ({ atMs, count, entity, text }): Message => ({
+              // The leader issues this warning, and does not always name the member.
+              ...(type === OFFLINE_WARNING && !entity ? ofCluster : originOf(facts, entity, member)),
+              ...{ id: `${member} ${entity?.name} ${atMs}`, atMs, source, count },
+              level: 'warning',
+              text: text === '' ? type : `${type}: ${text}`,
+              ...(type.includes('autostart') && { failedStart: { error: text, isNew: false } }),
+            }),
+          ),
+        ),
+    ]);
+
+const CHANGE = 'change';
+
+export const isChangeByUser = ({ id }: Pick<Message, 'id'>): boolean => id.startsWith(`${CHANGE} `);
+
+const verbs: Readonly<Record<string, string>> = { updated: 'edited', shutdown: 'stopped', migrated: 'moved' };
+const objects: Readonly<Record<string, string>> = {
+  config: 'the configuration',
+  'network-acl': 'the ACL',
+  'network-forward': 'a forward',
+  'network-load-balancer': 'a load balancer',
+  'network-peer': 'a peering',
+};
+
+/** @param action such as `storage-pool-updated` */
+function describeChange(action: string): string {
+  const [, object = '', verb = ''] = /^(.+)-(\w+)$/.exec(action) ?? [];
+  return `A user has ${verbs[verb] ?? verb} ${objects[object] ?? `the ${object.replace('-', ' ')}`}`;
+}
+
+/** The servers as a whole. */
+const ofCluster: Origin = { thing: thingOf('database', 'cluster'), name: 'cluster', part: 'members' };
 
 /** A restart can also fail while it stops the instance. */
 const isFailedStart = (description: string, error: string): boolean =>
@@ -57,6 +90,12 @@ function originOf(facts: FactsView, entity: Entity | undefined, location: string
       return { thing: thingOf('instance', project, name), name: fullName, member, part: 'instances' };
     case 'networks':
       return { thing: thingOf('network', project, name), name: fullName, member, part: 'network' };
+    case 'network-acls':
+      return { thing: thingOf('acl', project, name), name: fullName, part: 'network' };
+    case 'profiles':
+      return { thing: thingOf('profile', project, name), name: fullName, part: 'instances' };
+    case 'projects':
+      return { thing: thingOf('project', name), name, part: 'instances' };
     case 'storage-pools':
       return { thing: thingOf('pool', name), name, member, part: 'storage' };
     default:

@@ -5,7 +5,7 @@ import type { InstanceFacts, LxdFacts, NicFacts } from '../../sources/lxd/facts.
 import { lxdFacts } from '../../sources/lxd/facts.ts';
 import { isRunning } from '../cluster-view.ts';
 import { instanceName, instancesByUuid } from '../index-of-instances.ts';
-import { networkProjectLookup, networksByName } from '../index-of-networks.ts';
+import { networkOfNic } from '../index-of-networks.ts';
 import { completeList } from '../known-list.ts';
 import { families } from '../routes/announcements.ts';
 import { familyOf } from '../routes/prefix.ts';
@@ -30,11 +30,11 @@ const kinds: ReadonlySet<string> = new Set([
 /** Clients need these things, so their loss has its own checks, and is reported until it is repaired or accepted. */
 export const isConnectivity = ({ kind }: Pick<KnownThing, 'kind'>): boolean => kinds.has(kind);
 
-const addressName = (instance: InstanceFacts, { device }: NicFacts, family: Family): string =>
+export const addressName = (instance: InstanceFacts, { device }: NicFacts, family: Family): string =>
   `${instanceName(instance)} ${device} ${family}`;
 
 /** Each address family of each interface of an instance. */
-export const addressSlots = (instance: InstanceFacts) =>
+const addressSlots = (instance: InstanceFacts) =>
   instance.nics.flatMap((nic) => families.map((family) => ({ nic, family, name: addressName(instance, nic, family) })));
 
 /** The address families that running instances have on their interfaces. */
@@ -63,7 +63,8 @@ export function isAddressRemoved({ name, of: owner }: KnownThing, facts: FactsVi
     : instances?.find((other) => name.startsWith(`${instanceName(other)} `));
   const slot = instance && addressSlots(instance).find((candidate) => candidate.name === name);
   if (!slot) return instances !== undefined && !instance?.configUnknown;
-  const network = networksByName(facts).get(`${networkProjectLookup(facts)(instance.project)}/${slot.nic.network}`);
+  if (slot.family === 'ipv4' && slot.nic.hasNoIpv4) return true;
+  const network = networkOfNic(facts, instance, slot.nic);
   return (
     network !== undefined && ['bridge', 'ovn'].includes(network.kind) && network[slot.family].address === undefined
   );

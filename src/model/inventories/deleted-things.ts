@@ -19,6 +19,7 @@ export function isDeleted(thing: KnownThing, facts: FactsView): boolean {
   const { kind, name, of: owner } = thing;
   // The server lists pools from its database, also those that do not work.
   if (kind === 'storage_pool') return true;
+  if (isMemberRemoved(thing, facts)) return true;
   if (kind === ANSWERED_PORT) return true;
   if (kind === 'drive') return isDriveReplaced(thing, facts);
   if (kind === ADDRESS) return isAddressRemoved(thing, facts);
@@ -30,7 +31,16 @@ export function isDeleted(thing: KnownThing, facts: FactsView): boolean {
   if (instance === undefined) return false;
   const view = viewCluster(facts);
   const listed = view.instances?.find((candidate) => instanceName(candidate) === instanceName(instance));
-  return listed ? isStoppedOnPurpose(listed, view) : completeList(facts, lxdFacts, 'instances') !== undefined;
+  return listed ? isStoppedOnPurpose(listed) : completeList(facts, lxdFacts, 'instances') !== undefined;
+}
+
+/** A cluster lists its members from its database, also dead ones. Only `cluster remove` and `rename` change that. */
+function isMemberRemoved({ kind, name, source }: KnownThing, facts: FactsView): boolean {
+  if (kind !== 'member' && kind !== 'target') return false;
+  const isOfCluster = facts
+    .of(lxdFacts)
+    .some((one) => (one.source ?? lxdFacts.source) === source && one.facts.clustered);
+  return isOfCluster && completeList(facts, lxdFacts, 'members')?.every((member) => member.name !== name) === true;
 }
 
 /**

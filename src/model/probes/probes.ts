@@ -85,7 +85,7 @@ function placeProbes(facts: FactsView, hasSeen: HasSeen): readonly PlacedProbe[]
   const isOwnFailure = findOwnFailures(facts);
   const conditionOf = (result: ProbeResult, instances: readonly InstanceFacts[]): ProbeCondition => {
     if (!result.failure) return 'passes';
-    if (instances.length > 0 && instances.every((one) => isIdle(facts, one))) return 'idle';
+    if (instances.length > 0 && instances.every(isIdle)) return 'idle';
     if (!mustAnswer(result, hasSeen)) return 'unreached';
     return isOwnFailure(result) ? 'cutOff' : 'fails';
   };

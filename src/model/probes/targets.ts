@@ -83,7 +83,7 @@ function portsOf(facts: FactsView, { id, kind, mappings }: Publication): readonl
   return [...new Set(mappings.flatMap(ofMapping))].slice(0, MAX_PROBES + 1);
 }
 
-function describePort(facts: FactsView, publication: Publication, port: number): Candidate {
+function describePort(publication: Publication, port: number): Candidate {
   const { address: host, id: owner, isProxied = false, kind } = publication;
   const mappings = mappingsOf(publication, port);
   const targetPorts = mappings.map((mapping) => targetPortOf(mapping, port));
@@ -101,7 +101,7 @@ function describePort(facts: FactsView, publication: Publication, port: number):
   if (host === '0.0.0.0' || host === '::')
     return { ...candidate, obstacle: 'its server reports no address: set core.https_address', needsProbe: true };
   if (!isRoutable(host)) return { ...candidate, obstacle: 'it is a local address' };
-  const isStopped = (one: InstanceFacts) => isIdle(facts, one);
+  const isStopped = (one: InstanceFacts) => isIdle(one);
   const isClosed = kind === 'proxy device' && mappings.every(({ instances }) => instances.every(isStopped));
   return isClosed ? { ...candidate, obstacle: 'its instance is stopped' } : candidate;
 }
@@ -133,7 +133,7 @@ export const selectionOf = (facts: FactsView): ProbeSelection =>
 export const listCandidates = oncePerView((facts): readonly Candidate[] => {
   const { derived, exclude_projects, exclude_targets } = selectionOf(facts);
   const ranked = listPublications(facts).flatMap((publication) => {
-    const ports = portsOf(facts, publication).map((port) => describePort(facts, publication, port));
+    const ports = portsOf(facts, publication).map((port) => describePort(publication, port));
     const unknown = { publication, name: publication.address, obstacle: 'its ports are unknown', needsProbe: true };
     const isExcluded = exclude_projects.some((pattern) => isOfProject(facts, pattern, publication));
     return (ports.length > 0 ? ports : [unknown]).map((candidate: Candidate, rank) => ({

@@ -2,7 +2,7 @@ import type { FactsView } from '../../engine/insight.ts';
 import { groupBy, listAt } from '../../engine/list-at.ts';
 import { frrFacts } from '../../sources/frr/facts.ts';
 import type { InstanceFacts } from '../../sources/lxd/facts.ts';
-import { isRunning, viewCluster } from '../cluster-view.ts';
+import { isRunning } from '../cluster-view.ts';
 import { servesDns } from '../dns.ts';
 import { instanceName, knownInstances } from '../index-of-instances.ts';
 import { seemsToRun } from '../index-of-members.ts';
@@ -29,7 +29,7 @@ export const listAnycastAddresses = ({ facts, nowMs }: Survey): readonly Service
   [...instancesByExternalRoute(facts)]
     .filter(([, instances]) => instances.length > 1)
     .map(([route, instances]) => {
-      const expected = instances.filter((instance) => !isStoppedOnPurpose(instance, viewCluster(facts))).length;
+      const expected = instances.filter((instance) => !isStoppedOnPurpose(instance)).length;
       return {
         of: anycast,
         name: route,

@@ -150,11 +150,13 @@ export class LxdCluster extends AnyServer implements MemberContext {
     return (await this.#listInstancesBriefly(signal)).some(isExpected);
   }
 
+  async listedInstances(signal: AbortSignal): Promise<readonly Instance[]> {
+    const { hasListed, listed } = this.instances;
+    return hasListed ? listed : this.#memo.read('instances', maxAge.list, () => this.#listInstancesBriefly(signal));
+  }
+
   async isHostNameOfInstance(member: string, device: string, signal: AbortSignal): Promise<boolean> {
-    const { listed } = this.instances;
-    // The cached list is empty in the first cycle.
-    const list = () => this.#listInstancesBriefly(signal);
-    const instances = listed.length > 0 ? listed : await this.#memo.read('instances', maxAge.list, list);
+    const instances = await this.listedInstances(signal);
     return instances.some(
       ({ expanded_devices: devices, location }) =>
         (location === member || !this.isClustered) &&
@@ -214,6 +216,7 @@ export class LxdCluster extends AnyServer implements MemberContext {
       members: members.map(({ server_name: name, status }) => ({ name, evacuated: isEvacuated(status) })),
       maintenance: running.flatMap((operation) => maintenanceOf(operation) ?? []),
     });
+    this.journal.stops.addRunning(running, requestedAt);
     return running;
   }
 

@@ -1,12 +1,23 @@
+import type { Operation } from './api.ts';
+
+const kinds = [
+  'instances',
+  'networks',
+  'network-acls',
+  'profiles',
+  'projects',
+  'storage-pools',
+  'cluster/members',
+] as const;
+
 /** The object that a URL of the API names, or whose snapshot, backup or volume it names. */
 export interface Entity {
-  readonly kind: 'instances' | 'networks' | 'storage-pools' | 'cluster/members';
+  readonly kind: (typeof kinds)[number];
   readonly project: string;
   readonly name: string;
 }
 
-const entityPath =
-  /^\/1\.0\/(instances|networks|storage-pools|cluster\/members)\/([^/?]{1,255})(?:\/[^?]*)?(?:\?(.*))?$/;
+const entityPath = new RegExp(String.raw`^/1\.0/(${kinds.join('|')})/([^/?]{1,255})(?:/[^?]*)?(?:\?(.*))?$`);
 
 /** @param project applies if the URL has none, as in the operations of LXD 5.0 */
 export function decodeEntity(url: unknown, project = 'default'): Entity | undefined {
@@ -17,6 +28,13 @@ export function decodeEntity(url: unknown, project = 'default'): Entity | undefi
     project: new URLSearchParams(query).get('project') ?? project,
     name: decodeName(name),
   };
+}
+
+/** The objects of an operation, the main one first. @param project that of its event */
+export function entitiesOf({ metadata, resources }: Operation, project?: string): readonly Entity[] {
+  const { instances, ...others } = resources ?? {};
+  const urls = [metadata?.entity_url, instances, ...Object.values(others)].flat();
+  return urls.map((url) => decodeEntity(url, project)).filter((entity) => entity !== undefined);
 }
 
 /** Names can contain a percent sign that is not an escape. */

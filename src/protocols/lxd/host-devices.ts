@@ -100,6 +100,16 @@ export class HostDevices {
     return this.#bondChangedAt >= startedAt ? walk() : device;
   }
 
+  /** The state of one device, without those below it. Undefined if it does not exist. */
+  async stateOf(
+    name: string,
+    options: Pick<Walk, 'cycle' | 'signal'>,
+    maxAgeMs: number,
+  ): Promise<NetworkState | undefined> {
+    const last = this.#readings.get(name);
+    return (last && performance.now() - last.at < maxAgeMs ? last : await this.#readState(name, options, false))?.state;
+  }
+
   async #ports({ onResourcesError, signal }: DeviceReadOptions): Promise<Ports> {
     try {
       const { network } = await this.#member.resources(signal, maxAgeAfter(this.#portNeededAt));
@@ -135,7 +145,11 @@ export class HostDevices {
   }
 
   /** Returns undefined if the device does not exist. */
-  async #readState(name: string, { cycle, signal }: Walk, isLower: boolean): Promise<Reading | undefined> {
+  async #readState(
+    name: string,
+    { cycle, signal }: Pick<Walk, 'cycle' | 'signal'>,
+    isLower: boolean,
+  ): Promise<Reading | undefined> {
     const last = this.#readings.get(name);
     const isCurrent = last && last.at >= this.#bondChangedAt && performance.now() - last.at < maxAge.list;
     if (isLower && isCurrent && lowerNamesOf(name, last.state).length === 0) return last;

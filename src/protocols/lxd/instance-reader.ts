@@ -50,6 +50,8 @@ const MAX_SINGLE_READS = 50;
 export class InstanceReader {
   /** Last list, without states. */
   listed: readonly Instance[] = [];
+  /** False in the first cycle. */
+  hasListed = false;
   readonly #details = new Map<string, CachedDetails>();
   /** Instances with an event since their state was read. */
   readonly #changedKeys = new Set<string>();
@@ -188,6 +190,7 @@ export class InstanceReader {
     const invalidationCount = this.#invalidationCount;
     const listed = await listInstances(api, { ...options, ...callbacks });
     this.listed = listed.map(({ backups: _backups, snapshots: _snapshots, state: _state, ...brief }) => brief);
+    this.hasListed = true;
     this.#listedAt = isComplete && invalidationCount === this.#invalidationCount ? now : Number.NEGATIVE_INFINITY;
     const present = new Set(listed.map(keyOf));
     for (const collection of [this.#details, this.#changedKeys])

@@ -27,6 +27,8 @@ export interface MemberContext {
   readonly canListInstances: boolean;
   /** Whether the member has instances that have run long enough to appear in its `/1.0/metrics`. */
   expectsInstanceMetrics(member: string, signal: AbortSignal): Promise<boolean>;
+  /** The last list of the instances of all members, without their states. */
+  listedInstances(signal: AbortSignal): Promise<readonly Instance[]>;
   /** Whether an instance on the member has an interface with this `host_name`. */
   isHostNameOfInstance(member: string, device: string, signal: AbortSignal): Promise<boolean>;
 }

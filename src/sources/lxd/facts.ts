@@ -1,11 +1,13 @@
 import { defineFacts } from '../../engine/insight.ts';
 import type { Failure } from '../../protocols/lxd/events/failure.ts';
-import type { MemberJournal, RecentEvent } from '../../protocols/lxd/events/journal.ts';
+import type { InstanceStop } from '../../protocols/lxd/events/instance-stops.ts';
+import type { Change, MemberJournal, RecentEvent } from '../../protocols/lxd/events/journal.ts';
 import type { Maintenance } from '../../protocols/lxd/maintenance.ts';
 import type { HostDriveFacts } from './drive-facts.ts';
+import type { InstanceFacts, MemoryFacts } from './instance-facts.ts';
 import type { LimitFacts } from './limit-facts.ts';
 import type { HostNetworkFacts } from './link-facts.ts';
-import type { NetworkFacts, NetworkPeerFacts, ProxyFacts } from './network-facts.ts';
+import type { NetworkFacts, NetworkPeerFacts } from './network-facts.ts';
 import type { UpkeepFacts } from './upkeep-facts.ts';
 
 export {
@@ -19,6 +21,8 @@ export {
 } from '../../protocols/drive.ts';
 export type { Entity } from '../../protocols/lxd/entity.ts';
 export { changesInstance } from '../../protocols/lxd/events/event.ts';
+export { type InstanceStop, stopReasons } from '../../protocols/lxd/events/instance-stops.ts';
+export type { InstanceFacts, MemoryFacts, NicFacts } from './instance-facts.ts';
 export { type DiskFacts, IGNORED_FILESYSTEM_TYPES } from './limit-facts.ts';
 export {
   anyUp,
@@ -57,6 +61,8 @@ export interface LxdFacts extends LimitFacts, HostDriveFacts, HostNetworkFacts, 
   readonly histories: readonly HistoryFacts[];
   /** Latest events of members and instances, newest first. Their times are in milliseconds. */
   readonly recentEvents: readonly RecentEvent[];
+  /** The latest changes by users, oldest first. Their times are in milliseconds. */
+  readonly changes: readonly Change[];
   /** Oldest first. Pass their texts through `systemMessage`. */
   readonly failedOperations: readonly Failure[];
   /** Members that do not answer heartbeats, according to LXD's warnings. */
@@ -65,9 +71,11 @@ export interface LxdFacts extends LimitFacts, HostDriveFacts, HostNetworkFacts, 
   readonly pastOutages: readonly PastOutageFacts[];
   /** `pastOutages` only contains outages that ended after this time. */
   readonly pastOutagesSince: number;
-  /** Instances that stopped by themselves. Only known if rackwatch received the event. */
-  readonly endedInstances: readonly EndedInstanceFacts[];
+  /** From the events that this process has received. Checks use `stopReason` of the instance. */
+  readonly stops: readonly InstanceStop[];
   readonly instances: readonly InstanceFacts[];
+  /** Restarts without a request since rackwatch started, by `PROJECT/NAME`. Without events, all restarts. */
+  readonly restarts: ReadonlyMap<string, number>;
   /** Set if the rights of the client may hide projects. */
   readonly isRestricted: true;
   /**
@@ -125,12 +133,6 @@ export interface OutageFacts {
   readonly member: string;
   /** Time of the first missed heartbeat. Outages with less than a day between them count as one. */
   readonly since: number;
-}
-
-export interface EndedInstanceFacts {
-  readonly project: string;
-  readonly name: string;
-  readonly endedAt: number;
 }
 
 export interface PastOutageFacts extends OutageFacts {
@@ -192,85 +194,7 @@ export interface BootFacts {
   readonly at: number;
 }
 
-export interface InstanceFacts {
-  readonly project: string;
-  readonly name: string;
-  readonly kind: string;
-  /** Location in LXD, or the name of a standalone server. */
-  readonly member: string;
-  /** In lower case: running, stopped, frozen, error (it is broken, or its member is offline), … */
-  readonly state: string;
-  /** Set if LXD returned the instance without its configuration, because the instance's member does not answer. */
-  readonly configUnknown?: true;
-  /**
-   * With `configUnknown`: the state when its member last answered. Its devices and `uuid` are then from that time.
-   * Absent if the member has not answered since rackwatch started.
-   */
-  readonly lastKnownState?: string;
-  /** Time at which the instance was last started, on any member. */
-  readonly lastUsedAt?: number;
-  /** Set for a new instance or a copy that has not been started yet. */
-  readonly neverStarted?: true;
-  /** The error of its last start, while it stays down. model/events/failed-starts.ts adds it. */
-  readonly startError?: string;
-  /** Set if LXD refuses to start it: it has `security.protection.start`, or its project is a standby replica. */
-  readonly startProtected?: true;
-  readonly architecture?: string;
-  /** Cluster group in which it was created. */
-  readonly clusterGroup?: string;
-  readonly placementGroup?: string;
-  /** `volatile.uuid`, which OVN uses for its ports. */
-  readonly uuid?: string;
-  readonly memoryLimitBytes?: number;
-  readonly cpuLimit?: number;
-  /** `boot.autostart`; if absent, LXD restores the state from before the shutdown of the host. */
-  readonly autostart?: boolean;
-  /** `boot.autorestart` of Incus: the server restarts the instance if it stops by itself, up to ten times. */
-  readonly autorestart?: true;
-  /** Whether `volatile.last_state.power` was RUNNING, or rackwatch saw an evacuation or a restore stop the instance. */
-  readonly lastPowerRunning: boolean;
-  /** `volatile.evacuate.origin`: member from which the instance was evacuated and to which it has not yet returned. */
-  readonly evacuateOrigin?: string;
-  /** `cluster.evacuate`: stop, migrate, …; absent means auto. */
-  readonly evacuate?: string;
-  /** Set if the instance uses a device of its host, such as a GPU or a host path, and so cannot run elsewhere. */
-  readonly hasLocalDevice?: true;
-  /** Bridges that its devices name as `parent`. Managed bridges among them exist on all members. */
-  readonly parentBridges?: readonly string[];
-  /** Set if the addresses in `nics` come from the instance itself: a container, or a virtual machine with an agent. */
-  readonly reportsAddresses?: true;
-  readonly nics: readonly NicFacts[];
-  readonly proxies?: readonly ProxyFacts[];
-  /** Global addresses of its other interfaces, such as a bridge or the virtual address of keepalived. */
-  readonly innerAddresses?: readonly string[];
-  /** Pools of its disks, starting with that of the root disk. */
-  readonly pools: readonly string[];
-}
-
-export interface MemoryFacts {
-  readonly project: string;
-  readonly name: string;
-  /** Excluding the page cache. */
-  readonly bytes: number;
-  /** The limit, or the memory of the host. */
-  readonly totalBytes: number;
-  /** Reads from its busiest disk, on average over two minutes or more. Absent until they have been measured. */
-  readonly readBytesPerSecond?: number | undefined;
-}
-
-export interface NicFacts {
-  readonly device: string;
-  readonly network?: string;
-  readonly hwaddr?: string;
-  /** Global addresses of the interface without prefix length. */
-  readonly addresses: readonly string[];
-  /** `ipv4.routes.external` and `ipv6.routes.external`. */
-  readonly externalRoutes: readonly string[];
-  /** `ipv4.routes` and `ipv6.routes`. */
-  readonly routes?: readonly string[];
-  /** The addresses that it gets at a start: `ipv4.address` and `ipv6.address`, or its last ones on an OVN network. */
-  readonly assignedAddresses?: readonly string[];
-}
+export const OFFLINE_WARNING = 'Offline cluster member';
 
 export const lxdFacts = defineFacts<LxdFacts>('lxd', 'incus');
 

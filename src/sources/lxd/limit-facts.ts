@@ -37,6 +37,8 @@ export interface PoolUseFacts {
   readonly member?: string;
   /** Usage of space or inodes, whichever is higher. */
   readonly usedRatio: number;
+  /** Usage of space, if that of inodes is higher. */
+  readonly spaceRatio?: number;
 }
 
 export interface ProjectUseFacts {

@@ -18,6 +18,7 @@ export interface NetworkFacts {
   readonly isIncomplete?: true;
   /** Set if external interfaces or tunnels connect it to devices that are no instances. */
   readonly isExtended?: true;
+  readonly acls?: readonly string[];
   /** Undefined if unknown, like `loadBalancers`. */
   readonly forwards: readonly ListenerFacts[] | undefined;
   readonly loadBalancers: readonly ListenerFacts[] | undefined;

@@ -1,4 +1,5 @@
 import { affectsState, enumerate, plural } from '../../checks/finding.ts';
+import { isChangeByUser } from '../../model/events/lxd.ts';
 import { eventsOfIncident } from '../../verdict/events/relations.ts';
 import type { Incident } from '../../verdict/incidents.ts';
 import { lookOf } from '../../verdict/states/looks.ts';
@@ -22,7 +23,8 @@ function IncidentCard({ incident }: { readonly incident: Incident }) {
   const { events: allEvents, facts } = usePage();
   const { affected, cause, causes, hint, where, worstEffect } = incident;
   const effects = withoutRepeats(incident.effects);
-  const events = eventsOfIncident(allEvents, incident);
+  const events = eventsOfIncident(allEvents, incident, facts);
+  const changeCount = events.filter(isChangeByUser).length;
   const look = lookOf(incident);
   return (
     <article class={`card incident ${look}`} id={idOf(incident.key)}>
@@ -62,7 +64,10 @@ function IncidentCard({ incident }: { readonly incident: Incident }) {
       )}
       {events.length > 0 && (
         <details class="more">
-          <summary>{plural(events.length, 'event')} that may be related</summary>
+          <summary>
+            {plural(events.length, 'event')} that may be related
+            {changeCount > 0 && ` (${plural(changeCount, 'change')} by users)`}
+          </summary>
           <EventRows events={events} />
         </details>
       )}

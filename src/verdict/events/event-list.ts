@@ -6,16 +6,19 @@ import { trackFailedStarts, withFailedStarts } from '../../model/events/failed-s
 import { gatewayMessages } from '../../model/events/gateways.ts';
 import { MAX_EVENT_AGE_MS, mergeMessages } from '../../model/events/merge.ts';
 import { listMessages } from '../../model/events/messages.ts';
-import { currentList } from '../../model/known-list.ts';
+import { type Stop, trackStops, withStops } from '../../model/events/stops.ts';
+import { currentList, knownList } from '../../model/known-list.ts';
+import { type InstanceStop, lxdFacts } from '../../sources/lxd/facts.ts';
 import type { GatewayFacts } from '../../sources/ovn/facts.ts';
 import { ovnFacts } from '../../sources/ovn/facts.ts';
 import { FileFailures } from '../stored-file.ts';
 import type { StoredEvents } from './file.ts';
-import { readEvents, writeEvents } from './file.ts';
+import { readEvents, readStops, writeEvents, writeStops } from './file.ts';
 import { markExplained } from './relations.ts';
 
 interface State extends StoredEvents {
-  /** The messages of the last read. Most reads bring no other. */
+  readonly stops: readonly Stop[];
+  /** The messages and stops of the last read. Most reads bring no other. */
   readonly messageIds: ReadonlySet<string>;
   readonly gateways: readonly GatewayFacts[];
 }
@@ -26,8 +29,9 @@ export class EventList {
   readonly #log: Logger;
   readonly #isWriter: boolean;
   readonly #previews = new WeakMap<FactsView, { readonly state: State; readonly facts: FactsView }>();
-  #state: State = { events: [], failedStarts: [], messageIds: new Set(), gateways: [] };
+  #state: State = { events: [], failedStarts: [], stops: [], messageIds: new Set(), gateways: [] };
   #written: StoredEvents | undefined = this.#state;
+  #writtenStops: readonly Stop[] | undefined = this.#state.stops;
   #stateFile: string | undefined;
 
   constructor(log: Logger, isWriter: boolean) {
@@ -41,11 +45,13 @@ export class EventList {
     if (stateFile === this.#stateFile) return;
     this.#stateFile = stateFile;
     const stored = stateFile === undefined ? undefined : readEvents(stateFile, this.#log, this.#isWriter);
-    this.#state = { ...this.#state, ...stored, messageIds: new Set() };
+    const stops = stateFile === undefined ? undefined : readStops(stateFile, this.#log, this.#isWriter);
+    this.#state = { ...this.#state, ...stored, stops: stops ?? this.#state.stops, messageIds: new Set() };
+    this.#writtenStops = stops ?? (this.#state.stops.length === 0 ? this.#state.stops : undefined);
     this.#written = stored ?? (this.#state.events.length === 0 ? this.#state : undefined);
   }
 
-  /** Adds what only the events show: which instances have failed to start. */
+  /** Adds what only the events show: why instances do not run. */
   complete(facts: FactsView, nowMs: number): FactsView {
     return this.#preview(facts, nowMs).facts;
   }
@@ -61,6 +67,10 @@ export class EventList {
       this.failures.attempt('write the events', () => writeEvents(stateFile, this.#state));
       this.#written = this.#state;
     }
+    if (stateFile !== undefined && state.stops !== this.#writtenStops) {
+      this.failures.attempt('write the stops of instances', () => writeStops(stateFile, this.#state.stops));
+      this.#writtenStops = state.stops;
+    }
     return events;
   }
 
@@ -68,11 +78,13 @@ export class EventList {
     const known = this.#previews.get(facts);
     if (known) return known;
     const state = advance(this.#state, facts, nowMs);
-    const preview = { state, facts: withFailedStarts(facts, state.failedStarts) };
+    const preview = { state, facts: withFailedStarts(withStops(facts, state.stops), state.failedStarts) };
     this.#previews.set(facts, preview).set(preview.facts, preview);
     return preview;
   }
 }
+
+const idOfStop = ({ atMs, instance }: InstanceStop): string => `${instance} ${atMs}`;
 
 function advance(state: State, facts: FactsView, nowMs: number): State {
   const messages = [...listMessages(facts), ...gatewayMessages(facts, state.gateways, nowMs)];
@@ -82,10 +94,13 @@ function advance(state: State, facts: FactsView, nowMs: number): State {
     hasExpired || ids.some((id) => !state.messageIds.has(id))
       ? mergeMessages(state.events, messages, nowMs)
       : { added: [], events: state.events };
+  const stops = knownList(facts, lxdFacts, 'stops') ?? [];
+  const newStops = stops.filter((stop) => !state.messageIds.has(idOfStop(stop)));
   return {
     events,
+    stops: trackStops(state.stops, newStops, { facts, nowMs }),
     failedStarts: trackFailedStarts(state.failedStarts, added, { facts, nowMs }),
-    messageIds: new Set(ids),
+    messageIds: new Set([...ids, ...stops.map(idOfStop)]),
     gateways: currentList(facts, ovnFacts, 'gateways'),
   };
 }

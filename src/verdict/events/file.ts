@@ -6,8 +6,10 @@ import { clusterParts } from '../../engine/cluster-part.ts';
 import type { SystemEvent } from '../../model/events/event.ts';
 import { eventLevels } from '../../model/events/event.ts';
 import type { FailedStart } from '../../model/events/failed-starts.ts';
+import type { Stop } from '../../model/events/stops.ts';
 import type { ThingKind } from '../../model/things.ts';
 import { thingOf } from '../../model/things.ts';
+import { stopReasons } from '../../sources/lxd/facts.ts';
 import { replaceFile } from '../line-file.ts';
 import { readOrMoveAside, readVersioned } from '../versioned-file.ts';
 
@@ -37,14 +39,8 @@ const eventSchema = z.object({
   isExplained: z.boolean(),
 });
 
-const failedStartSchema = z.object({
-  instance: z.string(),
-  uuid: z.string().optional(),
-  atMs: time,
-  noticedAtMs: time,
-  error: z.string(),
-  isNew: z.boolean(),
-});
+const recordSchema = z.object({ instance: z.string(), uuid: z.string().optional(), atMs: time, noticedAtMs: time });
+const failedStartSchema = recordSchema.extend({ error: z.string(), isNew: z.boolean() });
 
 const fileSchema = z.object({ events: z.array(eventSchema), failedStarts: z.array(failedStartSchema) });
 
@@ -56,4 +52,18 @@ export const readEvents = (stateFile: string, log: Logger, isWriter: boolean): S
 export function writeEvents(stateFile: string, { events, failedStarts }: StoredEvents): void {
   createArchive(stateFile);
   replaceFile(fileOf(stateFile), JSON.stringify({ version: 1, events, failedStarts }));
+}
+
+const stopsSchema = z.object({ stops: z.array(recordSchema.extend({ reason: z.enum(stopReasons) })) });
+
+const stopsFileOf = (stateFile: string): string => archiveFile(stateFile, 'stops.v1.json');
+
+export function readStops(stateFile: string, log: Logger, isWriter: boolean): readonly Stop[] | undefined {
+  const file = stopsFileOf(stateFile);
+  return readOrMoveAside(file, () => cleanTexts(readVersioned(file, stopsSchema)), log, isWriter)?.stops;
+}
+
+export function writeStops(stateFile: string, stops: readonly Stop[]): void {
+  createArchive(stateFile);
+  replaceFile(stopsFileOf(stateFile), JSON.stringify({ version: 1, stops }));
 }

@@ -1,10 +1,15 @@
 import type { DatedFinding } from '../../checks/finding.ts';
 import { DAY_MS } from '../../checks/units.ts';
+import type { FactsView } from '../../engine/insight.ts';
 import type { SystemEvent } from '../../model/events/event.ts';
+import { isChangeByUser } from '../../model/events/lxd.ts';
 import type { Incident } from '../incidents.ts';
+import { thingsOfIncident } from './things-of-incident.ts';
 
 /** A system can report an error this long before its effect becomes a finding. */
 const NEARBY_MS = 10 * 60_000;
+/** The event of a change comes at its end, and by another clock. */
+const MAX_LAG_MS = 60_000;
 /** The logs of Redfish are read every five minutes. */
 const SAME_TIME_MS = 6 * 60_000;
 
@@ -37,12 +42,22 @@ export function markExplained(
 export const unexplainedErrors = (events: readonly SystemEvent[], nowMs: number): readonly SystemEvent[] =>
   events.filter(({ atMs, isExplained, level }) => level === 'error' && !isExplained && nowMs - atMs < DAY_MS);
 
-/** The errors and warnings that concern an incident, and then the others that came just before it. */
-export function eventsOfIncident(events: readonly SystemEvent[], incident: Incident): readonly SystemEvent[] {
+/** The changes to the things of an incident, the errors and warnings that concern it, and the others just before it. */
+export function eventsOfIncident(
+  events: readonly SystemEvent[],
+  incident: Incident,
+  facts: FactsView,
+): readonly SystemEvent[] {
   const { causes, effects } = incident;
   const sinceMs = Math.min(incident.sinceMs, incident.cause.sinceMs);
   const nearby = events.filter(({ atMs, level }) => level !== 'info' && atMs >= sinceMs - NEARBY_MS);
+  const changes = events.filter(
+    (event) =>
+      isChangeByUser(event) && event.atMs >= sinceMs - NEARBY_MS && event.firstAtMs <= incident.sinceMs + MAX_LAG_MS,
+  );
+  const things = changes.length > 0 ? thingsOfIncident(facts, incident) : undefined;
   return [
+    ...changes.filter(({ thing }) => things?.has(thing.id)),
     ...new Set([
       ...nearby.filter((event) => causes.some((cause) => concerns(event, cause))),
       ...nearby.filter((event) => effects.some((effect) => concerns(event, effect))),

@@ -36,7 +36,7 @@ export const collectors: { readonly [S in keyof Facts]: Readonly<Partial<Record<
     pastOutages: 'warnings',
     pastOutagesSince: 'warnings',
     recentEvents: 'events',
-    endedInstances: 'events',
+    stops: 'events',
     memoryWithoutCache: 'native',
     projects: 'projects',
     instances: 'instances',

@@ -153,7 +153,7 @@ export function answerOfLxd({ instances, isClustered, members }: Members): Answe
         maintenance: [],
         histories: [],
         recentEvents: [],
-        endedInstances: [],
+        stops: [],
         failedPools: [],
         currentOutages: [],
         pastOutages: [],

@@ -4,7 +4,7 @@ import { decodeEvent } from '../../../src/protocols/lxd/events/event.ts';
 import { Journal } from '../../../src/protocols/lxd/events/journal.ts';
 import { events } from '../../../src/sources/lxd/collectors/events.ts';
 import { instances } from '../../../src/sources/lxd/collectors/instances.ts';
-import { findingsOf } from '../../checks/judging.ts';
+import { observe } from '../../verdict/events/observing.ts';
 import { instance } from './fake-cluster.ts';
 
 type Step = (journal: Journal) => void;
@@ -51,7 +51,9 @@ async function checksAfter(steps: readonly Step[], startedAt = 10) {
   const input = { client, clock: systemClock, config: {}, emit: () => undefined, signal } as never;
   const members = [{ name: 'm1', status: 'online', roles: [], url: '' }];
   const facts = { members, maintenance: [], ...(await instances.collect(input)), ...(await events.collect(input)) };
-  return findingsOf({ lxd: [{ facts }] }).flatMap(({ check, name }) => (name === 'web/www1' ? check : []));
+  return observe()
+    .read({ lxd: [{ facts }] })
+    .findings.flatMap(({ check, name }) => (name === 'web/www1' ? check : []));
 }
 
 const [evacuation, ofAnother] = [operation('Evacuating', 'www1'), operation('Evacuating', 'ns2')];
@@ -66,7 +68,7 @@ test.each([
   ['after a complete evacuation', [operation('Evacuating', 'ns2', 'Success'), stop(160)], byItself],
   ['during the evacuation of another member', [ofAnother, stop(110, 'm2')], byItself],
   ['again after a start', [evacuation, stop(110), abort, start, stop(160)], byItself],
-  ['at the request of a user', [evacuation, abort, stop(160, 'm1', { requestor: {} })], []],
+  ['at the request of a user', [evacuation, abort, stop(160, 'm1', { requestor: { protocol: 'unix' } })], []],
 ])('an instance that stops %s', async (_, steps, expected) => {
   expect(await checksAfter(steps)).toEqual(expected);
 });

@@ -106,7 +106,7 @@ export const expectations: Readonly<Record<string, Expectation>> = {
   'clock-off': ['MemberClockOff', { members: 'degraded' }],
   'versions-differ': ['MemberVersionsDiffer'],
   'disk-fills': ['InstanceDiskNearlyFull', { instances: 'degraded' }],
-  'out-of-memory': ['InstanceOutOfMemory'],
+  'out-of-memory': ['InstanceOutOfMemory', { instances: 'degraded' }],
   'quota-near': ['ProjectQuotaNear'],
   'member-blocked': ['MemberBlocked', { members: 'degraded' }],
   'memory-full': ['MemberMemoryFull', { members: 'degraded' }],

@@ -56,7 +56,7 @@ test('an accepted fault stays visible until its date, without making a part degr
 test('an instance that has stopped by itself stays accepted with the state that 0.5.0 has stored', () => {
   const file = newFile();
   const ended = { ...instance, state: 'stopped', lastPowerRunning: false, nics: [], pools: [] };
-  const observed = lxd({ instances: [ended], endedInstances: [ended] });
+  const observed = lxd({ instances: [{ ...ended, stopReason: 'itself' }] });
   expect(judge(file, observed).sentence).toBe('Broken: p/i has stopped by itself.');
   appendAcceptance(file, { check: 'InstanceEndedByItself', thing: 'instance.p.i', state: 'degraded', untilMs: 1000 });
   expect(judge(file, observed).state).toBe('ok');

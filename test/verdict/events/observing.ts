@@ -8,9 +8,9 @@ import { start, viewsOf } from '../assessing.ts';
 export const START_MS = Date.parse('2026-12-27T04:29:00Z');
 
 /** A `serve` with a state file, whose reads are a minute apart. */
-export function observe() {
+export function observe(startMs = START_MS) {
   const stateFile = temporaryFile('state.json');
-  let [assessment, nowMs] = [start(stateFile), START_MS];
+  let [assessment, nowMs] = [start(stateFile), startMs];
   return {
     stateFile,
     read(observed: ObservedCluster, minutes = 1) {

@@ -64,8 +64,8 @@ test.each([
 
 test('the proxy device of an instance that has stopped by itself keeps its probe', () => {
   const expanded_devices = { p: { type: 'proxy', listen: 'tcp:192.0.2.5:81', connect: 'tcp:127.0.0.1:80' } };
-  const instances = [guest('web', undefined, {}, { expanded_devices })];
-  expect(targetsOf({ forwards: [], instances, facts: { endedInstances: instances } })).toEqual(['http 192.0.2.5:81']);
+  const instances = [{ ...guest('web', undefined, {}, { expanded_devices }), stopReason: 'itself' as const }];
+  expect(targetsOf({ forwards: [], instances })).toEqual(['http 192.0.2.5:81']);
 });
 
 test('a default target is only probed at ports that its instance is known to serve', () => {

@@ -1,23 +1,22 @@
 import { SourceError } from '../../../engine/errors.ts';
 import { parseJson } from '../../json.ts';
 import type { Operation } from '../api.ts';
-import { decodeEntity } from '../entity.ts';
+import { decodeEntity, type Entity } from '../entity.ts';
 import { isMaintenance, type Maintenance, maintenanceOf } from '../maintenance.ts';
 import { type Failure, failuresOf } from './failure.ts';
+import { type InstanceRequest, requestOf } from './request.ts';
 
 /** The event fields that rackwatch uses. https://documentation.ubuntu.com/lxd/latest/reference/events/ */
 export type LxdEvent =
   | {
       readonly kind: 'lifecycle';
       readonly action: string;
+      readonly entity?: Entity | undefined;
       /** Set for events about a member. */
       readonly member?: string;
       /** Set for events about an instance, its snapshots or backups. */
       readonly instance?: { readonly project: string; readonly name: string };
-      /**
-       * Set if a client requested the action. Missing if an instance stops by itself, or if the action is part of an
-       * evacuation.
-       */
+      /** Set if the event names a client. Some releases omit the client that has stopped a virtual machine. */
       readonly requested?: true;
       /** The member that has sent the event. */
       readonly location?: string;
@@ -40,9 +39,12 @@ export type LxdEvent =
        * With `image`, it changes images. LXD 5.0 can delete one without a lifecycle event.
        */
       readonly kind: 'change' | 'failure' | 'image';
+      readonly request?: InstanceRequest | undefined;
       readonly failures?: readonly Failure[];
       readonly at: number;
     };
+
+export type LifecycleEvent = Extract<LxdEvent, { readonly kind: 'lifecycle' }>;
 
 /** Whether the operation changes the state of an instance before the server sends a lifecycle event about it. */
 export const changesInstance = ({ description }: Pick<Operation, 'description'>): boolean =>
@@ -84,15 +86,21 @@ export function decodeEvent(text: string): LxdEvent | undefined {
   if (type === 'lifecycle') return decodeLifecycle(metadata, at, location);
   if (type !== 'operation' || typeof metadata['description'] !== 'string') return undefined;
   const operation = metadata as unknown as Operation;
-  const failures = failuresOf(operation, at, (typeof project === 'string' && project) || undefined);
-  const event = decodeOperation(operation, at);
+  const ownProject = (typeof project === 'string' && project) || undefined;
+  const failures = failuresOf(operation, at, ownProject);
+  const event = decodeOperation(operation, at, ownProject);
   return failures.length === 0 ? event : { ...(event ?? { kind: 'failure', at }), failures };
 }
 
-function decodeOperation(operation: Operation, at: number): Exclude<LxdEvent, { kind: 'lifecycle' }> | undefined {
+function decodeOperation(
+  operation: Operation,
+  at: number,
+  project?: string,
+): Exclude<LxdEvent, { kind: 'lifecycle' }> | undefined {
   if (operation.status === 'Success' && / images?$/.test(operation.description)) return { kind: 'image', at };
   const maintenance = maintenanceOf(operation);
-  if (!maintenance) return changesInstance(operation) ? { kind: 'change', at } : undefined;
+  const request = requestOf(operation, at, project);
+  if (!maintenance) return request || changesInstance(operation) ? { kind: 'change', at, request } : undefined;
   const { id, status } = operation;
   const stopping = decodeStopping(operation.metadata);
   return {
@@ -124,12 +132,17 @@ function decodeLifecycle(
     kind: 'lifecycle',
     action,
     at,
+    entity,
     ...(entity?.kind === 'cluster/members' && { member: entity.name }),
     ...(entity?.kind === 'instances' && { instance: { project: entity.project, name: entity.name } }),
     ...(typeof location === 'string' && { location }),
-    ...(isObject(requestor) ? { requested: true } : {}),
+    ...(isClient(requestor) ? { requested: true } : {}),
   };
 }
+
+/** Without a client, LXD 6.8 and later send a requestor with empty fields. `cluster` is another member. */
+const isClient = (requestor: unknown): boolean =>
+  isObject(requestor) && Boolean(requestor['protocol']) && requestor['protocol'] !== 'cluster';
 
 function parse(text: string): Readonly<Record<string, unknown>> {
   let message: unknown;

@@ -1,6 +1,6 @@
 import type { Operation } from '../api.ts';
 import type { Entity } from '../entity.ts';
-import { decodeEntity } from '../entity.ts';
+import { entitiesOf } from '../entity.ts';
 
 /** A failed operation. Its other fields are dropped, because they hold commands, environments and secrets. */
 export interface Failure {
@@ -29,10 +29,9 @@ const shorten = (error: string): string =>
 
 /** @param project that of the event */
 export function failuresOf(operation: Operation, at: number, project?: string): readonly Failure[] {
-  const { description, err, id = at, location, metadata, resources, status } = operation;
+  const { description, err, id = at, location, status } = operation;
   if (status !== 'Failure' || typeof err !== 'string') return [];
-  const urls = [metadata?.entity_url, resources?.['instances'], ...Object.values(resources ?? {})].flat();
-  const entity = urls.map((url) => decodeEntity(url, project)).find(Boolean);
+  const [entity] = entitiesOf(operation, project);
   const several = entity
     ? [...err.matchAll(errorOfInstance)].map(([, name = '', error = '']) => ({ entity: { ...entity, name }, error }))
     : [];

@@ -1,6 +1,8 @@
 import type { Maintenance } from '../maintenance.ts';
-import { isOrdinaryWork, type LxdEvent } from './event.ts';
+import { isOrdinaryWork, type LifecycleEvent, type LxdEvent } from './event.ts';
 import type { Failure } from './failure.ts';
+import { InstanceStops, resetActions } from './instance-stops.ts';
+import { type InstanceKey, keyOf } from './request.ts';
 
 /** Maintenance history of a member, in milliseconds since the epoch. A time is missing if it was not observed. */
 export interface MemberJournal {
@@ -31,41 +33,25 @@ export interface RecentEvent {
   readonly subject: string;
 }
 
-/** Time at which an instance stopped, in milliseconds since the epoch. */
-interface InstanceStop {
-  readonly project: string;
-  readonly name: string;
-  readonly at: number;
-  /** Whether an evacuation or a restore has stopped it. */
-  readonly isByMaintenance: boolean;
-}
-
-type InstanceKey = Pick<InstanceStop, 'name' | 'project'>;
-const keyOf = ({ name, project }: InstanceKey): string => JSON.stringify([project, name]);
-
-/** A slow shutdown can end after the operation that began it has failed. */
-const MAX_SHUTDOWN_MS = 600_000;
-
-type LifecycleEvent = Extract<LxdEvent, { readonly kind: 'lifecycle' }>;
+/** What a user has changed. The context of the event is dropped, because it can hold values. */
+export type Change = Pick<LifecycleEvent, 'action' | 'at' | 'entity' | 'location'>;
 
 const MAX_RECENT_EVENTS = 50;
+const MAX_CHANGES = 100;
 const MAX_FAILURES = 500;
 const recordedActions = /^cluster-member-|^instance-(?:created|deleted|migrated|restarted|shutdown|started|stopped)$/;
+/** Omits routine that breaks nothing, such as starts, snapshots, backups, images and commands. */
+const changeActions = [
+  /^instance-(deleted|migrated|paused|renamed|restarted|restored|shutdown|stopped|updated)$/,
+  /^network(-acl|-forward|-load-balancer|-peer)?-(created|deleted|renamed|updated)$/,
+  /^(cluster-member|config|profile|project|storage-pool)-(deleted|removed|renamed|updated)$/,
+];
 
 const timeFieldByAction: Readonly<Record<string, keyof MemberJournal>> = {
   'cluster-member-evacuated': 'evacuatedAt',
   'cluster-member-restored': 'restoredAt',
   'cluster-member-healed': 'healedAt',
 };
-
-const stopActions: readonly string[] = ['instance-shutdown', 'instance-stopped'];
-/** Actions after which an earlier stop of the instance no longer matters. */
-const resetActions: readonly string[] = [
-  'instance-started',
-  'instance-restarted',
-  'instance-deleted',
-  'instance-renamed',
-];
 
 /**
  * Recent history of members and instances, from the event stream and the lists of members and operations. It is lost
@@ -79,16 +65,15 @@ export class Journal {
   readonly members = new Map<string, MemberJournal>();
   /** Latest events of members and instances, newest first. */
   recentEvents: readonly RecentEvent[] = [];
-  /** Instances that stopped without a requestor and have not been started, renamed or deleted since. */
-  readonly unrequestedStops = new Map<string, InstanceStop>();
+  /** The latest changes, oldest first. */
+  changes: readonly Change[] = [];
+  readonly stops = new InstanceStops();
   /** Time of the last change of an instance, network, project or pool by a user, an evacuation or a restore. */
   lastChangeAt: number | undefined;
   /** The latest failed operations, oldest first. */
   failures: readonly Failure[] = [];
   /** Instances that have not run since their creation. */
   readonly #newInstances = new Set<string>();
-  /** Times at which an evacuation or a restore began to stop an instance. */
-  readonly #stoppingAt = new Map<string, number>();
 
   add(event: LxdEvent): void {
     if (event.kind === 'lifecycle') {
@@ -97,11 +82,12 @@ export class Journal {
     }
     for (const failure of event.failures ?? []) this.#addFailure(failure);
     if (event.kind === 'change' || event.kind === 'maintenance') this.lastChangeAt = event.at;
+    if (event.kind === 'change' && event.request) this.stops.addRequest(event.request, event.at);
     if (event.kind !== 'maintenance') return;
     const { at, id, maintenance, stopping, succeeded } = event;
     const { kind, member } = maintenance;
     this.#addMaintenance(maintenance);
-    if (stopping) this.#stoppingAt.set(keyOf(stopping), at);
+    if (stopping) this.stops.addEvacuation(stopping, at);
     if (id !== undefined) this.maintenanceOperationIds.add(id);
     // Only `observe` clears the start time, because the member and operation lists may be older than this event.
     if (succeeded) this.#update(member, kind === 'restoring' ? { restoredAt: at } : { evacuatedAt: at });
@@ -123,15 +109,6 @@ export class Journal {
     for (const name of this.members.keys()) if (!names.has(name)) this.members.delete(name);
   }
 
-  /**
-   * Whether an evacuation or a restore has stopped the instance since its last start. The server only records that
-   * the instance should run again if the stop succeeds in time, and not at all during a restore.
-   */
-  wasStoppedByMaintenance(instance: InstanceKey, startedAt: number): boolean {
-    const stop = this.unrequestedStops.get(keyOf(instance));
-    return stop?.isByMaintenance === true && stop.at >= startedAt;
-  }
-
   /** Also called for listed instances, whose events rackwatch may have missed. */
   setNew(instance: InstanceKey, isNew: boolean): void {
     if (isNew) this.#newInstances.add(keyOf(instance));
@@ -146,33 +123,28 @@ export class Journal {
   }
 
   #addLifecycle(event: LifecycleEvent): void {
-    const { action, at, instance, member } = event;
+    const { action, at, instance, location = '', member } = event;
     if (isOrdinaryWork(event)) this.lastChangeAt = at;
-    const subject = member ?? (instance && `${instance.project}/${instance.name}`);
+    const subject = member ?? (instance && keyOf(instance));
     if (subject !== undefined && recordedActions.test(action))
       this.recentEvents = [{ at, action, subject }, ...this.recentEvents].slice(0, MAX_RECENT_EVENTS);
+    this.#addChange(event);
     this.countsByAction.set(action, (this.countsByAction.get(action) ?? 0) + 1);
     const field = timeFieldByAction[action];
     if (field && member !== undefined) this.#update(member, { [field]: at });
     if (!instance) return;
-    this.#updateStops(event, instance);
+    const { evacuatedAt = 0, startedAt = 0 } = this.members.get(location) ?? {};
+    this.stops.add(event, instance, startedAt > evacuatedAt);
     if (action === 'instance-created' || resetActions.includes(action))
       this.setNew(instance, action === 'instance-created');
   }
 
-  #updateStops({ action, at, location = '', requested }: LifecycleEvent, instance: InstanceKey): void {
-    const isStop = stopActions.includes(action);
-    if (!isStop && !resetActions.includes(action)) return;
-    const key = keyOf(instance);
-    if (!isStop || requested) {
-      this.unrequestedStops.delete(key);
-      this.#stoppingAt.delete(key);
-      return;
-    }
-    // Incus stops instances in parallel, so the progress may not name each of them.
-    const { evacuatedAt = 0, startedAt = 0 } = this.members.get(location) ?? {};
-    const isNamed = at - (this.#stoppingAt.get(key) ?? Number.NEGATIVE_INFINITY) < MAX_SHUTDOWN_MS;
-    this.unrequestedStops.set(key, { ...instance, at, isByMaintenance: isNamed || startedAt > evacuatedAt });
+  #addChange(event: LifecycleEvent): void {
+    const { action, at, entity, location = '' } = event;
+    const isOfMaintenance =
+      this.maintenanceOperationIds.size > 0 && /^instance-(migrated|shutdown|stopped)$/.test(action);
+    if (changeActions.some((actions) => actions.test(action)) && !isOfMaintenance && this.stops.isRequested(event))
+      this.changes = [...this.changes.slice(1 - MAX_CHANGES), { action, at, entity, location }];
   }
 
   #addMaintenance({ kind, member, startedAt }: Maintenance): void {

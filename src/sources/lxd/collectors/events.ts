@@ -58,13 +58,10 @@ export const events: ClusterCollector = {
     emit(lifecycleEvents, { action: 'other' }, otherCount);
     return {
       recentEvents: journal.recentEvents,
+      changes: journal.changes,
       failedOperations: journal.failures,
       ...(journal.lastChangeAt !== undefined && { lastChangeAtMs: journal.lastChangeAt }),
-      endedInstances: [...journal.unrequestedStops.values()].map(({ at, name, project }) => ({
-        project,
-        name,
-        endedAt: at / 1000,
-      })),
+      stops: [...journal.stops.open.values()],
     };
   },
 };

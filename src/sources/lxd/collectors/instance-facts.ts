@@ -2,7 +2,7 @@ import { isIP } from 'node:net';
 import type { Instance, ServerName } from '../../../protocols/lxd/api.ts';
 import { parseBoolean, parseBytes, parseCpus, parseTimestamp } from '../../../protocols/lxd/limits.ts';
 import { type InstanceFacts, knownFacts, type NicFacts } from '../facts.ts';
-import { readProxies } from './network-facts.ts';
+import { readAcls, readProxies } from './network-facts.ts';
 
 /** Default CPU and memory limits of virtual machines. Containers have no limits by default. */
 const vmDefaults = ['1', '1GiB'] as const;
@@ -54,11 +54,19 @@ export function readInstanceFacts(
       parentBridges: unlessEmpty(parentBridges),
       memoryLimitBytes: parseBytes(config['limits.memory'] || defaultMemory, memoryOf(member)),
       cpuLimit: parseCpus(config['limits.cpu'] || defaultCpus),
+      processes: readProcesses(instance),
+      profiles: unlessEmpty(instance.profiles ?? []),
       autorestart: isEnabled('boot.autorestart'),
       // `last-state` (Incus 6.21 and later) means the same as an unset key.
       autostart: config['boot.autostart'] === 'last-state' ? undefined : parseBoolean(config['boot.autostart']),
     }),
   };
+}
+
+function readProcesses({ expanded_config: config, state, type }: Instance): InstanceFacts['processes'] {
+  const count = state?.processes ?? 0;
+  const limit = Number(config?.['limits.processes']);
+  return type === 'container' && count > 0 && limit > 0 ? { count, limit } : undefined;
 }
 
 /** Such an instance has the zero time of Go or the epoch as its last start, and no power state. */
@@ -76,8 +84,12 @@ function readNics({ expanded_config: config, expanded_devices: devices, state }:
   return Object.entries(devices ?? {}).flatMap(([device, settings]) => {
     if (settings['type'] !== 'nic') return [];
     const hwaddr = settings['hwaddr'] ?? config?.[`volatile.${device}.hwaddr`];
-    const nic = Object.values(state?.network ?? {}).find((link) => hwaddr !== undefined && link.hwaddr === hwaddr);
-    const addresses = (nic?.addresses ?? []).filter(({ scope }) => scope === 'global').map(({ address }) => address);
+    // A bridge inside the instance takes the MAC address of its port.
+    const links = Object.values(state?.network ?? {}).filter((link) => hwaddr && link.hwaddr === hwaddr.toLowerCase());
+    const addresses = links
+      .flatMap((link) => link.addresses ?? [])
+      .filter(({ scope }) => scope === 'global')
+      .map(({ address }) => address);
     const readLists = (key: string) => splitLists(settings[`ipv4.${key}`], settings[`ipv6.${key}`]);
     const network = settings['network'] ?? settings['parent'];
     const fixed = readLists('address').filter((address) => isIP(address));
@@ -86,6 +98,12 @@ function readNics({ expanded_config: config, expanded_devices: devices, state }:
     const optional = {
       network,
       hwaddr,
+      interfaceName: settings['name'] === device ? undefined : settings['name'],
+      hostName: config?.[`volatile.${device}.host_name`],
+      nictype: settings['nictype'],
+      vlan: settings['vlan'],
+      hasNoIpv4: settings['ipv4.address'] === 'none' || undefined,
+      acls: readAcls(settings),
       routes: unlessEmpty(readLists('routes')),
       assignedAddresses: unlessEmpty(assigned),
     };

@@ -109,13 +109,10 @@ export const instances: ClusterCollector = {
       try {
         const listed = readInstanceFacts(instance, serverName, (name) => client.memoryTotalBytes(name), client.server);
         const previous = previousFacts.get(client)?.get(keyOf(instance));
-        noteWhetherNew(client, listed, previous);
+        updateJournal(client, listed, previous);
         const instanceFacts: InstanceFacts = {
           ...withLastKnownDevices(listed, previous),
           ...(standbyProjects.has(instance.project) ? { startProtected: true } : {}),
-          ...(client.journal.wasStoppedByMaintenance(listed, 1000 * (listed.lastUsedAt ?? 0)) && {
-            lastPowerRunning: true,
-          }),
         };
         emitInstance(emit, instance, instanceFacts);
         const { member, name, project } = instanceFacts;
@@ -134,6 +131,7 @@ export const instances: ClusterCollector = {
     previousFacts.set(client, new Map(facts.map((instance) => [keyOf(instance), instance])));
     return {
       instances: facts,
+      restarts: new Map(client.journal.stops.restarts),
       memoryUsedBytes,
       snapshotDeadlines,
       copies: copies.filter((known) => known !== undefined),
@@ -160,10 +158,12 @@ async function isRestrictedClient(
   return !config && client.warnings(signal).then(() => false, isForbidden);
 }
 
-function noteWhetherNew(client: LxdCluster, listed: InstanceFacts, previous: InstanceFacts | undefined): void {
+function updateJournal(client: LxdCluster, listed: InstanceFacts, previous: InstanceFacts | undefined): void {
   // A start that fails can show as running for one read.
   const hasRun = listed.state === 'running' && previous?.state === 'running';
   if (hasRun || listed.neverStarted) client.journal.setNew(listed, !hasRun);
+  const hasRestarted = hasRun && listed.member === previous.member && listed.lastUsedAt !== previous.lastUsedAt;
+  if (hasRestarted && !client.events.isConnected) client.journal.stops.addRestart(listed);
 }
 
 function emitInstance(emit: Emit, instance: Instance, facts: InstanceFacts): void {

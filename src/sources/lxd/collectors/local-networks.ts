@@ -7,6 +7,8 @@ import type { Network, ProjectNetwork } from '../../../protocols/lxd/network-api
 import { readEach } from '../../../protocols/lxd/read-each.ts';
 import { withTimeout } from '../../../protocols/with-timeout.ts';
 import type { UplinkLinkFacts } from '../facts.ts';
+import type { BridgeFacts } from '../link-facts.ts';
+import { expectedPorts, readBridge } from './bridge-ports.ts';
 import { itemTimeoutMs, type MemberCollector } from './collector.ts';
 import { describeLink } from './describe-link.ts';
 import { isExtended } from './network-facts.ts';
@@ -33,12 +35,13 @@ const readingsByMember = new WeakMap<LxdMember, Map<string, Reading>>();
 
 export const localNetworks: MemberCollector = {
   name: 'local-networks',
-  help: 'Status of the managed networks on each member, and the carrier of the uplinks of OVN. Needs `networks`.',
+  help: 'Status of the networks on each member, ports of bridges, and the carrier of the uplinks of OVN. Needs `networks`.',
   scope: 'member',
   metrics: [up],
   isNeeded: ({ collectors }) => collectors['networks'] !== false,
-  entryKeys: { uplinks: ['network'], failedNetworks: ['project', 'name'] },
-  async collect({ client, config, emit, reportItemError, signal }) {
+  entryKeys: { bridges: ['name'], uplinks: ['network'], failedNetworks: ['project', 'name'] },
+  async collect(input) {
+    const { client, config, emit, reportItemError, signal } = input;
     await client.checkReachable(signal);
     if (!client.cluster.canListInstances) throw new SourceError('forbidden', 'the identity can only read /1.0/metrics');
     const timeoutMs = itemTimeoutMs(config);
@@ -63,7 +66,7 @@ export const localNetworks: MemberCollector = {
     });
     const failedNetworks = failed.map(({ network, project }) => ({ member, project, name: network.name }));
     const extendedNetworks = local.filter(({ network }) => isExtended(network)).map(keyOf);
-    return { uplinks: uplinks.flat(), failedNetworks, extendedNetworks };
+    return { uplinks: uplinks.flat(), failedNetworks, extendedNetworks, bridges: await readBridges(input, listed) };
   },
 };
 
@@ -102,6 +105,26 @@ async function readOnMember(
     const network = readings.get(keyOf(entry))?.network;
     return network?.status ? [{ project: entry.project, network }] : [];
   });
+}
+
+async function readBridges(
+  { client, config, reportItemError, signal }: Parameters<MemberCollector['collect']>[0],
+  networks: readonly ProjectNetwork[],
+): Promise<readonly BridgeFacts[]> {
+  if (config.collectors['instances'] === false) return [];
+  const timeoutMs = itemTimeoutMs(config) / 2;
+  const instances = await client.cluster.listedInstances(withTimeout(signal, timeoutMs));
+  const own = instances.filter((instance) => client.hosts(instance));
+  const bridges = await readEach({
+    items: [...expectedPorts(own, networks)],
+    signal,
+    timeoutMs,
+    hasAnswered: true,
+    read: ([name, ports], deadline) =>
+      readBridge(client, name, ports, { cycle: signal, signal: deadline }).catch(ignoreHidden),
+    onFailure: ([name], error) => reportItemError(`bridge ${name}`, error, ['bridges']),
+  });
+  return bridges.filter((bridge) => bridge !== undefined);
 }
 
 function ignoreHidden(error: unknown): undefined {

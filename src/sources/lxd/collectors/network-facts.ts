@@ -19,6 +19,7 @@ export function readNetworkFacts({ failures, forwards, loadBalancers, network, p
       dhcpRanges: hasDhcp(network) ? readRanges(config['ipv4.dhcp.ranges']) : undefined,
       up: network.status && network.status !== 'Unknown' ? network.status === 'Created' : undefined,
       isExtended: isExtended(network) || undefined,
+      acls: readAcls(config),
       isIncomplete: isIncomplete(network) || undefined,
     }),
     ipv4: readFamily(config, 'ipv4'),
@@ -32,8 +33,11 @@ export function readNetworkFacts({ failures, forwards, loadBalancers, network, p
   };
 }
 
+export const readAcls = (config: Readonly<Record<string, string>>): readonly string[] | undefined =>
+  config['security.acls']?.split(',').map((name) => name.trim());
+
 const hasDhcp = ({ config, type }: Network): boolean =>
-  type === 'bridge' &&
+  (type === 'bridge' || type === 'ovn') &&
   readSetting(config?.['ipv4.address']) !== undefined &&
   parseBoolean(config?.['ipv4.dhcp']) !== false;
 

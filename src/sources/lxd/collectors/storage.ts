@@ -165,8 +165,14 @@ async function emitUsage(
       // Some drivers without a size, such as cephobject, report 0.
       if (!resources?.space.total || status === UNREAD) return;
       emitPool(emit, { pool, driver, member }, resources);
-      const usedRatio = Math.max(usedRatioOf(resources.space), usedRatioOf(resources.inodes));
-      poolUse.push({ name: pool, driver, ...memberField, usedRatio });
+      const spaceRatio = usedRatioOf(resources.space);
+      const use = {
+        name: pool,
+        driver,
+        ...memberField,
+        usedRatio: Math.max(spaceRatio, usedRatioOf(resources.inodes)),
+      };
+      poolUse.push(use.usedRatio > spaceRatio ? { ...use, spaceRatio } : use);
     },
     onFailure({ driver, name: pool }, error) {
       if (isFaultOfPool(error)) {

@@ -1,9 +1,9 @@
 import { gauge } from '../../../engine/metric.ts';
 import { systemMessage } from '../../../engine/plain-text.ts';
 import type { ClusterMember, Warning } from '../../../protocols/lxd/api.ts';
-import { decodeEntity } from '../../../protocols/lxd/entity.ts';
+import { decodeEntity, type Entity } from '../../../protocols/lxd/entity.ts';
 import { parseTimestamp } from '../../../protocols/lxd/limits.ts';
-import type { OutageFacts, PastOutageFacts } from '../facts.ts';
+import { OFFLINE_WARNING, type OutageFacts, type PastOutageFacts } from '../facts.ts';
 import { type ClusterCollector, groupBy } from './collector.ts';
 
 const warningCount = gauge('lxd_warnings', {
@@ -35,11 +35,11 @@ export const warnings: ClusterCollector = {
         member: labels.member,
         type: labels.warning,
         count: items.length,
-        messages: items.map(({ count, entity_url, last_message = '', last_seen_at, project }) => ({
-          atMs: Date.parse(last_seen_at ?? '') || 0,
-          count: Number(count) || 1,
-          text: systemMessage(last_message),
-          entity: decodeEntity(entity_url, project || undefined),
+        messages: items.map((warning) => ({
+          atMs: Date.parse(warning.last_seen_at ?? '') || 0,
+          count: Number(warning.count) || 1,
+          text: systemMessage(warning.last_message ?? ''),
+          entity: entityOf(warning, members),
         })),
       })),
       currentOutages: serverWarnings.flatMap((warning) =>
@@ -51,9 +51,17 @@ export const warnings: ClusterCollector = {
   },
 };
 
+/** If a member answers heartbeats with an error, the warning has neither its name nor its address. */
+function entityOf(warning: Warning, members: readonly ClusterMember[]): Entity | undefined {
+  if (warning.type !== OFFLINE_WARNING) return decodeEntity(warning.entity_url, warning.project || undefined);
+  const offline = members.filter(({ status }) => status === 'Offline');
+  const name = readOutage(warning, members)[0]?.member ?? (offline.length === 1 ? offline[0]?.server_name : undefined);
+  return name === undefined ? undefined : { kind: 'cluster/members', project: 'default', name };
+}
+
 /** Warnings of LXD 5.0 only identify the unreachable member by its address in the message. */
 function readOutage(warning: Warning, members: readonly ClusterMember[]): OutageFacts[] {
-  if (warning.type !== 'Offline cluster member') return [];
+  if (warning.type !== OFFLINE_WARNING) return [];
   const member = members.find(
     ({ server_name: name, url }) =>
       warning.entity_url?.endsWith(`/members/${encodeURIComponent(name)}`) || warning.last_message?.includes(`${url}/`),

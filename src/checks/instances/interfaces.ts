@@ -1,0 +1,113 @@
+import { instanceName } from '../../model/index-of-instances.ts';
+import { currentList } from '../../model/known-list.ts';
+import { type Conflict, listConflicts, listPorts, type Port } from '../../model/segments.ts';
+import { partOf } from '../../model/things.ts';
+import { lxdFacts } from '../../sources/lxd/facts.ts';
+import type { CheckContext } from '../check.ts';
+import { defineFault, type FaultDefinition, mutedWithMember } from '../definition.ts';
+import { enumerate, type Fault } from '../finding.ts';
+import { fromFindings } from '../recordings.ts';
+import { ifItLasts } from '../settling.ts';
+import { template } from '../template.ts';
+import { STATE_DELAY_SECONDS } from './addresses.ts';
+import { networkIds, type PortFault, portThing, withSegmentFaults } from './port-faults.ts';
+
+const instanceAddressDuplicate = defineFault({
+  name: 'InstanceAddressDuplicate',
+  action: 'Give NAME an address of its own',
+  stableText: 'the address of NAME is in use twice',
+  inputs: ['guest-agent'],
+  collectors: ['instances'],
+  settles: [ifItLasts(STATE_DELAY_SECONDS)],
+  check: { part: 'instances', find: ({ facts }) => listConflicts(facts).flatMap(describeConflict) },
+  alert: {
+    file: 'lxd',
+    component: 'instances',
+    severity: 'warning',
+    expr: fromFindings,
+    for: ['7m', 'the addresses of an instance are read every five minutes'],
+    labels: mutedWithMember,
+    summary: 'The address of {{ $labels.name }} is in use twice',
+    description: template`
+      Another instance of its network, or the gateway, has the same address, so connections reach either of them. Usually
+      a copy has kept the static address or the machine id of its original. Stop the copy, and change that in it.
+    `,
+    dashboard: ['rackwatch-instances', 'Faults'],
+  },
+});
+
+/** Each holder has lost its service. The one that was started last counts as the cause. */
+function describeConflict({ address, holders }: Conflict): readonly Fault[] {
+  const newestFirst = holders.toSorted((a, b) => (b.instance.lastUsedAt ?? 0) - (a.instance.lastUsedAt ?? 0));
+  const thingOfHolder = (port: Port) => partOf(portThing(port), 'address');
+  const firstNames = newestFirst.slice(0, 3).map(({ instance }) => instanceName(instance));
+  return newestFirst.map((port) => {
+    const name = instanceName(port.instance);
+    const others = enumerate(firstNames.filter((other) => other !== name)) || 'its gateway';
+    return {
+      state: 'broken',
+      thing: thingOfHolder(port),
+      name,
+      member: port.instance.member,
+      text: `${name} has the same address as ${others} (${address})`,
+      brief:
+        holders.length > 1
+          ? `${enumerate(firstNames)} have the same address`
+          : `${name} has the address of its gateway`,
+      possibleCauses: newestFirst.slice(0, 1).map((newest) => thingOfHolder(newest).id),
+    };
+  });
+}
+
+/** The list of instances and the ports of a bridge can each be a minute old. */
+const BRIDGE_DELAY_SECONDS = 90;
+
+const instanceOutsideBridge = defineFault({
+  name: 'InstanceOutsideBridge',
+  action: 'Reconnect NAME',
+  collectors: ['local-networks'],
+  settles: [ifItLasts(BRIDGE_DELAY_SECONDS)],
+  check: { part: 'instances', find: findDetachedPorts },
+  alert: {
+    file: 'lxd',
+    component: 'instances',
+    severity: 'warning',
+    expr: fromFindings,
+    for: ['3m', 'the ports of a bridge are read once a minute'],
+    labels: mutedWithMember,
+    summary: 'A running instance is cut off from its bridge: {{ $labels.name }}',
+    description: template`
+      Its interface on {{ $labels.member }} is not a port of the bridge, so it keeps its address but reaches nothing.
+      A restart of the network of the host can do that. Restart the instance, or add the interface with ip link.
+    `,
+    dashboard: ['rackwatch-instances', 'Faults'],
+  },
+});
+
+function findDetachedPorts(context: CheckContext): readonly Fault[] {
+  const bridges = currentList(context.facts, lxdFacts, 'bridges');
+  const detached = new Set(
+    bridges.flatMap(({ member, missingPorts, name }) => missingPorts.map((port) => `${member} ${name} ${port}`)),
+  );
+  if (detached.size === 0) return [];
+  const ports = listPorts(context.facts).filter(({ instance, nic }) =>
+    detached.has(`${instance.member} ${nic.network} ${nic.hostName}`),
+  );
+  const found = ports.map((port): PortFault => {
+    const { instance, nic } = port;
+    const fault: Fault = {
+      state: 'broken',
+      thing: portThing(port),
+      name: `${instanceName(instance)} ${nic.device}`,
+      member: instance.member,
+      text: `${nic.device} of ${instanceName(instance)} is cut off from its bridge ${nic.network}`,
+      plural: 'interfaces of instances are cut off',
+      details: [`${nic.hostName} is not a port of ${nic.network}.`],
+      possibleCauses: networkIds(port),
+    };
+    return { port, fault };
+  });
+  return withSegmentFaults(found, context, BRIDGE_DELAY_SECONDS, (name) => `the bridge ${name} has lost ports`);
+}
+
+export const interfaceFaults: readonly FaultDefinition[] = [instanceAddressDuplicate, instanceOutsideBridge];

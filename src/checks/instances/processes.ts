@@ -1,0 +1,112 @@
+import { isRunning } from '../../model/cluster-view.ts';
+import { instanceName, instancesByName, knownInstances } from '../../model/index-of-instances.ts';
+import { isIdle } from '../../model/instances.ts';
+import { lxdFacts } from '../../sources/lxd/facts.ts';
+import type { CheckInput } from '../check.ts';
+import { type Counter, countsOf, totalOf } from '../counts.ts';
+import { defineFault, type FaultDefinition, mutedWithMember } from '../definition.ts';
+import { type Fault, plural } from '../finding.ts';
+import { amountLimit, ratioLimit } from '../limit.ts';
+import { fromFindings } from '../recordings.ts';
+import { ifItLasts } from '../settling.ts';
+import { template } from '../template.ts';
+import { STATE_DELAY_SECONDS } from './addresses.ts';
+import { instanceFields } from './stopped.ts';
+
+/** An upgrade of a guest can take two or three reboots. */
+const loopRestarts = amountLimit(4, 'Number of restarts of an instance without a request within half an hour.');
+
+/** An instance that never runs for this long is of no use. */
+const MIN_USEFUL_MS = 120_000;
+
+const restarts: Counter = {
+  counts: 'increase',
+  windowMinutes: 30,
+  read({ facts }, visit) {
+    const byName = facts.of(lxdFacts).find((target) => target.facts.restarts)?.facts.restarts;
+    if (byName) for (const name of instancesByName(facts).keys()) visit([name], byName.get(name) ?? 0);
+  },
+};
+
+const instanceRestartLoop = defineFault({
+  name: 'InstanceRestartLoop',
+  action: 'Read the console log of NAME',
+  stableText: 'NAME restarts again and again',
+  collectors: ['instances'],
+  limit: loopRestarts,
+  explains: 'InstanceDown',
+  check: { part: 'instances', counter: restarts, find: findRestartLoops },
+  alert: {
+    file: 'lxd',
+    component: 'instances',
+    severity: 'warning',
+    expr: fromFindings,
+    for: ['2m', 'the count already delays the alert'],
+    labels: mutedWithMember,
+    summary: '{{ $labels.name }} restarts again and again',
+    description: template`
+      The instance crashes or reboots soon after each start, and the server starts it again. It is listed as running,
+      but its services are interrupted. lxc (or incus) console --show-log shows its last messages.
+    `,
+    dashboard: ['rackwatch-instances', 'Faults'],
+  },
+});
+
+function findRestartLoops({ counts, facts, limits, nowMs }: CheckInput): readonly Fault[] {
+  const faults: Fault[] = [];
+  for (const count of countsOf(counts, restarts).filter((one) => totalOf(one) >= limits.of(loopRestarts))) {
+    const instance = instancesByName(facts).get(count.keys.join());
+    if (!instance || isIdle(instance)) continue;
+    const lastRunMs = count.sinceMs - (count.steps.at(-2)?.atMs ?? count.sinceMs);
+    faults.push({
+      ...instanceFields(instance),
+      state: Math.max(lastRunMs, nowMs - count.sinceMs) < MIN_USEFUL_MS ? 'broken' : 'degraded',
+      text: `${instanceName(instance)} has restarted ${plural(totalOf(count), 'time')} in ${restarts.windowMinutes} minutes`,
+      plural: 'instances restart again and again',
+      isEarlyWarning: true,
+    });
+  }
+  return faults;
+}
+
+/** Below 1, because a program whose fork has failed often exits. */
+const processesUsed = ratioLimit(0.9, 'Processes and threads of a container, as a ratio of `limits.processes`.');
+
+const instanceProcessesExhausted = defineFault({
+  name: 'InstanceProcessesExhausted',
+  action: 'Raise limits.processes of NAME',
+  stableText: 'NAME is at its limit of processes',
+  collectors: ['instances'],
+  settles: [ifItLasts(STATE_DELAY_SECONDS)],
+  limit: processesUsed,
+  check: {
+    part: 'instances',
+    find: ({ facts, limits }) =>
+      (knownInstances(facts) ?? [])
+        .filter(({ processes }) => processes && processes.count / processes.limit >= limits.of(processesUsed))
+        .filter(isRunning)
+        .map((instance) => ({
+          ...instanceFields(instance),
+          state: 'degraded',
+          text: `${instanceName(instance)} is at its limit of processes (${instance.processes?.count} of ${instance.processes?.limit})`,
+          plural: 'instances are at their limit of processes',
+          stopsProcesses: true,
+        })),
+  },
+  alert: {
+    file: 'lxd',
+    component: 'instances',
+    severity: 'warning',
+    expr: fromFindings,
+    for: ['7m', 'the state of an instance is read every five minutes'],
+    labels: mutedWithMember,
+    summary: '{{ $labels.name }} is at its limit of processes',
+    description: template`
+      At the limit, its programs cannot start processes or threads, and logins fail too. Raise limits.processes, which
+      needs no restart, and then look for the program that has too many.
+    `,
+    dashboard: ['rackwatch-instances', 'Faults'],
+  },
+});
+
+export const processFaultsOfInstances: readonly FaultDefinition[] = [instanceRestartLoop, instanceProcessesExhausted];

@@ -1,0 +1,100 @@
+import type { Operation } from '../api.ts';
+import type { LifecycleEvent } from './event.ts';
+import { type InstanceKey, type InstanceRequest, keyOf, MAX_SHUTDOWN_MS, requestOf, stopActions } from './request.ts';
+
+/** `maintenance`: an evacuation or a restore has stopped the instance. `pause`: a user has paused it. */
+export const stopReasons = ['itself', 'maintenance', 'pause'] as const;
+
+/** Why an instance does not run, if the list of instances suggests something else. */
+export interface InstanceStop {
+  /** `PROJECT/NAME` */
+  readonly instance: string;
+  /** By the clock of the server. */
+  readonly atMs: number;
+  readonly reason: (typeof stopReasons)[number];
+}
+
+/** The states of an operation and the events of its instances arrive in any order. */
+const MAX_DISORDER_MS = 60_000;
+
+const removeActions: readonly string[] = ['instance-deleted', 'instance-renamed'];
+/** Actions after which an earlier stop of the instance no longer matters. */
+export const resetActions: readonly string[] = [
+  'instance-started',
+  'instance-restarted',
+  'instance-resumed',
+  ...removeActions,
+];
+
+/** Tells the stops and restarts that a client has requested from the others. All keys are `PROJECT/NAME`. */
+export class InstanceStops {
+  /** Omits requested stops, and instances that have been started, renamed or deleted since. */
+  readonly open = new Map<string, InstanceStop>();
+  /** Number of restarts without a request. */
+  readonly restarts = new Map<string, number>();
+  /** By the id of the operation. */
+  readonly #requests = new Map<string, InstanceRequest>();
+  /** Times at which an evacuation or a restore began to stop an instance. */
+  readonly #evacuatingAt = new Map<string, number>();
+
+  addRequest(request: InstanceRequest, at: number): void {
+    for (const [id, { untilAt }] of this.#requests) if (untilAt < at - MAX_DISORDER_MS) this.#requests.delete(id);
+    const known = this.#requests.get(request.id);
+    // The URLs in the list of LXD 5.0 lack the project, which the first event has named.
+    const { instances } = known?.instances.size ? known : request;
+    if (known?.endedAt === undefined) this.#requests.set(request.id, { ...request, instances });
+  }
+
+  /** For operations that began before the first event, or take long. */
+  addRunning(operations: readonly Operation[], at: number): void {
+    for (const request of operations.map((operation) => requestOf(operation, at)))
+      if (request) this.addRequest(request, at);
+  }
+
+  addEvacuation(instance: InstanceKey, at: number): void {
+    this.#evacuatingAt.set(keyOf(instance), at);
+  }
+
+  addRestart(instance: InstanceKey): void {
+    this.restarts.set(keyOf(instance), (this.restarts.get(keyOf(instance)) ?? 0) + 1);
+  }
+
+  /** The server also freezes an instance for a copy, in the name of that client. So only an operation proves a pause. */
+  isRequested({ action, at, instance, requested }: LifecycleEvent): boolean {
+    if (requested && action !== 'instance-paused') return true;
+    const requests = instance ? this.#requestsFor(keyOf(instance)) : [];
+    return requests.some(({ actions, untilAt }) => actions.includes(action) && at <= untilAt);
+  }
+
+  /** @param isEvacuating of its member. Incus stops instances in parallel, so the progress may not name each of them. */
+  add(event: LifecycleEvent, instance: InstanceKey, isEvacuating: boolean): void {
+    const { action, at } = event;
+    const key = keyOf(instance);
+    if (action === 'instance-restarted' && !this.isRequested(event)) this.addRestart(instance);
+    const reason = this.#reasonOf(event, key, isEvacuating);
+    if (reason) this.open.set(key, { instance: key, atMs: at, reason });
+    else if (stopActions.includes(action) || resetActions.includes(action)) this.#reset(key, event);
+  }
+
+  #reasonOf(event: LifecycleEvent, key: string, isEvacuating: boolean): InstanceStop['reason'] | undefined {
+    const { action, at, requested } = event;
+    if (action === 'instance-paused' && this.isRequested(event)) return 'pause';
+    if (!stopActions.includes(action) || requested) return undefined;
+    // A restore stops the instances on other members with ordinary operations.
+    if (at - (this.#evacuatingAt.get(key) ?? Number.NEGATIVE_INFINITY) < MAX_SHUTDOWN_MS) return 'maintenance';
+    if (this.isRequested(event)) return undefined;
+    return isEvacuating ? 'maintenance' : 'itself';
+  }
+
+  #requestsFor(key: string): readonly InstanceRequest[] {
+    return [...this.#requests.values()].filter(({ instances }) => instances.has(key));
+  }
+
+  #reset(key: string, { action, at }: LifecycleEvent): void {
+    if (at >= (this.open.get(key)?.atMs ?? at)) this.open.delete(key);
+    this.#evacuatingAt.delete(key);
+    if (removeActions.includes(action)) this.restarts.delete(key);
+    if (resetActions.includes(action))
+      for (const { endedAt = at, instances } of this.#requestsFor(key)) if (endedAt < at) instances.delete(key);
+  }
+}

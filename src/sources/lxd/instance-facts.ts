@@ -1,0 +1,98 @@
+import type { InstanceStop } from '../../protocols/lxd/events/instance-stops.ts';
+import type { ProxyFacts } from './network-facts.ts';
+
+export interface InstanceFacts {
+  readonly project: string;
+  readonly name: string;
+  readonly kind: string;
+  /** Location in LXD, or the name of a standalone server. */
+  readonly member: string;
+  /** In lower case: running, stopped, frozen, error (it is broken, or its member is offline), … */
+  readonly state: string;
+  /** Set if LXD returned the instance without its configuration, because the instance's member does not answer. */
+  readonly configUnknown?: true;
+  /**
+   * With `configUnknown`: the state when its member last answered. Its devices and `uuid` are then from that time.
+   * Absent if the member has not answered since rackwatch started.
+   */
+  readonly lastKnownState?: string;
+  /** Time at which the instance was last started, on any member. */
+  readonly lastUsedAt?: number;
+  /** Set for a new instance or a copy that has not been started yet. */
+  readonly neverStarted?: true;
+  /** The error of its last start, while it stays down. model/events/failed-starts.ts adds it. */
+  readonly startError?: string;
+  /** Absent for a requested stop, and for one that rackwatch has not seen. model/events/stops.ts adds it. */
+  readonly stopReason?: InstanceStop['reason'];
+  readonly stoppedAtMs?: number;
+  /** Set if LXD refuses to start it: it has `security.protection.start`, or its project is a standby replica. */
+  readonly startProtected?: true;
+  readonly architecture?: string;
+  /** Cluster group in which it was created. */
+  readonly clusterGroup?: string;
+  readonly placementGroup?: string;
+  /** `volatile.uuid`, which OVN uses for its ports. */
+  readonly uuid?: string;
+  readonly memoryLimitBytes?: number;
+  readonly cpuLimit?: number;
+  /** Only for a running container with `limits.processes`. */
+  readonly processes?: { readonly count: number; readonly limit: number };
+  readonly profiles?: readonly string[];
+  /** `boot.autostart`; if absent, LXD restores the state from before the shutdown of the host. */
+  readonly autostart?: boolean;
+  /** `boot.autorestart` of Incus: the server restarts the instance if it stops by itself, up to ten times. */
+  readonly autorestart?: true;
+  /** Whether `volatile.last_state.power` was RUNNING, or rackwatch saw an evacuation or a restore stop the instance. */
+  readonly lastPowerRunning: boolean;
+  /** `volatile.evacuate.origin`: member from which the instance was evacuated and to which it has not yet returned. */
+  readonly evacuateOrigin?: string;
+  /** `cluster.evacuate`: stop, migrate, …; absent means auto. */
+  readonly evacuate?: string;
+  /** Set if the instance uses a device of its host, such as a GPU or a host path, and so cannot run elsewhere. */
+  readonly hasLocalDevice?: true;
+  /** Bridges that its devices name as `parent`. Managed bridges among them exist on all members. */
+  readonly parentBridges?: readonly string[];
+  /** Set if the addresses in `nics` come from the instance itself: a container, or a virtual machine with an agent. */
+  readonly reportsAddresses?: true;
+  readonly nics: readonly NicFacts[];
+  readonly proxies?: readonly ProxyFacts[];
+  /** Global addresses of its other interfaces, such as a bridge or the virtual address of keepalived. */
+  readonly innerAddresses?: readonly string[];
+  /** Pools of its disks, starting with that of the root disk. */
+  readonly pools: readonly string[];
+}
+
+export interface MemoryFacts {
+  readonly project: string;
+  readonly name: string;
+  /** Excluding the page cache. */
+  readonly bytes: number;
+  /** The limit, or the memory of the host. */
+  readonly totalBytes: number;
+  /** Reads from its busiest disk, on average over two minutes or more. Absent until they have been measured. */
+  readonly readBytesPerSecond?: number | undefined;
+}
+
+export interface NicFacts {
+  readonly device: string;
+  readonly network?: string;
+  readonly hwaddr?: string;
+  /** Its name in the instance, if the device sets another one than its own. */
+  readonly interfaceName?: string;
+  /** The veth or tap device on the host, while the instance runs. */
+  readonly hostName?: string;
+  /** Only for a device that names a `parent` instead of a network: bridged, macvlan, routed, … */
+  readonly nictype?: string;
+  readonly vlan?: string;
+  /** `ipv4.address=none` */
+  readonly hasNoIpv4?: true;
+  readonly acls?: readonly string[];
+  /** Global addresses of the interface without prefix length. */
+  readonly addresses: readonly string[];
+  /** `ipv4.routes.external` and `ipv6.routes.external`. */
+  readonly externalRoutes: readonly string[];
+  /** `ipv4.routes` and `ipv6.routes`. */
+  readonly routes?: readonly string[];
+  /** The addresses that it gets at a start: `ipv4.address` and `ipv6.address`, or its last ones on an OVN network. */
+  readonly assignedAddresses?: readonly string[];
+}

@@ -1,0 +1,97 @@
+import { expect, test } from 'vitest';
+import type { TargetView } from '../../src/engine/target.ts';
+import { findingsOf } from '../../src/verdict/verdict.ts';
+import type { ObservedCluster } from '../insights/targets.ts';
+import { start, viewsOf } from './assessing.ts';
+import { ceph, instance, lxd } from './small-cluster.ts';
+
+const withWeb = lxd({ instances: [instance('web', 'a')] });
+
+/** Returns a function that reads a value of one series. */
+function watchSeries(series: string) {
+  const assessment = start();
+  let nowMs = 0;
+  return (value: number | undefined, minutes = 1, observed: ObservedCluster = withWeb) => {
+    nowMs += 60_000 * minutes;
+    const chunks = value === undefined ? [] : [Buffer.from(`${series} ${value}\n`)];
+    const texts = [new Map([[series.replace(/\{.*/, ''), { chunks }]])];
+    const views = viewsOf(observed).map(
+      (view) => ({ ...view, snapshot: { ...view.snapshot, texts } }) as unknown as TargetView,
+    );
+    // A request to the API must count nothing.
+    assessment.preview(views, nowMs);
+    return assessment.update(views, nowMs).verdict;
+  };
+}
+
+const KILLS = 'incus_memory_OOM_kills_total{member="a",name="web",project="p"}';
+const killed = (victims: string) => `Degraded: p/web has run out of memory, and the kernel has killed ${victims}.`;
+
+test.each([
+  [KILLS, [3, 3], 'All is well.'],
+  [KILLS, [3, 0], 'All is well.'],
+  [KILLS, [3, undefined, 3], 'All is well.'],
+  [KILLS, [3, undefined, 4], killed('a process')],
+  [KILLS, [3, 4, undefined], killed('a process')],
+  [KILLS, [3, 5, 0, 2, 1], killed('5 processes')],
+  ['frr_bgp_peer_dropped_total{router="r",vrf="v",peer="x"}', [7, 9], 'All is well.'],
+  [
+    'frr_bgp_peer_dropped_total{router="r",vrf="v",peer="x"}',
+    [7, 10],
+    'Degraded: r has lost its session with x 3 times in 30 minutes.',
+  ],
+  [
+    'frr_bfd_peer_session_down_total{router="r",peer="x"}',
+    [0, 3],
+    'Degraded: the BFD session of r with x was lost 3 times in 30 minutes.',
+  ],
+  [
+    'frr_vrrp_state_transitions_total{router="r",vrid="5"}',
+    [2, 9],
+    'Degraded: virtual router 5 of r has changed its state 7 times in 30 minutes.',
+  ],
+  [
+    'ovn_tunnel_flaps_total{member="a",peer="b"}',
+    [1, 9],
+    'Degraded: the tunnel from a to b has failed or returned 8 times in 30 minutes.',
+  ],
+  [
+    'ovn_northd_start_timestamp_seconds',
+    [10, 70, 130, 190, 250],
+    'Degraded: ovn-northd has restarted 4 times in 15 minutes.',
+  ],
+])('%s with %j', (series, values, sentence) => {
+  const read = watchSeries(series);
+  expect(values.map((value) => read(value)).at(-1)?.sentence).toBe(sentence);
+  expect(
+    read(
+      values.findLast((value) => value !== undefined),
+      30,
+    ).state,
+  ).toBe('ok');
+});
+
+test('the kills in a deleted instance are no fault', () => {
+  const read = watchSeries(KILLS);
+  expect([read(0), read(1), read(undefined, 1, lxd())].map(({ state }) => state)).toEqual(['ok', 'degraded', 'ok']);
+});
+
+function flap(status: string) {
+  const read = watchSeries('rackwatch_ceph_osd_up{osd="0",member="a"}');
+  return [1, 0, 1, 0, 1, 0, 1].map((up) =>
+    read(up, 1, up ? { ...lxd(), ...ceph() } : { ...lxd({}, { a: status }), ...ceph([0]) }),
+  );
+}
+
+test('a flapping OSD is one lasting incident', () => {
+  const keys = flap('online').map(({ incidents }) => incidents.map(({ key }) => key).join());
+  expect(keys.slice(2)).toEqual(['', 'CephOsdDown osd.0', ...Array(3).fill('CephOsdFlapping osd.0')]);
+});
+
+test('an OSD does not flap if its server fails', () => {
+  expect(
+    flap('offline')
+      .flatMap(findingsOf)
+      .map(({ check }) => check),
+  ).not.toContain('CephOsdFlapping');
+});
