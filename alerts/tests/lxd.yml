@@ -387,7 +387,8 @@ tests:
         eval_time: 40m # in maintenance
         exp_samples: [{ value: 1, labels: '{absent="abydos", component="instances", member="abydos", name="dns1", project="infra", scope="member", severity="warning"}' }]
 
-  - name: InstanceDown after a crash, and not if the instance restarts at once
+  # A crash fires after a minute, unless the instance restarts at once.
+  - name: InstanceDown
     interval: 15s
     input_series:
       - series: 'rackwatch_instance_down{project="infra",name="dns1",member="abydos"}'

@@ -40,7 +40,8 @@ export class AlertPeriods {
     for (const series of listAlertSeries(current, input)) {
       const { alert, labels } = series;
       const fault = definitions.get(alert);
-      if (!fault) continue;
+      // An alert that counts losses only lists a single one for its acceptance.
+      if (!fault || (fault.check?.counter && series.findings.every(({ check }) => check !== alert))) continue;
       const times = { fromMs: startOf(series, fault), toMs: nowMs, hasEnded: false };
       periods.set(JSON.stringify([alert, labels]), { alert, labels, file: fault.alert.file, ...times });
     }

@@ -67,8 +67,7 @@ test('all members send the events of an evacuation like LXD', async () => {
   );
   expect(ofOne?.map(({ metadata }) => metadata.action)).toEqual([
     'instance-shutdown',
-    'instance-deleted',
-    'instance-renamed',
+    'instance-migrated',
     'instance-started',
   ]);
   expect(new Set(ofOne?.map(({ project }) => project))).toEqual(new Set([moved?.project]));

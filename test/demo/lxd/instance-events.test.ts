@@ -12,7 +12,7 @@ const kindsOf = (events: readonly Pick<RecordedEvent, 'metadata'>[] = []) =>
     ),
   );
 const actionsOf = (events: readonly Pick<RecordedEvent, 'metadata'>[] = []) =>
-  new Set(events.map(({ metadata }) => metadata.action).filter(Boolean));
+  new Set(events.map(({ metadata }) => metadata.action).filter((action) => action?.startsWith('instance-')));
 
 const running = { location: 'abydos', running: true, since: 0 };
 const stopped = { ...running, running: false };
@@ -33,8 +33,8 @@ describe.each([
     expect(kindsOf(eventsOfChange(instance, before, after, state))).toEqual(kindsOf(cases[name]?.events));
   });
 
-  test('move', () => {
+  test('a move in an evacuation', () => {
     const events = eventsOfChange(instance, running, { ...running, location: 'orilla' }, state);
-    expect(actionsOf(events)).toEqual(actionsOf(cases['move']?.events));
+    expect(actionsOf(events)).toEqual(actionsOf(cases['evacuate']?.events));
   });
 });

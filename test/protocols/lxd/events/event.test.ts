@@ -27,6 +27,7 @@ const evacuating = {
 };
 const startedAt = Date.UTC(2026, 10, 24, 23, 57, 39, 610);
 
+const instance = { project: 'web', name: 'k3' };
 const { id } = evacuating.metadata;
 const operation = (more: object) => ({ ...evacuating, metadata: { ...evacuating.metadata, ...more } });
 const lifecycle = (action: string, source: string) => ({ type: 'lifecycle', timestamp, metadata: { action, source } });
@@ -54,7 +55,7 @@ test.each([
   ],
   [
     'a change of an instance',
-    operation({ description: 'Deleting instance' }),
+    operation({ description: 'Starting instance' }),
     { kind: 'change', at: Date.parse(timestamp) },
   ],
   ['another operation', operation({ description: 'Downloading image' }), undefined],
@@ -62,17 +63,17 @@ test.each([
   [
     'a snapshot of an instance',
     lifecycle('instance-snapshot-created', '/1.0/instances/k3/snapshots/s0?project=web'),
-    { kind: 'lifecycle', at, action: 'instance-snapshot-created', instance: { project: 'web', name: 'k3' } },
+    { kind: 'lifecycle', at, action: 'instance-snapshot-created', instance, entity: { kind: 'instances', ...instance } },
   ],
   [
     'an instance',
     lifecycle('instance-started', '/1.0/instances/k3?project=web'),
-    { kind: 'lifecycle', at, action: 'instance-started', instance: { project: 'web', name: 'k3' } },
+    { kind: 'lifecycle', at, action: 'instance-started', instance, entity: { kind: 'instances', ...instance } },
   ],
   [
     'a member',
     lifecycle('cluster-member-healed', '/1.0/cluster/members/m3'),
-    { kind: 'lifecycle', at, action: 'cluster-member-healed', member: 'm3' },
+    { kind: 'lifecycle', at, action: 'cluster-member-healed', member: 'm3', entity: { kind: 'cluster/members', project: 'default', name: 'm3' } },
   ],
   ['a log line', { type: 'logging', timestamp, metadata: { message: 'x' } }, undefined],
   ['an event without content', { type: 'operation', timestamp, metadata: null }, undefined],

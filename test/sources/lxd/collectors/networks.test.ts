@@ -11,6 +11,7 @@ test('the facts contain the routes that the networks announce', async () => {
       project: 'my lab',
       name: 'routed',
       kind: 'ovn',
+      dhcpRanges: [],
       uplink: 'UPLINK',
       ipv4: { address: '10.100.0.1/24', nat: true, natAddress: '198.51.100.7', nexthop: '172.17.0.100', routes: [] },
       ipv6: { address: '2001:db8:100::1/64', nat: false, nexthop: '2001:db8:17::100', routes: [] },
