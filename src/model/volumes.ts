@@ -18,6 +18,8 @@ export interface Volume {
   readonly usedBytes: number;
   /** Undefined if only its pool limits it. */
   readonly sizeBytes: number | undefined;
+  /** `usedBytes` counts the allocated blocks, which deleted data keeps. */
+  readonly isUpperBound?: boolean | undefined;
 }
 
 /** The root disks and custom volumes whose usage is known, the largest first. */
@@ -37,13 +39,13 @@ function rootDisks(facts: FactsView): Iterable<Volume> {
   const byId = new Map<string, Volume>();
   for (const disk of instanceDisks(facts)) {
     if (!disk.isRoot) continue;
-    const { name, project, usedBytes } = disk;
+    const { isUpperBound, name, project, usedBytes } = disk;
     const id = instanceName(disk);
     const { kind, member, pools } = instancesByName(facts).get(id) ?? {};
     const devices = devicesByInstance(facts).get(id);
     const device = devices?.find(({ isRoot }) => isRoot);
     const sizeBytes = kind === 'virtual-machine' ? disk.sizeBytes : ownSize(disk, device);
-    byId.set(id, { id, kind: 'root', project, name, pool: pools?.[0], member, usedBytes, sizeBytes });
+    byId.set(id, { id, kind: 'root', project, name, pool: pools?.[0], member, usedBytes, sizeBytes, isUpperBound });
   }
   return byId.values();
 }
@@ -54,7 +56,7 @@ function customVolumes(facts: FactsView): Iterable<Volume> {
   const byId = new Map<string, Volume>();
   for (const volume of [...ofDevices, ...currentList(facts, lxdFacts, 'volumeUse'), ...ofMounts]) {
     const id = [volume.project, volume.pool, volume.name, volume.member].filter(Boolean).join('/');
-    byId.set(id, { ...volume, id, kind: 'custom', member: volume.member || undefined });
+    byId.set(id, { ...volume, id, isUpperBound: volume.isUpperBound ?? byId.get(id)?.isUpperBound, kind: 'custom', member: volume.member || undefined });
   }
   return byId.values();
 }
@@ -72,7 +74,7 @@ function attachedVolumes(facts: FactsView) {
     if (!pool || pool.driver === 'cephfs') continue;
     const key = pool.shared ? { ...volume, member: '' } : volume;
     const device = findDisk(devicesByInstance(facts).get(instance), deviceName);
-    if (device) ofDevices.push({ ...key, usedBytes: device.usedBytes, sizeBytes: device.sizeBytes });
+    if (device) ofDevices.push({ ...key, usedBytes: device.usedBytes, sizeBytes: device.sizeBytes, isUpperBound: path ? undefined : true });
     // These mounts can show the whole pool. In a virtual machine, they do not show their type.
     if (['dir', 'btrfs'].includes(pool.driver) || device?.isUpperBound) continue;
     const mount = findDisk(mountsByInstance(facts).get(instance), path);

@@ -24,6 +24,8 @@ export interface Space {
   readonly pool?: string | undefined;
   readonly usedBytes: number;
   readonly sizeBytes: number | undefined;
+  /** Allocated blocks reach the size without the disk being full, so they give no forecast. */
+  readonly isUpperBound?: boolean | undefined;
 }
 
 export interface Outlook extends Space {
@@ -83,7 +85,7 @@ export function listOutlooks(
   spaces: readonly Space[],
   nowMs: number,
 ): readonly Outlook[] {
-  const limited = spaces.filter(({ sizeBytes }) => sizeBytes);
+  const limited = spaces.filter(({ isUpperBound, sizeBytes }) => sizeBytes && !isUpperBound);
   const wanted = limited.flatMap(({ id, kind }) => measures[kind].map((measure): SeriesId => [measure, id]));
   const means = archive?.values.read(wanted, forecastGrid(nowMs)) ?? [];
   let next = 0;

@@ -1,6 +1,9 @@
+import { busyCores, usedMemory, withoutAgent } from '../checks/instances/usage-queries.ts';
 import { lxdOrIncus, recorded } from '../checks/recordings.ts';
 import { cluster, promql } from '../checks/template.ts';
 import type { RecordingFile } from './files.ts';
+
+const idleMembers = promql`0 * max by (${cluster}, member) (rackwatch_member_reachable) unless on (${cluster}, member) ${withoutAgent()}`;
 
 export const dashboardRecordings: RecordingFile = {
   name: 'recording',
@@ -61,17 +64,17 @@ export const dashboardRecordings: RecordingFile = {
         ),
         recorded(
           'member_project_name:cpu_seconds:rate5m',
-          promql`sum by (${cluster}, member, project, name) (max without (instance, replica, job) (rate(lxd_cpu_seconds_total{mode!="idle"}[5m]) or rate(incus_cpu_seconds_total{mode!="idle"}[5m])))`,
-          ['In cores. Virtual machines also report their idle time.'],
+          promql`sum by (${cluster}, member, project, name) (max without (instance, replica, job) ${busyCores('5m')})`,
+          ['In cores. Absent for virtual machines without an agent.'],
         ),
         recorded(
           'member:instances_cpu_used:ratio5m',
           promql`
-            (sum by (${cluster}, member) (member_project_name:cpu_seconds:rate5m) or 0 * max by (${cluster}, member) (rackwatch_member_reachable))
+            (sum by (${cluster}, member) (member_project_name:cpu_seconds:rate5m) or ${idleMembers})
             / max by (${cluster}, member) (${lxdOrIncus('cluster_member_cpus')})
             and on (${cluster}, member) rackwatch_member_reachable == 1
           `,
-          ['A member without running instances has the value 0.'],
+          ['Lacks virtual machines without an agent. A member without running instances has the value 0.'],
         ),
       ],
     },
@@ -89,11 +92,11 @@ export const dashboardRecordings: RecordingFile = {
         recorded(
           'member:instances_memory_used:bytes',
           promql`
-            (sum by (${cluster}, member) (max without (instance, replica, job) (${lxdOrIncus('memory_MemTotal_bytes')} - ${lxdOrIncus('memory_MemAvailable_bytes')}))
-            or 0 * max by (${cluster}, member) (rackwatch_member_reachable))
+            (sum by (${cluster}, member) (max without (instance, replica, job) (${usedMemory()}))
+            or ${idleMembers})
             and on (${cluster}, member) rackwatch_member_reachable == 1
           `,
-          ['A member without running instances has the value 0.'],
+          ['Lacks virtual machines without an agent. A member without running instances has the value 0.'],
         ),
       ],
     },

@@ -3,12 +3,12 @@ import type { Snapshot } from '../engine/snapshot.ts';
 import { instanceName } from '../model/index-of-instances.ts';
 import { instanceDisks } from '../model/instance-disks.ts';
 import { listVolumes } from '../model/volumes.ts';
-import type { LxdFacts } from '../sources/lxd/facts.ts';
+import { IDLE_CPU_MODES, type LxdFacts } from '../sources/lxd/facts.ts';
 import type { Measure } from './measures.ts';
 import { byFirst, byPair, type Recording, recordCounters, recordGauges } from './recording.ts';
 import { sumSamples } from './samples.ts';
 
-const idleModes: ReadonlySet<string | undefined> = new Set(['idle', 'iowait', 'steal']);
+const idleModes: ReadonlySet<string | undefined> = new Set(IDLE_CPU_MODES.split('|'));
 
 /** Bridges, tunnels and veths in a guest carry the same packets as its real interfaces, or only local ones. */
 const innerDevices = /^(lo$|docker|br-|veth|virbr|lxdbr|incusbr|cni|flannel|cali|tun|tap|wg|tailscale|vrrp)/;
@@ -43,12 +43,12 @@ const sumByInstance = (snapshot: Snapshot, family: string, label: string, counts
   );
 
 function readInstances(snapshot: Snapshot, recording: Recording): void {
-  const count = (measure: Measure, family: string, ignored: RegExp) =>
-    recordCounters(
-      recording,
-      measure,
-      sumByInstance(snapshot, family, 'device', (device) => !ignored.test(device)),
-    );
+  const ofQemu = new Set((snapshot.facts as Partial<LxdFacts>).withoutAgent);
+  const count = (measure: Measure, family: string, ignored: RegExp) => {
+    // QEMU and the agent have different counters. A change of `parts` begins a new rate.
+    for (const [id, sum] of sumByInstance(snapshot, family, 'device', (device) => !ignored.test(device)))
+      recording.counter(measure, id, ofQemu.has(id) ? { total: sum.total, parts: -sum.parts } : sum);
+  };
   count('instanceReceive', 'network_receive_bytes_total', innerDevices);
   count('instanceSend', 'network_transmit_bytes_total', innerDevices);
   count('instanceRead', 'disk_read_bytes_total', innerDisks);
@@ -57,7 +57,9 @@ function readInstances(snapshot: Snapshot, recording: Recording): void {
 
 /** Needs the facts of all targets: the members report file systems, and the list of instances has the devices. */
 export function recordVolumes(facts: FactsView, recording: Recording): void {
-  for (const { id, usedBytes } of listVolumes(facts)) recording.gauge('volumeUsed', id, usedBytes);
+  // The allocated blocks of a stopped virtual machine must not continue the series of its file system.
+  const volumes = listVolumes(facts).filter(({ isUpperBound, kind }) => !isUpperBound || kind === 'custom');
+  for (const { id, usedBytes } of volumes) recording.gauge('volumeUsed', id, usedBytes);
   for (const disk of instanceDisks(facts)) {
     if (!disk.isRoot) continue;
     recording.gauge('instanceDiskUsed', instanceName(disk), disk.usedBytes);
@@ -69,13 +71,13 @@ const countInstances = ({ source, texts }: Snapshot): number =>
   texts.reduce((sum, families) => sum + (families.get(`${source}_memory_MemTotal_bytes`)?.series ?? 0), 0);
 
 function readMemory(snapshot: Snapshot, recording: Recording): void {
-  const { host, memoryWithoutCache = [] } = snapshot.facts as Partial<LxdFacts>;
+  const { host, memoryWithoutCache = [], withoutAgent = [] } = snapshot.facts as Partial<LxdFacts>;
   if (host) recording.gauge('serverMemory', host.member, host.memoryUsedBytes);
   for (const memory of memoryWithoutCache) recording.gauge('instanceMemory', instanceName(memory), memory.bytes);
   const ofInstances = (field: string) => sumByInstance(snapshot, `memory_${field}_bytes`, '', () => true);
-  if (countInstances(snapshot) <= memoryWithoutCache.length) return;
+  if (countInstances(snapshot) <= memoryWithoutCache.length + withoutAgent.length) return;
   // Some instances do not report their page cache.
-  const known = new Set(memoryWithoutCache.map(instanceName));
+  const known = new Set([...memoryWithoutCache.map(instanceName), ...withoutAgent]);
   const available = ofInstances('MemAvailable');
   for (const [id, { total }] of ofInstances('MemTotal')) {
     const used = total - (available.get(id)?.total ?? Number.NaN);
@@ -86,8 +88,9 @@ function readMemory(snapshot: Snapshot, recording: Recording): void {
 /** The server only reports the CPU time of its instances, unless it relays node_exporter, as IncusOS does. */
 function readCpu(snapshot: Snapshot, recording: Recording): void {
   const instances = sumByInstance(snapshot, 'cpu_seconds_total', 'mode', (mode) => !idleModes.has(mode));
-  const rates = [...instances].map(([id, sum]) => recording.counter('instanceCpu', id, sum));
-  const { host, memoryWithoutCache } = snapshot.facts as Partial<LxdFacts>;
+  const { host, memoryWithoutCache, withoutAgent } = snapshot.facts as Partial<LxdFacts>;
+  const unknown = new Set(withoutAgent);
+  const rates = [...instances].filter(([id]) => !unknown.has(id)).map(([id, sum]) => recording.counter('instanceCpu', id, sum));
   if (!host || host.cpus === 0) return;
   const busy = sumSamples(snapshot, 'node_cpu_seconds_total', ['mode'], ([mode]) =>
     idleModes.has(mode) ? undefined : '',

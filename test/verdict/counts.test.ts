@@ -71,6 +71,13 @@ test.each([
   ).toBe('ok');
 });
 
+test('old kills do not count again when an agent returns', () => {
+  const read = watchSeries(KILLS);
+  read(3);
+  read(0, 1, lxd({ instances: [instance('web', 'a')], withoutAgent: ['p/web'] }));
+  expect(read(3).state).toBe('ok');
+});
+
 test('the kills in a deleted instance are no fault', () => {
   const read = watchSeries(KILLS);
   expect([read(0), read(1), read(undefined, 1, lxd())].map(({ state }) => state)).toEqual(['ok', 'degraded', 'ok']);

@@ -28,14 +28,14 @@ export const expected = stat({
 
 export const cpu = stat({
   title: 'CPU cores',
-  description: 'CPU usage in cores.',
+  description: 'CPU usage in cores. A virtual machine needs its agent.',
   queries: { '{{name}}': cpuUsed(selected, '$__rate_interval') },
   decimals: 2,
 });
 
 export const memory = stat({
   title: 'Memory',
-  description: 'Share of memory in use without caches. At the limit, the kernel kills processes.',
+  description: 'Share of memory in use without caches. At the limit, the kernel kills processes. A virtual machine needs its agent.',
   queries: { '{{name}}': memoryUsed(selected) },
   ...usageRatio,
 });
@@ -50,7 +50,7 @@ export const fullestDisk = stat({
 export const processes = stat({
   title: 'Processes',
   description: 'Number of processes.',
-  queries: { processes: `max({__name__=~"(lxd|incus)_procs_total", ${selected}})` },
+  queries: { processes: `max({__name__=~"(lxd|incus)_procs_total", ${selected}} > 0)` },
 });
 
 const expectedTexts = texts({ value: 1, text: 'yes', color: 'good' }, { value: 0, text: 'no', color: 'unknown' });

@@ -1,3 +1,5 @@
+import { cpuLimit } from '../instances/selectors.ts';
+import { busyCores, recentKills, usedMemory, withoutAgent } from '../../../src/checks/instances/usage-queries.ts';
 import { disksUsed } from '../../../src/checks/instances/disk-queries.ts';
 import { upOrDown } from '../kit/colors.ts';
 import { graph, timeline } from '../kit/panels.ts';
@@ -11,20 +13,20 @@ const perDevice = (metric: string) => `max by (device) (${rateOf(metric)})`;
 export const cpu = graph({
   title: 'CPU',
   styles: { limit: limitStyle },
-  description: 'CPU usage in cores by mode, and the limit.',
+  description: 'CPU usage in cores by mode, and the limit. A virtual machine needs its agent.',
   queries: {
-    '{{mode}}': `sum by (mode) (max by (cpu, mode) (${lxdOrIncus('rate', 'cpu_seconds_total', `${selected}, mode!="idle"`, '$__rate_interval')}))`,
-    limit: `max({__name__=~"(lxd|incus)_cpu_effective_total", ${selected}})`,
+    '{{mode}}': `sum by (mode) (max by (cpu, mode) ${busyCores('$__rate_interval', selected)})`,
+    limit: `max${cpuLimit(selected)}`,
   },
 });
 
 export const memory = graph({
   title: 'Memory usage',
   styles: { limit: limitStyle },
-  description: 'Used memory, caches and limit. Caches are freed when memory is needed.',
+  description: 'Used memory, caches and limit. Caches are freed when memory is needed. A virtual machine needs its agent.',
   queries: {
-    'in use': `max({__name__=~"(lxd|incus)_memory_MemTotal_bytes", ${selected}} - {__name__=~"(lxd|incus)_memory_MemAvailable_bytes", ${selected}})`,
-    cached: `max({__name__=~"(lxd|incus)_memory_Cached_bytes", ${selected}})`,
+    'in use': `max(${usedMemory(selected)})`,
+    cached: `max({__name__=~"(lxd|incus)_memory_Cached_bytes", ${selected}} unless ${withoutAgent(selected)})`,
     limit: `max({__name__=~"(lxd|incus)_memory_MemTotal_bytes", ${selected}})`,
   },
   unit: 'bytes',
@@ -36,7 +38,7 @@ export const oomKills = graph({
   description:
     'Processes per hour that the kernel killed at the memory limit, and whether the instance stopped unexpectedly.',
   queries: {
-    'OOM kills': `max(${lxdOrIncus('increase', 'memory_OOM_kills_total', selected, '1h')})`,
+    'OOM kills': `max${recentKills('1h', selected)}`,
     'stopped unexpectedly': `max(rackwatch_instance_ended_by_itself{${selected}})`,
   },
   count: true,

@@ -1,3 +1,4 @@
+import { busyCores, usedMemory } from '../../../src/checks/instances/usage-queries.ts';
 import { disksUsed } from '../../../src/checks/instances/disk-queries.ts';
 import { job, lxdOrIncus } from '../kit/shared.ts';
 
@@ -21,11 +22,15 @@ export const portsDown = (selector: string): string =>
 
 /** CPU usage of an instance in cores, without the idle time of virtual machines. */
 export const cpuUsed = (selector: string, window: string, labels = 'project, name'): string =>
-  `sum by (${labels}) (max by (project, name, cpu, mode, member) (${lxdOrIncus('rate', 'cpu_seconds_total', `${selector}, mode!="idle"`, window)}))`;
+  `sum by (${labels}) (max by (project, name, cpu, mode, member) ${busyCores(window, selector)})`;
+
+/** Incus reports 0 effective CPUs for a virtual machine. The selector must not have `member`. */
+export const cpuLimit = (selector: string): string =>
+  `(max by (project, name) ({__name__=~"(lxd|incus)_cpu_effective_total", ${selector}}) > 0 or max by (project, name) ({__name__=~"(lxd|incus)_instance_cpu_limit", ${selector}}))`;
 
 /** Share of an instance's memory in use, without caches. */
 export const memoryUsed = (selector: string): string =>
-  `1 - max by (project, name) ({__name__=~"(lxd|incus)_memory_MemAvailable_bytes", ${selector}}) / max by (project, name) ({__name__=~"(lxd|incus)_memory_MemTotal_bytes", ${selector}} > 0)`;
+  `max by (project, name) (${usedMemory(selector)}) / max by (project, name) ({__name__=~"(lxd|incus)_memory_MemTotal_bytes", ${selector}} > 0)`;
 
 /** Usage of an instance's fullest disk. The selector must not have `member`, which disk devices lack. */
 export const diskUsed = (selector: string): string => `max by (project, name) (${disksUsed(selector)})`;

@@ -1,8 +1,9 @@
+import { recentKills } from '../../../src/checks/instances/usage-queries.ts';
 import { badAbove0, steps, warningAbove0 } from '../kit/colors.ts';
 import { faultyThings } from '../kit/faulty-things.ts';
 import { stat } from '../kit/panels.ts';
 import { orNoRow, orZero } from '../kit/query.ts';
-import { instanceColumn, isAnswering, lxdOrIncus, memberColumn, projectColumn, runningTexts } from '../kit/shared.ts';
+import { instanceColumn, isAnswering, memberColumn, projectColumn, runningTexts } from '../kit/shared.ts';
 import { table } from '../kit/table.ts';
 import {
   cpuUsed,
@@ -55,7 +56,7 @@ export const oomKills = stat({
   description: 'Processes that the kernel killed in the last hour because an instance reached its memory limit.',
   queries: {
     processes: orZero(
-      `sum(max by (project, name, member) (${lxdOrIncus('increase', 'memory_OOM_kills_total', selected, '1h')}))`,
+      `sum(max by (project, name, member) ${recentKills('1h', selected)})`,
       isAnswering('lxd|incus'),
     ),
   },

@@ -1,8 +1,9 @@
+import { usedMemory } from '../../../src/checks/instances/usage-queries.ts';
 import { steps } from '../kit/colors.ts';
 import { bars, graph } from '../kit/panels.ts';
 import { highestSeries, ofCluster, orNone } from '../kit/query.ts';
 import { isAnswering, lxdOrIncus } from '../kit/shared.ts';
-import { cpuUsed, diskUsed, memoryUsed, ofProject, ofSelectedMembers, selected } from './selectors.ts';
+import { cpuLimit, cpuUsed, diskUsed, memoryUsed, ofProject, ofSelectedMembers, selected } from './selectors.ts';
 
 const usageSteps = steps([0, 'neutral'], [0.85, 'warning'], [0.95, 'bad']);
 const usageRatio = { unit: 'percentunit', decimals: 0, max: 1, thresholds: usageSteps } as const;
@@ -11,7 +12,7 @@ export const cpuAgainstLimit = bars({
   title: 'CPU against the limit',
   description: 'The ten instances with the highest CPU usage, relative to their limit or the CPUs of their member.',
   queries: {
-    '{{project}}/{{name}}': `topk(10, ${cpuUsed(selected, '5m')} / on(project, name) (max by (project, name) ({__name__=~"(lxd|incus)_cpu_effective_total", ${selected}}) > 0))`,
+    '{{project}}/{{name}}': `topk(10, ${cpuUsed(selected, '5m')} / on(project, name) ${cpuLimit(ofProject)})`,
   },
   ...usageRatio,
 });
@@ -54,16 +55,16 @@ export const instancesByMember = graph({
 
 export const cpuByProject = graph({
   title: 'CPU by project',
-  description: 'CPU usage of the instances of each project, in cores.',
+  description: 'CPU usage of the instances of each project, in cores. Omits virtual machines without an agent.',
   queries: { '{{project}}': cpuUsed(selected, '$__rate_interval', 'project') },
   stacked: true,
 });
 
 export const memoryByProject = graph({
   title: 'Memory by project',
-  description: 'Memory usage of the instances of each project, without caches.',
+  description: 'Memory usage of the instances of each project, without caches. Omits virtual machines without an agent.',
   queries: {
-    '{{project}}': `sum by (project) (max by (project, name, member) ({__name__=~"(lxd|incus)_memory_MemTotal_bytes", ${selected}} - {__name__=~"(lxd|incus)_memory_MemAvailable_bytes", ${selected}}))`,
+    '{{project}}': `sum by (project) (max by (project, name, member) (${usedMemory(selected)}))`,
   },
   unit: 'bytes',
   stacked: true,
@@ -99,18 +100,15 @@ export const diskByProject = graph({
   unit: 'Bps',
 });
 
-const memoryMetric = (name: string): string => `{__name__=~"(lxd|incus)_memory_${name}_bytes", ${selected}}`;
-const atEnd = (name: string): string => `max by (project, name) (${memoryMetric(name)} @ end())`;
-
 export const topMemory = graph({
   title: 'Top instances by memory',
   description: 'Memory usage without caches of the five instances that use the most at the end of the time range.',
   queries: {
     '{{project}}/{{name}}': highestSeries(
       5,
-      `max by (project, name) (${memoryMetric('MemTotal')} - ${memoryMetric('MemAvailable')})`,
+      `max by (project, name) (${usedMemory(selected)})`,
       'project, name',
-      `${atEnd('MemTotal')} - ${atEnd('MemAvailable')}`,
+      `max by (project, name) (${usedMemory(selected, ' @ end()')})`,
     ),
   },
   unit: 'bytes',

@@ -36,7 +36,7 @@ export const cpu = (title: string, members: Members): PanelDefinition =>
   graph({
     title,
     description:
-      'CPU usage of each host, from node_exporter or IncusOS. “(instances)” marks a host without them: its line is the sum of its instances, and lacks OSDs, OVN and other daemons.',
+      'CPU usage of each host, from node_exporter or IncusOS. “(instances)” marks a host without them: its line is the sum of its instances, and lacks daemons, and virtual machines without an agent.',
     queries: {
       '{{member}} {{scope}}': hostOrInstances(
         `member:node_cpu_used:ratio5m{${members.recorded}}`,
@@ -60,7 +60,7 @@ export function memory(title: string, members: Members): PanelDefinition {
   return graph({
     title,
     description:
-      'Used memory of each host without page cache, as a share of its total. “(instances)” marks a host that does not report it: its line is the sum of its instances.',
+      'Used memory of each host without page cache, as a share of its total. “(instances)” marks a host that does not report it: its line is the sum of its instances, except virtual machines without an agent.',
     queries: { '{{member}} {{scope}}': `${used} / on(member) group_left() ${total}` },
     unit: 'percentunit',
     max: 1,

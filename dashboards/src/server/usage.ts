@@ -13,7 +13,7 @@ const memberMetric = (family: string, matchers = selected): string =>
 export const cpu = graph({
   title: 'CPU',
   description:
-    'CPU usage of the host, and the sum of its instances. The host needs node_exporter or IncusOS. The difference is used by OSDs, OVN and other daemons.',
+    'CPU usage of the host, and the sum of its instances. The host needs node_exporter or IncusOS. The difference is used by daemons such as OSDs, and by virtual machines without an agent.',
   queries: {
     '{{scope}}': `label_replace(max(${hostCpu}), "scope", "host", "", "") or label_replace(max(member:instances_cpu_used:ratio5m{${host}}), "scope", "sum of instances", "", "")`,
   },
@@ -30,7 +30,7 @@ export const load = graph({
 export const memory = graph({
   title: 'Memory',
   description:
-    'Used memory of the host without page cache, and total memory. “(instances)” marks a host that does not report its usage: the line is the sum of its instances.',
+    'Used memory of the host without page cache, and total memory. “(instances)” marks a host that does not report its usage: the line is the sum of its instances, except virtual machines without an agent.',
   queries: {
     'used {{scope}}': preferring(
       `max(${hostMemory})`,

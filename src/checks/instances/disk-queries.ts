@@ -1,4 +1,4 @@
-import { IGNORED_FILESYSTEM_TYPES } from '../../sources/lxd/facts.ts';
+import { IGNORED_FILESYSTEM_DEVICES, IGNORED_FILESYSTEM_TYPES } from '../../sources/lxd/facts.ts';
 
 // The values of `model/instance-disks.ts` in PromQL, for the alert and the dashboards.
 
@@ -13,7 +13,7 @@ export function filesystemUsed(...matchers: readonly string[]): string {
   const bytes = (field: string, ...more: readonly string[]) =>
     select(`filesystem_${field}_bytes`, ...matchers, ...more);
   return [
-    `1 - max without (member) (${bytes('avail', `fstype!~"${IGNORED_FILESYSTEM_TYPES}"`)})`,
+    `1 - max without (member) (${bytes('avail', `fstype!~"${IGNORED_FILESYSTEM_TYPES}"`, `device!~"${IGNORED_FILESYSTEM_DEVICES}"`)})`,
     `/ (max without (member) (${bytes('size')}) > 0)`,
     `unless max without (member) (${bytes('size', 'device!=""')})`,
     `== ignoring (device, mountpoint) group_left max without (member, device, mountpoint) (${bytes('size', 'device=""')})`,

@@ -1,4 +1,5 @@
-import { allInstances, instanceName, instancesByName } from '../../model/index-of-instances.ts';
+import { recentKills } from './usage-queries.ts';
+import { allInstances, instanceName, instancesByName, machinesWithoutAgent } from '../../model/index-of-instances.ts';
 import { isIdle } from '../../model/instances.ts';
 import { instanceThing } from '../../model/things-of-facts.ts';
 import { lxdFacts, type MemoryFacts } from '../../sources/lxd/facts.ts';
@@ -7,7 +8,7 @@ import { type Counter, countsOf, totalOf } from '../counts.ts';
 import { defineFault, type FaultDefinition } from '../definition.ts';
 import type { Fault } from '../finding.ts';
 import { ratioLimit } from '../limit.ts';
-import { fromFindings, heldAs } from '../recordings.ts';
+import { fromFindings, heldAs, lxdOrIncus } from '../recordings.ts';
 import { ifItLasts } from '../settling.ts';
 import { promql, template } from '../template.ts';
 import { percent } from '../units.ts';
@@ -63,16 +64,18 @@ function describeMemory(memory: MemoryFacts): Pick<Fault, 'state' | 'text' | 'pl
 
 const oomKills = heldAs(
   'instance_out_of_memory',
-  'increase(lxd_memory_OOM_kills_total[15m]) and lxd_memory_OOM_kills_total or increase(incus_memory_OOM_kills_total[15m]) and incus_memory_OOM_kills_total',
+  `${recentKills('15m')} and ${lxdOrIncus('memory_OOM_kills_total')}`,
 );
 
 /** The member is a key, because two of them can report an instance that has just moved. */
 const kills: Counter = {
   counts: 'increase',
   windowMinutes: 15,
-  read({ samples }, visit) {
+  read({ facts, samples }, visit) {
     for (const server of ['lxd', 'incus'])
-      samples(`${server}_memory_OOM_kills_total`, ['project', 'name', 'member'], visit);
+      samples(`${server}_memory_OOM_kills_total`, ['project', 'name', 'member'], (keys, value) => {
+ if (!machinesWithoutAgent(facts).has(`${keys[0]}/${keys[1]}`)) visit(keys, value);
+});
   },
 };
 
@@ -81,6 +84,7 @@ const instanceOutOfMemory = defineFault({
   action: 'Raise the memory limit of NAME, and check its services',
   stableText: 'NAME has run out of memory',
   subject: 'out-of-memory kills in instances',
+  inputs: ['guest-agent'],
   collectors: ['native'],
   check: { part: 'instances', counter: kills, find: findKills },
   alert: {

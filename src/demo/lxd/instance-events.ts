@@ -39,15 +39,7 @@ export function eventsOfChange(
     if (isRequested) request('Stopping instance', 'instance-shutdown', before.location);
     else announce('instance-shutdown', before.location);
   }
-  if (hasMoved && state.server === 'incus') request('Migrating instance', 'instance-migrated', after.location);
-  else if (hasMoved) {
-    // LXD moves an instance by creating a copy under a temporary name, which then replaces the original.
-    announce('instance-created', after.location, {
-      source: urlOf('instances', `lxd-move-of-${instance.uuid}`, instance.project),
-    });
-    announce('instance-deleted', before.location);
-    announce('instance-renamed', after.location);
-  }
+  if (hasMoved) request('Migrating instance', 'instance-migrated', after.location);
   if (after.running && (hasMoved || !before.running)) request('Starting instance', 'instance-started', after.location);
   return events;
 }

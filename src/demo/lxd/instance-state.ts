@@ -18,14 +18,22 @@ const stoppedState = {
   cpu: { usage: 0 },
 };
 
+/** LXD has no agent for BSD. */
+export const lacksAgent = ({ key, name }: DemoInstance, state: RackState): boolean => name === 'vm-bsd' || state.faults.silentAgents.has(key);
+
 export function instanceState(instance: DemoInstance, state: RackState) {
   if (!state.isRunning(instance)) return stoppedState;
   const load = loadOf(instance, state);
   const data = volumeOf(instance);
-  return {
+  const ofHost = {
     status: 'Running',
     status_code: 103,
+    pid: 4000 + Math.floor(fractionOf(`${instance.uuid}/pid`) * 60_000),
     disk: { ...(data && { data }), root: { usage: load.diskUsedBytes, total: load.diskSizeBytes } },
+  };
+  if (lacksAgent(instance, state)) return { ...stoppedState, ...ofHost, network: { eth0: describeNic(instance, load) }, processes: -1 };
+  return {
+    ...ofHost,
     memory: {
       usage: load.memoryBytes,
       usage_peak: load.memoryBytes + load.cachedBytes,
@@ -34,9 +42,7 @@ export function instanceState(instance: DemoInstance, state: RackState) {
       swap_usage_peak: 0,
     },
     network: { eth0: describeNic(instance, load), lo: loopback },
-    pid: 4000 + Math.floor(fractionOf(`${instance.uuid}/pid`) * 60_000),
-    // LXD reports -1 if the agent of a virtual machine does not respond.
-    processes: state.faults.silentAgents.has(instance.key) ? -1 : load.processes,
+    processes: load.processes,
     // Nanoseconds.
     cpu: { usage: Math.floor(load.cpuSeconds * 1e9) },
   };

@@ -1,3 +1,4 @@
+import { lacksAgent } from './instance-state.ts';
 import { type InstanceLoad, loadOf } from '../load.ts';
 import { type DemoInstance, instances } from '../rack.ts';
 import { fractionOf } from '../wave.ts';
@@ -27,8 +28,8 @@ export function renderMetrics(request: Omit<ApiRequest, 'path'>): string {
   const localInstances = instances.filter(
     (instance) => state.placementOf(instance).location === member && (!project || instance.project === project),
   );
-  for (const instance of localInstances)
-    if (state.isRunning(instance)) addInstance(addSample, instance, loadOf(instance, state));
+  for (const instance of localInstances.filter((one) => state.isRunning(one)))
+    addInstance(lacksAgent(instance, state) ? asSeenByQemu(addSample) : addSample, instance, loadOf(instance, state));
   for (const instance of localInstances.filter(({ key }) => state.faults.labelInjections.has(key)))
     addSample('lxd_network_receive_errs_total', formatLabels({ device: FORGED_DEVICE, ...labelsOf(instance) }), 1);
   addInstanceCounts(addSample, localInstances);
@@ -45,6 +46,15 @@ export function renderMetrics(request: Omit<ApiRequest, 'path'>): string {
 
 const labelsOf = ({ kind, name, project }: DemoInstance) => ({ name, project, type: kind });
 
+/** Without an agent, the server reports the process of QEMU, all of whose memory the guest has touched. */
+const asSeenByQemu =
+  (addSample: AddSample): AddSample =>
+  (family, labels, value) => {
+    if (family.includes('_filesystem_') || labels.includes('device="lo"')) return;
+    const isKnown = /_(disk|network|MemTotal)_/.test(family) || /mode="(system|user)"/.test(labels);
+    addSample(family, labels.replace('device="sda"', 'device="lxd_root"'), isKnown ? value : 0);
+  };
+
 function addInstance(addSample: AddSample, instance: DemoInstance, load: InstanceLoad): void {
   const { cpus, kind, name, project } = instance;
   const labels = formatLabels(labelsOf(instance));
@@ -56,8 +66,9 @@ function addInstance(addSample: AddSample, instance: DemoInstance, load: Instanc
   addSample('lxd_disk_reads_completed_total', diskLabels, Math.floor(load.readBytes / 16_384));
   addSample('lxd_disk_written_bytes_total', diskLabels, load.writtenBytes);
   addSample('lxd_disk_writes_completed_total', diskLabels, Math.floor(load.writtenBytes / 12_288));
-  // LXD omits the `type` label from file system metrics.
-  const fsLabels = formatLabels({ device: `/dev/${device}`, fstype: 'ext4', mountpoint: '/', name, project });
+  // LXD omits the `type` label from the file systems of containers.
+  const owner = kind === 'container' ? { name, project } : labelsOf(instance);
+  const fsLabels = formatLabels({ device: `/dev/${device}`, fstype: 'ext4', mountpoint: '/', ...owner });
   const freeBytes = load.diskSizeBytes - load.diskUsedBytes;
   addSample('lxd_filesystem_avail_bytes', fsLabels, freeBytes);
   addSample('lxd_filesystem_free_bytes', fsLabels, freeBytes);
@@ -95,7 +106,7 @@ function addMemory(
     Active_file: cachedBytes * 0.5,
     Cached: cachedBytes,
     Dirty: cachedBytes * 0.004,
-    ...(kind === 'virtual-machine' ? { HugepagesFree: 0, HugepagesTotal: 0 } : {}),
+    ...(kind === 'virtual-machine' ? { HugepagesFree: 0, HugepagesTotal: 0, RSS: 0 } : {}),
     Inactive_anon: anonBytes * 0.4,
     Inactive: anonBytes * 0.4 + cachedBytes * 0.5,
     Inactive_file: cachedBytes * 0.5,

@@ -1,3 +1,4 @@
+import { instanceName, machinesWithoutAgent } from '../index-of-instances.ts';
 import type { FactsView, HasSeen } from '../../engine/insight.ts';
 import { completeFacts } from '../../engine/insight.ts';
 import { groupBy } from '../../engine/list-at.ts';
@@ -16,12 +17,11 @@ export function instancesNotVerified(facts: FactsView): readonly NotVerified[] {
     (instance) =>
       isRunning(instance) &&
       instance.kind === 'virtual-machine' &&
-      instance.nics.length > 0 &&
-      !instance.reportsAddresses,
+      (machinesWithoutAgent(facts).has(instanceName(instance)) || (instance.nics.length > 0 && !instance.reportsAddresses)),
   );
   const withoutAgent = {
     source,
-    subject: `the addresses and the memory of ${length} virtual ${length === 1 ? 'machine' : 'machines'}`,
+    subject: `the CPU, the file systems, the addresses and the memory of ${length} virtual ${length === 1 ? 'machine' : 'machines'}`,
     reason: 'only an agent in the virtual machine reports them',
     remedy: `install and start ${source}-agent`,
     input: 'guest-agent' as const,

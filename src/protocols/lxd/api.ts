@@ -155,6 +155,8 @@ export interface StorageVolume extends StorageBucket {
 
 /** Extension storage_volume_full of Incus. */
 export interface FullStorageVolume extends StorageVolume {
+  /** `filesystem`, `block` or `iso`. */
+  readonly content_type?: string;
   readonly snapshots?: readonly Snapshot[] | null;
   readonly backups?: readonly Snapshot[] | null;
   readonly state?: { readonly usage?: { readonly used?: number; readonly total?: number } | null } | null;

@@ -1,3 +1,4 @@
+import { type InstanceKey, keyOf } from './events/request.ts';
 import { codeOf } from '../../engine/errors.ts';
 import { merge } from '../../engine/merge.ts';
 import { withTimeout } from '../with-timeout.ts';
@@ -21,7 +22,6 @@ interface Cluster extends LxdApi {
   readonly members: readonly Pick<LxdMember, 'activity' | 'hosts'>[];
 }
 
-type Key = Pick<Instance, 'name' | 'project'>;
 type Details = Pick<Instance, 'backups' | 'snapshots' | 'state'>;
 
 interface CachedDetails {
@@ -55,6 +55,7 @@ export class InstanceReader {
   readonly #details = new Map<string, CachedDetails>();
   /** Instances with an event since their state was read. */
   readonly #changedKeys = new Set<string>();
+  readonly #agents = new Map<string, boolean>();
   // Timestamps from `performance.now()`.
   #listedAt = Number.NEGATIVE_INFINITY;
   #allRequestedAt = Number.NEGATIVE_INFINITY;
@@ -70,10 +71,18 @@ export class InstanceReader {
   }
 
   /** Makes the next `read` request the list and the state of this instance again. */
-  invalidate(instance: Key): void {
+  invalidate(instance: InstanceKey): void {
     this.invalidateList();
     // If the collector `instances` is disabled, the list stays empty and nothing would clear the set.
     if (this.listed.length > 0) this.#changedKeys.add(keyOf(instance));
+  }
+
+  /** No event reports that an agent has started or stopped. @param agents from the metrics, by `PROJECT/NAME` */
+  compareAgents(agents: ReadonlyMap<string, boolean>): void {
+    for (const [key, hasAgent] of agents) {
+      if (hasAgent !== (this.#agents.get(key) ?? hasAgent)) this.#changedKeys.add(key);
+      this.#agents.set(key, hasAgent);
+    }
   }
 
   handleEvent(event: LxdEvent): void {
@@ -193,7 +202,7 @@ export class InstanceReader {
     this.hasListed = true;
     this.#listedAt = isComplete && invalidationCount === this.#invalidationCount ? now : Number.NEGATIVE_INFINITY;
     const present = new Set(listed.map(keyOf));
-    for (const collection of [this.#details, this.#changedKeys])
+    for (const collection of [this.#details, this.#changedKeys, this.#agents])
       for (const key of collection.keys()) if (!present.has(key)) collection.delete(key);
     return listed;
   }
@@ -224,7 +233,6 @@ export class InstanceReader {
   }
 }
 
-const keyOf = ({ name, project }: Key): string => JSON.stringify([project, name]);
 const revisionOf = ({ last_used_at, location, status }: Instance): string => `${status} ${location} ${last_used_at}`;
 const detailsOf = ({ backups = null, snapshots = null, state = null }: Instance): Details => ({
   backups,

@@ -23,7 +23,8 @@ export type { Entity } from '../../protocols/lxd/entity.ts';
 export { changesInstance } from '../../protocols/lxd/events/event.ts';
 export { type InstanceStop, stopReasons } from '../../protocols/lxd/events/instance-stops.ts';
 export type { InstanceFacts, MemoryFacts, NicFacts } from './instance-facts.ts';
-export { type DiskFacts, IGNORED_FILESYSTEM_TYPES } from './limit-facts.ts';
+export type { DiskFacts } from './limit-facts.ts';
+export { IDLE_CPU_MODES, IGNORED_FILESYSTEM_DEVICES, IGNORED_FILESYSTEM_TYPES } from './native-values.ts';
 export {
   anyUp,
   countUp,
@@ -85,6 +86,8 @@ export interface LxdFacts extends LimitFacts, HostDriveFacts, HostNetworkFacts, 
   readonly memoryUsedBytes: readonly (number | undefined)[];
   /** Memory usage of a member's running instances, excluding the page cache. Only on member targets. */
   readonly memoryWithoutCache: readonly MemoryFacts[];
+  /** `PROJECT/NAME` of a member's virtual machines whose metrics describe QEMU, and not the guest. */
+  readonly withoutAgent: readonly string[];
   readonly projects: readonly ProjectFacts[];
   readonly placementGroups: readonly PlacementGroupFacts[];
   /** Whether `instances.placement.scriptlet` chooses the members of instances. */

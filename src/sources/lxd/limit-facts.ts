@@ -58,9 +58,6 @@ export interface SnapshotDeadlineFacts {
   readonly deadline: number;
 }
 
-/** Pattern for read-only and in-memory file systems, and for views of other file systems. */
-export const IGNORED_FILESYSTEM_TYPES = 'squashfs|iso9660|tmpfs|devtmpfs|overlay|fuse.*';
-
 /** A file system or a disk device of an instance. */
 export interface DiskFacts {
   readonly project: string;

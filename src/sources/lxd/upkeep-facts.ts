@@ -31,6 +31,8 @@ interface VolumeKey {
 export interface VolumeUseFacts extends VolumeKey {
   readonly usedBytes: number;
   readonly sizeBytes: number | undefined;
+  /** Set for a block volume. */
+  readonly isUpperBound?: true | undefined;
 }
 
 /** A disk device with a custom volume. */

@@ -78,12 +78,13 @@ export function usageColumn<Row extends Measured>(
   return { title, kind: 'number', value, cell: (row) => showValue(units[measure], value(row), row.reason), ...options };
 }
 
-/** The last hour, and the current value. */
+/** The last hour, and the current value. @param gapOf what the value of a row lacks */
 export function graphColumn<Row extends Measured>(
   page: Page,
   title: string,
   measure: Measure,
   options: Options = {},
+  gapOf?: (row: Row) => string | undefined,
 ): Column<Row> {
   const column = usageColumn<Row>(page, title, [measure], options);
   const { atMs, records, usage } = page;
@@ -93,7 +94,7 @@ export function graphColumn<Row extends Measured>(
   const cell = (row: Row) => (
     <>
       {sparkline([halved(records.trace(measure, row.id, 'hour', atMs))], top)}
-      <span class="value">{column.cell?.(row)}</span>
+      <span class="value" title={gapOf?.(row)}>{gapOf?.(row) && usage.now(measure, row.id) !== undefined && '≥ '}{column.cell?.(row)}</span>
     </>
   );
   return { ...column, kind: 'graph', cell };
@@ -103,6 +104,7 @@ interface Share {
   readonly used: number | undefined;
   readonly size: number | undefined;
   readonly look?: Look | undefined;
+  readonly isUpperBound?: boolean | undefined;
 }
 
 /** Bytes with a bar for their share of a size. It is sorted by that share, or with `showsBytes` by the bytes. */
@@ -116,18 +118,19 @@ export function shareColumn<Row extends Pick<Measured, 'reason'>>(
     return showsBytes ? used : used === undefined || !size ? undefined : used / size;
   };
   const cell = (row: Row) => {
-    const { look, size, used } = of(row);
+    const { isUpperBound, look, size, used } = of(row);
     const shown = value(row);
     const label =
       used === undefined || !size ? undefined : `${formatValue('bytes', used)} of ${formatValue('bytes', size)}`;
     return (
       <span title={label}>
-        {label ? (
+        {label && !isUpperBound ? (
           <Bar ratio={(used ?? 0) / (size ?? 1)} label={label} {...(look && { look })} />
         ) : (
           <span class="no-bar" />
         )}
         <span class="value">
+          {isUpperBound && used !== undefined && '≤ '}
           {showsBytes || shown === undefined ? showValue('bytes', used, row.reason) : formatValue('ratio', shown)}
         </span>
       </span>

@@ -1,3 +1,4 @@
+import { describeCpuGap } from '../tables/servers.tsx';
 import { plural } from '../../checks/finding.ts';
 import { hostsByMember } from '../../model/index-of-members.ts';
 import { type Measure, units, WHOLE } from '../../usage/measures.ts';
@@ -44,7 +45,7 @@ const tiles: readonly Tile[] = [
     url: 'servers',
     describe(page, ratio) {
       const cores = sumOf(hostsWith(page, 'serverCpu').map(({ cpus }) => cpus));
-      return `${formatValue('cores', ratio * cores)} of ${plural(cores, 'core')}`;
+      return describeCpuGap(page) ?? `${formatValue('cores', ratio * cores)} of ${plural(cores, 'core')}`;
     },
   },
   {

@@ -1,3 +1,6 @@
+import { isRunning } from '../../model/cluster-view.ts';
+import { machinesWithoutAgent } from '../../model/index-of-instances.ts';
+import { isStoppedMachine } from '../tables/instances.tsx';
 import { type Finding, plural } from '../../checks/finding.ts';
 import { instanceName, knownInstances } from '../../model/index-of-instances.ts';
 import { pathsToDisks } from '../../model/paths/to-disks.ts';
@@ -116,7 +119,7 @@ function describeInstance(page: Page, instance: InstanceFacts) {
     evacuateOrigin !== undefined && evacuateOrigin !== member && `evacuated from ${evacuateOrigin}`,
     addressesOfInstance(instance).slice(0, 4).join(', '),
     used !== undefined &&
-      `disk ${formatValue('bytes', used)}${size === undefined ? '' : ` of ${formatValue('bytes', size)}`}${outlook?.forecast ? `, ${describeOutlook(outlook, page.atMs)}` : ''}`,
+      `disk ${isStoppedMachine(instance) ? 'at most ' : ''}${formatValue('bytes', used)}${size === undefined ? '' : ` of ${formatValue('bytes', size)}`}${outlook?.forecast ? `, ${describeOutlook(outlook, page.atMs)}` : ''}`,
     ...(copies ? describeCopiesOf(copies, page.atMs) : []),
   ];
 }
@@ -177,6 +180,9 @@ export const instance: View = (page) => {
       </Heading>
       <Faults of={(finding) => isOwn(finding) || isOfProgram(finding) || finding.silence !== undefined} />
       <Alerts labels={{ project, name }} />
+      {isRunning(found) && machinesWithoutAgent(facts).has(instanceName(found)) && (
+        <Empty>No agent answers in this virtual machine. An agent would add its CPU, memory and file systems.</Empty>
+      )}
       <Events of={instanceThing(found)} />
       <Paths title="Path to the internet" paths={isExpired ? [] : pathsToInternet(facts, found, faults)} />
       <Paths title="Path to the disks" paths={isExpired ? [] : pathsToDisks(facts, found, faults)} />

@@ -1,3 +1,4 @@
+import { describeCpuGap } from '../tables/servers.tsx';
 import { plural } from '../../checks/finding.ts';
 import { viewCluster } from '../../model/cluster-view.ts';
 import { membersByName } from '../../model/index-of-members.ts';
@@ -78,7 +79,7 @@ function describeServer(page: Page, { host, id, reason, status }: ServerRow) {
 
 const serverCharts = (page: Page, { host, id }: ServerRow) => (
   <Charts>
-    <Chart title={cpuTitle(page, [id])} lines={[['serverCpu', id]]} note={host && `of ${plural(host.cpus, 'core')}`} />
+    <Chart title={cpuTitle(page, [id])} lines={[['serverCpu', id]]} note={[host && `of ${plural(host.cpus, 'core')}`, describeCpuGap(page, id)].filter(Boolean).join(', ')} />
     <Chart
       title="Memory"
       lines={[['serverMemory', id]]}

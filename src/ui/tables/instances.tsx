@@ -25,9 +25,17 @@ export interface InstanceRow {
   readonly instance: InstanceFacts;
 }
 
+function reasonOf(instance: InstanceFacts): string | undefined {
+  if (!isRunning(instance)) return instance.state === 'unknown' ? undefined : 'not running';
+  return instance.kind === 'virtual-machine' && !instance.reportsAddresses ? 'needs an agent' : undefined;
+}
+
+/** The usage of its root disk is then that of the block volume. */
+export const isStoppedMachine = ({ kind, state }: InstanceFacts): boolean => kind === 'virtual-machine' && state === 'stopped';
+
 export const toInstanceRow = (instance: InstanceFacts): InstanceRow => ({
   id: instanceName(instance),
-  reason: isRunning(instance) || instance.state === 'unknown' ? undefined : 'not running',
+  reason: reasonOf(instance),
   instance,
 });
 
@@ -93,7 +101,7 @@ export function instanceColumns(page: Page) {
     ),
     disk: shareColumn<InstanceRow>(
       'Disk',
-      ({ id }) => ({ used: usage.now('instanceDiskUsed', id), size: usage.now('instanceDiskSize', id) }),
+      ({ id, instance }) => ({ used: usage.now('instanceDiskUsed', id), size: usage.now('instanceDiskSize', id), isUpperBound: isStoppedMachine(instance) }),
       { ...extra, help: 'The root file system' },
     ),
     latency: usageColumn<InstanceRow>(page, 'Disk latency', ['instanceLatency'], extra),

@@ -134,6 +134,13 @@ export function cpuTitle(
   return members.every((member) => relaying.includes(member)) ? 'CPU' : 'CPU of instances';
 }
 
+/** What the CPU time of the instances lacks: `lacks 1 VM without an agent`. @param member by default, all of them */
+export function describeCpuGap({ facts }: Pick<Page, 'facts'>, member?: string): string | undefined {
+  const summed = facts.of(lxdFacts).filter((one) => !one.facts.hostStorage && one.target === (member ?? one.target));
+  const { length } = summed.flatMap((one) => one.facts.withoutAgent ?? []);
+  return length > 0 ? `lacks ${plural(length, 'VM')} without an agent` : undefined;
+}
+
 const cpuHelp = 'The CPU time of the instances, or of the whole server if it relays node_exporter';
 
 export function serverColumns(page: Page): readonly Column<ServerRow>[] {
@@ -148,7 +155,7 @@ export function serverColumns(page: Page): readonly Column<ServerRow>[] {
   return [
     nameColumn(({ id }) => ({ name: id, url: urlOf('servers', id) })),
     stateColumn(({ status }) => status),
-    { ...graphColumn(page, cpuTitle(page), 'serverCpu', { help: cpuHelp }), key: 'cpu' },
+    { ...graphColumn(page, cpuTitle(page), 'serverCpu', { help: cpuHelp }, ({ id }) => describeCpuGap(page, id)), key: 'cpu' },
     shareColumn('Memory', ({ host, id }) => ({ used: usage.now('serverMemory', id), size: host?.memoryTotalBytes })),
     usageColumn(page, 'Load', ['serverLoad'], extra),
     countColumn(

@@ -27,7 +27,7 @@ export const spaceColumns = ({ facts }: Page) =>
       url: urlOfThing(facts, { subject: thingOfSpace(space), part: 'storage' }),
     })),
     pool: { title: 'Pool', kind: 'text', isExtra: true, value: ({ pool }) => pool },
-    used: shareColumn<Row>('Used', ({ sizeBytes, usedBytes }) => ({ used: usedBytes, size: sizeBytes }), {
+    used: shareColumn<Row>('Used', ({ isUpperBound, sizeBytes, usedBytes }) => ({ used: usedBytes, size: sizeBytes, isUpperBound }), {
       showsBytes: true,
       help: 'The bar is the share of its size',
     }),

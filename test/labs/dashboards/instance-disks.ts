@@ -26,7 +26,7 @@ export function instanceDisks(): string {
     series,
     results: [
       [queryOf('instances', 'All instances', { member: 'm1' }, 'E'), expected],
-      [queryOf('instances', 'Fullest disks'), expected],
+      [queryOf('instances', 'Fullest disks').replace('topk(10,', 'topk(99,'), expected],
       [queryOf('instances', 'Fullest disks', { member: 'm2' }), {}],
       [ofInstance('Fullest disk', 'stopped'), { '{project="web",name="stopped"}': 0.5 }],
       [ofInstance('File systems', 'btrfs-with-volume'), { '{mountpoint="root"}': 0.5 }],

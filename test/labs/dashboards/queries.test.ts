@@ -1,3 +1,4 @@
+import { machines } from './machines.ts';
 import { test } from 'vitest';
 import { expectCasesToPass } from '../../alerts/with-promtool.ts';
 import { describeLab } from '../../support/labs/lab.ts';
@@ -22,6 +23,7 @@ describeLab('promtool', () => {
     ['dashboards give a server the same colour in each panel of the overview', serverColors],
     ['dashboards show the instances of a dead member as down', deadMember],
     ['dashboards show the same disk usage as the pages', instanceDisks],
+    ['dashboards and rules only show the values of a virtual machine that its agent reports', machines],
     ['dashboards show a steady load as a flat line', steadyLoad],
   ])('%s', (_, write) => expectCasesToPass(write()));
 });

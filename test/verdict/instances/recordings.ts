@@ -34,3 +34,6 @@ export const releases = readdirSync(folder)
 /** What has happened to the container web/c1, by the name of the case. */
 export const casesOf = (release: string): Readonly<Record<string, RecordedCase>> =>
   JSON.parse(readFileSync(new URL(`${release}.json`, folder), 'utf8'));
+
+/** A file about the virtual machine default/vm1. @param state such as `incus-6.0.4/paused` */
+export const ofMachine = (state: string, file: string): string => readFileSync(new URL(`../vm/${state}/${file}`, folder), 'utf8');

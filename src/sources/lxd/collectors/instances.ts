@@ -163,7 +163,8 @@ function updateJournal(client: LxdCluster, listed: InstanceFacts, previous: Inst
   const hasRun = listed.state === 'running' && previous?.state === 'running';
   if (hasRun || listed.neverStarted) client.journal.setNew(listed, !hasRun);
   const hasRestarted = hasRun && listed.member === previous.member && listed.lastUsedAt !== previous.lastUsedAt;
-  if (hasRestarted && !client.events.isConnected) client.journal.stops.addRestart(listed);
+  // The server can also accept the stream, and omit all events.
+  if (hasRestarted && !(client.events.isConnected && client.journal.countsByAction.size > 0)) client.journal.stops.addRestart(listed);
 }
 
 function emitInstance(emit: Emit, instance: Instance, facts: InstanceFacts): void {

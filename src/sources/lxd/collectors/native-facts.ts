@@ -1,13 +1,39 @@
 import { parseSample } from '../../../engine/text/regroup-sample.ts';
 import type { MemoryFacts } from '../facts.ts';
-import { type DiskFacts, IGNORED_FILESYSTEM_TYPES } from '../limit-facts.ts';
+import type { DiskFacts } from '../limit-facts.ts';
+import { IGNORED_FILESYSTEM_DEVICES, IGNORED_FILESYSTEM_TYPES } from '../native-values.ts';
+
+const BROKEN_DEVICE = '\n",fstype="';
+
+/** The server takes the name of a loop device's file from sysfs, with its line feed, and does not escape it. */
+export const repairDeviceNames = (text: Buffer): Buffer =>
+  text.includes(BROKEN_DEVICE) ? Buffer.from(text.toString('latin1').replaceAll(BROKEN_DEVICE, BROKEN_DEVICE.slice(1)), 'latin1') : text;
+
+const isMachine = ({ labels }: Sample): boolean => labels.get('type') === 'virtual-machine';
+
+/** Whether the agent of each virtual machine has answered, by `PROJECT/NAME`. If not, the values that need it are 0. */
+export function readAgents(text: Buffer, metricPrefix: string): ReadonlyMap<string, boolean> {
+  const agents = new Map<string, boolean>();
+  if (!text.includes('type="virtual-machine"')) return agents;
+  for (const family of ['procs_total', 'memory_Cached_bytes'])
+    for (const { name, project, value } of [...readSamples(text, metricPrefix + family).values()].filter(isMachine))
+      agents.set(`${project}/${name}`, value > 0 || agents.get(`${project}/${name}`) === true);
+  return agents;
+}
 
 /** Memory usage of running instances, from `/1.0/metrics` of their member. Omits instances with missing values. */
-export function readInstanceMemory(text: Buffer, metricPrefix: string): MemoryFacts[] {
+export function readInstanceMemory(text: Buffer, metricPrefix: string, agents = readAgents(text, metricPrefix)): MemoryFacts[] {
   const readField = (field: string) => readSamples(text, `${metricPrefix}memory_${field}_bytes`);
   const [free, cached, shared] = ['MemFree', 'Cached', 'Shmem'].map(readField);
+  const available = agents.size > 0 ? readField('MemAvailable') : undefined;
   return [...readField('MemTotal')].flatMap(([key, { name, project, value: total }]) => {
     const findValue = (values?: ReturnType<typeof readField>) => values?.get(key)?.value ?? Number.NaN;
+    const hasAgent = agents.get(`${project}/${name}`);
+    if (hasAgent !== undefined) {
+      // The kernel of the guest can also free its buffers and most of its slabs.
+      const bytes = total - findValue(available);
+      return hasAgent && total > 0 && bytes >= 0 ? [{ project, name, bytes, totalBytes: total }] : [];
+    }
     const used = total - findValue(free);
     // Cached memory includes shared memory, which is in use.
     const cache = Math.max(0, findValue(cached) - findValue(shared));
@@ -24,7 +50,7 @@ export function readInstanceReads(text: Buffer, metricPrefix: string): ReadonlyM
   return reads;
 }
 
-/** CPU time that each instance has used, by `PROJECT/NAME`. */
+/** A CPU time that grows while an instance is active, by `PROJECT/NAME`. */
 export function readInstanceCpuSeconds(text: Buffer, metricPrefix: string): ReadonlyMap<string, number> {
   const samples = readSamples(text, `${metricPrefix}cpu_seconds_total`, 'counter');
   const seconds = new Map<string, number>();
@@ -32,12 +58,14 @@ export function readInstanceCpuSeconds(text: Buffer, metricPrefix: string): Read
     const key = `${project}/${name}`;
     // Whole milliseconds, so that the sum does not depend on the order of the samples.
     const totalMs = Math.round(1000 * value) + Math.round(1000 * (seconds.get(key) ?? 0));
-    if (labels.get('mode') !== 'idle') seconds.set(key, totalMs / 1000);
+    // Without an agent, the user time of a virtual machine can fall.
+    if (labels.get('mode') !== (isMachine({ labels, value }) ? 'user' : 'idle')) seconds.set(key, totalMs / 1000);
   }
   return seconds;
 }
 
 const ignoredTypes = new RegExp(`^(${IGNORED_FILESYSTEM_TYPES})$`);
+const ignoredDevices = new RegExp(`^(${IGNORED_FILESYSTEM_DEVICES})$`);
 
 /**
  * File systems of running instances, from `/1.0/metrics` of their member. Omits those of a whole dir or btrfs pool,
@@ -52,11 +80,11 @@ export function readInstanceFilesystems(text: Buffer, metricPrefix: string): Dis
   return [...sizes].flatMap(([key, sample]) => {
     const { labels, name, project, value: sizeBytes } = sample;
     const free = available.get(key)?.value;
-    const isIgnored = ignoredTypes.test(labels.get('fstype') ?? '') || pools.has(identify(sample));
+    const isIgnored = ignoredTypes.test(labels.get('fstype') ?? '') || ignoredDevices.test(labels.get('device') ?? '') || pools.has(identify(sample));
     if (free === undefined || sizeBytes === 0 || isIgnored) return [];
     const mountOrDevice = labels.get('mountpoint') ?? '';
     const usedBytes = Math.max(0, sizeBytes - free);
-    const disk: DiskFacts = { project, name, mountOrDevice, isRoot: mountOrDevice === '/', usedBytes, sizeBytes };
+    const disk: DiskFacts = { project, name, mountOrDevice, isRoot: /^(\/|C:)$/.test(mountOrDevice), usedBytes, sizeBytes };
     return labels.get('fstype') === 'zfs' ? { ...disk, isDataset: true } : disk;
   });
 }
@@ -91,7 +119,7 @@ function readSamples(text: Buffer, family: string, type = 'gauge'): ReadonlyMap<
 export const readGauge = (text: Buffer, family: string): readonly Sample[] => readFamily(text, family, 'gauge');
 
 /**
- * Returns the samples that directly follow the `# TYPE` line of the family. A guest can inject
+ * Returns the samples between the `# TYPE` line of the family and the next comment. A guest can inject
  * lines through names that it controls, such as disk names. If there are two `# TYPE` lines, one of them is injected,
  * and the family is ignored.
  */
@@ -100,14 +128,14 @@ function readFamily(text: Buffer, family: string, type: string): readonly Sample
   const typeLine = `# TYPE ${family} ${type}\n`;
   const typeLineIndex = text.indexOf(typeLine);
   if (typeLineIndex < 0 || text.includes(typeLine, typeLineIndex + 1)) return samples;
-  const samplePrefix = Buffer.from(`${family}{`);
   let position = typeLineIndex + typeLine.length;
-  while (text.subarray(position, position + samplePrefix.length).equals(samplePrefix)) {
+  while (position < text.length) {
     const lineFeed = text.indexOf('\n', position);
     const end = lineFeed < 0 ? text.length : lineFeed;
     const line = text.toString('utf8', position, end);
     position = end + 1;
-    const sample = parseSample(line.trimEnd());
+    if (line.startsWith('#')) break;
+    const sample = line.startsWith(`${family}{`) ? parseSample(line.trimEnd()) : undefined;
     const value = Number(sample?.value);
     // Negative values can appear as unsigned numbers above 2^63.
     if (sample && value >= 0 && value < 2 ** 63) samples.push({ labels: sample.labels, value });

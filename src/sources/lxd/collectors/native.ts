@@ -12,6 +12,8 @@ import type { DiskFacts, HostStorageFacts } from '../limit-facts.ts';
 import { itemTimeoutMs, type MemberCollector } from './collector.ts';
 import { readHostStorage, readRebootRequired } from './host-facts.ts';
 import {
+  readAgents,
+  repairDeviceNames,
   readCarriers,
   readInstanceCpuSeconds,
   readInstanceFilesystems,
@@ -51,6 +53,7 @@ export const native: MemberCollector = {
     const read = relayAll(input, relay);
     client.activity.track(read.then(() => relay.cpuSeconds));
     await read;
+    client.cluster.instances.compareAgents(relay.agents);
     const labels = { source: client.cluster.server, member: client.name };
     emit(impossibleSamples, labels, relay.impossible);
     emit(refusedSamples, labels, relay.refused);
@@ -59,6 +62,7 @@ export const native: MemberCollector = {
     const { carriers, filesystems, hostStorage, packagesNeedReboot } = relay;
     return {
       filesystems,
+      withoutAgent: [...relay.agents.keys()].filter((name) => !relay.agents.get(name)),
       memoryWithoutCache: withReadRates(input, relay),
       ...(hostStorage && { hostStorage }),
       ...(packagesNeedReboot && { packagesNeedReboot }),
@@ -122,6 +126,7 @@ class NativeRelay {
   hasInstances = false;
   packagesNeedReboot = false;
   readonly memory: MemoryFacts[] = [];
+  readonly agents = new Map<string, boolean>();
   readonly reads = new Map<string, number>();
   readonly cpuSeconds = new Map<string, number>();
   readonly filesystems: DiskFacts[] = [];
@@ -136,7 +141,7 @@ class NativeRelay {
   async forward(signal: AbortSignal, project?: string): Promise<void> {
     const { client, family } = this.#input;
     const { cluster, name: member } = client;
-    const text = await client.metrics(signal, project);
+    const text = repairDeviceNames(await client.metrics(signal, project));
     const prefix = `${cluster.server}_`;
     const isNative = (name: string) => name.startsWith(prefix);
     const rules: NativeRules = {
@@ -171,7 +176,9 @@ class NativeRelay {
     }
     // Only samples of instances have another label before `project`.
     this.hasInstances ||= text.includes('",project="');
-    this.memory.push(...readInstanceMemory(text, prefix));
+    const agents = readAgents(text, prefix);
+    for (const [name, hasAgent] of agents) this.agents.set(name, hasAgent);
+    this.memory.push(...readInstanceMemory(text, prefix, agents));
     for (const [name, bytes] of readInstanceReads(text, prefix)) this.reads.set(name, bytes);
     for (const [name, seconds] of readInstanceCpuSeconds(text, prefix)) this.cpuSeconds.set(name, seconds);
     this.filesystems.push(...readInstanceFilesystems(text, prefix));

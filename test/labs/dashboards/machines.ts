@@ -1,0 +1,34 @@
+import { queryOf } from '../../dashboards/built.ts';
+import { toTestFile } from './cases.ts';
+
+/** Virtual machines with an agent, without one, and with one that was silent for a minute. Each has its own member. */
+export function machines(): string {
+  const series: Record<string, string> = {};
+  for (const [name, processes, kills] of [
+    ['agent', '5x10', '3x10'],
+    ['none', '0x10', '0x10'],
+    ['back', '5x7 0 5 5', '3x7 0 3 3'],
+  ] as const) {
+    const labels = `job="rackwatch",member="${name}",project="p",name="${name}",type="virtual-machine"`;
+    for (const mode of ['user', 'steal', 'iowait', 'idle']) series[`incus_cpu_seconds_total{${labels},cpu="0",mode="${mode}"}`] = '0+15x10';
+    series[`incus_procs_total{${labels}}`] = processes;
+    series[`incus_memory_OOM_kills_total{${labels}}`] = kills;
+    series[`incus_memory_MemTotal_bytes{${labels}}`] = '512x10';
+    series[`incus_memory_MemAvailable_bytes{${labels}}`] = '384x10';
+    series[`incus_cpu_effective_total{${labels}}`] = '0x10';
+    series[`incus_instance_cpu_limit{job="rackwatch",project="p",name="${name}"}`] = '2x10';
+    series[`rackwatch_member_reachable{job="rackwatch",member="${name}"}`] = '1x10';
+  }
+  const ofMachine = (title: string, name: string) => queryOf('instance', title, { project: 'p', name });
+  return toTestFile({
+    series,
+    results: [
+      ['sum by (name) (member_project_name:cpu_seconds:rate5m)', { '{name="agent"}': 0.25 }],
+      ['sum by (member) (member:instances_memory_used:bytes)', { '{member="agent"}': 128, '{member="back"}': 128 }],
+      [queryOf('instances', 'CPU against the limit'), { '{project="p",name="agent"}': 0.125 }],
+      [queryOf('instances', 'Memory by project'), { '{project="p"}': 256 }],
+      [ofMachine('OOM kills and crashes', 'back'), { '{}': 0 }],
+      ...['CPU', 'CPU cores', 'Memory', 'Memory usage', 'Processes'].map((title) => [ofMachine(title, 'none'), {}] as const),
+    ],
+  });
+}

@@ -1,0 +1,83 @@
+import { expect, test } from 'vitest';
+import type { Snapshot } from '../../../src/engine/snapshot.ts';
+import { InstanceReader } from '../../../src/protocols/lxd/instance-reader.ts';
+import { listOutlooks } from '../../../src/report/spaces.ts';
+import { listVolumes } from '../../../src/model/volumes.ts';
+import { readLxd } from '../../../src/usage/read-lxd.ts';
+import { viewOf } from '../../insights/targets.ts';
+import { observe } from '../../verdict/events/observing.ts';
+import { ofMachine } from '../../verdict/instances/recordings.ts';
+import { instance, lxd } from '../../verdict/small-cluster.ts';
+import { collectOnce } from './collect.ts';
+import { cluster } from './fake-cluster.ts';
+
+/** The facts and samples of a member with these metrics, and the values that the pages get. */
+async function read(metrics: string) {
+  const { facts, page, views } = await collectOnce({ ...cluster, '/1.0/metrics?target=m1': metrics.replaceAll('incus_', 'lxd_') });
+  const values: Record<string, number | undefined> = {};
+  readLxd(views.find(({ target }) => target === 'm1')?.snapshot as Snapshot, {
+    gauge: (measure, _, value) => Object.assign(values, { [measure]: value }),
+    counter(measure, _, { total }) {
+      values[measure] = total;
+      return 1;
+    },
+  });
+  return { facts: facts['m1'], page, values };
+}
+
+test.each([
+  ...['no-agent', 'no-agent-page-cache-full', 'no-agent-cpu-busy', 'agent-stopped', 'paused', 'kernel-panic'].map((state) => `incus-6.0.4/${state}`),
+  ...['incus-7.0.2/no-agent-cache-full-cpu-busy', 'incus-7.0.2/no-agent-memory-alarm', 'lxd-5.0.2/agent-just-started'],
+])('%s: CPU and memory are unknown', async (state) => {
+  const { facts, page, values } = await read(ofMachine(state, 'metrics.prom'));
+  expect(facts).toMatchObject({ withoutAgent: ['default/vm1'], memoryWithoutCache: [] });
+  expect(['instanceCpu', 'instanceMemory', 'serverCpu'].filter((measure) => measure in values)).toEqual([]);
+  expect(values['instanceRead']).toBeGreaterThan(0);
+  expect(page).toMatch(/^lxd_cpu_seconds_total.*mode="system".* [1-9]/m);
+});
+
+const WITH_AGENT = 'incus-6.0.4/agent-buffers-full';
+
+test('with an agent, the memory is that of the guest, and stolen time is not used', async () => {
+  const { values } = await read(ofMachine(WITH_AGENT, 'metrics.prom'));
+  const mib = (field: string) => Number(new RegExp(`${field}: *(\\d+)`).exec(ofMachine(WITH_AGENT, 'guest-meminfo.txt'))?.[1]) / 1024;
+  expect(Number(values['instanceMemory']) / 2 ** 20).toBeCloseTo(mib('MemTotal') - mib('MemAvailable'), 0);
+  expect(values['instanceCpu']).toBeCloseTo(74.11 + 84.09 + 1.19);
+});
+
+test.each([
+  ['/srv/data.img\n', ['/', '/run']],
+  ['two\nlines', ['/run']],
+])('the device %j hides no other file system', async (device, expected) => {
+  const metrics = ofMachine(WITH_AGENT, 'metrics.prom').replaceAll('/dev/sda', device).replaceAll('tmpfs', 'xfs');
+  expect((await read(metrics)).facts?.filesystems?.map(({ mountOrDevice }) => mountOrDevice)).toEqual(expected);
+});
+
+test('the state is read again as soon as the metrics show that the agent is silent', async () => {
+  let listed = JSON.parse(ofMachine(WITH_AGENT, 'instances.json'));
+  const api = { get: async (path: string) => (path === '/1.0/instances' ? listed : listed[0]) };
+  const reader = new InstanceReader();
+  const options = { signal: new AbortController().signal, timeoutMs: 60_000, onStateFailure: () => undefined };
+  const processesWith = async (hasAgent: boolean) => {
+    reader.compareAgents(new Map([['default/vm1', hasAgent]]));
+    return (await reader.read(api as never, options))[0]?.state?.processes;
+  };
+  await processesWith(true);
+  listed = JSON.parse(ofMachine('incus-6.0.4/agent-stopped', 'instances.json'));
+  expect([await processesWith(true), await processesWith(false)]).toEqual([5, -1]);
+});
+
+test.each([[['p/vm']], [[]]])('the page names the missing agent: %j', (withoutAgent) => {
+  const { page } = observe().read(lxd({ instances: [instance('vm', 'a', { kind: 'virtual-machine' })], withoutAgent }));
+  expect(JSON.stringify(page('/instances/p/vm')).includes('An agent would add')).toBe(withoutAgent.length > 0);
+});
+
+test.each([
+  [undefined, 0],
+  ['/data', 1],
+])('a volume of a virtual machine with the path %s has %d forecasts', (path, count) => {
+  const disks = [{ project: 'p', name: 'vm', mountOrDevice: 'd', usedBytes: 9, sizeBytes: 10, isUpperBound: true }];
+  const attachments = [{ instance: 'p/vm', device: 'd', path, volume: { project: 'p', pool: 'z', name: 'v', member: '' } }];
+  const volumes = listVolumes(viewOf(lxd({ disks, attachments, pools: [{ name: 'z', driver: 'zfs' }] })));
+  expect([volumes.length, listOutlooks(undefined, volumes, 0).length]).toEqual([1, count]);
+});
