@@ -4,6 +4,7 @@ import { wantsWeeklyReport } from '../config/notify.ts';
 import type { Config } from '../config/schema.ts';
 import { describeError } from '../engine/errors.ts';
 import { insights } from '../insights/index.ts';
+import { fetchUrl } from '../protocols/http/fetch.ts';
 import { renderRuleFiles } from '../rules/render.ts';
 import { sources } from '../sources/index.ts';
 import { describeSite } from './configure/site.ts';
@@ -68,7 +69,7 @@ async function getJson<T>(address: string, path: string): Promise<T> {
   const { authorization, url } = splitUrlCredentials(address);
   const base = url.replace(/\/+$/, '');
   const options = { signal: AbortSignal.timeout(TIMEOUT_MS), headers: authorization ? { authorization } : {} };
-  const response = await fetch(`${base}${path}`, options).catch((error: Error) => {
+  const response = await fetchUrl(`${base}${path}`, options).catch((error: Error) => {
     throw new Error(`${base}: ${describeError(error.cause ?? error)}`);
   });
   if (!response.ok) throw new Error(`${base}${path}: HTTP ${response.status}`);

@@ -10,7 +10,7 @@ const optionalPath = (help: string) => z.string().min(1).optional().describe(hel
 
 /** Configuration keys for the verification of a TLS server, the same in every source. */
 export const serverTrustKeys = {
-  ca_file: optionalPath('CA certificates (PEM) to verify the server with, instead of the public ones.'),
+  ca_file: optionalPath('CA certificates (PEM) to verify the server with, instead of those of the host.'),
   server_certificate: optionalPath(
     'Pinned certificate (PEM) of the server. CA, name and validity period are not checked.',
   ),
@@ -20,6 +20,11 @@ export const serverTrustKeys = {
     .optional()
     .describe('SHA-256 fingerprint of the pinned certificate, instead of the file.'),
 };
+
+export const serverNameKey = z
+  .string()
+  .regex(/^(?![\d.]+$)\w[\w.-]*$/, 'not a host name')
+  .optional();
 
 export const identityKeys = {
   certificate: optionalPath('Client certificate (PEM).'),

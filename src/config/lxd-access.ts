@@ -1,6 +1,13 @@
 import * as z from 'zod';
 import { LxdCluster } from '../protocols/lxd/cluster.ts';
-import { type AccessConfig, identityKeys, loadHttpOptions, serverTrustKeys, tokenKeys } from './http-access.ts';
+import {
+  type AccessConfig,
+  identityKeys,
+  loadHttpOptions,
+  serverNameKey,
+  serverTrustKeys,
+  tokenKeys,
+} from './http-access.ts';
 import { hasValidPort, invalidPortMessage } from './port.ts';
 import { withoutLogin } from './web-url.ts';
 
@@ -24,13 +31,9 @@ export const lxdAccessKeys = {
   key_file: identityKeys.key_file,
   ...tokenKeys,
   ca_file: serverTrustKeys.ca_file,
-  server_name: z
-    .string()
-    .regex(/^(?![\d.]+$)\w[\w.-]*$/, 'not a host name')
-    .optional()
-    .describe(
-      'Name that the certificate of every member must have, instead of its address: `acme.domain`. Also sent as SNI.',
-    ),
+  server_name: serverNameKey.describe(
+    'Name that the certificate of every member must have, instead of its address: `acme.domain`. Also sent as SNI.',
+  ),
   server_certificate: serverTrustKeys.server_certificate.describe(
     'Pinned certificate (PEM) of the cluster: cluster.crt of any member.',
   ),

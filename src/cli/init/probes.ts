@@ -3,10 +3,10 @@ import { existsSync, readdirSync } from 'node:fs';
 import { connect, type Socket } from 'node:net';
 import { networkInterfaces } from 'node:os';
 import { connect as connectWithTls } from 'node:tls';
-import { fetch } from 'undici';
 import { tryReadText } from '../../config/configured-file.ts';
 import { parseMonitor } from '../../protocols/ceph/monitor/address.ts';
 import { MonitorProbe } from '../../protocols/ceph/monitor/probe.ts';
+import { fetchUrl } from '../../protocols/http/fetch.ts';
 import { packageFolder } from '../configure/shipped.ts';
 
 /** All that `init` tries on its own: default ports on the addresses of the cluster, and files of this host. */
@@ -40,7 +40,7 @@ const MANAGER_TIMEOUT_MS = 10_000;
 export const systemProbes: Probes = {
   async readManager(url) {
     try {
-      const response = await fetch(`${url}/metrics`, {
+      const response = await fetchUrl(`${url}/metrics`, {
         signal: AbortSignal.timeout(MANAGER_TIMEOUT_MS),
         redirect: 'error',
       });

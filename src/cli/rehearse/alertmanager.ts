@@ -1,4 +1,6 @@
+import type { RequestInit } from 'undici';
 import { describeError } from '../../engine/errors.ts';
+import { fetchUrl } from '../../protocols/http/fetch.ts';
 import { splitUrlCredentials } from '../server-url.ts';
 import { parseMatchers } from '../upgrade-check/check-alertmanager.ts';
 import { type Integration, listIntegrations } from './integrations.ts';
@@ -86,7 +88,7 @@ export class Alertmanager {
   async #request(path: string, init: RequestInit = {}): Promise<string> {
     const url = `${this.#url}${path}`;
     const headers = { ...this.#headers, 'content-type': 'application/json' };
-    const response = await fetch(url, { ...init, headers, signal: AbortSignal.timeout(REQUEST_TIMEOUT_MS) }).catch(
+    const response = await fetchUrl(url, { ...init, headers, signal: AbortSignal.timeout(REQUEST_TIMEOUT_MS) }).catch(
       (error: Error) => {
         throw new Error(`cannot connect to Alertmanager at ${this.#url}: ${describeError(error.cause ?? error)}`);
       },

@@ -2,20 +2,18 @@ import { resolve } from 'node:path';
 import { rootCertificates } from 'node:tls';
 import { tryReadText } from '../../config/configured-file.ts';
 import { type Handshake, shakeHands } from '../../protocols/tls/handshake.ts';
+import { authorityPaths, readAuthorities } from '../../protocols/tls/host-authorities.ts';
 
 /** Verification that outlasts a renewal. */
 export interface Authority {
   readonly serverName: string;
-  /** Undefined for a public CA. */
+  /** Undefined for a CA of the host. */
   readonly caFile: string | undefined;
 }
 
-/** The CAs of the host on Debian and on Red Hat. */
-const systemFiles = ['/etc/ssl/certs/ca-certificates.crt', '/etc/pki/tls/certs/ca-bundle.crt'];
-
 /**
- * Finds a name and the CAs that verify a certificate which the user trusts. A private CA is named by its file, because
- * the service may have another environment than this command.
+ * Finds a name and the CAs that verify a certificate which the user trusts. A CA that only a variable adds is named by
+ * its file, because the service may have another environment than this command.
  * @param domains names to prefer, if the certificate has several
  */
 export async function findAuthority(
@@ -28,9 +26,11 @@ export async function findAuthority(
     (name) => /^\w[\w.-]*$/.test(name) && certificate.checkHost(name),
   );
   if (serverName === undefined) return undefined;
-  const { NODE_EXTRA_CA_CERTS: extra } = process.env;
-  for (const caFile of [undefined, ...(extra ? [resolve(extra)] : []), ...systemFiles]) {
-    const ca = caFile === undefined ? rootCertificates.join('\n') : tryReadText(caFile).text;
+  const { NODE_EXTRA_CA_CERTS: extra, SSL_CERT_FILE: bundle } = process.env;
+  const ofHost = [...rootCertificates, ...readAuthorities(authorityPaths({}))].join('\n');
+  for (const file of new Set([undefined, extra, bundle])) {
+    const caFile = file && resolve(file);
+    const ca = caFile === undefined ? ofHost : tryReadText(caFile).text;
     const seen = ca ? await shakeHands(endpoint, { ca, serverName }).catch(() => undefined) : undefined;
     if (seen?.isVerified && seen.fingerprint === fingerprint) return { serverName, caFile };
   }
@@ -38,4 +38,4 @@ export async function findAuthority(
 }
 
 export const describeAuthority = ({ caFile, serverName }: Authority): string =>
-  `the name ${serverName} and ${caFile === undefined ? 'the public CAs' : `the CAs in ${caFile}`}`;
+  `the name ${serverName} and ${caFile === undefined ? 'the CAs of this host' : `the CAs in ${caFile}`}`;

@@ -1,6 +1,7 @@
 import { connect, type Socket } from 'node:net';
-import { connect as connectTls, createSecureContext, type SecureContext } from 'node:tls';
+import { connect as connectTls } from 'node:tls';
 import { codeOf, describeError, SourceError } from '../../engine/errors.ts';
+import { trustFor } from '../tls/trust.ts';
 import { runWithTimeout } from '../with-timeout.ts';
 import type { ControlAddress, ControlChannel, Reply } from './channel.ts';
 
@@ -16,7 +17,6 @@ const MAX_RESPONSE_BYTES = 16 * 2 ** 20;
 export class ControlSocket implements ControlChannel {
   readonly #address: ControlAddress;
   readonly #commands: readonly string[];
-  #secureContext: SecureContext | undefined;
 
   /** @param commands without line feed */
   constructor(address: ControlAddress, commands: readonly string[]) {
@@ -47,9 +47,7 @@ export class ControlSocket implements ControlChannel {
     if ('socket' in address) return connect(address.socket);
     if (!address.identity) return connect(address.port, address.host);
     const { ca, host, identity, port, servername } = address;
-    // Cached, because reading key and certificates takes a third of the time of a poll.
-    this.#secureContext ??= createSecureContext({ ca, cert: identity.certificate, key: identity.key });
-    return connectTls({ host, port, servername, secureContext: this.#secureContext });
+    return connectTls({ host, port, servername, secureContext: trustFor({ ca, identity }).context });
   }
 }
 

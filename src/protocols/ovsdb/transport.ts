@@ -3,6 +3,7 @@ import type { Duplex } from 'node:stream';
 import tls from 'node:tls';
 import { SourceError } from '../../engine/errors.ts';
 import { readText } from '../text-file.ts';
+import { type TrustOptions, trustFor } from '../tls/trust.ts';
 
 /** An active OVSDB connection method (ovsdb(7), "Active Connection Methods"). */
 export type Remote =
@@ -82,20 +83,26 @@ function createSocket(remote: Remote, files: TlsFiles | undefined, onread: net.O
   const { host, port } = remote;
   if (remote.kind === 'tcp') return net.connect({ host, port, noDelay: true, onread });
   if (!files) throw new SourceError('tls', 'an ssl: address requires the tls section in the configuration');
-  // Node's type definitions lack `onread` for TLS.
-  const options = { host, port, minVersion: 'TLSv1.2' as const, onread, ...readTlsOptions(files) };
+  const options = {
+    host,
+    port,
+    // Node's type definitions lack `onread` for TLS.
+    onread,
+    secureContext: trustFor(readTlsOptions(files)).context,
+    // Certificates of ovs-pki contain a generated name instead of the host name. So without `serverNames`, only the
+    // chain is verified, as in the tools of Open vSwitch.
+    checkServerIdentity: (_host: string, certificate: tls.PeerCertificate) =>
+      checkNames(files.serverNames, certificate),
+  };
   return tls.connect(options);
 }
 
 /** @throws SourceError `tls` when a file cannot be read */
-export function readTlsOptions({ authority, client, serverNames }: TlsFiles): tls.ConnectionOptions {
+export function readTlsOptions({ authority, client }: TlsFiles): TrustOptions {
   try {
     return {
       ca: readText(authority),
-      ...(client && { cert: readText(client.certificate), key: readText(client.key) }),
-      // Certificates of ovs-pki contain a generated name instead of the host name. So without `serverNames`, only the
-      // chain is verified, as in the tools of Open vSwitch.
-      checkServerIdentity: (_host, certificate) => checkNames(serverNames, certificate),
+      identity: client && { certificate: readText(client.certificate), key: readText(client.key) },
     };
   } catch (error) {
     throw new SourceError('tls', 'a file of the TLS configuration cannot be read', { cause: error });

@@ -1,18 +1,13 @@
-import { createSecureContext, type TLSSocket } from 'node:tls';
+import type { TLSSocket } from 'node:tls';
 import { buildConnector } from 'undici';
 import { describePinMismatch, SourceError } from '../../engine/errors.ts';
 import type { ConnectionGroup } from './connection-group.ts';
 import { normalizeFingerprint } from './fingerprint.ts';
-import type { Identity } from './identity.ts';
 import { readCertificate, type ServerCertificate } from './server-certificate.ts';
+import { type TrustOptions, trustFor } from './trust.ts';
 
 /** Authentication of client and server. */
-export interface TlsOptions {
-  readonly identity?: Identity | undefined;
-  /** CA certificates in PEM; defaults to the public CAs that Node trusts. */
-  readonly ca?: string | undefined;
-  /** SHA-256 of the server's certificate. Replaces the verification of CA, name and validity period. */
-  readonly pin?: string | undefined;
+export interface TlsOptions extends TrustOptions {
   /** Name for SNI and for the verification, instead of the host of the endpoint. */
   readonly serverName?: string | undefined;
   readonly group?: ConnectionGroup | undefined;
@@ -36,21 +31,16 @@ export function createConnector(
   if (socketPath !== undefined) return buildConnector({ socketPath, timeout: CONNECT_TIMEOUT_MS });
   const build = () =>
     buildConnector({
-      // Cached for all connections, because parsing the key and certificates takes as long as the handshake.
-      secureContext: createSecureContext({
-        ...(identity ? { cert: identity.certificate, key: identity.key } : {}),
-        ...(ca === undefined ? {} : { ca }),
-      }),
+      secureContext: endpoint.startsWith('http:') ? undefined : trustFor({ ca, identity, pin }).context,
       rejectUnauthorized: pin === undefined,
       timeout: CONNECT_TIMEOUT_MS,
       // Disables session resumption, because the server sends no certificate in a resumed session.
       maxCachedSessions: 0,
     });
   const normalizedPin = pin === undefined ? undefined : normalizeFingerprint(pin);
-  let connect: buildConnector.connector | undefined;
   return (options, callback) => {
     // Built lazily, so that an invalid certificate throws when connecting, not when the client is created.
-    connect ??= build();
+    const connect = build();
     connect(serverName ? { ...options, servername: serverName } : options, (...[error, socket]) => {
       if (error) return callback(error, null);
       const fingerprint = normalizedPin === undefined ? undefined : fingerprintOf(socket as TLSSocket);

@@ -5,6 +5,7 @@ import { describeError } from '../../engine/errors.ts';
 import { normalizeHost } from '../address.ts';
 import type { TlsOptions } from './connector.ts';
 import { normalizeFingerprint } from './fingerprint.ts';
+import { trustFor } from './trust.ts';
 
 const TIMEOUT_MS = 15_000;
 
@@ -31,7 +32,7 @@ export function shakeHands(
       host,
       port: Number(port || 443),
       servername,
-      ca,
+      secureContext: trustFor({ ca }).context,
       rejectUnauthorized: false,
       timeout: TIMEOUT_MS,
     });

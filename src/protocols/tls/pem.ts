@@ -38,7 +38,7 @@ export const splitCertificates = (pem: string): readonly string[] =>
   pem.match(/-----BEGIN (?:X509 |TRUSTED )?CERTIFICATE-----[\s\S]+?-----END (?:X509 |TRUSTED )?CERTIFICATE-----/g) ??
   [];
 
-function isCertificate(pem: string): boolean {
+export function isCertificate(pem: string): boolean {
   try {
     return new X509Certificate(pem).serialNumber !== '';
   } catch {
