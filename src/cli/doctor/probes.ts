@@ -1,6 +1,6 @@
 import type { ProbeCondition, ProbeInput } from '../../model/probes/probes.ts';
 import { listProbes, listUnprobed, reasonOf } from '../../model/probes/probes.ts';
-import { totalSeconds } from '../../sources/probes/facts.ts';
+import { caveatOf, totalSeconds } from '../../sources/probes/facts.ts';
 
 export interface ProbeReport {
   readonly name: string;
@@ -26,7 +26,7 @@ export const reportProbes = (input: ProbeInput): readonly ProbeReport[] => [
     name: probe.name,
     result: results[probe.condition],
     step: probe.failure?.step ?? null,
-    reason: probe.failure ? reasonOf(probe) : null,
+    reason: probe.failure ? reasonOf(probe) : (caveatOf(probe) ?? null),
     took_seconds: probe.failure ? null : Math.round(1000 * totalSeconds(probe)) / 1000,
     line_to_add: null,
   })),

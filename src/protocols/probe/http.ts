@@ -1,52 +1,60 @@
+import { type IncomingMessage, request } from 'node:http';
 import type { Socket } from 'node:net';
-import { Client, errors } from 'undici';
+import { errorCode, errorWith, MAX_HEAD_KIB } from './result.ts';
 
 export interface HttpQuestion {
-  readonly origin: string;
+  /** Its query can be secret. Its login is not used. */
+  readonly url: URL;
   readonly method: 'GET' | 'HEAD';
-  readonly path: string;
+  /** By their names in lower case. */
   readonly headers: Readonly<Record<string, string>>;
   /** The rest of the body is not read. */
   readonly maxBodyBytes: number;
   readonly text?: string | undefined;
 }
 
-/** Spares undici a new error for each request. */
-const finished = new errors.ClientDestroyedError();
+const MAX_HEAD_BYTES = MAX_HEAD_KIB * 1024;
 
-/** Sends one request on an open connection, and follows no redirect. @returns whether the body has the text */
-export function askHttp(socket: Socket, question: HttpQuestion, onStatus: (status: number) => void): Promise<boolean> {
-  const { headers, maxBodyBytes, method, origin, path, text = '' } = question;
-  const client = new Client(origin, {
-    pipelining: 0,
-    headersTimeout: 0,
-    bodyTimeout: 0,
-    // undici expects an asynchronous answer, and asks again after a connection has ended.
-    connect: (_, done) =>
-      queueMicrotask(() => (socket.readable ? done(null, socket) : done(new errors.SocketError('closed'), null))),
+/** Sends one request on an open connection, which the caller closes. Resolves with the head of the final response. */
+export function askHttp(socket: Socket, question: HttpQuestion): Promise<IncomingMessage> {
+  const { headers, maxBodyBytes, method, url } = question;
+  return new Promise((resolve, reject) => {
+    if (!socket.readable) return reject(errorWith('ECONNRESET'));
+    let response: IncomingMessage | undefined;
+    // Clients ignore what follows a complete response.
+    const fail = (error: Error) => (response ? response.complete || response.destroy(error) : reject(error));
+    const sent = request({
+      createConnection: () => socket,
+      method,
+      path: url.pathname + url.search,
+      headers: { host: url.host, 'user-agent': 'rackwatch', accept: '*/*', ...headers },
+      // The strict parser prevents request smuggling, which needs a second request on the connection.
+      insecureHTTPParser: true,
+      maxHeaderSize: MAX_HEAD_BYTES,
+    });
+    sent.on('error', (error) => fail(isHttp2(error) ? errorWith('HPE_HTTP2') : error));
+    sent.on('upgrade', () => fail(errorWith('HPE_UPGRADE')));
+    sent.on('response', (head) => {
+      response = head;
+      if (Number(head.statusCode) < 200) reject(errorWith('HPE_INVALID_STATUS'));
+      else resolve(head);
+    });
+    // Node does not limit interim responses and the framing of chunks. This listener runs after its parser.
+    let bytes = 0;
+    const count = (chunk: Buffer) => {
+      bytes += chunk.length;
+      if (bytes <= (response ? maxWireBytes(maxBodyBytes) : MAX_HEAD_BYTES)) return;
+      fail(errorWith(response ? 'BODY_OVERHEAD' : 'HPE_HEADER_OVERFLOW'));
+      socket.destroy();
+    };
+    sent.on('socket', () => socket.on('data', count));
+    sent.end();
   });
-  const wanted = Buffer.from(text);
-  let [tail, receivedBytes] = [Buffer.alloc(0), 0];
-  return new Promise<boolean>((resolve, reject) => {
-    client.dispatch(
-      { method, path, headers: { 'user-agent': 'rackwatch', accept: '*/*', ...headers } },
-      {
-        // undici recognises its current interface by this method.
-        onRequestStart: () => undefined,
-        onResponseStart(_, status) {
-          if (status < 200) return;
-          onStatus(status);
-          if (maxBodyBytes === 0) resolve(false);
-        },
-        onResponseData(_, chunk) {
-          receivedBytes += chunk.length;
-          if (text !== '') tail = Buffer.concat([tail.subarray(-wanted.length), chunk]);
-          const hasText = text !== '' && tail.includes(wanted);
-          if (hasText || receivedBytes >= maxBodyBytes) resolve(hasText);
-        },
-        onResponseEnd: () => resolve(false),
-        onResponseError: (_, error) => reject(error),
-      },
-    );
-  }).finally(() => void client.destroy(finished));
 }
+
+/** Leaves room for the head, for small chunks, and for the data that streams read ahead. */
+const maxWireBytes = (maxBodyBytes: number): number => 2 * maxBodyBytes + 2 ** 19;
+
+/** Whether the answer starts with a frame SETTINGS or GOAWAY of stream 0 (RFC 9113 sections 3.4 and 4.1). */
+const isHttp2 = (error: Error & { readonly rawPacket?: Buffer }): boolean =>
+  errorCode(error).startsWith('HPE_') && /^0000..0[47]0{10}/.test(error.rawPacket?.toString('hex', 0, 9) ?? '');

@@ -1,6 +1,7 @@
 import { isIP } from 'node:net';
+import { domainToASCII } from 'node:url';
 import * as z from 'zod';
-import { checkAccess, passwordKeys, serverTrustKeys, tokenKeys } from '../../config/http-access.ts';
+import { checkAccess, passwordKeys, serverNameKey, serverTrustKeys, tokenKeys } from '../../config/http-access.ts';
 import { secretFile } from '../../config/secret.ts';
 import { normalizeHost } from '../../protocols/address.ts';
 import { describeInvalidUrl, WebUrl } from '../../protocols/http/web-url.ts';
@@ -24,11 +25,20 @@ const httpKeys = {
   status: z
     .union([status, z.array(status).min(1)], { error: 'expected a status from 200 to 599, or a list of them' })
     .optional()
-    .describe('Expected status, or a list. Default: 200 to 399.'),
+    .describe(
+      'Expected status, or a list. Default: 200 to 399, and 401 or 403 after a redirect. With a 3xx, no redirect is followed.',
+    ),
   text: z.string().min(1).max(1000).optional().describe('Text that the first MiB of the response must contain.'),
   headers_file: secretFile().optional().describe('File with headers of the request, one `Name: value` per line.'),
   ...passwordKeys,
   ...tokenKeys,
+};
+
+const tlsKeys = {
+  ...serverTrustKeys,
+  server_name: serverNameKey.describe(
+    'Name that the certificate must have, instead of that in the URL. Also sent as SNI.',
+  ),
 };
 
 const probe = z.strictObject({
@@ -44,7 +54,7 @@ const probe = z.strictObject({
     .optional()
     .describe('Address to connect to, instead of that of the name in the URL.'),
   family: z.enum(['ipv4', 'ipv6']).optional().describe('Only use this IP family. By default, either one is enough.'),
-  ca_file: serverTrustKeys.ca_file,
+  ...tlsKeys,
   ...httpKeys,
 });
 export type ProbeConfig = z.output<typeof probe>;
@@ -52,7 +62,9 @@ export type ProbeConfig = z.output<typeof probe>;
 export function partsOfUrl(config: ProbeConfig) {
   const { hostname, port, protocol: scheme } = new URL(String(config.url));
   const protocol = scheme.slice(0, -1) as Protocol;
-  return { protocol, host: normalizeHost(hostname), port: Number(port || (protocol === 'https' ? 443 : 80)) };
+  // `URL` only converts international names for schemes that it knows.
+  const host = normalizeHost(domainToASCII(hostname) || hostname);
+  return { protocol, host, port: Number(port || (protocol === 'https' ? 443 : 80)) };
 }
 
 /** `www.example.net/health` for HTTPS. Other names keep their scheme, which tells them from those of derived probes. */
@@ -69,8 +81,9 @@ function checkProbe(config: ProbeConfig, context: z.core.$RefinementCtx): void {
   const { host, protocol } = partsOfUrl(config);
   for (const key of Object.keys(httpKeys))
     if (key in config && !protocol.startsWith('http')) report(key, 'needs a URL with http:// or https://');
-  if (config.ca_file && (protocol === 'http' || protocol === 'tcp'))
-    report('ca_file', 'needs a URL with https:// or tls://');
+  // A URL with http:// may redirect to HTTPS.
+  for (const key of Object.keys(tlsKeys))
+    if (key in config && protocol === 'tcp') report(key, 'needs a URL with https://, http:// or tls://');
   const version = isIP(config.address ?? host);
   if (config.family && version !== 0 && config.family !== `ipv${version}`)
     report('family', `the address is one of IPv${version}`);

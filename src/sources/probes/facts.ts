@@ -52,5 +52,9 @@ export interface ProbesFacts {
 
 export const probesFacts = defineFacts<ProbesFacts>('probes');
 
+/** Completes a sentence about a probe that passes, if it has not tested all that a client needs. */
+export const caveatOf = ({ redirectsElsewhere }: Pick<Attempt, 'redirectsElsewhere'>): string | undefined =>
+  redirectsElsewhere ? 'redirects to another host, which is not tested' : undefined;
+
 export const totalSeconds = ({ seconds }: Pick<Attempt, 'seconds'>): number =>
   Object.values(seconds).reduce((sum, part) => sum + part, 0);

@@ -1,4 +1,3 @@
-import { createSecureContext } from 'node:tls';
 import { loadHttpOptions } from '../../config/http-access.ts';
 import { SourceError } from '../../engine/errors.ts';
 import type { ProbeRequest } from '../../protocols/probe/attempt.ts';
@@ -19,13 +18,14 @@ const MAX_BODY_BYTES = { withText: 2 ** 20, withoutText: 2 ** 16 };
 export function planConfigured(config: ProbeConfig): ProbePlan {
   const { address, family, status, text, url } = config;
   const target = { name: nameOfProbe(config), ...partsOfUrl(config) };
-  const { authorization, ca } = loadHttpOptions(config);
-  const hasTls = target.protocol === 'https' || target.protocol === 'tls';
+  const { authorization, ca, pin, serverName = target.host } = loadHttpOptions(config);
+  // A server that only has HTTP/2 then refuses the handshake, which names the obstacle.
+  const protocols = target.protocol === 'tls' ? undefined : ['http/1.1'];
   const connection: ProbeRequest = {
     host: address ?? target.host,
     port: target.port,
     family: family && (family === 'ipv4' ? 4 : 6),
-    tls: hasTls ? { name: target.host, authorities: ca ? createSecureContext({ ca }) : undefined } : undefined,
+    tls: target.protocol === 'tcp' ? undefined : { name: serverName, ca, pin, protocols },
   };
   if (typeof url === 'string') return { target, request: () => connection };
   const readHeaders = () => parseHeaders(config.headers_file?.reveal() ?? '', target.name);
@@ -37,20 +37,31 @@ export function planConfigured(config: ProbeConfig): ProbePlan {
     return {
       ...connection,
       http: {
-        origin: url.origin,
+        url: new URL(url.reveal()),
         method: 'GET',
-        path: url.query ? `${url.path}?${url.query.reveal()}` : url.path,
         headers: { ...readHeaders(), ...(login && { authorization: login }) },
         maxBodyBytes: text === undefined ? MAX_BODY_BYTES.withoutText : MAX_BODY_BYTES.withText,
         text,
-        acceptsStatus: (code) => (status === undefined ? code < 400 : [status].flat().includes(code)),
+        ...expectStatus(status),
       },
     };
   };
   return { target, request };
 }
 
-/** The client sets these itself, and could not search a compressed response. */
+/** Many sites redirect to their login. */
+const loginStatuses = [401, 403];
+
+function expectStatus(status: ProbeConfig['status']) {
+  const expected = status === undefined ? undefined : [status].flat();
+  return {
+    followsRedirects: !expected?.some((code) => code >= 300 && code < 400),
+    acceptsStatus: (code: number, isRedirected: boolean) =>
+      expected ? expected.includes(code) : code < 400 || (isRedirected && loginStatuses.includes(code)),
+  };
+}
+
+/** These control the connection and the encoding, which the client must understand. */
 const reservedHeaders = /^(accept-encoding|connection|content-length|expect|keep-alive|transfer-encoding|upgrade)$/;
 const MAX_HEADER_BYTES = 16_384;
 
@@ -86,8 +97,7 @@ export function planDerived(target: ProbeTarget): ProbePlan {
   };
   if (protocol === 'tcp') return { target, request: () => connection };
   const http = {
-    origin: `${protocol}://${name}`,
-    path: '/',
+    url: new URL(`${protocol}://${name}/`),
     maxBodyBytes: 0,
     acceptsStatus: (status: number) => !gatewayErrors.includes(status),
   };

@@ -10,6 +10,7 @@ import {
 } from '../../model/probes/probes.ts';
 import { mappingsOf } from '../../model/probes/published.ts';
 import { servedCertificateThing } from '../../model/served-certificates.ts';
+import { caveatOf } from '../../sources/probes/facts.ts';
 import { isFine, type Look } from '../../verdict/states/looks.ts';
 import { Name, State } from '../components/basics.tsx';
 import { graphColumn, type Status, stateColumn } from '../components/columns.tsx';
@@ -34,7 +35,7 @@ export interface ProbeRow {
 
 function wordOfProbe(probe: PlacedProbe, look: Look): string {
   const words: Readonly<Record<ProbeCondition, string>> = {
-    passes: isFine(look) ? 'up' : 'loses requests',
+    passes: isFine(look) ? (caveatOf(probe) ?? 'up') : 'loses requests',
     fails: reasonOf(probe),
     unreached: `not reachable from here: ${reasonOf(probe)}`,
     idle: 'stopped',

@@ -9,8 +9,7 @@ import type { Protocol } from '../../../src/sources/probes/facts.ts';
 import { configFile } from '../../cli/program.ts';
 import { runCommand } from '../../cli/run-command.ts';
 import { startSimulatedTime, stopSimulatedTime } from '../../support/scenarios/simulated-time.ts';
-import { temporaryFile } from '../../support/temporary.ts';
-import { networkOf, openProbes, parseProbes } from './probing.ts';
+import { fileWith, networkOf, openProbes, parseProbes } from './probing.ts';
 
 beforeEach(startSimulatedTime);
 afterEach(stopSimulatedTime);
@@ -22,12 +21,6 @@ const status = (code: number) => () =>
   web((_, response) => response.writeHead(code, { location: '/next' }).end('hello'));
 const once = (network: Network, target: unknown) => openProbes(network, { targets: [target] })();
 const failing = (code: string) => Object.assign(new Error(code), { code });
-
-function fileWith(content: string): string {
-  const file = temporaryFile('file');
-  writeFileSync(file, content);
-  return file;
-}
 
 async function secure(options: object = {}, serverOptions: object = {}) {
   const { certificate: cert, key } = createIdentity({
@@ -59,7 +52,7 @@ describe('a configured probe', () => {
   });
 
   test.each([
-    ['a redirect', status(302), {}, undefined],
+    ['the expected redirect', status(302), { status: 302 }, undefined],
     ['an error', status(503), {}, 'status: returns 503'],
     ['the expected error', status(401), { status: [401, 403] }, undefined],
     ['another status', status(200), { status: 204 }, 'status: returns 200'],
@@ -146,6 +139,31 @@ describe('a configured probe', () => {
       connect: (host, port) => (host.includes(':') ? new Socket() : real.connect(host, port)),
     };
     expect(await once(network, { url: URL, ...keys })).toMatchObject({ address, hasAnswered: passes });
+  });
+
+  test('converts an international name of any scheme', async () => {
+    const { ca_file, network } = await secure({ hosts: ['xn--bcher-kva.test'] });
+    expect(await once(network, { url: 'tls://Bücher.test:993', ca_file })).toMatchObject({
+      host: 'xn--bcher-kva.test',
+      failure: undefined,
+    });
+  });
+
+  test('watches an appliance by its pin, whatever its name and dates', async () => {
+    const { ca_file, network, requests } = await secure({ hosts: ['other'], validDays: -1, ageDays: 9 });
+    const url = 'https://site.example/';
+    const { failure } = await once(network, { url, server_fingerprint: 'AB'.repeat(32) });
+    expect([failure?.reason, requests]).toEqual(['has another certificate than the pinned one', []]);
+    expect(await once(network, { url, server_certificate: ca_file })).toMatchObject({
+      failure: undefined,
+      certificate: undefined,
+    });
+  });
+
+  test('sends and verifies server_name', async () => {
+    const { ca_file, network, requests } = await secure();
+    await once(network, { url: 'https://192.0.2.1/', ca_file, server_name: 'site.example' });
+    expect(requests).toMatchObject([{ headers: { host: '192.0.2.1' }, socket: { servername: 'site.example' } }]);
   });
 
   test('sends secrets from files, and shows none', async () => {
@@ -258,7 +276,8 @@ test.each([
   [[{ url: 'ftp://host' }], 'targets.0.url: not a URL'],
   [[{ url: URL, stauts: 200 }], 'did you mean status?'],
   [[{ url: 'tcp://host:25', text: 'x' }], 'text: needs a URL with http://'],
-  [[{ url: URL, ca_file: 'ca' }], 'ca_file: needs a URL with https://'],
+  [[{ url: 'tcp://host:25', ca_file: 'ca' }], 'ca_file: needs a URL with https://'],
+  [[{ url: URL, ca_file: 'ca', server_certificate: 'pin' }], 'mutually exclusive'],
   [[{ url: 'http://192.0.2.1', family: 'ipv6' }], 'family: the address is one of IPv4'],
   [[`${URL}?a`, `${URL}?b`], 'targets.1: two probes are called http://site.example:'],
   [Array.from({ length: 251 }, (_, index) => URL + index), 'more than 250 probes'],

@@ -62,6 +62,7 @@ const binaries = {
   'blackbox exporter': `openssl ${exporter('blackbox')}`,
   'frr exporter': exporter('frr'),
   'key tools': 'openssl ssh-keygen',
+  curl: 'curl openssl',
   'loop mount': 'mkfs.ext4 mount fsfreeze',
   promtool: 'promtool',
   crushtool: 'crushtool',
@@ -85,6 +86,7 @@ export type LabName = keyof typeof binaries;
 /** Labs that any user can run. The others create network namespaces or use the trees. */
 const withoutRoot: readonly LabName[] = [
   'key tools',
+  'curl',
   'promtool',
   'crushtool',
   'prometheus',
