@@ -6,7 +6,6 @@ import { isRunning } from '../cluster-view.ts';
 import { knownInstances } from '../index-of-instances.ts';
 import { apiHostOf, membersByName } from '../index-of-members.ts';
 import { knownList } from '../known-list.ts';
-import { currentLinks } from '../links.ts';
 import { knownListeners, type Listener } from '../listeners.ts';
 import { oncePerView } from '../once-per-view.ts';
 import { canonicalAddress, familyOf, parsePrefix } from '../routes/prefix.ts';
@@ -55,13 +54,19 @@ function ofListener(listener: Listener): readonly Publication[] {
   return [{ kind, id: thing.id, address: canonicalAddress(address) ?? address, projects, mappings, listener }];
 }
 
-/** For a device that listens on all addresses of a server: that of its API, or else another one. */
-function addressOfServer(facts: FactsView, name: string, wildcard: string): string | undefined {
+/** The routable addresses of a server: first those of its API, then the last known ones of its links. */
+export function addressesOfServer(facts: FactsView, name: string): readonly string[] {
   const member = membersByName(facts).get(name);
-  const ofLinks = currentLinks(facts).flatMap((link) => (link.member === name ? (link.addresses ?? []) : []));
-  const addresses = [member ? apiHostOf(member) : '', ...(knownList(facts, lxdFacts, 'apiAddresses') ?? []), ...ofLinks]
+  const links = (knownList(facts, lxdFacts, 'links') ?? []).filter((link) => link.member === name);
+  const ofLinks = links.flatMap(({ addresses = [] }) => addresses);
+  return [member ? apiHostOf(member) : '', ...(knownList(facts, lxdFacts, 'apiAddresses') ?? []), ...ofLinks]
     .map((address) => canonicalAddress(address.replace(/\/.*/, '')) ?? '')
     .filter(isRoutable);
+}
+
+/** For a device that listens on all addresses of a server: that of its API, or else another one. */
+function addressOfServer(facts: FactsView, name: string, wildcard: string): string | undefined {
+  const addresses = addressesOfServer(facts, name);
   // The proxy accepts both families at either wildcard.
   return addresses.find((address) => familyOf(address) === familyOf(wildcard)) ?? addresses[0];
 }

@@ -19,7 +19,7 @@ import { canonicalAddress, contains, hostInUrl, parsePrefix } from '../routes/pr
 import { partOf, thingId } from '../things.ts';
 import { instanceThing } from '../things-of-facts.ts';
 import type { PortMapping, Publication } from './published.ts';
-import { isRoutable, listPublications, mappingsOf, targetPortOf } from './published.ts';
+import { addressesOfServer, isRoutable, listPublications, mappingsOf, targetPortOf } from './published.ts';
 
 const protocols: Readonly<Record<number, Protocol>> = { 80: 'http', 8080: 'http', 443: 'https', 8443: 'https' };
 
@@ -103,7 +103,23 @@ function describePort(publication: Publication, port: number): Candidate {
   if (!isRoutable(host)) return { ...candidate, obstacle: 'it is a local address' };
   const isStopped = (one: InstanceFacts) => isIdle(one);
   const isClosed = kind === 'proxy device' && mappings.every(({ instances }) => instances.every(isStopped));
-  return isClosed ? { ...candidate, obstacle: 'its instance is stopped' } : candidate;
+  if (isClosed) return { ...candidate, obstacle: 'its instance is stopped' };
+  if (!isProxied || listensOnItsServer(facts, publication, name)) return candidate;
+  return {
+    ...candidate,
+    obstacle: 'it is no known address of its server: add the interface to links',
+    needsProbe: true,
+  };
+}
+
+/**
+ * LXD accepts any address for a proxy device without `nat`. A port that has answered keeps its probe if the server loses
+ * the address, because that is an outage.
+ */
+function listensOnItsServer(facts: FactsView, { address, id, mappings }: Publication, name: string): boolean {
+  const instances = mappings.flatMap((mapping) => mapping.instances);
+  if (instances.some(({ member }) => addressesOfServer(facts, member).includes(address))) return true;
+  return (lastResults(facts).get(id) ?? []).some((result) => result.name === name && result.hasAnswered);
 }
 
 type NamedAddress = { readonly name: string; readonly publication: Pick<Publication, 'address'> };

@@ -48,6 +48,8 @@ test.each([
   [{ listen: 'tcp:192.0.2.5:81' }, ['http 192.0.2.5:81']],
   [{ listen: 'tcp:[2001:DB8:0::5]:81', connect: 'unix:/run/a' }, ['tcp [2001:db8::5]:81']],
   [{ listen: 'tcp:0.0.0.0:81' }, ['http 192.0.2.11:81']],
+  [{ listen: 'tcp:192.0.2.6:81' }, []],
+  [{ listen: 'tcp:192.0.2.6:81', nat: 'true' }, ['http 192.0.2.6:81']],
   [{ listen: 'tcp:127.0.0.1:81' }, []],
   [{ listen: 'udp:192.0.2.5:81' }, []],
   [{ listen: 'tcp:192.0.2.5:81', bind: 'instance' }, []],
@@ -57,7 +59,7 @@ test.each([
     targetsOf({
       forwards: [],
       instances: [guest('web', address, {}, { expanded_devices })],
-      facts: { apiAddresses: ['127.0.0.1', '192.0.2.11'] },
+      facts: { apiAddresses: ['127.0.0.1', '192.0.2.11', '192.0.2.5', '2001:db8::5'] },
     });
   expect([of(INNER), of()]).toEqual([expected, []]);
 });
@@ -65,7 +67,27 @@ test.each([
 test('the proxy device of an instance that has stopped by itself keeps its probe', () => {
   const expanded_devices = { p: { type: 'proxy', listen: 'tcp:192.0.2.5:81', connect: 'tcp:127.0.0.1:80' } };
   const instances = [{ ...guest('web', undefined, {}, { expanded_devices }), stopReason: 'itself' as const }];
-  expect(targetsOf({ forwards: [], instances })).toEqual(['http 192.0.2.5:81']);
+  expect(
+    targetsOf({ forwards: [], instances, facts: { apiAddresses: ['192.0.2.5'] } }),
+  ).toEqual(['http 192.0.2.5:81']);
+});
+
+test('a proxy device needs an address of its own member, unless its port has answered', () => {
+  const expanded_devices = { p: { type: 'proxy', listen: 'tcp:192.0.2.5:81', connect: 'tcp:127.0.0.1:80' } };
+  const setup = { forwards: [], instances: [guest('web', INNER, {}, { expanded_devices })] };
+  const onLinkOf = (member: string) => ({ ...setup, facts: { links: [{ member, addresses: ['192.0.2.5/24'] }] } });
+  const [target] = probeTargets(factsView(viewsOf(cluster(onLinkOf('a'))))) ?? [];
+  expect(target?.name).toBe('192.0.2.5:81');
+  expect(targetsOf(onLinkOf('b'))).toEqual([]);
+  expect(targetsOf({ ...setup, results: [{ ...target, hasAnswered: false }] })).toEqual([]);
+  expect(targetsOf({ ...setup, results: [{ ...target }] })).toEqual(['http 192.0.2.5:81']);
+});
+
+test('the page says that the target of a redirect to another host is not tested', () => {
+  const results = [{ name: 'site.example', owner: '', redirectsElsewhere: true }];
+  expect(observe().read(cluster({ results })).page('/probes')).toContain(
+    'redirects to another host, which is not tested',
+  );
 });
 
 test('a default target is only probed at ports that its instance is known to serve', () => {
