@@ -34,8 +34,8 @@ export interface FaultDefinition {
   readonly otherLimits?: Readonly<Record<string, Limit>>;
   /** The reasons for which a finding first waits for its confirmation (settling.ts). */
   readonly settles?: readonly Settling[];
-  /** A lesser fault of the same thing. This one is its cause, and an acceptance of this one covers it. */
-  readonly explains?: FaultName;
+  /** Lesser faults of the same thing. This one is their cause, and an acceptance of this one covers them. */
+  readonly explains?: FaultName | readonly FaultName[];
   /** The alerts that Alertmanager holds back while this one fires. */
   readonly mutes?: readonly Muted[];
   /** Alerts on rates, trends and the monitoring itself have no check. */

@@ -168,7 +168,9 @@ export function fillIn(field: 'action' | 'stableText', findings: readonly [Findi
   return text?.replace('(s)', titles.length > 1 ? 's' : '').replace('NAME', () => enumerate(titles));
 }
 
-const worseFaults = new Map(faults.flatMap(({ explains, name }) => (explains ? [[explains, name]] : [])));
+const worseFaults = new Map(
+  faults.flatMap(({ explains = [], name }) => [explains].flat().map((lesser) => [lesser, name])),
+);
 
 /** Runs all checks. */
 export function findFaults(input: CheckInput, evidence?: Evidence): readonly Finding[] {
