@@ -1,6 +1,7 @@
+import { type Meaning, meaningOf } from './message-ids.ts';
 import { pathOf, type Resource, textOf } from './resource.ts';
 
-/** An entry with the severity `warning` or `critical`, or a reset by the watchdog. */
+/** An entry with the severity `warning` or `critical`, or one about a stop of the server. */
 export interface RedfishEntry {
   /** Identifies the entry. Some BMCs renumber their entries when they drop the oldest one. */
   readonly key: string;
@@ -8,6 +9,7 @@ export interface RedfishEntry {
   readonly message: string;
   /** `EntryCode`, such as `Deassert`. */
   readonly code: string;
+  readonly meaning?: Meaning | undefined;
   /** By the clock of the BMC. NaN if it is unknown. */
   readonly createdMs: number;
 }
@@ -28,8 +30,10 @@ export function summarizeEntry(resource: Resource): EntrySummary {
   const severity = textOf(resource, 'Severity', 'MessageSeverity')?.toLowerCase() ?? '';
   const created = textOf(resource, 'Created', 'EventTimestamp');
   const message = textOf(resource, 'Message', 'MessageId') ?? 'an entry without a message';
-  if (severity !== 'critical' && severity !== 'warning' && !watchdogAction.test(message)) return { severity };
+  const meaning = meaningOf(resource);
+  const isStop = meaning ? meaning !== 'minor' && meaning !== 'other' : watchdogAction.test(message);
+  if (severity !== 'critical' && severity !== 'warning' && !isStop) return { severity };
   const key = `${created ?? textOf(resource, 'Id') ?? pathOf(resource)} ${message}`;
   const code = textOf(resource, 'EntryCode') ?? '';
-  return { severity, entry: { key, severity, message, code, createdMs: Date.parse(created ?? '') } };
+  return { severity, entry: { key, severity, message, code, meaning, createdMs: Date.parse(created ?? '') } };
 }
