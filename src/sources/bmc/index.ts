@@ -40,8 +40,9 @@ export const bmc = defineSource<typeof bmcConfig, BmcTarget, BmcFacts>({
 const MAX_CONCURRENT_BMCS = 32;
 
 /** Creates one target per BMC. Targets are read in the background, so that an unreachable BMC delays no others. */
-function open({ defaults, fleet, targets, timeout }: BmcConfig & TargetSettings, { clock }: Io): OpenSource<BmcTarget> {
-  const shared = { clock, pool: new InventoryPool(), cycleMs: timeout };
+function open(config: BmcConfig & TargetSettings, { clock }: Io): OpenSource<BmcTarget> {
+  const { defaults, fleet, targets, timeout } = config;
+  const shared = { clock, pool: new InventoryPool(), cycleMs: timeout, minAgeMs: config.min_age };
   const admission = new Admission(MAX_CONCURRENT_BMCS);
   const specOf = (name: string, client: BmcTarget): TargetSpec<BmcTarget> => ({
     name,

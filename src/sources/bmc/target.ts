@@ -38,6 +38,7 @@ interface SharedContext {
   readonly pool: InventoryPool;
   /** Timeout of a cycle. */
   readonly cycleMs: number;
+  readonly minAgeMs?: number;
 }
 
 const MAX_BODY_BYTES = 4 * 1024 * 1024;
@@ -99,7 +100,7 @@ function openIpmi(login: Login, { clock, pool }: SharedContext): Bmc {
   });
 }
 
-function openRedfish(login: Login, { clock, cycleMs }: SharedContext): Bmc {
+function openRedfish(login: Login, { clock, cycleMs, minAgeMs }: SharedContext): Bmc {
   const host = login.address.includes(':') ? `[${login.address}]` : login.address;
   const port = login.port === undefined ? '' : `:${login.port}`;
   return new RedfishBmc({
@@ -111,5 +112,6 @@ function openRedfish(login: Login, { clock, cycleMs }: SharedContext): Bmc {
     maxBodyBytes: login.max_body_bytes ?? MAX_BODY_BYTES,
     clock,
     cycleMs,
+    minAgeMs,
   });
 }

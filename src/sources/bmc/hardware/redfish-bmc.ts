@@ -32,6 +32,8 @@ import { toSensorReports } from './redfish-sensors.ts';
 export interface RedfishBmcOptions extends RedfishOptions {
   /** Timeout of a cycle. */
   readonly cycleMs?: number;
+  /** The shortest time between two cycles. */
+  readonly minAgeMs?: number | undefined;
   /** Timeout of one request. Default: a quarter of `cycleMs`, but at least 2 s. */
   readonly requestTimeoutMs?: number;
 }
@@ -65,7 +67,7 @@ export class RedfishBmc implements Bmc {
   readonly #pacedConnection: PacedConnection;
   /** Reads the resources that are needed in every cycle, through `#pacedConnection`. */
   readonly #pacedReader: RedfishReader;
-  readonly #componentWalk = new ComponentWalk();
+  readonly #componentWalk: ComponentWalk;
   readonly #logs: EventLogs;
   readonly #unjudged: { readonly entry: RedfishEntry; readonly isNew: boolean }[] = [];
   readonly #recent: RecentLog;
@@ -77,6 +79,7 @@ export class RedfishBmc implements Bmc {
 
   constructor(options: RedfishBmcOptions) {
     this.#clock = options.clock;
+    this.#componentWalk = new ComponentWalk(options.minAgeMs);
     this.#cycleMs = options.cycleMs ?? DEFAULT_CYCLE_MS;
     this.#connection = new RedfishConnection(options);
     const requestTimeoutMs =

@@ -20,6 +20,9 @@ import { findBatteries, findNestedFaults } from './redfish-nested.ts';
 
 /** Components are cached for this time, because each memory module, processor, drive and volume needs a request. */
 const MAX_AGE_MS = 300_000;
+/** Drives are read sooner if this many cycles are shorter, but not more often than the minimum allows. */
+const DRIVE_CYCLES = 10;
+const MIN_DRIVE_AGE_MS = 30_000;
 /** Maximum age of firmware versions. There are many, and they only change with an update. */
 const MAX_FIRMWARE_AGE_MS = 3_600_000;
 /** Unreadable and unhealthy components are read again sooner. */
@@ -43,6 +46,13 @@ export class ComponentWalk {
   #results = new Map<string, Result>();
   /** Root requests of the last tree that had no unreadable resources. */
   #lastRootRequests: readonly ComponentRequest[] = [];
+  readonly #maxAgesMs: Partial<Record<ComponentRequest['kind'], number>>;
+
+  /** @param minAgeMs the shortest time between two cycles */
+  constructor(minAgeMs = MAX_AGE_MS) {
+    const drive = Math.min(MAX_AGE_MS, Math.max(MIN_DRIVE_AGE_MS, DRIVE_CYCLES * minAgeMs));
+    this.#maxAgesMs = { drive, firmware: MAX_FIRMWARE_AGE_MS, update: MAX_FIRMWARE_AGE_MS };
+  }
 
   /** @param time the clock, the deadline after which no request is started, and a callback for a component left unread */
   async read(
@@ -106,8 +116,8 @@ export class ComponentWalk {
   ): Promise<Result | undefined> {
     const cached = this.#results.get(pathKeyOf(request.path));
     const age = now - this.#readAt(request);
-    const maxAge = request.kind === 'firmware' || request.kind === 'update' ? MAX_FIRMWARE_AGE_MS : MAX_AGE_MS;
-    const isDue = age >= (cached && isReadAndHealthy(cached) ? maxAge : RETRY_MS);
+    const maxAge = this.#maxAgesMs[request.kind] ?? MAX_AGE_MS;
+    const isDue = age >= (cached && isReadAndHealthy(cached) ? maxAge : Math.min(maxAge, RETRY_MS));
     if (isDue && mayRequest) return read();
     return age < maxAge + MAX_OVERDUE_MS ? cached : undefined;
   }
