@@ -46,10 +46,17 @@ export type ErrorCounts = Optional<Record<(typeof errorKinds)[number], number>>;
 export type Smart = Optional<{
   /** Time of a stored sample. */
   atMs: number;
-  /** The self-assessment. */
+  /** The self-assessment and the critical warning, apart from what `isWornOut` and `isTooHot` explain. */
   hasPassed: boolean;
   hasCriticalWarning: boolean;
+  /** By the drive's own thresholds. */
+  isWornOut: boolean;
   isTooHot: boolean;
+  hasFailedSelfTest: boolean;
+  /** The other ATA attributes that fail now, such as `184 End-to-End_Error`. */
+  failingAttributes: readonly string[];
+  /** Only set for ATA. */
+  isSsd: boolean;
   isSpareLow: boolean;
   wearRatio: number;
   celsius: number;
@@ -86,6 +93,25 @@ export function withGrowth(samples: readonly Smart[]): Smart | undefined {
 }
 
 export const percentToRatio = (percent: number | undefined): number | undefined => percent && percent / 100;
+
+/** The statistics of ATA have one byte for the used percentage. Many SSDs that do not count it set all its bits. */
+export const possibleAtaWear = (percent: number | undefined): number | undefined =>
+  percent !== undefined && percent >= 0 && percent < 255 ? percent : undefined;
+
+interface NvmeWarnings {
+  /** The warning about reliability, which many drives set when they reach their rated writes. */
+  readonly isDegraded: boolean;
+  /** Any but those about reliability and temperature. */
+  readonly hasOtherWarning: boolean;
+  readonly isSpareLow: boolean;
+  readonly usedPercent: number | undefined;
+}
+
+export function judgeNvmeWarnings({ hasOtherWarning, isDegraded, isSpareLow, usedPercent }: NvmeWarnings): Smart {
+  const isWornOut = isDegraded && !isSpareLow && (usedPercent ?? 0) >= 100;
+  const hasCriticalWarning = hasOtherWarning || (isDegraded && !isWornOut);
+  return { hasCriticalWarning, isWornOut, isSpareLow, wearRatio: percentToRatio(usedPercent) };
+}
 
 const placeholder =
   /^(n\/?a|none|null|unknown|unavailable|unspecified|default( string)?|not ?(available|specified|applicable|provided|present)|(no |system )?serial ?(number)?|to be filled.*|0?12345678(90?)?(abc(def?)?)?|f{4,}|x{4,}|(0x)?[0\W]*)$/i;

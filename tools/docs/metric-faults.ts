@@ -20,7 +20,7 @@ const informativeMetrics = `
   rackwatch_ceph_pool_available_bytes rackwatch_ceph_pool_bytes_total rackwatch_ceph_pool_recovery_bytes_per_second
   rackwatch_ceph_pool_recovery_objects_per_second rackwatch_ceph_rbd_operations_total rackwatch_ceph_rbd_bytes_total
   rackwatch_ceph_rbd_latency_seconds rackwatch_ceph_osd_operation_duration_seconds
-  rackwatch_drive_size_bytes rackwatch_drive_temperature_celsius rackwatch_drive_smart_timestamp_seconds
+  rackwatch_drive_size_bytes rackwatch_drive_smart_timestamp_seconds
 
   ovn_db_index ovn_db_loading ovn_db_feeding ovn_db_feed_moves_total ovn_db_full_reads_total ovn_db_stray_answers_total
   ovn_raft_term ovn_raft_election_timer_seconds ovn_raft_log_entries ovn_raft_uncommitted_entries ovn_raft_unapplied_entries
@@ -128,6 +128,7 @@ const metricsByAlert = {
     bmc_temperature_celsius bmc_fan_speed_rpm bmc_fan_speed_ratio bmc_voltage_volts bmc_current_amperes bmc_sensor_value`,
   BmcPsuInputLost: 'bmc_psu_input_volts',
   DriveFailing: 'rackwatch_drive_healthy rackwatch_drive_errors',
+  DriveTooHot: 'rackwatch_drive_temperature_celsius',
   DriveWornOut: 'rackwatch_drive_wear_ratio rackwatch_ceph_device_wear_ratio',
   DnsTcpFailing: 'dns_tcp_up',
   DnsRecursionFailing: 'dns_recursion_up',

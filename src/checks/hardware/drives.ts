@@ -161,8 +161,8 @@ const driveFailing = defineFault({
   stableText: 'drive NAME is failing',
   inputs: ['smart'],
   collectors: ['drives'],
-  explains: 'DriveWornOut',
-  mutes: [{ faults: ['DriveWornOut'], equal: ['thing'] }],
+  explains: ['DriveWornOut', 'DriveTooHot'],
+  mutes: [{ faults: ['DriveWornOut', 'DriveTooHot'], equal: ['thing'] }],
   check: {
     part: 'hardware',
     find: forEachDrive((drive, { nowMs }) => {
@@ -179,10 +179,10 @@ const driveFailing = defineFault({
   alert: {
     ...driveAlert,
     for: ['5m', 'the other sources add the bay and the OSD meanwhile'],
-    keepFiringFor: ['7m', 'longer than DriveWornOut, which it mutes'],
+    keepFiringFor: ['7m', 'longer than DriveWornOut and DriveTooHot, which it mutes'],
     summary: template`${driveOfAlert} is failing`,
     description: template`
-      The SMART data of {{ $labels.name }} shows unreadable sectors, new errors or a failed self-assessment, or Ceph predicts
+      The SMART data of {{ $labels.name }} shows unreadable sectors, new errors or a failed test or attribute, or Ceph predicts
       its failure. The page Disks has the details. Move its data away, and replace it.
     `,
   },
@@ -194,13 +194,13 @@ const driveWornOut = defineFault({
   name: 'DriveWornOut',
   action: 'Replace the disk(s) NAME',
   stableText: 'drive NAME is worn',
-  inputs: ['smart'],
+  inputs: ['smart', 'drive-wear'],
   collectors: ['drives'],
   limit: maxWear,
   check: {
     part: 'hardware',
-    find: forEachDrive(({ wearRatio = 0 }, { limits }) =>
-      wearRatio > limits.of(maxWear)
+    find: forEachDrive(({ smart, wearRatio = 0 }, { limits }) =>
+      wearRatio > limits.of(maxWear) || smart?.isWornOut
         ? {
             text: `is worn: it has used ${Math.round(100 * wearRatio)} % of its rated writes`,
             plural: 'drives are worn',
@@ -213,10 +213,34 @@ const driveWornOut = defineFault({
     for: ['15m', 'DriveFailing fires first'],
     summary: template`${driveOfAlert} is wearing out`,
     description: template`
-      {{ $labels.name }} has used more than ${inPercent(maxWear)} of its rated writes, and may become read-only. Order a
-      replacement, and check the other drives of the same age on the page Disks.
+      {{ $labels.name }} has used more than ${inPercent(maxWear)} of its rated writes, or reports their end, and may
+      become read-only. Order a replacement, and check the other drives of the same age on the page Disks.
     `,
   },
 });
 
-export const driveFaults: readonly FaultDefinition[] = [driveFailing, driveWornOut, bmcDriveUnhealthy];
+const driveTooHot = defineFault({
+  name: 'DriveTooHot',
+  action: 'Improve the cooling of the disk(s) NAME',
+  stableText: 'drive NAME is too hot',
+  inputs: ['smart'],
+  collectors: ['drives'],
+  check: {
+    part: 'hardware',
+    find: forEachDrive(({ smart: { celsius, isTooHot } = {} }) =>
+      isTooHot ? { text: `is too hot${celsius ? `: ${celsius} °C` : ''}`, plural: 'drives are too hot' } : undefined,
+    ),
+  },
+  alert: {
+    ...driveAlert,
+    sources: ['ceph'],
+    for: ['15m', 'DriveFailing fires first'],
+    summary: template`${driveOfAlert} is too hot`,
+    description: template`
+      The last SMART sample of {{ $labels.name }} shows a temperature beyond the limit of the drive. Check the fans and
+      the airflow of its server.
+    `,
+  },
+});
+
+export const driveFaults: readonly FaultDefinition[] = [driveFailing, driveWornOut, driveTooHot, bmcDriveUnhealthy];

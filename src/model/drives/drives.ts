@@ -117,7 +117,10 @@ function toDrive(member: string, id: string, reports: readonly Report[]): Drive 
     ) ?? first('serial');
   // Ceph has the name of the device from the start of the daemon.
   const device = first('device', hostsFirst);
-  const wear = reports.flatMap(({ smart, wearRatio }) => [wearRatio ?? [], smart?.wearRatio ?? []].flat());
+  // Ceph's own figure only repeats the device statistics of the sample.
+  const wear = reports
+    .map(({ smart, wearRatio }) => smart?.wearRatio ?? wearRatio)
+    .filter((ratio) => ratio !== undefined);
   return {
     id,
     member,
@@ -150,6 +153,10 @@ export const wearOf = ({ component, wearRatio }: Drive): number | undefined =>
   component?.lifeLeftRatio === undefined
     ? wearRatio
     : Math.max(wearRatio ?? 0, Number((1 - component.lifeLeftRatio).toFixed(4)));
+
+/** An SSD whose health is known, but not its wear. */
+export const lacksWear = (drive: Drive): boolean =>
+  drive.isVerified && (drive.media === 'SSD' || drive.smart?.isSsd === true) && wearOf(drive) === undefined;
 
 export type DriveLabel = Pick<Drive, 'name' | 'serial' | 'member' | 'bay' | 'daemons' | 'component'>;
 

@@ -3,7 +3,7 @@ import { groupBy } from '../../engine/list-at.ts';
 import { DAY_MS, errorKinds, type Unread } from '../../sources/lxd/facts.ts';
 import type { NotVerified } from '../not-verified/item.ts';
 import type { Drive } from './drives.ts';
-import { describeDrive, listDrives } from './drives.ts';
+import { describeDrive, lacksWear, listDrives } from './drives.ts';
 
 const errorNouns = {
   reallocated: 'reallocated sector',
@@ -18,7 +18,7 @@ const PREDICTION_MS = 12 * 7 * DAY_MS;
 
 /** The signs that a drive is failing, by their kind. */
 export function symptomsOf({ failsByMs, reports }: Drive, nowMs: number): ReadonlyMap<string, string> {
-  const symptoms = new Map(reports.flatMap(({ smart }) => (smart ? [...symptomsIn(smart)] : [])));
+  const symptoms = new Map(reports.flatMap(({ smart }) => (smart ? [...symptomsIn(smart), ...errorsIn(smart)] : [])));
   if (failsByMs !== undefined && failsByMs - nowMs <= PREDICTION_MS)
     symptoms.set('prediction', `Ceph expects its end by ${new Date(failsByMs).toISOString().slice(0, 10)}`);
   return symptoms;
@@ -26,11 +26,17 @@ export function symptomsOf({ failsByMs, reports }: Drive, nowMs: number): Readon
 
 function* symptomsIn(smart: NonNullable<Drive['smart']>): Generator<readonly [string, string]> {
   if (smart.hasPassed === false) yield ['status', 'failed SMART self-assessment'];
-  if (smart.hasCriticalWarning) yield ['warning', describeWarning(smart)];
+  else if (smart.failingAttributes?.length)
+    yield ['attribute', `failed attribute ${smart.failingAttributes.join(' and ')}`];
+  if (smart.hasCriticalWarning) yield ['warning', 'critical warning'];
   if (smart.isSpareLow) yield ['spare', 'too few spare blocks'];
+  if (smart.hasFailedSelfTest) yield ['self-test', 'failed self-test'];
+}
+
+function* errorsIn(smart: NonNullable<Drive['smart']>): Generator<readonly [string, string]> {
   for (const kind of errorKinds) {
-    // These sectors are unreadable now. Healthy drives can have hundreds of old errors of the other kinds.
-    const isCurrent = kind === 'pending' || kind === 'uncorrectable';
+    // On a hard disk, these sectors are unreadable now. All other counts include old errors, which healthy drives have.
+    const isCurrent = !smart.isSsd && (kind === 'pending' || kind === 'uncorrectable');
     const count = (isCurrent ? smart.errors : smart.growth)?.[kind];
     if (count) yield [kind, `${count} ${isCurrent ? '' : 'new '}${errorNouns[kind]}${count === 1 ? '' : 's'}`];
   }
@@ -47,28 +53,44 @@ export function whyUnverified({ isVerified, reports }: Drive): (Unread & { reado
   if (reports.some((report) => report.isVerified && !report.component)) return undefined;
   const { source = '', unread = isVerified ? undefined : withoutSource } =
     reports.find((report) => report.unread) ?? reports[0] ?? {};
-  return unread && { ...unread, source: source === 'incusos' ? 'incus' : source };
+  return unread && { ...unread, source: configuredAs(source) };
 }
+
+const configuredAs = (source = ''): string => (source === 'incusos' ? 'incus' : source);
 
 const MAX_NAMES = 3;
 
+const nameDrives = (drives: readonly Drive[]): string =>
+  drives.length > MAX_NAMES ? `${drives.length} drives` : drives.map(describeDrive).join(', ');
+
 export function drivesNotVerified(facts: FactsView): readonly NotVerified[] {
-  const entries = listDrives(facts).flatMap((drive) => {
-    const why = drive.isRemovable && drive.daemons.length === 0 ? undefined : whyUnverified(drive);
+  const drives = listDrives(facts).filter(({ daemons, isRemovable }) => !isRemovable || daemons.length > 0);
+  return [...healthNotVerified(drives), ...wearNotVerified(drives.filter(lacksWear))];
+}
+
+function healthNotVerified(drives: readonly Drive[]): readonly NotVerified[] {
+  const entries = drives.flatMap((drive) => {
+    const why = whyUnverified(drive);
     return why ? [{ drive, ...why }] : [];
   });
-  return [...groupBy(entries, ({ reason }) => reason).values()].flatMap((same) => {
-    const names =
-      same.length > MAX_NAMES ? `${same.length} drives` : same.map(({ drive }) => describeDrive(drive)).join(', ');
-    return same.slice(0, 1).map(({ reason, remedy, source }) => ({
+  return [...groupBy(entries, ({ reason }) => reason).values()].flatMap((same) =>
+    same.slice(0, 1).map(({ reason, remedy, source }) => ({
       source,
-      subject: `the SMART health of ${names}`,
+      subject: `the SMART health of ${nameDrives(same.map(({ drive }) => drive))}`,
       reason,
       remedy,
       input: 'smart',
-    }));
-  });
+    })),
+  );
 }
 
-const describeWarning = ({ isTooHot }: NonNullable<Drive['smart']>): string =>
-  isTooHot ? 'critical warning about its temperature' : 'critical warning';
+function wearNotVerified(drives: readonly Drive[]): readonly NotVerified[] {
+  const bySource = groupBy(drives, ({ reports }) => configuredAs(reports.find(({ isVerified }) => isVerified)?.source));
+  return [...bySource].map(([source, same]) => ({
+    source,
+    subject: `the wear of ${nameDrives(same)}`,
+    reason: 'no source has a usable value',
+    remedy: `${source === 'ceph' ? 'run update-smart-drivedb on the server, which may know the model, or ' : ''}use the tool of the vendor, which the pages cannot see`,
+    input: 'drive-wear',
+  }));
+}

@@ -4,6 +4,7 @@ export type InputName =
   | 'all-instances'
   | 'bmc-supplies'
   | 'drive-list'
+  | 'drive-wear'
   | 'forward-targets'
   | 'guest-agent'
   | 'host-resources'

@@ -2,7 +2,16 @@ import * as z from 'zod';
 import { SourceError } from '../../engine/errors.ts';
 import { DailyReads } from '../daily-reads.ts';
 import type { DriveReport, Smart } from '../drive.ts';
-import { isDrive, mediaOf, percentToRatio, recentSamples, serialOf, withGrowth, wwnOf } from '../drive.ts';
+import {
+  isDrive,
+  mediaOf,
+  percentToRatio,
+  possibleAtaWear,
+  recentSamples,
+  serialOf,
+  withGrowth,
+  wwnOf,
+} from '../drive.ts';
 
 // Go omits empty texts and zeros.
 const text = z.string().trim().catch('');
@@ -138,5 +147,6 @@ function decodeSmart({ bus, id, smart }: z.output<typeof osDriveSchema>): Smart 
       wearRatio: percentToRatio(used ?? 0),
       isSpareLow: (spare ?? 0) < MIN_SPARE_PERCENT,
     };
-  return { hasPassed, powerOnHours, wearRatio: percentToRatio(used), errors: { reallocated: reallocated ?? 0 } };
+  const wearRatio = percentToRatio(possibleAtaWear(used));
+  return { hasPassed, powerOnHours, wearRatio, errors: { reallocated: reallocated ?? 0 } };
 }

@@ -47,9 +47,10 @@ function mayStop({ result }: Page, { daemons }: DriveRow): Fact {
   return [`Stop ${running.join(', ')} now?`, running.length > 0 && answer];
 }
 
-function replacementCard(page: Page, row: DriveRow) {
+function faultCard(page: Page, row: DriveRow) {
   const { device, findings, serial, sizeBytes, smart: { trend = [] } = {}, status } = row;
   const finding = findings.find(({ cause }) => !cause) ?? (findings[0] as DatedFinding);
+  const isOnlyHot = status.word === 'too hot';
   const errors = trend.at(-1);
   const facts: readonly Fact[] = [
     ['Serial on the label', serial],
@@ -70,7 +71,7 @@ function replacementCard(page: Page, row: DriveRow) {
       <div class="summary">
         <div class="text">
           <h2>
-            Replace the disk {nameWithBay(row)}
+            {isOnlyHot ? 'Improve the cooling of' : 'Replace'} the disk {nameWithBay(row)}
             {row.member && ` of ${row.member}`}
           </h2>
           <p>
@@ -114,7 +115,7 @@ const MAX_CARDS = 6;
 
 function summarize(rows: readonly DriveRow[], nowMs: number) {
   const count = (word: string) => rows.filter(({ status }) => status.word === word).length;
-  const faults = ['gone', 'failing', 'worn']
+  const faults = ['gone', 'failing', 'worn', 'too hot']
     .filter(count)
     .map((word) => `${plural(count(word), 'disk')} ${count(word) === 1 ? 'is' : 'are'} ${word}`);
   const oldestMs = Math.min(...rows.flatMap(({ smart }) => smart?.atMs ?? []));
@@ -125,6 +126,7 @@ function summarize(rows: readonly DriveRow[], nowMs: number) {
       `${plural(rows.length, 'disk')} in ${plural(new Set(rows.map(({ member }) => member)).size, 'server')}`,
       count('works') > 0 && `${count('works')} without a fault`,
       count('not verified') > 0 && `${count('not verified')} not verified`,
+      count('wear not verified') > 0 && `${count('wear not verified')} with unknown wear`,
       Number.isFinite(oldestMs) && `SMART data up to ${formatDuration(nowMs - oldestMs)} old`,
     ],
   };
@@ -149,7 +151,7 @@ export const disks: View = (page) => {
       {matching
         .filter(({ findings }) => findings.length > 0)
         .slice(0, MAX_CARDS)
-        .map((row) => replacementCard(page, row))}
+        .map((row) => faultCard(page, row))}
       {bays.length > 0 && bays.length <= MAX_CARDS && <div class="chassis-list">{bays.map(bayCard)}</div>}
       {rows.length === 0 && <Empty>No source reports a disk.</Empty>}
       <DriveTable rows={rows} />

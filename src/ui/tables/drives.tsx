@@ -1,7 +1,7 @@
 import type { ComponentChildren } from 'preact';
 import type { DatedFinding } from '../../checks/finding.ts';
 import type { Drive } from '../../model/drives/drives.ts';
-import { listDrives, wearOf } from '../../model/drives/drives.ts';
+import { lacksWear, listDrives, wearOf } from '../../model/drives/drives.ts';
 import { whyUnverified } from '../../model/drives/health.ts';
 import { listMissingDrives } from '../../model/inventories/drive-things.ts';
 import { sumErrors } from '../../sources/lxd/facts.ts';
@@ -29,9 +29,9 @@ export function driveRows({ facts, result, states }: Page, isShown = (_: Drive) 
     .map((drive: Drive) => {
       const { bay, thing } = gone.find(({ listed }) => listed === drive) ?? drive;
       const [look, findings] = [states.of(thing), states.findingsOf(thing)];
-      // Only the findings about wear have no items.
-      const fault = thing.kind === 'missing' ? 'gone' : findings.some(({ items }) => items) ? 'failing' : 'worn';
-      const word = findings.length > 0 ? fault : look === 'ok' ? 'works' : 'not verified';
+      const fault = thing.kind === 'missing' ? 'gone' : nameFault(findings);
+      const unknown = lacksWear(drive) ? 'wear not verified' : 'not verified';
+      const word = findings.length > 0 ? fault : look === 'ok' ? 'works' : unknown;
       return {
         ...drive,
         bay,
@@ -41,6 +41,12 @@ export function driveRows({ facts, result, states }: Page, isShown = (_: Drive) 
       };
     })
     .sort((a, b) => (a.order < b.order ? -1 : 1));
+}
+
+function nameFault(findings: readonly DatedFinding[]): string {
+  // Only the findings about wear and heat have no items.
+  if (findings.some(({ items }) => items)) return 'failing';
+  return findings.every(({ check }) => check === 'DriveTooHot') ? 'too hot' : 'worn';
 }
 
 export const driveUrl = ({ member, name }: Pick<Drive, 'member' | 'name'>): string =>

@@ -50,6 +50,8 @@ test('reads each sample once, and keeps the fault of an old one', async () => {
 
 test('the key of 0.4.0 finds wear, and SMART is not verified', async () => {
   const { devices, faults, read, unverified, watched } = await startWithDisks(-13);
+  // On a SATA drive, this means no value.
+  devices[0].wear_level = 2.549999952316284;
   devices[1].wear_level = 1.0399999618530273;
   await read();
   expect(faults()).toEqual([

@@ -1,8 +1,9 @@
 import { yieldIfNeeded } from '../../../engine/event-loop.ts';
 import type { DriveReport, Smart } from '../../drive.ts';
-import { mediaOf, percentToRatio, recentSamples, serialOf, sumErrors, withGrowth, wwnOf } from '../../drive.ts';
+import { mediaOf, recentSamples, serialOf, sumErrors, withGrowth, wwnOf } from '../../drive.ts';
 import { parseJson } from '../../json.ts';
-import { entriesAt, type Item, itemAt, itemsAt, numberAt, requireItem, textAt } from './json.ts';
+import { type Item, itemAt, numberAt, requireItem, textAt } from './json.ts';
+import { decodeSmart } from './smart/smart.ts';
 
 export interface DeviceHealth extends Omit<DriveReport, 'id'> {
   /** Whether the newest sample has a self-assessment. If smartctl has failed, `smart` is from an older one. */
@@ -67,44 +68,4 @@ function decodeIdentity(item: Item): Omit<DriveReport, 'id'> {
     sizeBytes: numberAt(itemAt(item, 'user_capacity'), 'bytes'),
     media: mediaOf(rpm),
   };
-}
-
-function decodeSmart(item: Item): Smart {
-  const nvme = (key: string) => numberAt(itemAt(item, 'nvme_smart_health_information_log'), key);
-  const { passed } = itemAt(item, 'smart_status');
-  const uncorrected = entriesAt(item, 'scsi_error_counter_log').flatMap(
-    ([, log]) => numberAt(log, 'total_uncorrected_errors') ?? [],
-  );
-  const page = itemsAt(itemAt(item, 'ata_device_statistics'), 'pages').find(({ number }) => number === 7) ?? {};
-  const endurance = itemsAt(page, 'table').find(({ offset }) => offset === 8) ?? {};
-  return {
-    hasPassed: typeof passed === 'boolean' ? passed : undefined,
-    hasCriticalWarning: Boolean(nvme('critical_warning')),
-    isTooHot: Boolean((nvme('critical_warning') ?? 0) & 2) || undefined,
-    isSpareLow: (nvme('available_spare') ?? 100) < (nvme('available_spare_threshold') ?? 0),
-    wearRatio: percentToRatio(
-      nvme('percentage_used') ??
-        numberAt(endurance, 'value') ??
-        numberAt(item, 'scsi_percentage_used_endurance_indicator'),
-    ),
-    // Without a sensor, smartctl reports 0.
-    celsius: numberAt(itemAt(item, 'temperature'), 'current') || undefined,
-    powerOnHours: numberAt(itemAt(item, 'power_on_time'), 'hours'),
-    errors: {
-      reallocated: ataCount(item, 5) ?? numberAt(item, 'scsi_grown_defect_list'),
-      pending: ataCount(item, 197),
-      uncorrectable: ataCount(item, 198),
-      reported: uncorrected.length > 0 ? uncorrected.reduce((sum, count) => sum + count) : ataCount(item, 187),
-      media: nvme('media_errors'),
-    },
-  };
-}
-
-function ataCount(item: Item, attribute: number): number | undefined {
-  const row = itemsAt(itemAt(item, 'ata_smart_attributes'), 'table').find(({ id }) => id === attribute) ?? {};
-  // Some SSDs count their traffic under these numbers.
-  if (/Host_|Read_Sectors|Not_In_Use/.test(textAt(row, 'name') ?? '')) return undefined;
-  // A raw value can pack several counters, which smartctl prints as `0 (2000 0)` or `0/17`.
-  const [, first] = /^(\d+)[ /]/.exec(textAt(itemAt(row, 'raw'), 'string') ?? '') ?? [];
-  return first === undefined ? numberAt(itemAt(row, 'raw'), 'value') : Number(first);
 }

@@ -1,5 +1,5 @@
 import type { Smart } from '../../../protocols/drive.ts';
-import { percentToRatio, wwnOf } from '../../../protocols/drive.ts';
+import { judgeNvmeWarnings, wwnOf } from '../../../protocols/drive.ts';
 import { isExpanded } from '../../../protocols/redfish/reader.ts';
 import { linkOf, listOf, numberOf, objectOf, type Resource, textOf } from '../../../protocols/redfish/resource.ts';
 import type { Component } from './hardware.ts';
@@ -28,21 +28,28 @@ export const metricsLinkOf = (drive: Resource): string | undefined =>
     ? undefined
     : linkOf(drive, 'Metrics');
 
-/** From `NVMeSMART` of DriveMetrics (DSP2046), or from the fields of HPE's Smart Array. */
+const supermicroOf = (drive: Resource): Resource => objectOf(objectOf(drive, 'Oem'), 'Supermicro');
+
+/** From `NVMeSMART` of DriveMetrics (DSP2046), or from the fields of HPE's Smart Array and of Supermicro. */
 function smartOf(drive: Resource): Smart | undefined {
   const log = unlessEmpty(objectOf(objectOf(drive, 'Metrics'), 'NVMeSMART'));
   if (!log)
     return unlessEmpty(
       omitUndefined({
-        celsius: numberOf(drive, 'CurrentTemperatureCelsius') || undefined,
+        celsius:
+          numberOf(drive, 'CurrentTemperatureCelsius') || numberOf(supermicroOf(drive), 'Temperature') || undefined,
         powerOnHours: numberOf(drive, 'PowerOnHours'),
       }),
     );
+  const { OverallSubsystemDegraded: degraded, ...others } = objectOf(log, 'CriticalWarnings');
   return {
-    hasCriticalWarning: Object.values(objectOf(log, 'CriticalWarnings')).includes(true),
-    isSpareLow:
-      (numberOf(log, 'AvailableSparePercent') ?? 100) < (numberOf(log, 'AvailableSpareThresholdPercent') ?? 0),
-    wearRatio: percentToRatio(numberOf(log, 'PercentageUsed')),
+    ...judgeNvmeWarnings({
+      isDegraded: degraded === true,
+      hasOtherWarning: Object.values(others).includes(true),
+      isSpareLow:
+        (numberOf(log, 'AvailableSparePercent') ?? 100) < (numberOf(log, 'AvailableSpareThresholdPercent') ?? 0),
+      usedPercent: numberOf(log, 'PercentageUsed'),
+    }),
     celsius: numberOf(log, 'CompositeTemperatureCelsius'),
     powerOnHours: numberOf(log, 'PowerOnHours'),
     errors: { media: numberOf(log, 'MediaAndDataIntegrityErrors') },
@@ -54,7 +61,10 @@ const MAX_USED_PERCENT = 255;
 
 /** Returns the remaining life as a ratio; undefined for hard disks and drives whose wear the BMC cannot read. */
 function lifeLeftOf(drive: Resource): number | undefined {
-  const usedPercent = numberOf(drive, 'SSDEnduranceUtilizationPercentage') ?? Number.POSITIVE_INFINITY;
+  const usedPercent =
+    numberOf(drive, 'SSDEnduranceUtilizationPercentage') ??
+    numberOf(supermicroOf(drive), 'PercentageDriveLifeUsed') ??
+    Number.POSITIVE_INFINITY;
   // iLO 4 returns values above the maximum for some drives.
   const leftFromUsed = usedPercent > MAX_USED_PERCENT ? -1 : Math.max(0, 100 - usedPercent);
   const leftPercent = numberOf(drive, 'PredictedMediaLifeLeftPercent') ?? leftFromUsed;

@@ -10,7 +10,7 @@ import { deviceHealthCommand, remedyForOldKey } from '../../../protocols/ceph-mo
 import type { DailyResult } from '../../../protocols/daily-reads.ts';
 import { DailyReads, notReadYet } from '../../../protocols/daily-reads.ts';
 import type { DriveReport, Unread } from '../../../protocols/drive.ts';
-import { DAY_MS, isDrive } from '../../../protocols/drive.ts';
+import { DAY_MS, isDrive, percentToRatio, possibleAtaWear } from '../../../protocols/drive.ts';
 import { KEYRING_REMEDY } from '../facts.ts';
 import type { MonitorData } from './reader.ts';
 
@@ -51,7 +51,9 @@ export class DeviceReader {
     return [...byId].flatMap(([id, devices]): Device[] => {
       if (devices.length > 1) return devices.map((device) => ({ ...device, unread: sharedId }));
       const result = this.samples.resultOf(id);
-      return devices.map((device) => ({ ...device, ...result?.value, unread: this.#whyUnread(result) }));
+      const unread = this.#whyUnread(result);
+      // Ceph's own figure for the wear waits for the sample, which may correct it.
+      return devices.map((device) => ({ ...device, ...result?.value, wearRatio: result && device.wearRatio, unread }));
     });
   }
 
@@ -116,7 +118,9 @@ function listDevices(
       const { failsByMs, wearRatio } = listed.get(device.id) ?? {};
       const daemons = [...new Set(same.map(({ daemon }) => daemon))];
       // Ceph stores the wear with single precision.
-      return { ...device, daemons, failsByMs, wearRatio: wearRatio && Number(wearRatio.toFixed(4)) };
+      const percent = wearRatio && Number((100 * wearRatio).toFixed(2));
+      const isNvme = device.device?.startsWith('nvme');
+      return { ...device, daemons, failsByMs, wearRatio: percentToRatio(isNvme ? percent : possibleAtaWear(percent)) };
     }),
   );
 }

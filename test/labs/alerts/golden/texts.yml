@@ -93,6 +93,8 @@ DnsServiceDown:
   - description=No server with the role resolver responds to any query. Everything that needs names fails. Run dig @ADDRESS with the unicast address of each server, then check whether the anycast route is announced.
 DriveFailing:
   - summary=Drive THING is failing
+DriveTooHot:
+  - summary=Drive THING is too hot
 DriveWornOut:
   - summary=Drive THING is wearing out
 ExpectedMissing:
