@@ -172,3 +172,35 @@ test('the pages show the state and the age of the data, and no tick without a he
   expect(['/osds/5', '/servers/a'].map((url) => rowsOf(renderAt(url, observed), 'Disks').length)).toEqual([1, 3]);
   expect(textOf(renderAt('/search?q=k3', observed))).toContain('K3 disk of a');
 });
+
+test("the wear in a sample replaces Ceph's own", () => {
+  const drive = device('ST_K1', { wearRatio: 2, smart: { hasPassed: true, wearRatio: 0.4 } });
+  expect(listDrives(viewOf(cluster([], [], [drive])))).toMatchObject([{ wearRatio: 0.4 }]);
+});
+
+test('an SSD has no tick until a source reports its wear', () => {
+  const ssd = device('ST_K1', { media: 'SSD', smart: { atMs: 1, hasPassed: true } });
+  const shown = (observed: ObservedCluster) => [
+    rowsOf(renderAt('/disks', observed), 'Disks')[0]?.find((cell) => /works|verified/.test(cell)),
+    verdictOf(observed).notVerified.find(({ subject }) => subject.includes('wear'))?.subject,
+  ];
+  expect(shown(cluster([], [], [ssd]))).toEqual(['wear not verified', 'the wear of drive ST_K1 of a (osd.5)']);
+  expect(shown(cluster([], [{ ...inBay('1', 'K1'), lifeLeftRatio: 1 }], [ssd]))).toEqual(['works', undefined]);
+  expect(shown(cluster([], [], [{ ...ssd, media: 'HDD' }]))).toEqual(['works', undefined]);
+});
+
+describe('a drive that is only hot', () => {
+  const hot = cluster([], [], [device('ST_K1', { smart: { atMs: 1, hasPassed: true, isTooHot: true } })]);
+
+  test('needs cooling, and no replacement', () => {
+    const text = textOf(renderAt('/disks', hot));
+    expect(text).toMatch(/1 disk is too hot.*Improve the cooling of the disk ST_K1/s);
+    expect(text).not.toContain('Replace');
+  });
+
+  test('stays accepted if it was accepted as failing', () => {
+    const acceptance = { check: 'DriveFailing', thing: 'drive.a.ST_K1', untilMs: 1, items: ['status', 'warning'] };
+    const acceptances = new Map([['DriveFailing drive.a.ST_K1', acceptance]]);
+    expect(computeVerdict(inputOf(hot), undefined, acceptances).incidents).toEqual([]);
+  });
+});

@@ -1,7 +1,7 @@
 import type { FactsOf, FactsView } from '../../engine/insight.ts';
 import { backendsOf } from '../../model/backends.ts';
 import { isFresh, isOsdUp } from '../../model/ceph-layout.ts';
-import { listDrives } from '../../model/drives/drives.ts';
+import { lacksWear, listDrives } from '../../model/drives/drives.ts';
 import { hostsByMember, membersByName, powerByMember } from '../../model/index-of-members.ts';
 import { currentList, knownList } from '../../model/known-list.ts';
 import { linksAndBonds } from '../../model/links.ts';
@@ -57,7 +57,9 @@ export function listUnread(facts: FactsView): readonly Thing[] {
     ...silent(bmcFacts).flatMap(({ facts: bmc, target }) =>
       all(['supply', 'fan', 'sensor', 'part'], bmc.member || target),
     ),
-    ...listDrives(facts).flatMap(({ isVerified, thing }) => (isVerified ? [] : thing)),
+    ...listDrives(facts)
+      .filter((drive) => !drive.isVerified || lacksWear(drive))
+      .map(({ thing }) => thing),
     ...listStatelessSupplies(facts).map(({ id, owner }) => thingOf('supply', owner, id)),
     ...namesOfSilent(switchFacts).flatMap((target) => all(kindsOfSwitch, target)),
     ...namesOfSilent(frrFacts).flatMap((target) => all(kindsOfRouter, target)),
