@@ -13,6 +13,7 @@ import type { TargetView } from '../engine/target.ts';
 import { insights } from '../insights/index.ts';
 import { sources, sourcesOn } from '../sources/index.ts';
 import { createLogger } from '../telemetry/logger.ts';
+import { withStoredSamples } from './demo-drives.ts';
 import type { CliOptions } from './options.ts';
 import { listenOn, parseListen, serverUrl, stop, waitForStopSignal } from './serve.ts';
 
@@ -32,7 +33,7 @@ export async function demo(options: CliOptions): Promise<number> {
     const config = configOf(rack, instances.length, stateFile);
     const app = new App({
       config,
-      sources: sourcesOn(rack.probes.network),
+      sources: withStoredSamples(sourcesOn(rack.probes.network), rack.samplesOf),
       insights,
       log: createLogger(config.log.level),
       clock,
@@ -62,7 +63,9 @@ export async function demo(options: CliOptions): Promise<number> {
 function configOf(rack: DemoRack, instanceCount: number, stateFile: string) {
   // One process simulates and reads, so a large cluster needs more time.
   const isLarge = instanceCount > 500;
-  const settings = Object.entries({ ...rack.sources, probes: rack.probes.config }).map(([name, keys]) => [
+  // Redfish then reads the drives every 30 s, so that their scenarios show within a minute.
+  const bmc = { ...rack.sources['bmc'], min_age: '3s' };
+  const settings = Object.entries({ ...rack.sources, bmc, probes: rack.probes.config }).map(([name, keys]) => [
     name,
     { ...keys, ...(isLarge && { timeout: '1m' }) },
   ]);

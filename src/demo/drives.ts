@@ -20,3 +20,12 @@ export const drivesOf = (member: string) =>
 
 export type DemoDrive = ReturnType<typeof drivesOf>[number];
 export type DriveFault = 'predicted' | 'failing' | 'worn';
+
+/** The values that smartctl and the BMC both read from an SSD. */
+export const nvmeHealthOf = ({ bay }: DemoDrive, fault: DriveFault | undefined) => ({
+  usedPercent: fault === 'worn' ? 96 : 8,
+  sparePercent: fault === 'failing' ? 3 : 100,
+  mediaErrors: fault === 'failing' ? 24 : 0,
+  celsius: 31 + bay,
+  hours: 28_000,
+});

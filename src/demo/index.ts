@@ -1,6 +1,7 @@
 import { systemClock, type WallClock } from '../engine/clock.ts';
 import { startBmcs } from './bmc/index.ts';
 import { startCeph } from './ceph/index.ts';
+import { storedSamples } from './ceph/smart.ts';
 import { startDns } from './dns/index.ts';
 import { startFrr } from './frr/index.ts';
 import { startHaproxy } from './haproxy.ts';
@@ -38,6 +39,8 @@ export interface DemoRack {
   /** Not among `sources`, because its configuration needs `sourcesOn(network)`. */
   readonly probes: Awaited<ReturnType<typeof startProbes>>;
   readonly state: RackState;
+  /** The SMART samples that Ceph has stored for a drive. */
+  samplesOf(member: string, deviceId: string): string;
   /** Stops all servers and removes their files. */
   close(): Promise<void>;
 }
@@ -65,5 +68,5 @@ export async function startDemoRack(
   }
   const sources = Object.fromEntries(systems.map(([name, { config }]) => [name === 'lxd' ? server : name, config]));
   const insights: DemoRack['insights'] = Object.assign({}, ...systems.map(([, system]) => system.insights));
-  return { sources, insights, probes, state, close };
+  return { sources, insights, probes, state, samplesOf: (member, id) => storedSamples(state, member, id), close };
 }

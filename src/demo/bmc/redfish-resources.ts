@@ -1,3 +1,4 @@
+import { nvmeHealthOf } from '../drives.ts';
 import type { Board, BoardDrive, BoardSensor, Scale } from './board.ts';
 
 type Json = Readonly<Record<string, unknown>>;
@@ -132,20 +133,19 @@ const buildDrive = (drive: BoardDrive): Json => ({
   ...(drive.isSsd && buildNvmeHealth(drive)),
 });
 
-const buildNvmeHealth = ({ bay, fault }: BoardDrive): Json => ({
-  PredictedMediaLifeLeftPercent: fault === 'worn' ? 4 : 92,
-  Metrics: {
-    NVMeSMART: {
-      PercentageUsed: fault === 'worn' ? 96 : 8,
-      AvailableSparePercent: fault === 'failing' ? 3 : 100,
-      AvailableSpareThresholdPercent: 10,
-      CriticalWarnings: { SpareCapacityWornOut: fault === 'failing' },
-      MediaAndDataIntegrityErrors: fault === 'failing' ? 24 : 0,
-      CompositeTemperatureCelsius: 31 + bay,
-      PowerOnHours: 28_000,
-    },
-  },
-});
+function buildNvmeHealth(drive: BoardDrive): Json {
+  const health = nvmeHealthOf(drive, drive.fault);
+  const NVMeSMART = {
+    PercentageUsed: health.usedPercent,
+    AvailableSparePercent: health.sparePercent,
+    AvailableSpareThresholdPercent: 10,
+    CriticalWarnings: { SpareCapacityWornOut: drive.fault === 'failing' },
+    MediaAndDataIntegrityErrors: health.mediaErrors,
+    CompositeTemperatureCelsius: health.celsius,
+    PowerOnHours: health.hours,
+  };
+  return { PredictedMediaLifeLeftPercent: 100 - health.usedPercent, Metrics: { NVMeSMART } };
+}
 
 function buildMemoryModule({ name, value }: BoardSensor, index: number, failedSlots: ReadonlySet<string>): Json {
   const slot = name.replace(' Temp', '');
