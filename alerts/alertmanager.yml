@@ -123,7 +123,7 @@ inhibit_rules:
     target_matchers: [alertname="StoragePoolNearlyFull"]
     equal: [cluster, member, pool]
   - source_matchers: [alertname="DriveFailing"]
-    target_matchers: [alertname="DriveWornOut"]
+    target_matchers: [alertname=~"DriveWornOut|DriveTooHot"]
     equal: [cluster, thing]
   - source_matchers: [alertname=~"CephMonitorDown|CephOsdDown"]
     target_matchers: [alertname="CephHealthWarning", maintenance="expected"]

@@ -69,14 +69,14 @@ groups:
       - alert: DriveFailing
         expr: rackwatch_scrapes:insights_finding{check="DriveFailing"} == 1
         for: 5m # the other sources add the bay and the OSD meanwhile
-        keep_firing_for: 7m # longer than DriveWornOut, which it mutes
+        keep_firing_for: 7m # longer than DriveWornOut and DriveTooHot, which it mutes
         labels: { severity: warning, component: hardware }
         annotations:
           summary: Drive {{ range printf "topk(1, group by (member, drive, serial, bay, daemons) (rackwatch_drive_info{cluster=%q, thing=%q}))" $labels.cluster $labels.thing | query }}{{ or .Labels.serial .Labels.drive }}{{ with .Labels.bay }} in {{ if not (match "(?i)bay|slot" .) }}bay {{ end }}{{ . }}{{ end }}{{ with .Labels.member }} of {{ . }}{{ end }}{{ with .Labels.daemons }} ({{ . }}){{ end }}{{ else }}{{ $labels.name }}{{ end }} is failing
           description: >-
             {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='DriveFailing', cluster=%q, thing=%q})" $labels.cluster $labels.thing | query -}}
             {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
-            The SMART data of {{ $labels.name }} shows unreadable sectors, new errors or a failed self-assessment, or Ceph predicts
+            The SMART data of {{ $labels.name }} shows unreadable sectors, new errors or a failed test or attribute, or Ceph predicts
             its failure. The page Disks has the details. Move its data away, and replace it.
           runbook_url: /runbooks/DriveFailing.md
           dashboard_url: /d/rackwatch-hardware
@@ -98,8 +98,8 @@ groups:
           description: >-
             {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='DriveWornOut', cluster=%q, thing=%q})" $labels.cluster $labels.thing | query -}}
             {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
-            {{ $labels.name }} has used more than 90 % of its rated writes, and may become read-only. Order a
-            replacement, and check the other drives of the same age on the page Disks.
+            {{ $labels.name }} has used more than 90 % of its rated writes, or reports their end, and may
+            become read-only. Order a replacement, and check the other drives of the same age on the page Disks.
           runbook_url: /runbooks/DriveWornOut.md
           dashboard_url: /d/rackwatch-hardware
           dashboard_panel: "59633" # Faults
@@ -108,6 +108,28 @@ groups:
           last_seen_local: '{{ range printf "time() + insights:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
           fault_period: >-
             {{ with printf "rackwatch_scrapes:insights_period{alert='DriveWornOut', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
+            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+
+      - alert: DriveTooHot
+        expr: rackwatch_scrapes:insights_finding{check="DriveTooHot"} == 1
+        for: 15m # DriveFailing fires first
+        keep_firing_for: 5m
+        labels: { severity: warning, component: hardware }
+        annotations:
+          summary: Drive {{ range printf "topk(1, group by (member, drive, serial, bay, daemons) (rackwatch_drive_info{cluster=%q, thing=%q}))" $labels.cluster $labels.thing | query }}{{ or .Labels.serial .Labels.drive }}{{ with .Labels.bay }} in {{ if not (match "(?i)bay|slot" .) }}bay {{ end }}{{ . }}{{ end }}{{ with .Labels.member }} of {{ . }}{{ end }}{{ with .Labels.daemons }} ({{ . }}){{ end }}{{ else }}{{ $labels.name }}{{ end }} is too hot
+          description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='DriveTooHot', cluster=%q, thing=%q})" $labels.cluster $labels.thing | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
+            The last SMART sample of {{ $labels.name }} shows a temperature beyond the limit of the drive. Check the fans and
+            the airflow of its server.
+          runbook_url: /runbooks/DriveTooHot.md
+          dashboard_url: /d/rackwatch-hardware
+          dashboard_panel: "59633" # Faults
+          verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + insights:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: >-
+            {{ with printf "rackwatch_scrapes:insights_period{alert='DriveTooHot', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       # Aggregated over routers, because a route that all of them lack is one fault, at the peer that announces it.

@@ -30,13 +30,13 @@ groups:
           sum by (cluster, member) (max without (instance, replica, job) (rate(node_cpu_seconds_total{member!="", mode!~"idle|iowait"}[5m])))
           / sum by (cluster, member) (max without (instance, replica, job) (rate(node_cpu_seconds_total{member!=""}[5m])))
           and on (cluster, member) node_cpu_seconds_total{cpu="0", mode="idle"}
-      # In cores. Virtual machines also report their idle time.
+      # In cores. Absent for virtual machines without an agent.
       - record: member_project_name:cpu_seconds:rate5m
-        expr: sum by (cluster, member, project, name) (max without (instance, replica, job) (rate(lxd_cpu_seconds_total{mode!="idle"}[5m]) or rate(incus_cpu_seconds_total{mode!="idle"}[5m])))
-      # A member without running instances has the value 0.
+        expr: sum by (cluster, member, project, name) (max without (instance, replica, job) (rate(lxd_cpu_seconds_total{mode!~"idle|iowait|steal"}[5m]) unless ignoring (cpu, mode) min_over_time(lxd_procs_total{type="virtual-machine"}[5m]) == 0 or rate(incus_cpu_seconds_total{mode!~"idle|iowait|steal"}[5m]) unless ignoring (cpu, mode) min_over_time(incus_procs_total{type="virtual-machine"}[5m]) == 0))
+      # Lacks virtual machines without an agent. A member without running instances has the value 0.
       - record: member:instances_cpu_used:ratio5m
         expr: >-
-          (sum by (cluster, member) (member_project_name:cpu_seconds:rate5m) or 0 * max by (cluster, member) (rackwatch_member_reachable))
+          (sum by (cluster, member) (member_project_name:cpu_seconds:rate5m) or 0 * max by (cluster, member) (rackwatch_member_reachable) unless on (cluster, member) {__name__=~"(lxd|incus)_procs_total", type="virtual-machine"} == 0)
           / max by (cluster, member) ({__name__=~"(lxd|incus)_cluster_member_cpus"})
           and on (cluster, member) rackwatch_member_reachable == 1
   - name: memory
@@ -46,11 +46,11 @@ groups:
         expr: >-
           max by (cluster, member) ({__name__=~"(lxd|incus)_cluster_member_memory_used_bytes"})
           or max by (cluster, member) (node_memory_MemTotal_bytes{member!=""} - node_memory_MemAvailable_bytes)
-      # A member without running instances has the value 0.
+      # Lacks virtual machines without an agent. A member without running instances has the value 0.
       - record: member:instances_memory_used:bytes
         expr: >-
-          (sum by (cluster, member) (max without (instance, replica, job) ({__name__=~"(lxd|incus)_memory_MemTotal_bytes"} - {__name__=~"(lxd|incus)_memory_MemAvailable_bytes"}))
-          or 0 * max by (cluster, member) (rackwatch_member_reachable))
+          (sum by (cluster, member) (max without (instance, replica, job) ({__name__=~"(lxd|incus)_memory_MemTotal_bytes"} - {__name__=~"(lxd|incus)_memory_MemAvailable_bytes"} unless {__name__=~"(lxd|incus)_procs_total", type="virtual-machine"} == 0))
+          or 0 * max by (cluster, member) (rackwatch_member_reachable) unless on (cluster, member) {__name__=~"(lxd|incus)_procs_total", type="virtual-machine"} == 0)
           and on (cluster, member) rackwatch_member_reachable == 1
   - name: storage
     rules:

@@ -45,6 +45,27 @@ tests:
         eval_time: 59m # in maintenance
         exp_samples: [{ value: 1, labels: '{check="DriveWornOut", member="abydos", thing="t.1", name="THING", severity="warning", component="hardware"}' }]
 
+  - name: DriveTooHot
+    interval: 1m
+    input_series:
+      - series: 'rackwatch_finding{check="DriveTooHot",part="hardware",member="abydos",thing="t.1",name="THING",state="degraded"}'
+        values: '_x10 1x16 _x15 1x20'
+      - series: 'rackwatch_member_maintenance{member="abydos"}'
+        values: '0x41 1x20'
+    promql_expr_test:
+      - expr: &DriveTooHot sum without (alertname, alertstate) (ALERTS{alertname="DriveTooHot", alertstate="firing"})
+        eval_time: 9m # silent
+        exp_samples: []
+      - expr: *DriveTooHot
+        eval_time: 26m # fires
+        exp_samples: [{ value: 1, labels: '{check="DriveTooHot", member="abydos", thing="t.1", name="THING", severity="warning", component="hardware"}' }]
+      - expr: *DriveTooHot
+        eval_time: 39m # recovers
+        exp_samples: []
+      - expr: *DriveTooHot
+        eval_time: 59m # in maintenance
+        exp_samples: [{ value: 1, labels: '{check="DriveTooHot", member="abydos", thing="t.1", name="THING", severity="warning", component="hardware"}' }]
+
   - name: ServedCertificateExpiring
     interval: 1m
     input_series:

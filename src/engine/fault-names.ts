@@ -79,6 +79,7 @@ export type FaultName =
   | 'DnsSignatureExpiring'
   | 'DnsTcpFailing'
   | 'DriveFailing'
+  | 'DriveTooHot'
   | 'DriveWornOut'
   | 'EvacuatedMemberUnreachable'
   | 'ExpectedMissing'

@@ -57,4 +57,6 @@ export const instanceName = ({ name, project }: Pick<InstanceFacts, 'name' | 'pr
 export const homeMemberOf = ({ evacuateOrigin, member }: InstanceFacts): string => evacuateOrigin ?? member;
 
 /** `PROJECT/NAME` of the virtual machines whose CPU and memory are unknown. */
-export const machinesWithoutAgent = oncePerView((facts): ReadonlySet<string> => new Set(currentList(facts, lxdFacts, 'withoutAgent')));
+export const machinesWithoutAgent = oncePerView(
+  (facts): ReadonlySet<string> => new Set(currentList(facts, lxdFacts, 'withoutAgent')),
+);

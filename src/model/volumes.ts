@@ -56,7 +56,13 @@ function customVolumes(facts: FactsView): Iterable<Volume> {
   const byId = new Map<string, Volume>();
   for (const volume of [...ofDevices, ...currentList(facts, lxdFacts, 'volumeUse'), ...ofMounts]) {
     const id = [volume.project, volume.pool, volume.name, volume.member].filter(Boolean).join('/');
-    byId.set(id, { ...volume, id, isUpperBound: volume.isUpperBound ?? byId.get(id)?.isUpperBound, kind: 'custom', member: volume.member || undefined });
+    byId.set(id, {
+      ...volume,
+      id,
+      isUpperBound: volume.isUpperBound ?? byId.get(id)?.isUpperBound,
+      kind: 'custom',
+      member: volume.member || undefined,
+    });
   }
   return byId.values();
 }
@@ -74,7 +80,13 @@ function attachedVolumes(facts: FactsView) {
     if (!pool || pool.driver === 'cephfs') continue;
     const key = pool.shared ? { ...volume, member: '' } : volume;
     const device = findDisk(devicesByInstance(facts).get(instance), deviceName);
-    if (device) ofDevices.push({ ...key, usedBytes: device.usedBytes, sizeBytes: device.sizeBytes, isUpperBound: path ? undefined : true });
+    if (device)
+      ofDevices.push({
+        ...key,
+        usedBytes: device.usedBytes,
+        sizeBytes: device.sizeBytes,
+        isUpperBound: !path || undefined,
+      });
     // These mounts can show the whole pool. In a virtual machine, they do not show their type.
     if (['dir', 'btrfs'].includes(pool.driver) || device?.isUpperBound) continue;
     const mount = findDisk(mountsByInstance(facts).get(instance), path);

@@ -90,7 +90,9 @@ function readCpu(snapshot: Snapshot, recording: Recording): void {
   const instances = sumByInstance(snapshot, 'cpu_seconds_total', 'mode', (mode) => !idleModes.has(mode));
   const { host, memoryWithoutCache, withoutAgent } = snapshot.facts as Partial<LxdFacts>;
   const unknown = new Set(withoutAgent);
-  const rates = [...instances].filter(([id]) => !unknown.has(id)).map(([id, sum]) => recording.counter('instanceCpu', id, sum));
+  const rates = [...instances]
+    .filter(([id]) => !unknown.has(id))
+    .map(([id, sum]) => recording.counter('instanceCpu', id, sum));
   if (!host || host.cpus === 0) return;
   const busy = sumSamples(snapshot, 'node_cpu_seconds_total', ['mode'], ([mode]) =>
     idleModes.has(mode) ? undefined : '',

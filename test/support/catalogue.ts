@@ -24,7 +24,19 @@ const suffixes: Readonly<Record<string, readonly string[]>> = {
 /** Metrics of Prometheus and Alertmanager, which labs compare with real ones. */
 export const serverFamilies: Readonly<Record<string, readonly string[]>> = {
   up: ['exporter'],
-  ALERTS: ['alertname', 'alertstate', 'severity', 'component', 'member', 'project', 'name', 'psu', 'id', 'absent', 'maintenance'],
+  ALERTS: [
+    'alertname',
+    'alertstate',
+    'severity',
+    'component',
+    'member',
+    'project',
+    'name',
+    'psu',
+    'id',
+    'absent',
+    'maintenance',
+  ],
   prometheus_rule_evaluation_failures_total: ['rule_group'],
   prometheus_notifications_dropped_total: ['alertmanager'],
   prometheus_config_last_reload_successful: [],

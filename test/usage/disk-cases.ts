@@ -41,15 +41,32 @@ export const diskCases = Object.entries<DiskCase>({
   'with-images': {
     filesystems: [
       ['/', '/dev/rbd1', 'ext4', 64, 48],
-      ...['0x73717368', '0x9660', '0x-1f0a1e1e'].map((fstype): Filesystem => [`/${fstype}`, '/srv/image', fstype, 8, 0]),
+      ...['0x73717368', '0x9660', '0x-1f0a1e1e'].map(
+        (fstype): Filesystem => [`/${fstype}`, '/srv/image', fstype, 8, 0],
+      ),
       ['/snap/core', 'snapfuse', '0x65735546', 8, 0],
     ],
     disk: half,
     shown: [16, 64],
   },
   'on-cephfs': { filesystems: [['/', 'admin@.fs=/', '0xc36400', 64, 0]], disk: half, shown: [64, 64], isFull: true },
-  'vm-on-f2fs': { type, filesystems: [['/', '/dev/sda', '0x-d0adff0', 64, 2]], disk: half, shown: [62, 64], isFull: true },
-  windows: { type, filesystems: [['C:', 'C:', 'NTFS', 64, 48], ['D:', 'D:', 'CDFS', 8, 0], ['E:', 'E:', 'UDF', 8, 0]], disk: full, shown: [16, 64] },
+  'vm-on-f2fs': {
+    type,
+    filesystems: [['/', '/dev/sda', '0x-d0adff0', 64, 2]],
+    disk: half,
+    shown: [62, 64],
+    isFull: true,
+  },
+  windows: {
+    type,
+    filesystems: [
+      ['C:', 'C:', 'NTFS', 64, 48],
+      ['D:', 'D:', 'CDFS', 8, 0],
+      ['E:', 'E:', 'UDF', 8, 0],
+    ],
+    disk: full,
+    shown: [16, 64],
+  },
   'vm-without-agent': { type, disk: full, shown: [] },
   'vm-stopped': { type, status: 'Stopped', disk: full, shown: [60, 64] },
 });

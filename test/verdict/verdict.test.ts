@@ -454,7 +454,9 @@ test('the start time that a system reports takes precedence', () => {
 test('an instance with the state "error" on a member that answers is down: it hangs, or cannot write', () => {
   const instances = [instance('i', 'a', 'error'), instance('j', 'b')];
   const { parts } = verdictOf(withCluster({ instances }));
-  expect(parts.find(({ part }) => part === 'instances')?.findings.map(({ text }) => text)).toEqual(['p/i is in the state Error']);
+  expect(parts.find(({ part }) => part === 'instances')?.findings.map(({ text }) => text)).toEqual([
+    'p/i is in the state Error',
+  ]);
 });
 
 test('an unavailable storage pool is reported, but not for a silent member', () => {

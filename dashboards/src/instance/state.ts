@@ -35,7 +35,8 @@ export const cpu = stat({
 
 export const memory = stat({
   title: 'Memory',
-  description: 'Share of memory in use without caches. At the limit, the kernel kills processes. A virtual machine needs its agent.',
+  description:
+    'Share of memory in use without caches. At the limit, the kernel kills processes. A virtual machine needs its agent.',
   queries: { '{{name}}': memoryUsed(selected) },
   ...usageRatio,
 });

@@ -1,6 +1,6 @@
-import { cpuLimit } from '../instances/selectors.ts';
-import { busyCores, recentKills, usedMemory, withoutAgent } from '../../../src/checks/instances/usage-queries.ts';
 import { disksUsed } from '../../../src/checks/instances/disk-queries.ts';
+import { busyCores, recentKills, usedMemory, withoutAgent } from '../../../src/checks/instances/usage-queries.ts';
+import { cpuLimit } from '../instances/selectors.ts';
 import { upOrDown } from '../kit/colors.ts';
 import { graph, timeline } from '../kit/panels.ts';
 import { lxdOrIncus } from '../kit/shared.ts';
@@ -23,7 +23,8 @@ export const cpu = graph({
 export const memory = graph({
   title: 'Memory usage',
   styles: { limit: limitStyle },
-  description: 'Used memory, caches and limit. Caches are freed when memory is needed. A virtual machine needs its agent.',
+  description:
+    'Used memory, caches and limit. Caches are freed when memory is needed. A virtual machine needs its agent.',
   queries: {
     'in use': `max(${usedMemory(selected)})`,
     cached: `max({__name__=~"(lxd|incus)_memory_Cached_bytes", ${selected}} unless ${withoutAgent(selected)})`,

@@ -1,5 +1,5 @@
-import { busyCores, usedMemory } from '../../../src/checks/instances/usage-queries.ts';
 import { disksUsed } from '../../../src/checks/instances/disk-queries.ts';
+import { busyCores, usedMemory } from '../../../src/checks/instances/usage-queries.ts';
 import { job, lxdOrIncus } from '../kit/shared.ts';
 
 /** Selects instances by project and member, in families that have the label `member`. */

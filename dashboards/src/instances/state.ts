@@ -55,10 +55,7 @@ export const oomKills = stat({
   title: 'OOM kills',
   description: 'Processes that the kernel killed in the last hour because an instance reached its memory limit.',
   queries: {
-    processes: orZero(
-      `sum(max by (project, name, member) ${recentKills('1h', selected)})`,
-      isAnswering('lxd|incus'),
-    ),
+    processes: orZero(`sum(max by (project, name, member) ${recentKills('1h', selected)})`, isAnswering('lxd|incus')),
   },
   decimals: 0,
   thresholds: warningAbove0,

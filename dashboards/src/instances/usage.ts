@@ -62,7 +62,8 @@ export const cpuByProject = graph({
 
 export const memoryByProject = graph({
   title: 'Memory by project',
-  description: 'Memory usage of the instances of each project, without caches. Omits virtual machines without an agent.',
+  description:
+    'Memory usage of the instances of each project, without caches. Omits virtual machines without an agent.',
   queries: {
     '{{project}}': `sum by (project) (max by (project, name, member) (${usedMemory(selected)}))`,
   },

@@ -1,4 +1,3 @@
-import { recentKills } from './usage-queries.ts';
 import { allInstances, instanceName, instancesByName, machinesWithoutAgent } from '../../model/index-of-instances.ts';
 import { isIdle } from '../../model/instances.ts';
 import { instanceThing } from '../../model/things-of-facts.ts';
@@ -12,6 +11,7 @@ import { fromFindings, heldAs, lxdOrIncus } from '../recordings.ts';
 import { ifItLasts } from '../settling.ts';
 import { promql, template } from '../template.ts';
 import { percent } from '../units.ts';
+import { recentKills } from './usage-queries.ts';
 
 const maxMemoryUsed = ratioLimit(0.97, 'Used memory of an instance without its page cache, as a ratio of its limit.');
 
@@ -62,10 +62,7 @@ function describeMemory(memory: MemoryFacts): Pick<Fault, 'state' | 'text' | 'pl
   return { state: 'degraded', text, plural: 'instances are at their memory limit' };
 }
 
-const oomKills = heldAs(
-  'instance_out_of_memory',
-  `${recentKills('15m')} and ${lxdOrIncus('memory_OOM_kills_total')}`,
-);
+const oomKills = heldAs('instance_out_of_memory', `${recentKills('15m')} and ${lxdOrIncus('memory_OOM_kills_total')}`);
 
 /** The member is a key, because two of them can report an instance that has just moved. */
 const kills: Counter = {
@@ -74,8 +71,8 @@ const kills: Counter = {
   read({ facts, samples }, visit) {
     for (const server of ['lxd', 'incus'])
       samples(`${server}_memory_OOM_kills_total`, ['project', 'name', 'member'], (keys, value) => {
- if (!machinesWithoutAgent(facts).has(`${keys[0]}/${keys[1]}`)) visit(keys, value);
-});
+        if (!machinesWithoutAgent(facts).has(`${keys[0]}/${keys[1]}`)) visit(keys, value);
+      });
   },
 };
 

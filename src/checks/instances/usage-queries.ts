@@ -5,8 +5,10 @@ import { IDLE_CPU_MODES } from '../../sources/lxd/facts.ts';
 
 const MACHINE = 'type="virtual-machine"';
 
-const select = (metric: string, ...matchers: readonly string[]): string => `${metric}{${matchers.filter(Boolean).join(', ')}}`;
-const ofBoth = (family: string, ...matchers: readonly string[]): string => select('', `__name__=~"(lxd|incus)_${family}"`, ...matchers);
+const select = (metric: string, ...matchers: readonly string[]): string =>
+  `${metric}{${matchers.filter(Boolean).join(', ')}}`;
+const ofBoth = (family: string, ...matchers: readonly string[]): string =>
+  select('', `__name__=~"(lxd|incus)_${family}"`, ...matchers);
 
 /** Functions of ranges remove the name, so after a migration one selector for both would return duplicate series. */
 const forEachServer = (query: (server: string) => string): string => `(${['lxd', 'incus'].map(query).join(' or ')})`;

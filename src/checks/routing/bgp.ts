@@ -60,7 +60,7 @@ const bgpSessionFlapping = defineFault({
   name: 'BgpSessionFlapping',
   action: 'Check the link and the log of NAME',
   stableText: 'the session of NAME flaps',
-  explains: 'BgpSessionDown',
+  explains: ['BgpSessionDown', 'BgpTransitSessionDown'],
   subject: 'flapping BGP sessions',
   limit: flappingDrops,
   check: flappingCheck({

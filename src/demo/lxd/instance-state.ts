@@ -19,7 +19,8 @@ const stoppedState = {
 };
 
 /** LXD has no agent for BSD. */
-export const lacksAgent = ({ key, name }: DemoInstance, state: RackState): boolean => name === 'vm-bsd' || state.faults.silentAgents.has(key);
+export const lacksAgent = ({ key, name }: DemoInstance, state: RackState): boolean =>
+  name === 'vm-bsd' || state.faults.silentAgents.has(key);
 
 export function instanceState(instance: DemoInstance, state: RackState) {
   if (!state.isRunning(instance)) return stoppedState;
@@ -31,7 +32,8 @@ export function instanceState(instance: DemoInstance, state: RackState) {
     pid: 4000 + Math.floor(fractionOf(`${instance.uuid}/pid`) * 60_000),
     disk: { ...(data && { data }), root: { usage: load.diskUsedBytes, total: load.diskSizeBytes } },
   };
-  if (lacksAgent(instance, state)) return { ...stoppedState, ...ofHost, network: { eth0: describeNic(instance, load) }, processes: -1 };
+  if (lacksAgent(instance, state))
+    return { ...stoppedState, ...ofHost, network: { eth0: describeNic(instance, load) }, processes: -1 };
   return {
     ...ofHost,
     memory: {

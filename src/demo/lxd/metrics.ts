@@ -1,4 +1,3 @@
-import { lacksAgent } from './instance-state.ts';
 import { type InstanceLoad, loadOf } from '../load.ts';
 import { type DemoInstance, instances } from '../rack.ts';
 import { fractionOf } from '../wave.ts';
@@ -6,6 +5,7 @@ import { listOperations, listWarnings } from './activity.ts';
 import { formatLabels, formatValue } from './exposition.ts';
 import { families } from './families.ts';
 import { hostMetricLines } from './host-metrics.ts';
+import { lacksAgent } from './instance-state.ts';
 import type { ApiRequest } from './request.ts';
 
 /** Adds a sample. The labels are already formatted, because many metric families share them. */

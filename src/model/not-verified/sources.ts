@@ -1,10 +1,10 @@
-import { instanceName, machinesWithoutAgent } from '../index-of-instances.ts';
 import type { FactsView, HasSeen } from '../../engine/insight.ts';
 import { completeFacts } from '../../engine/insight.ts';
 import { groupBy } from '../../engine/list-at.ts';
 import { frrFacts } from '../../sources/frr/facts.ts';
 import { lxdFacts } from '../../sources/lxd/facts.ts';
 import { isRunning } from '../cluster-view.ts';
+import { instanceName, machinesWithoutAgent } from '../index-of-instances.ts';
 import { currentList } from '../known-list.ts';
 import type { Doubt } from '../listeners.ts';
 import { doubtAbout, listListeners } from '../listeners.ts';
@@ -17,7 +17,8 @@ export function instancesNotVerified(facts: FactsView): readonly NotVerified[] {
     (instance) =>
       isRunning(instance) &&
       instance.kind === 'virtual-machine' &&
-      (machinesWithoutAgent(facts).has(instanceName(instance)) || (instance.nics.length > 0 && !instance.reportsAddresses)),
+      (machinesWithoutAgent(facts).has(instanceName(instance)) ||
+        (instance.nics.length > 0 && !instance.reportsAddresses)),
   );
   const withoutAgent = {
     source,

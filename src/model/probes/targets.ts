@@ -83,7 +83,7 @@ function portsOf(facts: FactsView, { id, kind, mappings }: Publication): readonl
   return [...new Set(mappings.flatMap(ofMapping))].slice(0, MAX_PROBES + 1);
 }
 
-function describePort(publication: Publication, port: number): Candidate {
+function describePort(facts: FactsView, publication: Publication, port: number): Candidate {
   const { address: host, id: owner, isProxied = false, kind } = publication;
   const mappings = mappingsOf(publication, port);
   const targetPorts = mappings.map((mapping) => targetPortOf(mapping, port));
@@ -149,7 +149,7 @@ export const selectionOf = (facts: FactsView): ProbeSelection =>
 export const listCandidates = oncePerView((facts): readonly Candidate[] => {
   const { derived, exclude_projects, exclude_targets } = selectionOf(facts);
   const ranked = listPublications(facts).flatMap((publication) => {
-    const ports = portsOf(facts, publication).map((port) => describePort(publication, port));
+    const ports = portsOf(facts, publication).map((port) => describePort(facts, publication, port));
     const unknown = { publication, name: publication.address, obstacle: 'its ports are unknown', needsProbe: true };
     const isExcluded = exclude_projects.some((pattern) => isOfProject(facts, pattern, publication));
     return (ports.length > 0 ? ports : [unknown]).map((candidate: Candidate, rank) => ({

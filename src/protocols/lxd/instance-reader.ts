@@ -1,10 +1,10 @@
-import { type InstanceKey, keyOf } from './events/request.ts';
 import { codeOf } from '../../engine/errors.ts';
 import { merge } from '../../engine/merge.ts';
 import { withTimeout } from '../with-timeout.ts';
 import { type CacheAges, maxAge } from './ages.ts';
 import type { Instance } from './api.ts';
 import { canChangeInstance, type LxdEvent } from './events/event.ts';
+import { type InstanceKey, keyOf } from './events/request.ts';
 import { type InstanceListOptions, listInstances } from './instance-list.ts';
 import type { LxdMember } from './member.ts';
 import { readEach } from './read-each.ts';

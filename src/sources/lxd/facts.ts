@@ -24,7 +24,6 @@ export { changesInstance } from '../../protocols/lxd/events/event.ts';
 export { type InstanceStop, stopReasons } from '../../protocols/lxd/events/instance-stops.ts';
 export type { InstanceFacts, MemoryFacts, NicFacts } from './instance-facts.ts';
 export type { DiskFacts } from './limit-facts.ts';
-export { IDLE_CPU_MODES, IGNORED_FILESYSTEM_DEVICES, IGNORED_FILESYSTEM_TYPES } from './native-values.ts';
 export {
   anyUp,
   countUp,
@@ -33,6 +32,7 @@ export {
   type LinkFacts,
   type UplinkLinkFacts,
 } from './link-facts.ts';
+export { IDLE_CPU_MODES, IGNORED_FILESYSTEM_DEVICES, IGNORED_FILESYSTEM_TYPES } from './native-values.ts';
 export type {
   ListenerFacts,
   ListenerTargetFacts,

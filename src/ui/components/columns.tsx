@@ -94,7 +94,10 @@ export function graphColumn<Row extends Measured>(
   const cell = (row: Row) => (
     <>
       {sparkline([halved(records.trace(measure, row.id, 'hour', atMs))], top)}
-      <span class="value" title={gapOf?.(row)}>{gapOf?.(row) && usage.now(measure, row.id) !== undefined && '≥ '}{column.cell?.(row)}</span>
+      <span class="value" title={gapOf?.(row)}>
+        {gapOf?.(row) && usage.now(measure, row.id) !== undefined && '≥ '}
+        {column.cell?.(row)}
+      </span>
     </>
   );
   return { ...column, kind: 'graph', cell };

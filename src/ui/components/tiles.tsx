@@ -1,10 +1,9 @@
-import { describeCpuGap } from '../tables/servers.tsx';
 import { plural } from '../../checks/finding.ts';
 import { hostsByMember } from '../../model/index-of-members.ts';
 import { type Measure, units, WHOLE } from '../../usage/measures.ts';
 import { type Page, usePage } from '../context.ts';
 import { formatCount, formatValue, splitValue } from '../format.ts';
-import { cpuTitle } from '../tables/servers.tsx';
+import { cpuTitle, describeCpuGap } from '../tables/servers.tsx';
 import { Link, Unknown } from './basics.tsx';
 import { readLine } from './chart.tsx';
 import { sparkline } from './sparkline.tsx';

@@ -1,8 +1,6 @@
-import { isRunning } from '../../model/cluster-view.ts';
-import { machinesWithoutAgent } from '../../model/index-of-instances.ts';
-import { isStoppedMachine } from '../tables/instances.tsx';
 import { type Finding, plural } from '../../checks/finding.ts';
-import { instanceName, knownInstances } from '../../model/index-of-instances.ts';
+import { isRunning } from '../../model/cluster-view.ts';
+import { instanceName, knownInstances, machinesWithoutAgent } from '../../model/index-of-instances.ts';
 import { pathsToDisks } from '../../model/paths/to-disks.ts';
 import { pathsToInternet } from '../../model/paths/to-internet.ts';
 import { instanceThing } from '../../model/things-of-facts.ts';
@@ -32,6 +30,7 @@ import {
   instanceColumns,
   instanceRows,
   instanceStatus,
+  isStoppedMachine,
   listInstances,
 } from '../tables/instances.tsx';
 import { programRows, serviceColumns } from '../tables/services.tsx';

@@ -1,4 +1,3 @@
-import { describeCpuGap } from '../tables/servers.tsx';
 import { plural } from '../../checks/finding.ts';
 import { viewCluster } from '../../model/cluster-view.ts';
 import { membersByName } from '../../model/index-of-members.ts';
@@ -21,7 +20,14 @@ import { InstancesOf } from '../tables/instances.tsx';
 import { ItemTable } from '../tables/items.tsx';
 import { linkColumns, linkRows } from '../tables/network.tsx';
 import { bmcOf, Sensors, serverSensorRows, snapshotOf } from '../tables/sensors.tsx';
-import { addressesOf, cpuTitle, type ServerRow, serverColumns, serverRows } from '../tables/servers.tsx';
+import {
+  addressesOf,
+  cpuTitle,
+  describeCpuGap,
+  type ServerRow,
+  serverColumns,
+  serverRows,
+} from '../tables/servers.tsx';
 import { osdColumns, osdRows } from '../tables/storage.tsx';
 
 export const servers: View = (page) => {
@@ -79,7 +85,11 @@ function describeServer(page: Page, { host, id, reason, status }: ServerRow) {
 
 const serverCharts = (page: Page, { host, id }: ServerRow) => (
   <Charts>
-    <Chart title={cpuTitle(page, [id])} lines={[['serverCpu', id]]} note={[host && `of ${plural(host.cpus, 'core')}`, describeCpuGap(page, id)].filter(Boolean).join(', ')} />
+    <Chart
+      title={cpuTitle(page, [id])}
+      lines={[['serverCpu', id]]}
+      note={[host && `of ${plural(host.cpus, 'core')}`, describeCpuGap(page, id)].filter(Boolean).join(', ')}
+    />
     <Chart
       title="Memory"
       lines={[['serverMemory', id]]}

@@ -31,7 +31,8 @@ function reasonOf(instance: InstanceFacts): string | undefined {
 }
 
 /** The usage of its root disk is then that of the block volume. */
-export const isStoppedMachine = ({ kind, state }: InstanceFacts): boolean => kind === 'virtual-machine' && state === 'stopped';
+export const isStoppedMachine = ({ kind, state }: InstanceFacts): boolean =>
+  kind === 'virtual-machine' && state === 'stopped';
 
 export const toInstanceRow = (instance: InstanceFacts): InstanceRow => ({
   id: instanceName(instance),
@@ -101,7 +102,11 @@ export function instanceColumns(page: Page) {
     ),
     disk: shareColumn<InstanceRow>(
       'Disk',
-      ({ id, instance }) => ({ used: usage.now('instanceDiskUsed', id), size: usage.now('instanceDiskSize', id), isUpperBound: isStoppedMachine(instance) }),
+      ({ id, instance }) => ({
+        used: usage.now('instanceDiskUsed', id),
+        size: usage.now('instanceDiskSize', id),
+        isUpperBound: isStoppedMachine(instance),
+      }),
       { ...extra, help: 'The root file system' },
     ),
     latency: usageColumn<InstanceRow>(page, 'Disk latency', ['instanceLatency'], extra),

@@ -155,7 +155,10 @@ export function serverColumns(page: Page): readonly Column<ServerRow>[] {
   return [
     nameColumn(({ id }) => ({ name: id, url: urlOf('servers', id) })),
     stateColumn(({ status }) => status),
-    { ...graphColumn(page, cpuTitle(page), 'serverCpu', { help: cpuHelp }, ({ id }) => describeCpuGap(page, id)), key: 'cpu' },
+    {
+      ...graphColumn(page, cpuTitle(page), 'serverCpu', { help: cpuHelp }, ({ id }) => describeCpuGap(page, id)),
+      key: 'cpu',
+    },
     shareColumn('Memory', ({ host, id }) => ({ used: usage.now('serverMemory', id), size: host?.memoryTotalBytes })),
     usageColumn(page, 'Load', ['serverLoad'], extra),
     countColumn(

@@ -27,10 +27,14 @@ export const spaceColumns = ({ facts }: Page) =>
       url: urlOfThing(facts, { subject: thingOfSpace(space), part: 'storage' }),
     })),
     pool: { title: 'Pool', kind: 'text', isExtra: true, value: ({ pool }) => pool },
-    used: shareColumn<Row>('Used', ({ isUpperBound, sizeBytes, usedBytes }) => ({ used: usedBytes, size: sizeBytes, isUpperBound }), {
-      showsBytes: true,
-      help: 'The bar is the share of its size',
-    }),
+    used: shareColumn<Row>(
+      'Used',
+      ({ isUpperBound, sizeBytes, usedBytes }) => ({ used: usedBytes, size: sizeBytes, isUpperBound }),
+      {
+        showsBytes: true,
+        help: 'The bar is the share of its size',
+      },
+    ),
     growth: {
       title: 'In 7 days',
       kind: 'number',

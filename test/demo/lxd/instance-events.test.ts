@@ -7,9 +7,11 @@ import { casesOf, type RecordedEvent, releases } from '../../verdict/instances/r
 /** Servers repeat events, and send them in any order. */
 const kindsOf = (events: readonly Pick<RecordedEvent, 'metadata'>[] = []) =>
   new Set(
-    events.filter(({ metadata }) => metadata.description !== 'Updating instance types').map(({ metadata: { action, description, requestor, status } }) =>
-      action ? `${action} by ${requestor?.protocol}` : `${description} ${status}`,
-    ),
+    events
+      .filter(({ metadata }) => metadata.description !== 'Updating instance types')
+      .map(({ metadata: { action, description, requestor, status } }) =>
+        action ? `${action} by ${requestor?.protocol}` : `${description} ${status}`,
+      ),
   );
 const actionsOf = (events: readonly Pick<RecordedEvent, 'metadata'>[] = []) =>
   new Set(events.map(({ metadata }) => metadata.action).filter((action) => action?.startsWith('instance-')));

@@ -10,7 +10,8 @@ export function machines(): string {
     ['back', '5x7 0 5 5', '3x7 0 3 3'],
   ] as const) {
     const labels = `job="rackwatch",member="${name}",project="p",name="${name}",type="virtual-machine"`;
-    for (const mode of ['user', 'steal', 'iowait', 'idle']) series[`incus_cpu_seconds_total{${labels},cpu="0",mode="${mode}"}`] = '0+15x10';
+    for (const mode of ['user', 'steal', 'iowait', 'idle'])
+      series[`incus_cpu_seconds_total{${labels},cpu="0",mode="${mode}"}`] = '0+15x10';
     series[`incus_procs_total{${labels}}`] = processes;
     series[`incus_memory_OOM_kills_total{${labels}}`] = kills;
     series[`incus_memory_MemTotal_bytes{${labels}}`] = '512x10';
@@ -28,7 +29,9 @@ export function machines(): string {
       [queryOf('instances', 'CPU against the limit'), { '{project="p",name="agent"}': 0.125 }],
       [queryOf('instances', 'Memory by project'), { '{project="p"}': 256 }],
       [ofMachine('OOM kills and crashes', 'back'), { '{}': 0 }],
-      ...['CPU', 'CPU cores', 'Memory', 'Memory usage', 'Processes'].map((title) => [ofMachine(title, 'none'), {}] as const),
+      ...['CPU', 'CPU cores', 'Memory', 'Memory usage', 'Processes'].map(
+        (title) => [ofMachine(title, 'none'), {}] as const,
+      ),
     ],
   });
 }

@@ -1,4 +1,3 @@
-import { machines } from './machines.ts';
 import { test } from 'vitest';
 import { expectCasesToPass } from '../../alerts/with-promtool.ts';
 import { describeLab } from '../../support/labs/lab.ts';
@@ -6,6 +5,7 @@ import { endedClusters } from './ended-clusters.ts';
 import { failedSupplies } from './failed-supplies.ts';
 import { foreignAlerts, worstFault } from './faults.ts';
 import { instanceDisks } from './instance-disks.ts';
+import { machines } from './machines.ts';
 import { deadMember, hostCpu, hostMemory, serverColors, witnessedLink } from './servers.ts';
 import { silentBmc } from './silent-bmc.ts';
 import { steadyLoad } from './steady-load.ts';

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import type { Snapshot } from '../../../src/engine/snapshot.ts';
+import { listVolumes } from '../../../src/model/volumes.ts';
 import { InstanceReader } from '../../../src/protocols/lxd/instance-reader.ts';
 import { listOutlooks } from '../../../src/report/spaces.ts';
-import { listVolumes } from '../../../src/model/volumes.ts';
 import { readLxd } from '../../../src/usage/read-lxd.ts';
 import { viewOf } from '../../insights/targets.ts';
 import { observe } from '../../verdict/events/observing.ts';
@@ -13,7 +13,10 @@ import { cluster } from './fake-cluster.ts';
 
 /** The facts and samples of a member with these metrics, and the values that the pages get. */
 async function read(metrics: string) {
-  const { facts, page, views } = await collectOnce({ ...cluster, '/1.0/metrics?target=m1': metrics.replaceAll('incus_', 'lxd_') });
+  const { facts, page, views } = await collectOnce({
+    ...cluster,
+    '/1.0/metrics?target=m1': metrics.replaceAll('incus_', 'lxd_'),
+  });
   const values: Record<string, number | undefined> = {};
   readLxd(views.find(({ target }) => target === 'm1')?.snapshot as Snapshot, {
     gauge: (measure, _, value) => Object.assign(values, { [measure]: value }),
@@ -26,7 +29,9 @@ async function read(metrics: string) {
 }
 
 test.each([
-  ...['no-agent', 'no-agent-page-cache-full', 'no-agent-cpu-busy', 'agent-stopped', 'paused', 'kernel-panic'].map((state) => `incus-6.0.4/${state}`),
+  ...['no-agent', 'no-agent-page-cache-full', 'no-agent-cpu-busy', 'agent-stopped', 'paused', 'kernel-panic'].map(
+    (state) => `incus-6.0.4/${state}`,
+  ),
   ...['incus-7.0.2/no-agent-cache-full-cpu-busy', 'incus-7.0.2/no-agent-memory-alarm', 'lxd-5.0.2/agent-just-started'],
 ])('%s: CPU and memory are unknown', async (state) => {
   const { facts, page, values } = await read(ofMachine(state, 'metrics.prom'));
@@ -40,7 +45,8 @@ const WITH_AGENT = 'incus-6.0.4/agent-buffers-full';
 
 test('with an agent, the memory is that of the guest, and stolen time is not used', async () => {
   const { values } = await read(ofMachine(WITH_AGENT, 'metrics.prom'));
-  const mib = (field: string) => Number(new RegExp(`${field}: *(\\d+)`).exec(ofMachine(WITH_AGENT, 'guest-meminfo.txt'))?.[1]) / 1024;
+  const mib = (field: string) =>
+    Number(new RegExp(`${field}: *(\\d+)`).exec(ofMachine(WITH_AGENT, 'guest-meminfo.txt'))?.[1]) / 1024;
   expect(Number(values['instanceMemory']) / 2 ** 20).toBeCloseTo(mib('MemTotal') - mib('MemAvailable'), 0);
   expect(values['instanceCpu']).toBeCloseTo(74.11 + 84.09 + 1.19);
 });
@@ -77,7 +83,9 @@ test.each([
   ['/data', 1],
 ])('a volume of a virtual machine with the path %s has %d forecasts', (path, count) => {
   const disks = [{ project: 'p', name: 'vm', mountOrDevice: 'd', usedBytes: 9, sizeBytes: 10, isUpperBound: true }];
-  const attachments = [{ instance: 'p/vm', device: 'd', path, volume: { project: 'p', pool: 'z', name: 'v', member: '' } }];
+  const attachments = [
+    { instance: 'p/vm', device: 'd', path, volume: { project: 'p', pool: 'z', name: 'v', member: '' } },
+  ];
   const volumes = listVolumes(viewOf(lxd({ disks, attachments, pools: [{ name: 'z', driver: 'zfs' }] })));
   expect([volumes.length, listOutlooks(undefined, volumes, 0).length]).toEqual([1, count]);
 });

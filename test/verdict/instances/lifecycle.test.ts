@@ -58,17 +58,25 @@ describe.each(releases)('%s', (release) => {
     expect(serve.read(listed(after)).verdict.sentence).toBe(WELL);
   });
 
-  test.each(['evacuate', 'restore-member'])('if %s ends after the stop, the instance is down, but has not crashed', async (name) => {
-    const { before, events } = cases[name] as RecordedCase;
-    const stop = events.findIndex(({ metadata }) => metadata.action === 'instance-shutdown' && metadata.source?.includes('/c1'));
-    const serve = replay(events[stop] as RecordedEvent);
-    serve.send(events.slice(0, stop + 1));
-    const stopped = listed({ ...before, status: 'Stopped' }, { 'volatile.last_state.power': 'STOPPED' });
-    serve.read(stopped);
-    await serve.restart();
-    const { input, verdict } = serve.read(stopped);
-    expect([verdict.sentence, knownInstances(input.facts)?.some(hasFailed)]).toEqual(['Broken: web/c1 is down.', false]);
-  });
+  test.each(['evacuate', 'restore-member'])(
+    'if %s ends after the stop, the instance is down, but has not crashed',
+    async (name) => {
+      const { before, events } = cases[name] as RecordedCase;
+      const stop = events.findIndex(
+        ({ metadata }) => metadata.action === 'instance-shutdown' && metadata.source?.includes('/c1'),
+      );
+      const serve = replay(events[stop] as RecordedEvent);
+      serve.send(events.slice(0, stop + 1));
+      const stopped = listed({ ...before, status: 'Stopped' }, { 'volatile.last_state.power': 'STOPPED' });
+      serve.read(stopped);
+      await serve.restart();
+      const { input, verdict } = serve.read(stopped);
+      expect([verdict.sentence, knownInstances(input.facts)?.some(hasFailed)]).toEqual([
+        'Broken: web/c1 is down.',
+        false,
+      ]);
+    },
+  );
 
   test('earlier requests explain no later crash', () => {
     const { after, events } = cases['crash-after-start'] as RecordedCase;

@@ -3,13 +3,16 @@ import { ofMachine, type RecordedEvent } from './recordings.ts';
 import { replay } from './replay.ts';
 
 const eventsOf = (state: string) =>
-  ofMachine(state, 'events.jsonl').trim().split('\n').map((line) => JSON.parse(line)) as [RecordedEvent, ...RecordedEvent[]];
+  ofMachine(state, 'events.jsonl')
+    .trim()
+    .split('\n')
+    .map((line) => JSON.parse(line)) as [RecordedEvent, ...RecordedEvent[]];
 const listOf = (state: string): readonly object[] => JSON.parse(ofMachine(state, 'instances.json'));
 
 const ENDED = 'Broken: default/vm1 has stopped by itself.';
 const STOPPED = ['All is well.', 'A user has stopped the instance'] as const;
 
-test.each<readonly [string, string, string?]>([
+test.for<readonly [string, string, string?]>([
   ['incus-6.0.4/qemu-killed', ENDED],
   ['incus-6.0.4/poweroff-inside', ENDED],
   ['incus-6.0.4/reboot-inside', 'All is well.'],
@@ -18,7 +21,7 @@ test.each<readonly [string, string, string?]>([
   ['incus-6.0.4/stop-force', ...STOPPED],
   ['lxd-5.0.2/stop', ...STOPPED],
   ['lxd-5.0.2/stop-force', ...STOPPED],
-])('%s: %s', (state, sentence, event = undefined) => {
+])('%s: %s', ([state, sentence, event]) => {
   const serve = replay(eventsOf(state)[0]);
   serve.send(eventsOf(state));
   const { events, verdict } = serve.read(listOf(state));

@@ -36,4 +36,5 @@ export const casesOf = (release: string): Readonly<Record<string, RecordedCase>>
   JSON.parse(readFileSync(new URL(`${release}.json`, folder), 'utf8'));
 
 /** A file about the virtual machine default/vm1. @param state such as `incus-6.0.4/paused` */
-export const ofMachine = (state: string, file: string): string => readFileSync(new URL(`../vm/${state}/${file}`, folder), 'utf8');
+export const ofMachine = (state: string, file: string): string =>
+  readFileSync(new URL(`../vm/${state}/${file}`, folder), 'utf8');

@@ -67,9 +67,7 @@ test.each([
 test('the proxy device of an instance that has stopped by itself keeps its probe', () => {
   const expanded_devices = { p: { type: 'proxy', listen: 'tcp:192.0.2.5:81', connect: 'tcp:127.0.0.1:80' } };
   const instances = [{ ...guest('web', undefined, {}, { expanded_devices }), stopReason: 'itself' as const }];
-  expect(
-    targetsOf({ forwards: [], instances, facts: { apiAddresses: ['192.0.2.5'] } }),
-  ).toEqual(['http 192.0.2.5:81']);
+  expect(targetsOf({ forwards: [], instances, facts: { apiAddresses: ['192.0.2.5'] } })).toEqual(['http 192.0.2.5:81']);
 });
 
 test('a proxy device needs an address of its own member, unless its port has answered', () => {

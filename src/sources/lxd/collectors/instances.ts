@@ -164,7 +164,8 @@ function updateJournal(client: LxdCluster, listed: InstanceFacts, previous: Inst
   if (hasRun || listed.neverStarted) client.journal.setNew(listed, !hasRun);
   const hasRestarted = hasRun && listed.member === previous.member && listed.lastUsedAt !== previous.lastUsedAt;
   // The server can also accept the stream, and omit all events.
-  if (hasRestarted && !(client.events.isConnected && client.journal.countsByAction.size > 0)) client.journal.stops.addRestart(listed);
+  if (hasRestarted && !(client.events.isConnected && client.journal.countsByAction.size > 0))
+    client.journal.stops.addRestart(listed);
 }
 
 function emitInstance(emit: Emit, instance: Instance, facts: InstanceFacts): void {

@@ -7,7 +7,9 @@ const BROKEN_DEVICE = '\n",fstype="';
 
 /** The server takes the name of a loop device's file from sysfs, with its line feed, and does not escape it. */
 export const repairDeviceNames = (text: Buffer): Buffer =>
-  text.includes(BROKEN_DEVICE) ? Buffer.from(text.toString('latin1').replaceAll(BROKEN_DEVICE, BROKEN_DEVICE.slice(1)), 'latin1') : text;
+  text.includes(BROKEN_DEVICE)
+    ? Buffer.from(text.toString('latin1').replaceAll(BROKEN_DEVICE, BROKEN_DEVICE.slice(1)), 'latin1')
+    : text;
 
 const isMachine = ({ labels }: Sample): boolean => labels.get('type') === 'virtual-machine';
 
@@ -22,7 +24,11 @@ export function readAgents(text: Buffer, metricPrefix: string): ReadonlyMap<stri
 }
 
 /** Memory usage of running instances, from `/1.0/metrics` of their member. Omits instances with missing values. */
-export function readInstanceMemory(text: Buffer, metricPrefix: string, agents = readAgents(text, metricPrefix)): MemoryFacts[] {
+export function readInstanceMemory(
+  text: Buffer,
+  metricPrefix: string,
+  agents = readAgents(text, metricPrefix),
+): MemoryFacts[] {
   const readField = (field: string) => readSamples(text, `${metricPrefix}memory_${field}_bytes`);
   const [free, cached, shared] = ['MemFree', 'Cached', 'Shmem'].map(readField);
   const available = agents.size > 0 ? readField('MemAvailable') : undefined;
@@ -80,11 +86,21 @@ export function readInstanceFilesystems(text: Buffer, metricPrefix: string): Dis
   return [...sizes].flatMap(([key, sample]) => {
     const { labels, name, project, value: sizeBytes } = sample;
     const free = available.get(key)?.value;
-    const isIgnored = ignoredTypes.test(labels.get('fstype') ?? '') || ignoredDevices.test(labels.get('device') ?? '') || pools.has(identify(sample));
+    const isIgnored =
+      ignoredTypes.test(labels.get('fstype') ?? '') ||
+      ignoredDevices.test(labels.get('device') ?? '') ||
+      pools.has(identify(sample));
     if (free === undefined || sizeBytes === 0 || isIgnored) return [];
     const mountOrDevice = labels.get('mountpoint') ?? '';
     const usedBytes = Math.max(0, sizeBytes - free);
-    const disk: DiskFacts = { project, name, mountOrDevice, isRoot: /^(\/|C:)$/.test(mountOrDevice), usedBytes, sizeBytes };
+    const disk: DiskFacts = {
+      project,
+      name,
+      mountOrDevice,
+      isRoot: /^(\/|C:)$/.test(mountOrDevice),
+      usedBytes,
+      sizeBytes,
+    };
     return labels.get('fstype') === 'zfs' ? { ...disk, isDataset: true } : disk;
   });
 }

@@ -13,12 +13,12 @@ import { itemTimeoutMs, type MemberCollector } from './collector.ts';
 import { readHostStorage, readRebootRequired } from './host-facts.ts';
 import {
   readAgents,
-  repairDeviceNames,
   readCarriers,
   readInstanceCpuSeconds,
   readInstanceFilesystems,
   readInstanceMemory,
   readInstanceReads,
+  repairDeviceNames,
 } from './native-facts.ts';
 import { allowedLabelsOf, type FamilyScope, type NativeRules, scopeOfFamily } from './native-families.ts';
 import { ReadRates } from './read-rates.ts';

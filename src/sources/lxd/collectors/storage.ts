@@ -231,14 +231,26 @@ async function emitVolumes(
     async read({ driver, name: pool }, itemSignal) {
       // For CephFS, Incus reports the quota as the usage.
       const hasUsage = driver !== 'cephfs';
-      for (const { backups, content_type, name: volume, project = 'default', state } of await listVolumes(pool, itemSignal)) {
+      for (const { backups, content_type, name: volume, project = 'default', state } of await listVolumes(
+        pool,
+        itemSignal,
+      )) {
         const volumeLabels = { project, pool, volume, member: memberLabel };
         // The server omits unknown values and reports 0 for volumes without a size.
         const usedBytes = (hasUsage && state?.usage?.used) || undefined;
         const sizeBytes = state?.usage?.total || undefined;
         emitKnown(emit, volumeUsed, volumeLabels, usedBytes);
         emitKnown(emit, volumeSize, volumeLabels, sizeBytes);
-        if (usedBytes) volumeUse.push({ project, pool, name: volume, member: memberLabel, usedBytes, sizeBytes, isUpperBound: isBlockVolume(content_type) });
+        if (usedBytes)
+          volumeUse.push({
+            project,
+            pool,
+            name: volume,
+            member: memberLabel,
+            usedBytes,
+            sizeBytes,
+            isUpperBound: isBlockVolume(content_type),
+          });
         emitKnown(emit, newestVolumeBackup, volumeLabels, newestCreatedAt(backups ?? []));
       }
     },

@@ -63,7 +63,13 @@ test.each([
   [
     'a snapshot of an instance',
     lifecycle('instance-snapshot-created', '/1.0/instances/k3/snapshots/s0?project=web'),
-    { kind: 'lifecycle', at, action: 'instance-snapshot-created', instance, entity: { kind: 'instances', ...instance } },
+    {
+      kind: 'lifecycle',
+      at,
+      action: 'instance-snapshot-created',
+      instance,
+      entity: { kind: 'instances', ...instance },
+    },
   ],
   [
     'an instance',
@@ -73,7 +79,13 @@ test.each([
   [
     'a member',
     lifecycle('cluster-member-healed', '/1.0/cluster/members/m3'),
-    { kind: 'lifecycle', at, action: 'cluster-member-healed', member: 'm3', entity: { kind: 'cluster/members', project: 'default', name: 'm3' } },
+    {
+      kind: 'lifecycle',
+      at,
+      action: 'cluster-member-healed',
+      member: 'm3',
+      entity: { kind: 'cluster/members', project: 'default', name: 'm3' },
+    },
   ],
   ['a log line', { type: 'logging', timestamp, metadata: { message: 'x' } }, undefined],
   ['an event without content', { type: 'operation', timestamp, metadata: null }, undefined],
