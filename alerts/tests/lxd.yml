@@ -331,10 +331,10 @@ tests:
         values: '0x40 1x15'
     promql_expr_test:
       - expr: &InstanceEndedByItself sum without (alertname, alertstate) (ALERTS{alertname="InstanceEndedByItself", alertstate="firing"})
-        eval_time: 14m # silent
+        eval_time: 10m # silent
         exp_samples: []
       - expr: *InstanceEndedByItself
-        eval_time: 16m # fires
+        eval_time: 12m # fires
         exp_samples: [{ value: 1, labels: '{absent="abydos", component="instances", member="abydos", name="minecraft", project="games", scope="member", severity="warning"}' }]
       - expr: *InstanceEndedByItself
         eval_time: 30m # recovers

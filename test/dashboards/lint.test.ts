@@ -1,5 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
+import type { SyntaxNode } from '@lezer/common';
 import { parser } from '@prometheus-io/lezer-promql';
 import { describe, expect, test } from 'vitest';
 import { dashboards } from '../../dashboards/src/index.ts';
@@ -207,6 +208,14 @@ const countersWithoutTotal = new Set([
     .map(({ name }) => name),
 ]);
 
+/** The range or the subquery that has the samples of a selector. */
+function rangeOf(node: SyntaxNode): SyntaxNode | undefined {
+  const { parent } = node;
+  if (parent?.name === 'MatrixSelector' || parent?.name === 'SubqueryExpr') return parent;
+  const isFiltered = parent?.name === 'ParenExpr' || (parent?.getChild('Unless') && parent.from === node.from);
+  return parent && isFiltered ? rangeOf(parent) : undefined;
+}
+
 /** Counters without `rate`, and `rate` of other types. */
 function misusedRatesIn(expression: string): string[] {
   const problems: string[] = [];
@@ -218,7 +227,7 @@ function misusedRatesIn(expression: string): string[] {
         (metric) =>
           (/_total$|_(sum|count|bucket)$/.test(metric) && !gauges.has(metric)) || countersWithoutTotal.has(metric),
       );
-      const call = node.parent?.name === 'MatrixSelector' ? node.parent.parent?.parent : undefined;
+      const call = rangeOf(node)?.parent?.parent;
       const callee = call ? expression.slice(call.from, call.to).split('(')[0] : '';
       const isRate = ['rate', 'increase', 'irate', 'resets'].includes(callee ?? '');
       if (isCounter !== isRate) problems.push(`${expression.slice(from, to)} in ${callee || 'no function'}`);

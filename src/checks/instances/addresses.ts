@@ -1,5 +1,5 @@
 import { instanceName } from '../../model/index-of-instances.ts';
-import { ADDRESS, addressName } from '../../model/inventories/connectivity-things.ts';
+import { ADDRESS, addressName, hasHadAddress } from '../../model/inventories/connectivity-things.ts';
 import { families } from '../../model/routes/announcements.ts';
 import { hasInnerAddress, lacksLease, listPorts } from '../../model/segments.ts';
 import { partOf } from '../../model/things.ts';
@@ -44,7 +44,9 @@ function findMissingAddresses(context: CheckContext): readonly Fault[] {
     for (const family of families) {
       const { instance, nic } = port;
       const name = addressName(instance, nic, family);
-      const isMissing = lost.has(name) || (family === 'ipv4' && lacksLease(port));
+      const isMissing =
+        lost.has(name) ||
+        (family === 'ipv4' && lacksLease(port) && !hasHadAddress(context.facts, context.hasSeen, instance, name));
       if (!isMissing || hasInnerAddress(port, family)) continue;
       const fault: Fault = {
         state: 'broken',

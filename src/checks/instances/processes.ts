@@ -61,7 +61,7 @@ function findRestartLoops({ counts, facts, limits, nowMs }: CheckInput): readonl
     faults.push({
       ...instanceFields(instance),
       state: Math.max(lastRunMs, nowMs - count.sinceMs) < MIN_USEFUL_MS ? 'broken' : 'degraded',
-      text: `${instanceName(instance)} has restarted ${plural(totalOf(count), 'time')} in ${restarts.windowMinutes} minutes`,
+      text: `${instanceName(instance)} has restarted ${plural(totalOf(count), 'time')} in ${restarts.windowMinutes} minutes${isRunning(instance) ? '' : ', and is down'}`,
       plural: 'instances restart again and again',
       isEarlyWarning: true,
     });

@@ -1,5 +1,5 @@
 import { isIPv4 } from 'node:net';
-import type { FactsView } from '../../engine/insight.ts';
+import type { FactsView, HasSeen } from '../../engine/insight.ts';
 import { type Direction, defaultRoutes, type FrrFacts, type FrrPeer } from '../../sources/frr/facts.ts';
 import type { InstanceFacts, LxdFacts, NicFacts } from '../../sources/lxd/facts.ts';
 import { lxdFacts } from '../../sources/lxd/facts.ts';
@@ -32,6 +32,21 @@ export const isConnectivity = ({ kind }: Pick<KnownThing, 'kind'>): boolean => k
 
 export const addressName = (instance: InstanceFacts, { device }: NicFacts, family: Family): string =>
   `${instanceName(instance)} ${device} ${family}`;
+
+const WAIVED_ADDRESS = 'waived_address';
+
+/** Takes the place of an address whose loss is accepted, which would otherwise be missed as one that never came. */
+export const waiverOf = ({ kind, name, of, sinceMs, source, target }: KnownThing): KnownThing | undefined =>
+  kind === ADDRESS ? { kind: WAIVED_ADDRESS, name: `${name} ${of?.name}`, source, target, sinceMs } : undefined;
+
+/** @param name of the address */
+export function hasHadAddress(facts: FactsView, hasSeen: HasSeen, { uuid = '' }: InstanceFacts, name: string): boolean {
+  const { source = lxdFacts.source, target = '' } = facts.of(lxdFacts).find((one) => one.facts.instances) ?? {};
+  return (
+    hasSeen({ source, target, kind: ADDRESS, name }) ||
+    hasSeen({ source, target, kind: WAIVED_ADDRESS, name: `${name} ${uuid}` })
+  );
+}
 
 /** Each address family of each interface of an instance. */
 const addressSlots = (instance: InstanceFacts) =>

@@ -5,7 +5,7 @@ import type { Clock } from '../../engine/clock.ts';
 import { describeError } from '../../engine/errors.ts';
 import type { FactsView, HasSeen } from '../../engine/insight.ts';
 import { type Emit, gauge } from '../../engine/metric.ts';
-import { isConnectivity } from '../../model/inventories/connectivity-things.ts';
+import { isConnectivity, waiverOf } from '../../model/inventories/connectivity-things.ts';
 import { isDeleted } from '../../model/inventories/deleted-things.ts';
 import { listMissingDrives } from '../../model/inventories/drive-things.ts';
 import { listers as allListers } from '../../model/inventories/index.ts';
@@ -173,12 +173,16 @@ export class Expectations {
   #forgetObsolete(facts: FactsView): void {
     const { forget_after, state_file } = this.#config;
     const acceptances = this.#writesStateFile && state_file !== undefined ? this.#takeAcceptances(state_file) : [];
+    const isAccepted = (thing: KnownThing) => acceptances.some((pattern) => matches(pattern, thing));
+    const { memory } = this.#learner;
+    if (acceptances.length > 0)
+      for (const waiver of memory.allMissing().filter(isAccepted).map(waiverOf)) if (waiver) memory.put(waiver);
     this.#forget(
       this.#learner,
       (thing) =>
         isDeleted(thing, facts) ||
         (!isConnectivity(thing) && this.#missingTimer.observedMsOf(thing) >= forget_after) ||
-        acceptances.some((pattern) => matches(pattern, thing)),
+        isAccepted(thing),
     );
   }
 

@@ -15,7 +15,8 @@ export const expectedMessages: Readonly<Record<string, RegExp>> = {
   'transit-lost': /^Cause: 12 BGP sessions are down .* Affected: \w+\/\w+.* and 58 more\. /,
   'quorum-lost': /^Cause: 2 monitors are down \(langara and orilla\)\. Affected: .* and 58 more\. /,
   'gateway-lost': /^Affected: (clients of [^;]+; )?\w+\/\w+/,
-  'instance-down': /^Affected: clients of tcp:\/\/mail\.example\.net:25 of infra\/mail\. mail of project/,
+  'instance-down':
+    /^It has stopped by itself\. Affected: clients of tcp:\/\/mail\.example\.net:25 of infra\/mail\. mail of project/,
   'web-lost': /^Affected: clients of blog\.example\.net; web\/blog\. /,
   'large-packets-lost': /^Only large requests fail, as with a wrong MTU\. /,
 };

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { expectFailedStart } from '../../sources/lxd/failed-start.ts';
 import { describeLab } from '../../support/labs/lab.ts';
-import { ask, lxc, lxdSource, startSingle, stopSingle } from '../../support/labs/lxd.ts';
+import { ask, lxc, lxdSource, shell, startSingle, stopSingle } from '../../support/labs/lxd.ts';
 import type { Page } from '../../support/labs/page.ts';
 import { dump, type Rackwatch, startRackwatch } from '../../support/labs/rackwatch.ts';
 
@@ -139,6 +139,28 @@ describeLab('lxd', () => {
     await rackwatch.scrapeUntil('w3 has disappeared', (current) =>
       current.samples.every(({ labels }) => labels.name !== 'w3' || labels['until']),
     );
+  });
+
+  const hasFinding = (check: string, name: string) => (current: Page) =>
+    current.find('rackwatch_finding', { check, name }).length > 0;
+
+  test('an interface that leaves its bridge is found', async () => {
+    const port = (await lxc('s1', 'config', 'get', 'c1', 'volatile.eth0.host_name')).trim();
+    const isCutOff = hasFinding('InstanceOutsideBridge', 'default/c1 eth0');
+    expect(isCutOff(page)).toBe(false);
+    await shell('s1', `ip link set ${port} nomaster`, '/');
+    await rackwatch.scrapeUntil('c1 is cut off', isCutOff);
+    await shell('s1', `ip link set ${port} master lxdbr9`, '/');
+    await rackwatch.scrapeUntil('c1 is connected', (current) => !isCutOff(current));
+  });
+
+  test('a crash is a fault, and a requested stop is none', async () => {
+    await lxc('s1', '--project', 'web', 'stop', 'w2', '--force');
+    // The command ends with the container.
+    await lxc('s1', '--project', 'db', 'exec', 'd1', '--', 'poweroff', '-f').catch(() => undefined);
+    const after = await rackwatch.scrapeUntil('d1 has crashed', hasFinding('InstanceEndedByItself', 'db/d1'));
+    expect(after.find('rackwatch_finding', { name: 'web/w2' })).toEqual([]);
+    await lxc('s1', '--project', 'db', 'start', 'd1');
   });
 
   test('ordinary work causes no error, and a failed start is an outage until the next start', () =>

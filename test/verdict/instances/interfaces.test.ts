@@ -1,6 +1,8 @@
 import { expect, test } from 'vitest';
+import { appendAcceptances } from '../../../src/verdict/expectations/state-file.ts';
 import { findingsOf } from '../../../src/verdict/verdict.ts';
-import { watch } from '../assessing.ts';
+import { temporaryFile } from '../../support/temporary.ts';
+import { start, watch } from '../assessing.ts';
 import { guest, network } from '../guests.ts';
 import { lxd } from '../small-cluster.ts';
 
@@ -111,4 +113,17 @@ test('an address that moves to a bridge inside the instance is not lost', () => 
   const pass = watch();
   pass(cluster([web]));
   expect(findingsOf(pass(cluster([running('web', [], { inner: A })]), 8))).toEqual([]);
+});
+
+test('an address whose loss is accepted is not missed again, also after a restart', async () => {
+  const file = temporaryFile('state');
+  const first = start(file);
+  const pass = watch(first);
+  const without = cluster([running('web', [])]);
+  pass(cluster([web]));
+  expect(pass(without, 8).state).toBe('broken');
+  appendAcceptances(file, [{ name: 'p/web eth0 ipv4' }]);
+  expect(findingsOf(pass(without))).toEqual([]);
+  await first.close();
+  expect(findingsOf(watch(start(file))(without, 8))).toEqual([]);
 });

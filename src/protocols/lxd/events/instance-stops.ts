@@ -26,6 +26,13 @@ export const resetActions: readonly string[] = [
   ...removeActions,
 ];
 
+interface Work {
+  /** An evacuation or a restore runs on any member. */
+  readonly hasMaintenance: boolean;
+  /** Of the member of the instance. Incus stops instances in parallel, so the progress may not name each of them. */
+  readonly isEvacuating: boolean;
+}
+
 /** Tells the stops and restarts that a client has requested from the others. All keys are `PROJECT/NAME`. */
 export class InstanceStops {
   /** Omits requested stops, and instances that have been started, renamed or deleted since. */
@@ -66,24 +73,24 @@ export class InstanceStops {
     return requests.some(({ actions, untilAt }) => actions.includes(action) && at <= untilAt);
   }
 
-  /** @param isEvacuating of its member. Incus stops instances in parallel, so the progress may not name each of them. */
-  add(event: LifecycleEvent, instance: InstanceKey, isEvacuating: boolean): void {
+  add(event: LifecycleEvent, instance: InstanceKey, work: Work): void {
     const { action, at } = event;
     const key = keyOf(instance);
     if (action === 'instance-restarted' && !this.isRequested(event)) this.addRestart(instance);
-    const reason = this.#reasonOf(event, key, isEvacuating);
+    const reason = this.#reasonOf(event, key, work);
     if (reason) this.open.set(key, { instance: key, atMs: at, reason });
     else if (stopActions.includes(action) || resetActions.includes(action)) this.#reset(key, event);
   }
 
-  #reasonOf(event: LifecycleEvent, key: string, isEvacuating: boolean): InstanceStop['reason'] | undefined {
+  #reasonOf(event: LifecycleEvent, key: string, work: Work): InstanceStop['reason'] | undefined {
     const { action, at, requested } = event;
     if (action === 'instance-paused' && this.isRequested(event)) return 'pause';
-    if (!stopActions.includes(action) || requested) return undefined;
-    // A restore stops the instances on other members with ordinary operations.
-    if (at - (this.#evacuatingAt.get(key) ?? Number.NEGATIVE_INFINITY) < MAX_SHUTDOWN_MS) return 'maintenance';
+    if (!stopActions.includes(action)) return undefined;
+    // A restore stops the instances on other members with ordinary operations, and LXD 6.9 in the name of the user.
+    const isNamed = at - (this.#evacuatingAt.get(key) ?? Number.NEGATIVE_INFINITY) < MAX_SHUTDOWN_MS;
+    if (isNamed && (work.hasMaintenance || !requested)) return 'maintenance';
     if (this.isRequested(event)) return undefined;
-    return isEvacuating ? 'maintenance' : 'itself';
+    return work.isEvacuating ? 'maintenance' : 'itself';
   }
 
   #requestsFor(key: string): readonly InstanceRequest[] {

@@ -134,7 +134,10 @@ export class Journal {
     if (field && member !== undefined) this.#update(member, { [field]: at });
     if (!instance) return;
     const { evacuatedAt = 0, startedAt = 0 } = this.members.get(location) ?? {};
-    this.stops.add(event, instance, startedAt > evacuatedAt);
+    this.stops.add(event, instance, {
+      hasMaintenance: this.maintenanceOperationIds.size > 0,
+      isEvacuating: startedAt > evacuatedAt,
+    });
     if (action === 'instance-created' || resetActions.includes(action))
       this.setNew(instance, action === 'instance-created');
   }
