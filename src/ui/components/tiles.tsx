@@ -3,7 +3,7 @@ import { hostsByMember } from '../../model/index-of-members.ts';
 import { type Measure, units, WHOLE } from '../../usage/measures.ts';
 import { type Page, usePage } from '../context.ts';
 import { formatCount, formatValue, splitValue } from '../format.ts';
-import { cpuTitle, describeCpuGap } from '../tables/servers.tsx';
+import { countUnmeasured, cpuTitle } from '../tables/servers.tsx';
 import { Link, Unknown } from './basics.tsx';
 import { readLine } from './chart.tsx';
 import { sparkline } from './sparkline.tsx';
@@ -44,7 +44,9 @@ const tiles: readonly Tile[] = [
     url: 'servers',
     describe(page, ratio) {
       const cores = sumOf(hostsWith(page, 'serverCpu').map(({ cpus }) => cpus));
-      return describeCpuGap(page) ?? `${formatValue('cores', ratio * cores)} of ${plural(cores, 'core')}`;
+      const unmeasured = countUnmeasured(page);
+      if (unmeasured > 0) return `without ${plural(unmeasured, 'VM')}`;
+      return `${formatValue('cores', ratio * cores)} of ${plural(cores, 'core')}`;
     },
   },
   {

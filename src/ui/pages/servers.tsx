@@ -51,7 +51,7 @@ export const servers: View = (page) => {
         textOf={({ id, status }) => [id, status.word, ...addressesOf(page.facts, id)].join(' ')}
       />
       <Charts>
-        <Chart title={cpuTitle(page)} lines={[['totalCpu', WHOLE]]} />
+        <Chart title={cpuTitle(page)} lines={[['totalCpu', WHOLE]]} note={describeCpuGap(page)} />
         <Chart title="Memory" lines={[['totalMemory', WHOLE]]} />
         <Chart title="Power" lines={[['totalPower', WHOLE]]} />
         <Chart title="Hottest sensor" lines={[['totalTemperature', WHOLE]]} />

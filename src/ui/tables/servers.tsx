@@ -134,11 +134,15 @@ export function cpuTitle(
   return members.every((member) => relaying.includes(member)) ? 'CPU' : 'CPU of instances';
 }
 
-/** What the CPU time of the instances lacks: `lacks 1 VM without an agent`. @param member by default, all of them */
-export function describeCpuGap({ facts }: Pick<Page, 'facts'>, member?: string): string | undefined {
+/** The virtual machines that the CPU time of the instances lacks. @param member by default, all of them */
+export function countUnmeasured({ facts }: Pick<Page, 'facts'>, member?: string): number {
   const summed = facts.of(lxdFacts).filter((one) => !one.facts.hostStorage && one.target === (member ?? one.target));
-  const { length } = summed.flatMap((one) => one.facts.withoutAgent ?? []);
-  return length > 0 ? `lacks ${plural(length, 'VM')} without an agent` : undefined;
+  return summed.flatMap((one) => one.facts.withoutAgent ?? []).length;
+}
+
+export function describeCpuGap(page: Page, member?: string): string | undefined {
+  const count = countUnmeasured(page, member);
+  return count > 0 ? `lacks ${plural(count, 'VM')} without an agent` : undefined;
 }
 
 const cpuHelp = 'The CPU time of the instances, or of the whole server if it relays node_exporter';

@@ -148,9 +148,9 @@ describeLab('lxd', () => {
     const port = (await lxc('s1', 'config', 'get', 'c1', 'volatile.eth0.host_name')).trim();
     const isCutOff = hasFinding('InstanceOutsideBridge', 'default/c1 eth0');
     expect(isCutOff(page)).toBe(false);
-    await shell('s1', `ip link set ${port} nomaster`, '/');
+    await shell('s1', `ip -n rwlxd-s1 link set ${port} nomaster`, '/');
     await rackwatch.scrapeUntil('c1 is cut off', isCutOff);
-    await shell('s1', `ip link set ${port} master lxdbr9`, '/');
+    await shell('s1', `ip -n rwlxd-s1 link set ${port} master lxdbr9`, '/');
     await rackwatch.scrapeUntil('c1 is connected', (current) => !isCutOff(current));
   });
 
