@@ -35,13 +35,14 @@ const unit = {
   env: { TMPDIR: process.env.RACKWATCH_TEST_FOLDER },
 };
 
-/** The QEMU guests need both cores, and would delay other labs. */
-const guestFiles = 'test/system/guest/**/*.test.ts';
+/** Each of these areas needs both cores for QEMU, and would delay other labs. */
+const emulatedAreas = ['guest', 'vm'];
+const filesOf = (area: string): string => `test/system/${area}/**/*.test.ts`;
 
 /**
  * Tests with other programs. Most of them wait, so more files than cores run concurrently, but only one per lab
  * (support/labs/lock.ts). Files in a folder `scenarios` use shortened intervals, which other tests must not delay. They
- * run afterwards, and the guests last.
+ * run afterwards, and the emulated servers last.
  */
 function labProjects(tier: 'labs' | 'system' | 'explore', groupOrder: number, otherFiles: readonly string[] = []) {
   const scenarios = [
@@ -56,7 +57,7 @@ function labProjects(tier: 'labs' | 'system' | 'explore', groupOrder: number, ot
       ...common,
       name: tier,
       include: [`test/${tier}/**/*.test.ts`, ...otherFiles],
-      exclude: [...scenarios, guestFiles],
+      exclude: [...scenarios, ...emulatedAreas.map(filesOf)],
       // Includes the workers that wait for a lab.
       maxWorkers: 9,
       sequence: { groupOrder },
@@ -69,9 +70,13 @@ function labProjects(tier: 'labs' | 'system' | 'explore', groupOrder: number, ot
       maxWorkers: 2,
       sequence: { groupOrder: groupOrder + 1 },
     },
-    ...(tier === 'system'
-      ? [{ ...common, name: 'system guest', include: [guestFiles], sequence: { groupOrder: groupOrder + 2 } }]
-      : []),
+    ...(tier === 'system' ? emulatedAreas : []).map((area, index) => ({
+      ...common,
+      name: `system ${area}`,
+      include: [filesOf(area)],
+      maxWorkers: 2,
+      sequence: { groupOrder: groupOrder + 2 + index },
+    })),
   ];
 }
 
@@ -93,7 +98,7 @@ export default defineConfig({
       unit,
       ...labProjects('labs', 1),
       ...labProjects('system', 3),
-      ...labProjects('explore', 6, withNewestPrograms),
+      ...labProjects('explore', 7, withNewestPrograms),
     ].map((test) => ({ test })),
   },
 });

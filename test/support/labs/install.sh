@@ -39,6 +39,7 @@ newer_releases_of() {
     packaging) echo minimal12 minimal13 systemd13 monitor13 incus6 trixie ;;
     probes) echo ovn25 incus6 incus7 ;;
     services) echo services13 ;;
+    vm) echo vm ;;
     # Only these parts of `.ci/run explore` use sid and experimental.
     bench) echo frr103 services13 sid ;;
     releases) echo ceph20 frr107 incus75 trixie sid ;;
@@ -55,6 +56,7 @@ fi
 
 [ $# -eq 0 ] || packages+=("${system_packages[@]}")
 [[ " $* " != *' guest '* ]] || packages+=(qemu-system-x86 qemu-utils e2fsprogs)
+[[ " $* " != *' vm '* ]] || packages+=(e2fsprogs)
 apt=(apt-get -qq -o Acquire::Retries=3 -o Dpkg::Use-Pty=0)
 "${apt[@]}" update
 "${apt[@]}" install -y --no-install-recommends "${packages[@]}" >/dev/null

@@ -21,6 +21,8 @@ const exclusive: readonly LabName[] = [
   'services',
   'snmp',
   'guest',
+  'vm incus',
+  'vm lxd',
 ];
 
 /** Labs that many files use one after the other, so that the duration of the whole run depends on them. */

@@ -52,6 +52,8 @@ const binaries = {
   frr107: `${tree('frr107', 'usr/lib/frr/bgpd')} vtysh gobgp gobgpd`,
   services: `${tree('services13', 'usr/sbin/unbound')} unbound unbound-control-setup nsd nsd-control haproxy dnsperf dig socat openssl gcc`,
   guest: `${tree('guest6', 'usr/libexec/incus/incusd')} qemu-system-x86_64 qemu-img mke2fs tc socat`,
+  'vm incus': `${tree('vm', 'usr/libexec/incus/incus-agent')} mke2fs socat`,
+  'vm lxd': `${tree('vm', 'usr/bin/lxd-agent')} mke2fs socat`,
   reboot: 'ethtool rados unbound busybox dig curl jq',
   haproxy: 'haproxy perl',
   pyghmi: 'fakebmc ipmitool',

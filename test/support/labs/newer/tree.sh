@@ -9,6 +9,7 @@
 #   incus7                       Debian 13 with backports (Incus 7.0.2)
 #   incus75                      the same with Incus of experimental (last tested: 7.5.1)
 #   guest6 guest7                Incus 6.0.4 or 7.0.2 with Ceph, OVN, FRR, snmpd and the kernel of Debian 13, for the guests
+#   vm                           Incus 7.0.2 and LXD 5.0.2 with their agents, QEMU and the kernel of Debian 13
 #   ceph20 frr107                sid (last tested: Ceph 20.2.4, FRR 10.7.1; the script prints the installed versions)
 . "$(cd "$(dirname "$0")" && pwd)/lib.sh"
 set -euo pipefail
@@ -88,6 +89,12 @@ create() {
       rm -r "$root"/usr/lib/python3/dist-packages/bcrypt/*
       ;;
     guest7) copy_tree guest6; add_suite trixie-backports; install_packages incus-{base,client}/trixie-backports ;;
+    vm)
+      copy_tree incus7
+      install_packages incus-agent/trixie-backports lxd lxd-{client,agent} qemu-{system-x86,system-modules-spice,utils} \
+        ovmf gdisk e2fsprogs erofs-utils dosfstools kmod socat cpio
+      unpack_kernel
+      ;;
     ceph18) copy_tree base-trixie; install_packages "${ceph[@]}" ;;
     ceph20) copy_tree base-sid; install_packages "${ceph[@]}" ;;
     ovn25) copy_tree base-trixie; install_packages ovn-central ovn-host openvswitch-switch openvswitch-pki ;;

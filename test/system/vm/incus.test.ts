@@ -1,0 +1,3 @@
+import { describeMachine } from './suite.ts';
+
+describeMachine('incus');

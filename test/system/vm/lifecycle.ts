@@ -1,0 +1,94 @@
+import { expect } from 'vitest';
+import type { VmLab } from '../../support/labs/vm.ts';
+import { rowsOf } from '../../ui/render.ts';
+import { boot, powerOn, readBootId } from './guest.ts';
+import { type Cases, INSTANCE_PAGE, type Observer, waitFor } from './observer.ts';
+
+const waitForState = ({ text }: Observer, state: string) =>
+  waitFor(async () => expect(await text(INSTANCE_PAGE)).toContain(`Virtual machine · ${state}`));
+
+async function waitForOk(observer: Observer, state: string): Promise<void> {
+  await waitForState(observer, state);
+  await waitFor(async () => {
+    expect(await observer.findings()).toEqual([]);
+    expect(await observer.verdict()).toMatchObject({ state: 'ok' });
+  });
+}
+
+/** The history also has the incidents that began and ended between two looks at the verdict. */
+const listIncidents = async ({ html }: Observer) => rowsOf(await html('/history?q=vm1'), 'Incidents and maintenance');
+
+async function countEvents({ events }: Observer, text: string): Promise<number> {
+  const matching = (await events()).filter((event) => event.name === 'default/vm1' && event.text === text);
+  return matching.reduce((sum, { count }) => sum + count, 0);
+}
+
+const STOPPED = 'A user has stopped the instance';
+const PAUSED = 'A user has paused the instance';
+
+async function expectRequested(observer: Observer, event: string, state: string, request: () => Promise<string>) {
+  await waitForOk(observer, 'running');
+  const incidents = await listIncidents(observer);
+  const count = await countEvents(observer, event);
+  await request();
+  await waitFor(async () => expect(await countEvents(observer, event)).toBe(count + 1));
+  await waitForOk(observer, state);
+  expect(await listIncidents(observer)).toHaveLength(incidents.length);
+}
+
+async function expectEndedByItself(observer: Observer, end: () => Promise<string>): Promise<void> {
+  await waitForOk(observer, 'running');
+  const stops = await countEvents(observer, STOPPED);
+  await end();
+  await waitFor(async () => {
+    expect(await observer.findings()).toMatchObject([{ check: 'InstanceEndedByItself', state: 'broken' }]);
+    expect(await observer.alerts()).toContainEqual(expect.objectContaining({ alertname: 'InstanceEndedByItself' }));
+    expect((await listIncidents(observer)).join()).toContain('has stopped by itself');
+  });
+  expect(await countEvents(observer, STOPPED)).toBe(stops);
+}
+
+/** The delay lets the shell answer first. */
+const shutDown = (lab: VmLab, command: 'poweroff' | 'reboot') => lab.inGuest(`${command} -d 3 >/dev/null 2>&1 &`);
+
+export const lifecycleCases: Cases = {
+  async 'a pause is no fault'(lab, observer) {
+    await boot(lab);
+    await expectRequested(observer, PAUSED, 'frozen', () => lab.cli('pause', 'vm1'));
+  },
+
+  async 'a reboot inside is no incident'(lab, observer) {
+    const bootId = await boot(lab);
+    await waitForOk(observer, 'running');
+    const incidents = await listIncidents(observer);
+    const stops = await countEvents(observer, STOPPED);
+    await shutDown(lab, 'reboot');
+    await waitFor(async () => expect(await readBootId(lab)).not.toBe(bootId));
+    await waitForOk(observer, 'running');
+    expect(await observer.text('/history')).toContain('vm1 instance restarted');
+    expect(await listIncidents(observer)).toHaveLength(incidents.length);
+    expect(await countEvents(observer, STOPPED)).toBe(stops);
+  },
+
+  async 'a requested stop is no fault'(lab, observer) {
+    await boot(lab);
+    await expectRequested(observer, STOPPED, 'stopped', () => lab.cli('stop', 'vm1'));
+  },
+
+  async 'a poweroff inside is a fault'(lab, observer) {
+    await boot(lab);
+    await expectEndedByItself(observer, () => shutDown(lab, 'poweroff'));
+  },
+
+  async 'a forced stop is no fault'(lab, observer) {
+    await powerOn(lab);
+    await expectRequested(observer, STOPPED, 'stopped', () => lab.cli('stop', '--force', 'vm1'));
+  },
+
+  async 'a crash of QEMU is a fault'(lab, observer) {
+    await powerOn(lab);
+    const { pid } = JSON.parse(await lab.cli('query', '/1.0/instances/vm1/state')) as { pid: number };
+    expect(pid).toBeGreaterThan(1);
+    await expectEndedByItself(observer, () => lab.inServer(`kill -KILL ${pid}`));
+  },
+};

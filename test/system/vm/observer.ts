@@ -1,0 +1,82 @@
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import type { EventsResponse } from '../../../src/http/responses/events.ts';
+import { until } from '../../support/labs/lab.ts';
+import { startPrometheus } from '../../support/labs/prometheus.ts';
+import { startRackwatch } from '../../support/labs/rackwatch.ts';
+import type { VmLab } from '../../support/labs/vm.ts';
+import { textOf } from '../../ui/render.ts';
+
+export const slowWaiting = { timeoutMs: 480_000, everyMs: 5000 } as const;
+
+/** Repeats the assertions until they hold. The last failed one is the cause of a timeout. */
+export const waitFor = (assert: () => Promise<unknown>): Promise<boolean> =>
+  until(() => assert().then(() => true), { what: 'the expected state', ...slowWaiting });
+
+export const INSTANCE_PAGE = '/instances/default/vm1';
+
+/** About the window of the pages. */
+export const RATE_WINDOW_SECONDS = 60;
+
+const rulesOf = (name: string) => fileURLToPath(new URL(`../../../alerts/rules/${name}.yml`, import.meta.url));
+
+/** Writes the recording rules with a shorter window, which saves four minutes of load. @returns the file */
+function shortenRates(folder: string): string {
+  const file = join(folder, 'recording.yml');
+  writeFileSync(file, readFileSync(rulesOf('recording'), 'utf8').replaceAll('[5m]', `[${RATE_WINDOW_SECONDS}s]`));
+  return file;
+}
+
+const prometheusConfig = (url: string, folder: string) => ({
+  global: { scrape_interval: '15s', scrape_timeout: '15s', evaluation_interval: '5s' },
+  rule_files: [shortenRates(folder), rulesOf('lxd')],
+  scrape_configs: [
+    {
+      job_name: 'rackwatch',
+      static_configs: [{ targets: [new URL(url).host], labels: { exporter: 'rackwatch' } }],
+      metric_relabel_configs: [{ action: 'labeldrop', regex: 'exporter' }],
+    },
+  ],
+});
+
+export type Observer = Awaited<ReturnType<typeof startObserver>>;
+
+/** Tests by name. */
+export type Cases = Readonly<Record<string, (lab: VmLab, observer: Observer) => Promise<void>>>;
+
+/** Starts `serve`, and a Prometheus with the shipped rules as its only scraper. */
+export async function startObserver({ daemon, folder, namespace, source }: VmLab) {
+  const rackwatch = await startRackwatch({ sources: { [daemon]: source } }, namespace);
+  const prometheus = await startPrometheus(prometheusConfig(rackwatch.url, folder));
+  const get = async (path: string) => {
+    const response = await fetch(rackwatch.url + path);
+    if (!response.ok) throw new Error(`${path}: ${response.status}`);
+    return response.text();
+  };
+  return {
+    html: get,
+    text: async (path: string) => textOf(await get(path)),
+    verdict: rackwatch.verdict,
+    /** Includes the findings that wait for their confirmation. */
+    findings: async () =>
+      (await rackwatch.verdict()).parts.flatMap((part) => part.findings).filter(({ name }) => name === 'default/vm1'),
+    events: async () => (JSON.parse(await get('/api/events')) as EventsResponse).events,
+    query: async (promql: string) => (await prometheus.query(promql)).map(({ value }) => Number(value[1])),
+    /** The labels of the pending and firing alerts of the machine. */
+    alerts: async () => (await prometheus.alerts({ name: 'vm1' })).map(({ labels }) => labels),
+    stop: () => Promise.all([prometheus.stop(), rackwatch.stop()]),
+  };
+}
+
+/** The current value of the graph whose title starts with this word, as the page prints it. Undefined if it has none. */
+export function currentValue(html: string, title: string): string | undefined {
+  const card = html.split('<section').find((section) => section.includes(`<h2>${title}`)) ?? '';
+  const text = textOf(/<b data-values[^>]*>(.*?)<\/b>/s.exec(card)?.[1] ?? '');
+  return /\d/.test(text) ? text : undefined;
+}
+
+export const MIB = 2 ** 20;
+
+/** NaN for any other unit than MiB. */
+export const parseBytes = (text = ''): number => MIB * Number(/^([\d.]+) MiB$/.exec(text)?.[1]);
