@@ -97,6 +97,20 @@ export const usageCases: Cases = {
     });
   },
 
+  async 'a silent agent does not end the fault of a file system'(lab, observer) {
+    await setAgent(lab, observer, 'start');
+    await lab.inGuest('mount -t vfat -o loop /vfat.img /mnt/vfat && truncate -s 15M /mnt/vfat/data');
+    onTestFinished(async () => {
+      await lab.inGuest('umount -d /mnt/vfat');
+      await setAgent(lab, observer, 'start');
+    });
+    const expectFault = async () =>
+      expect(await observer.findings()).toMatchObject([{ check: 'InstanceDiskNearlyFull' }]);
+    await waitFor(expectFault);
+    await setAgent(lab, observer, 'stop');
+    await expectFault();
+  },
+
   async 'with an agent, the root disk is the file system of the guest'(lab, observer) {
     await setAgent(lab, observer, 'start');
     await waitFor(async () => {
