@@ -12,7 +12,7 @@ jobs:
   test:
     uses: ./.github/workflows/test.yml
     with:
-      tiers: '["full", "full guest", "explore releases"]'
+      tiers: '["full", "full guest", "full vm", "explore releases"]'
     permissions:
       contents: read
 

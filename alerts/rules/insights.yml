@@ -387,7 +387,7 @@ groups:
           description: >-
             {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='ProbeFailing', cluster=%q, thing=%q})" $labels.cluster $labels.thing | query -}}
             {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
-            Its probe has failed for three minutes, and no fault on its path explains that. Check the service itself, then the
+            Its probe has failed for three minutes. Check the service itself and its instance, then the
             firewall of its server and the MTU. The page Probes shows the path and the step that fails.
           runbook_url: /runbooks/ProbeFailing.md
           dashboard_url: /d/rackwatch-probes

@@ -111,6 +111,8 @@ export interface Check {
   /** What `counts` must follow for this check. */
   readonly counter?: Counter;
   readonly find: Find;
+  /** For a finding that is gone: whether its input is missing, although no read has failed. It is then kept. */
+  lacksInput?(previous: Finding, facts: FactsView): boolean;
 }
 
 export interface TargetInput extends CheckContext {

@@ -19,19 +19,28 @@ export const needsEvidence = (finding: Finding): boolean =>
 export function keepUnrefuted(
   found: readonly Finding[],
   previous: readonly DatedFinding[],
-  evidence: Evidence,
+  ofLost: Evidence['ofLost'],
 ): readonly Finding[] {
   const byKey = new Map(found.map((finding) => [findingKey(finding), finding]));
   const kept = new Map<string, Finding>();
   for (const old of previous.filter(needsEvidence)) {
     const current = byKey.get(old.key);
     if (current && !isWorse(old.state, (current.ifConfirmed ?? current).state)) continue;
-    const oldEvidence = evidence.ofLost(old);
+    const oldEvidence = ofLost(old);
     if (!oldEvidence) continue;
     if (!oldEvidence.isExpired) kept.set(old.key, { ...undated(old), oldEvidence });
     else if (!current && !old.isUnconfirmed) kept.set(old.key, asUnknown(old, oldEvidence));
   }
   return [...found.filter((finding) => !kept.has(findingKey(finding))), ...kept.values()];
+}
+
+/** The default of `stale_after`. */
+const MAX_AGE_MS = 180_000;
+
+/** See `Check.lacksInput`. */
+export function withoutInput({ oldEvidence }: Finding, nowMs: number): OldEvidence {
+  const readAtMs = oldEvidence?.readAtMs ?? nowMs;
+  return { readAtMs, unread: [], isExpired: nowMs - readAtMs >= MAX_AGE_MS };
 }
 
 /** Ends a kept finding if current facts show a worse fault in its place, as when the last server of a group is silent. */

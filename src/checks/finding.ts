@@ -69,8 +69,8 @@ export interface Fault {
   readonly possibleCauses?: readonly string[];
   /** The thing is gone or out of service, which explains the faults of everything that depends on it. */
   readonly isOutOfService?: boolean;
-  /** An instance runs, but may have lost its service. That explains a failing probe. */
-  readonly stopsProcesses?: boolean;
+  /** An instance runs, but may have lost its service. That explains a failing probe, which keeps its critical alert. */
+  readonly mayStopService?: boolean;
   /** The API answers on no server. `total`: nothing else does either, which explains the faults that begin with it. */
   readonly silence?: 'api' | 'total';
   /** The thing may still work. To accept this fault does not accept that something goes out of service. */

@@ -3,7 +3,7 @@ import { merge } from '../engine/merge.ts';
 import { type CheckInput, runCheck } from './check.ts';
 import { beginWait, confirmByEffects, pastOf, shareWaits } from './confirmation.ts';
 import type { FaultDefinition } from './definition.ts';
-import { type Evidence, keepUnrefuted, needsEvidence, withoutSuperseded } from './evidence.ts';
+import { type Evidence, keepUnrefuted, needsEvidence, withoutInput, withoutSuperseded } from './evidence.ts';
 import type { Finding } from './finding.ts';
 import { enumerate, titleOf } from './finding.ts';
 import { componentFaults } from './hardware/components.ts';
@@ -186,8 +186,9 @@ export function findFaults(input: CheckInput, evidence?: Evidence): readonly Fin
       return beginWait(oldEvidence ? { ...finding, oldEvidence } : finding, past, settles, oldEvidence?.readAtMs);
     });
     const previous = previousByCheck.get(name);
-    for (const finding of evidence && previous ? keepUnrefuted(found, previous, evidence) : found)
-      findings.push(finding);
+    const ofLost: Evidence['ofLost'] = (old) =>
+      check?.lacksInput?.(old, input.facts) ? withoutInput(old, input.nowMs) : evidence?.ofLost(old);
+    for (const finding of previous ? keepUnrefuted(found, previous, ofLost) : found) findings.push(finding);
   }
   return shareWaits(confirmByEffects(withoutSuperseded(findings)), past);
 }

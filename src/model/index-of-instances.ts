@@ -1,7 +1,7 @@
 import type { FactsView } from '../engine/insight.ts';
 import { groupBy, listAt } from '../engine/list-at.ts';
 import { type InstanceFacts, lxdFacts } from '../sources/lxd/facts.ts';
-import { completeList, currentList, knownList } from './known-list.ts';
+import { completeList, knownList } from './known-list.ts';
 import { oncePerView } from './once-per-view.ts';
 
 /** Latest list of all instances; undefined if LXD has never returned one. */
@@ -55,8 +55,3 @@ export const instanceName = ({ name, project }: Pick<InstanceFacts, 'name' | 'pr
 
 /** The instance's original member if the instance was evacuated, otherwise its current member. */
 export const homeMemberOf = ({ evacuateOrigin, member }: InstanceFacts): string => evacuateOrigin ?? member;
-
-/** `PROJECT/NAME` of the virtual machines whose CPU and memory are unknown. */
-export const machinesWithoutAgent = oncePerView(
-  (facts): ReadonlySet<string> => new Set(currentList(facts, lxdFacts, 'withoutAgent')),
-);

@@ -141,7 +141,12 @@ describe.each(releasesWith(ARCHIVE))('in the week after an upgrade from %s', (re
     const { archive, usage } = site.app.assessment.records;
     const stored = [...valuesOf(release)].map((value) => value.series);
     // A stopped instance has no values, and no sum is partial now.
-    const series = stored.filter(([, id]) => id !== FAILED_INSTANCE && id !== PARTIAL);
+    const series = stored
+      .filter(([, id]) => id !== FAILED_INSTANCE && id !== PARTIAL)
+      // This machine had an agent in the demo of that release.
+      .filter(
+        ([measure, id]) => id !== 'lab/vm-bsd' || !['instanceCpu', 'instanceMemory', 'volumeUsed'].includes(measure),
+      );
     const names = [...rowsOf(release, /uptime/)].flatMap((row) => row.names);
     const listMissing = () => {
       const subjects = new Set(archive?.uptime.read(thisWeek).subjects.map(keyOfSubject));

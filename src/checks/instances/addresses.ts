@@ -55,16 +55,16 @@ function findMissingAddresses(context: CheckContext): readonly Fault[] {
         member: instance.member,
         text: `${instanceName(instance)} has ${lost.has(name) ? 'lost its' : 'no'} ${familyTitle(family)} address on ${nic.device}`,
         plural: 'addresses of running instances are missing',
+        mayStopService: !lost.has(name),
         possibleCauses: [portThing(port).id, ...networkIds(port)],
       };
       found.push({ port, fault });
     }
-  return withSegmentFaults(
-    found,
-    context,
-    STATE_DELAY_SECONDS,
-    (name) => `instances get no address from the network ${name}`,
-  );
+  return withSegmentFaults(found, context, {
+    part: 'dhcp',
+    delaySeconds: STATE_DELAY_SECONDS,
+    describe: (name) => `instances get no address from the network ${name}`,
+  });
 }
 
 export const addressFaults: readonly FaultDefinition[] = [instanceAddressLost];

@@ -54,6 +54,8 @@ function describeConflict({ address, holders }: Conflict): readonly Fault[] {
         holders.length > 1
           ? `${enumerate(firstNames)} have the same address`
           : `${name} has the address of its gateway`,
+      hint: `It has the same address as ${others}`,
+      mayStopService: true,
       possibleCauses: newestFirst.slice(0, 1).map((newest) => thingOfHolder(newest).id),
     };
   });
@@ -103,11 +105,16 @@ function findDetachedPorts(context: CheckContext): readonly Fault[] {
       text: `${nic.device} of ${instanceName(instance)} is cut off from its bridge ${nic.network}`,
       plural: 'interfaces of instances are cut off',
       details: [`${nic.hostName} is not a port of ${nic.network}.`],
-      possibleCauses: networkIds(port),
+      dependsOn: networkIds(port),
+      mayStopService: true,
     };
     return { port, fault };
   });
-  return withSegmentFaults(found, context, BRIDGE_DELAY_SECONDS, (name) => `the bridge ${name} has lost ports`);
+  return withSegmentFaults(found, context, {
+    part: 'ports',
+    delaySeconds: BRIDGE_DELAY_SECONDS,
+    describe: (name) => `the bridge ${name} has lost ports`,
+  });
 }
 
 export const interfaceFaults: readonly FaultDefinition[] = [instanceAddressDuplicate, instanceOutsideBridge];

@@ -1,5 +1,6 @@
-import { allInstances, instanceName, instancesByName, machinesWithoutAgent } from '../../model/index-of-instances.ts';
+import { allInstances, instanceName, instancesByName } from '../../model/index-of-instances.ts';
 import { isIdle } from '../../model/instances.ts';
+import { lacksAgent, machinesWithoutAgent } from '../../model/machines.ts';
 import { instanceThing } from '../../model/things-of-facts.ts';
 import { lxdFacts, type MemoryFacts } from '../../sources/lxd/facts.ts';
 import { type CheckInput, forEachTarget } from '../check.ts';
@@ -25,6 +26,7 @@ const instanceMemoryExhausted = defineFault({
   limit: maxMemoryUsed,
   check: {
     part: 'instances',
+    lacksInput: ({ name }, facts) => lacksAgent(facts, name),
     find: forEachTarget(lxdFacts, ({ memoryWithoutCache = [] }, { limits }) =>
       memoryWithoutCache
         .filter(({ bytes, totalBytes }) => bytes / totalBytes > limits.of(maxMemoryUsed))
@@ -121,7 +123,7 @@ function findKills({ counts, facts }: CheckInput): readonly Fault[] {
       labels,
       text,
       plural,
-      stopsProcesses: true,
+      mayStopService: true,
     });
   }
   return faults;

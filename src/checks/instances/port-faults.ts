@@ -17,39 +17,48 @@ export function networkIds({ instance, network, nic }: Port): readonly string[] 
   return [thingId('network', ...keys), thingId('network', ...keys, instance.member)];
 }
 
+interface SegmentFault {
+  /** The part of the network that has failed. */
+  readonly part: string;
+  /** The wait of the check. */
+  readonly delaySeconds: number;
+  describe(segment: string): string;
+}
+
+const areSeveral = (found: readonly PortFault[]): boolean => new Set(found.map(({ port }) => port.instance)).size > 1;
+
 /**
  * Adds a common cause for the faults of several instances on one segment. It is only `degraded`, because the other
- * instances there may work.
- * @param delaySeconds the wait of the check. An instance that is still starting does not count
- * @param describe gets the name of the segment
+ * instances there may work. It begins with their faults, but instances that are still starting do not confirm it.
  */
 export function withSegmentFaults(
   found: readonly PortFault[],
   { check, nowMs, previousFindings = [] }: CheckContext,
-  delaySeconds: number,
-  describe: (segment: string) => string,
+  { delaySeconds, describe, part }: SegmentFault,
 ): readonly Fault[] {
-  const faults = found.map(({ fault }) => fault);
   const hasLasted = (sinceMs: number) => nowMs - sinceMs >= 1000 * delaySeconds;
   const due = previousFindings.filter((one) => one.check === check && (!one.isUnconfirmed || hasLasted(one.sinceMs)));
-  const things = new Set(due.map(({ thing }) => thing));
-  const ports = found.filter(({ fault }) => things.has(fault.thing.id)).map(({ port }) => port);
-  for (const group of groupBy(ports, ({ segment }) => segment?.join()).values()) {
-    const keys = group[0]?.segment;
-    if (!keys || new Set(group.map(({ instance }) => instance)).size < 2) continue;
-    const [project = '', network = '', member] = keys;
+  const dueThings = new Set(due.map(({ thing }) => thing));
+  return [...groupBy(found, ({ port }) => port.segment?.join()).values()].flatMap((group) => {
+    const faults = group.map(({ fault }) => fault);
+    const port = group[0]?.port;
+    if (!port?.segment || !areSeveral(group)) return faults;
+    const thing = thingOf('network', ...port.segment, part);
+    const isCertain = areSeveral(group.filter(({ fault }) => dueThings.has(fault.thing.id)));
+    if (!isCertain && dueThings.has(thing.id)) return faults;
+    const [project = '', network = '', member] = port.segment;
     const name = `${project}/${network}${memberSuffix(member)}`;
-    const thing = thingOf('network', ...keys);
-    const fault: Fault = {
+    const cause: Fault = {
       state: 'degraded',
       part: 'network',
       thing,
       name,
       text: describe(name),
-      isCertain: true,
-      dependsOn: [thing.id],
+      isCertain,
+      dependsOn: networkIds(port),
+      possibleCauses: faults.flatMap(({ possibleCauses = [] }) => possibleCauses),
     };
-    faults.push(member === undefined ? fault : { ...fault, member });
-  }
-  return faults;
+    const effects = faults.map((fault) => ({ ...fault, possibleCauses: [...(fault.possibleCauses ?? []), thing.id] }));
+    return [...effects, member === undefined ? cause : { ...cause, member }];
+  });
 }

@@ -64,6 +64,7 @@ function findRestartLoops({ counts, facts, limits, nowMs }: CheckInput): readonl
       text: `${instanceName(instance)} has restarted ${plural(totalOf(count), 'time')} in ${restarts.windowMinutes} minutes${isRunning(instance) ? '' : ', and is down'}`,
       plural: 'instances restart again and again',
       isEarlyWarning: true,
+      mayStopService: true,
     });
   }
   return faults;
@@ -90,7 +91,7 @@ const instanceProcessesExhausted = defineFault({
           state: 'degraded',
           text: `${instanceName(instance)} is at its limit of processes (${instance.processes?.count} of ${instance.processes?.limit})`,
           plural: 'instances are at their limit of processes',
-          stopsProcesses: true,
+          mayStopService: true,
         })),
   },
   alert: {

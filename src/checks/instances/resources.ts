@@ -1,6 +1,7 @@
 import { groupBy } from '../../engine/list-at.ts';
 import { instanceName } from '../../model/index-of-instances.ts';
 import { instanceDisks } from '../../model/instance-disks.ts';
+import { lacksAgent } from '../../model/machines.ts';
 import { thingOf } from '../../model/things.ts';
 import { instanceThing } from '../../model/things-of-facts.ts';
 import { overdueSnapshots } from '../../model/upkeep.ts';
@@ -155,6 +156,7 @@ const instanceDiskNearlyFull = defineFault({
   limit: maxDiskUsed,
   check: {
     part: 'instances',
+    lacksInput: ({ name }, facts) => lacksAgent(facts, name),
     find: findFullDisks,
   },
   alert: {

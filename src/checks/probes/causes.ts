@@ -74,7 +74,7 @@ function faultsOfInstance(evidence: Evidence, probe: PlacedProbe, instance: Inst
     ...pathsToDisks(facts, instance, paths).flatMap((path) => path.steps),
   ];
   return [
-    ...about(instanceThing(instance)).filter((one) => isOutage(one) || one.isOutOfService || one.stopsProcesses),
+    ...about(instanceThing(instance)).filter((one) => isOutage(one) || one.isOutOfService || one.mayStopService),
     ...about(thingOf('server', instance.member)).filter(
       (one) => one.isOutOfService && (isOutage(one) || !isRunning(instance)),
     ),

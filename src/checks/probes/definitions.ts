@@ -27,7 +27,7 @@ const probeFailing = defineFault({
     keepFiringFor: ['7m', 'longer than ProbeLosingRequests, which it mutes'],
     summary: template`Clients cannot use ${title}`,
     description: template`
-      Its probe has failed for ${delay}, and no fault on its path explains that. Check the service itself, then the
+      Its probe has failed for ${delay}. Check the service itself and its instance, then the
       firewall of its server and the MTU. The page Probes shows the path and the step that fails.
     `,
     dashboard: ['rackwatch-probes', 'Faults'],

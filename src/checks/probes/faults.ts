@@ -104,6 +104,7 @@ function describeEffect(probe: PlacedProbe, causes: readonly Finding[], { findin
   return {
     ...fields,
     ...effect,
+    check: causes.every(({ mayStopService }) => mayStopService) ? 'ProbeFailing' : effect.check,
     affects: behind?.length ? behind : fields.affects,
     state: isMaintenance ? 'degraded' : 'broken',
     confirmsCauses: !isCertain,

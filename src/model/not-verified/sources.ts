@@ -4,10 +4,11 @@ import { groupBy } from '../../engine/list-at.ts';
 import { frrFacts } from '../../sources/frr/facts.ts';
 import { lxdFacts } from '../../sources/lxd/facts.ts';
 import { isRunning } from '../cluster-view.ts';
-import { instanceName, machinesWithoutAgent } from '../index-of-instances.ts';
+import { instanceName } from '../index-of-instances.ts';
 import { currentList } from '../known-list.ts';
 import type { Doubt } from '../listeners.ts';
 import { doubtAbout, listListeners } from '../listeners.ts';
+import { machinesWithoutAgent } from '../machines.ts';
 import { routedFamilies } from '../routes/forwarding.ts';
 import type { NotVerified } from './item.ts';
 

@@ -1,6 +1,6 @@
 import { type Finding, plural } from '../../checks/finding.ts';
-import { isRunning } from '../../model/cluster-view.ts';
-import { instanceName, knownInstances, machinesWithoutAgent } from '../../model/index-of-instances.ts';
+import { instanceName, knownInstances } from '../../model/index-of-instances.ts';
+import { lacksAgent, usableMemory } from '../../model/machines.ts';
 import { pathsToDisks } from '../../model/paths/to-disks.ts';
 import { pathsToInternet } from '../../model/paths/to-internet.ts';
 import { instanceThing } from '../../model/things-of-facts.ts';
@@ -123,8 +123,9 @@ function describeInstance(page: Page, instance: InstanceFacts) {
   ];
 }
 
-function instanceCharts({ usage }: Page, instance: InstanceFacts) {
-  const { cpuLimit, memoryLimitBytes } = instance;
+function instanceCharts({ facts, usage }: Page, instance: InstanceFacts) {
+  const { cpuLimit } = instance;
+  const memoryLimitBytes = usableMemory(facts, instance);
   const id = instanceName(instance);
   return (
     <Charts>
@@ -179,7 +180,7 @@ export const instance: View = (page) => {
       </Heading>
       <Faults of={(finding) => isOwn(finding) || isOfProgram(finding) || finding.silence !== undefined} />
       <Alerts labels={{ project, name }} />
-      {isRunning(found) && machinesWithoutAgent(facts).has(instanceName(found)) && (
+      {lacksAgent(facts, instanceName(found)) && (
         <Empty>No agent answers in this virtual machine. An agent would add its CPU, memory and file systems.</Empty>
       )}
       <Events of={instanceThing(found)} />

@@ -1,6 +1,7 @@
 import { groupBy } from '../../engine/list-at.ts';
 import { hasKnownState, isRunning, viewCluster } from '../../model/cluster-view.ts';
 import { instanceName } from '../../model/index-of-instances.ts';
+import { usableMemory } from '../../model/machines.ts';
 import { contains, parsePrefix } from '../../model/routes/prefix.ts';
 import { instanceThing } from '../../model/things-of-facts.ts';
 import type { InstanceFacts } from '../../sources/lxd/facts.ts';
@@ -94,10 +95,12 @@ export function instanceColumns(page: Page) {
     state: stateColumn<InstanceRow>(({ instance }) => instanceStatus(page, instance)),
     server: serverColumn<InstanceRow>(({ instance }) => instance.member),
     address: { title: 'Address', kind: 'text', ...extra, value: ({ instance }) => addressesOfInstance(instance)[0] },
-    cpu: graphColumn<InstanceRow>(page, 'CPU', 'instanceCpu', { help: 'Busy cores' }),
+    cpu: graphColumn<InstanceRow>(page, 'CPU', 'instanceCpu', {
+      help: 'Busy cores. A virtual machine needs an agent for its CPU and memory.',
+    }),
     memory: shareColumn<InstanceRow>(
       'Memory',
-      ({ id, instance }) => ({ used: usage.now('instanceMemory', id), size: instance.memoryLimitBytes }),
+      ({ id, instance }) => ({ used: usage.now('instanceMemory', id), size: usableMemory(page.facts, instance) }),
       { showsBytes: true, help: 'Without the page cache. The bar is the share of the limit.' },
     ),
     disk: shareColumn<InstanceRow>(

@@ -6,9 +6,9 @@ type Row = readonly [difference: RegExp, example: string, reason: string];
  */
 export const intendedDifferences: readonly Row[] = [
   [
-    /^only alert (CephOsd|BgpSession)Flapping\{/,
-    'osd-flaps',
-    'These alerts count the outages of half an hour. The finding ends with each outage.',
+    /^only alert OvnNorthdCrashing\{/,
+    'northd-crashes',
+    'The check counts one restart per read. This test reads twice, and computes the scrapes in between.',
   ],
   [
     /^only alert NsdZoneNotRefreshed\{/,

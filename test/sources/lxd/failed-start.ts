@@ -28,7 +28,7 @@ export async function expectFailedStart(
   await fails('start', name);
   await isDown(1);
   const { events } = await rackwatch.events();
-  expect(events[0]).toMatchObject({
+  expect(events.find(({ level }) => level !== 'info')).toMatchObject({
     level: 'error',
     thing: `instance.web.${name}`,
     text: expect.stringContaining('proxy device'),

@@ -5,6 +5,7 @@ import { InstanceReader } from '../../../src/protocols/lxd/instance-reader.ts';
 import { listOutlooks } from '../../../src/report/spaces.ts';
 import { readLxd } from '../../../src/usage/read-lxd.ts';
 import { viewOf } from '../../insights/targets.ts';
+import { watch } from '../../verdict/assessing.ts';
 import { observe } from '../../verdict/events/observing.ts';
 import { ofMachine } from '../../verdict/instances/recordings.ts';
 import { instance, lxd } from '../../verdict/small-cluster.ts';
@@ -88,4 +89,22 @@ test.each([
   ];
   const volumes = listVolumes(viewOf(lxd({ disks, attachments, pools: [{ name: 'z', driver: 'zfs' }] })));
   expect([volumes.length, listOutlooks(undefined, volumes, 0).length]).toEqual([1, count]);
+});
+
+const machine = instance('vm', 'a', { kind: 'virtual-machine', memoryLimitBytes: 2 ** 29 });
+const ofGuest = { project: 'p', name: 'vm' };
+
+test.each([
+  { filesystems: [{ ...ofGuest, mountOrDevice: '/', usedBytes: 99, sizeBytes: 100 }] },
+  { memoryWithoutCache: [{ ...ofGuest, bytes: 99, totalBytes: 100 }] },
+])('a silent agent does not end the fault of %j', (facts) => {
+  const pass = watch();
+  const silent = lxd({ instances: [machine], withoutAgent: ['p/vm'] });
+  const verdicts = [
+    pass(lxd({ instances: [machine], ...facts }), 5),
+    pass(silent),
+    pass(silent, 10),
+    pass(lxd({ instances: [machine] })),
+  ];
+  expect(verdicts.map(({ state }) => state)).toEqual(['degraded', 'degraded', 'unknown', 'ok']);
 });

@@ -59,6 +59,10 @@ test.each([
     cluster([web, running('db', [B])], bridge, lacking('veth-web', 'veth-db')),
   ],
   [
+    'the bridge default/n on a has lost ports',
+    cluster([running('x', []), running('y', [])], bridge, lacking('veth-x', 'veth-y')),
+  ],
+  [
     `the forward 203.0.113.1 of default/n on a leads to ${A}, which no instance has there`,
     cluster([onB], network(forwardOn('a'))),
   ],
@@ -126,4 +130,19 @@ test('an address whose loss is accepted is not missed again, also after a restar
   expect(findingsOf(pass(without))).toEqual([]);
   await first.close();
   expect(findingsOf(watch(start(file))(without, 8))).toEqual([]);
+});
+
+test('the incident of a network begins with its instances, and does not hide a port that is cut off', () => {
+  const observed = cluster([web, running('x', []), running('y', [])], bridge, lacking('veth-web'));
+  const { incidents } = watch()(observed, 8);
+  expect(incidents.map(({ cause }) => [cause.check, cause.subject.kind, cause.sinceMs]).sort()).toEqual([
+    ['InstanceAddressLost', 'network', 60_000],
+    ['InstanceOutsideBridge', 'nic', 60_000],
+  ]);
+});
+
+test('instances that start one after the other do not blame the network', () => {
+  const pass = watch();
+  for (let minute = 0; minute < 15; minute++)
+    expect(pass(cluster([running(`x${minute}`, []), running(`y${minute}`, [])])).state).toBe('ok');
 });

@@ -84,6 +84,13 @@ test('a failed probe confirms that a forward has an old address', () => {
   expect(verdict.incidents).toMatchObject([{ cause: { check: 'ForwardTargetMissing' }, effects: [{ name: NAME }] }]);
 });
 
+test('a probe keeps its critical alert if a warning about a running instance explains it', () => {
+  const { verdict } = begin().hold({ instances: [{ ...web, processes: { count: 50, limit: 50 } }] });
+  expect(verdict.incidents).toMatchObject([
+    { state: 'broken', cause: { check: 'InstanceProcessesExhausted' }, effects: [{ check: 'ProbeFailing' }] },
+  ]);
+});
+
 test('a fault beside the path explains nothing', () => {
   const { verdict } = begin().hold({ instances: [web, { ...guest('db'), autostart: true }] });
   expect(verdict.incidents.map(({ cause }) => cause.check)).toEqual(['InstanceDown', 'ProbeFailing']);
