@@ -81,6 +81,14 @@ test('a proxy device needs an address of its own member, unless its port has ans
   expect(targetsOf({ ...setup, results: [{ ...target }] })).toEqual(['http 192.0.2.5:81']);
 });
 
+test.each([
+  ['10.94.0.1', ['http 10.94.0.1:81']],
+  ['10.94.0.10', []],
+])('of a managed bridge, only its own address is one of the member: %s', (address, expected) => {
+  const expanded_devices = { p: { type: 'proxy', listen: `tcp:${address}:81`, connect: 'tcp:127.0.0.1:80' } };
+  expect(targetsOf({ forwards: [], instances: [guest('web', INNER, {}, { expanded_devices })] })).toEqual(expected);
+});
+
 test('the page says that the target of a redirect to another host is not tested', () => {
   const results = [{ name: 'site.example', owner: '', redirectsElsewhere: true }];
   expect(observe().read(cluster({ results })).page('/probes')).toContain(
