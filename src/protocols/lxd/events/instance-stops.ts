@@ -17,7 +17,7 @@ export interface InstanceStop {
 /** The states of an operation and the events of its instances arrive in any order. */
 const MAX_DISORDER_MS = 60_000;
 
-const removeActions: readonly string[] = ['instance-deleted', 'instance-renamed'];
+export const removeActions: readonly string[] = ['instance-deleted', 'instance-renamed'];
 /** Actions after which an earlier stop of the instance no longer matters. */
 export const resetActions: readonly string[] = [
   'instance-started',

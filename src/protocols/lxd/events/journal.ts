@@ -1,7 +1,7 @@
 import type { Maintenance } from '../maintenance.ts';
 import { isOrdinaryWork, type LifecycleEvent, type LxdEvent } from './event.ts';
 import type { Failure } from './failure.ts';
-import { InstanceStops, resetActions } from './instance-stops.ts';
+import { InstanceStops, removeActions, resetActions } from './instance-stops.ts';
 import { type InstanceKey, keyOf } from './request.ts';
 
 /** Maintenance history of a member, in milliseconds since the epoch. A time is missing if it was not observed. */
@@ -72,8 +72,8 @@ export class Journal {
   lastChangeAt: number | undefined;
   /** The latest failed operations, oldest first. */
   failures: readonly Failure[] = [];
-  /** Instances that have not run since their creation. */
-  readonly #newInstances = new Set<string>();
+  /** For each instance, whether it has not run since its creation. */
+  readonly #isNew = new Map<string, boolean>();
 
   add(event: LxdEvent): void {
     if (event.kind === 'lifecycle') {
@@ -109,16 +109,17 @@ export class Journal {
     for (const name of this.members.keys()) if (!names.has(name)) this.members.delete(name);
   }
 
-  /** Also called for listed instances, whose events rackwatch may have missed. */
+  /** For listed instances, whose events rackwatch may have missed. A list can be older than the event of a start. */
   setNew(instance: InstanceKey, isNew: boolean): void {
-    if (isNew) this.#newInstances.add(keyOf(instance));
-    else if (this.#newInstances.size > 0) this.#newInstances.delete(keyOf(instance));
+    const key = keyOf(instance);
+    if (isNew && !this.#isNew.has(key)) this.#isNew.set(key, true);
+    if (!isNew && this.#isNew.get(key)) this.#isNew.delete(key);
   }
 
   /** LXD can send the end of an operation twice. */
   #addFailure(failure: Failure): void {
     if (this.failures.some(({ at, id }) => id === failure.id && Math.abs(at - failure.at) < 1000)) return;
-    const isNew = failure.entity !== undefined && this.#newInstances.has(keyOf(failure.entity));
+    const isNew = failure.entity !== undefined && this.#isNew.get(keyOf(failure.entity)) === true;
     this.failures = [...this.failures.slice(1 - MAX_FAILURES), { ...failure, isNew }];
   }
 
@@ -138,8 +139,9 @@ export class Journal {
       hasMaintenance: this.maintenanceOperationIds.size > 0,
       isEvacuating: startedAt > evacuatedAt,
     });
-    if (action === 'instance-created' || resetActions.includes(action))
-      this.setNew(instance, action === 'instance-created');
+    if (removeActions.includes(action)) this.#isNew.delete(keyOf(instance));
+    else if (action === 'instance-created' || resetActions.includes(action))
+      this.#isNew.set(keyOf(instance), action === 'instance-created');
   }
 
   #addChange(event: LifecycleEvent): void {

@@ -23,6 +23,16 @@ describe.each(['5.0.2', '5.21.7', '6.9'])('the failed operations of LXD %s', (re
     ]);
   });
 
+  test('are not of a new instance if a list from before its first start arrives late', () => {
+    const late = new Journal();
+    const instance = { project: 'web', name: 'new' };
+    for (const action of ['instance-created', 'instance-started'])
+      late.add({ kind: 'lifecycle', action, instance, at: 1 });
+    late.setNew(instance, true);
+    for (const event of events) late.add(event);
+    expect(late.failures.filter(({ entity }) => entity?.name === 'new')).toMatchObject([{ isNew: false }]);
+  });
+
   test('keep neither the arguments nor the environment of a command', () => {
     expect(journal.failures.map(({ error }) => error)).toContain('Command not found');
     expect(JSON.stringify(events)).not.toMatch(/secret|PATH/);
