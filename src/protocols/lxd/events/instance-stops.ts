@@ -102,6 +102,7 @@ export class InstanceStops {
     this.#evacuatingAt.delete(key);
     if (removeActions.includes(action)) this.restarts.delete(key);
     if (resetActions.includes(action))
-      for (const { endedAt = at, instances } of this.#requestsFor(key)) if (endedAt < at) instances.delete(key);
+      for (const { endedAt, instances } of this.#requestsFor(key))
+        if (endedAt !== undefined && endedAt <= at) instances.delete(key);
   }
 }
