@@ -72,13 +72,14 @@ export function listConflicts(facts: FactsView): readonly Conflict[] {
     const address = key.slice(0, key.indexOf(' '));
     const needsIt = (port: Port) => !hasOwn(port, familyOf(address)) && !isRouted(port.nic, address);
     const isTwice = holders.some(({ instance }) => instance !== holders[0]?.instance) && holders.some(needsIt);
-    if (isTwice || holders.some((port) => isOfGateway(port, address))) conflicts.push({ address, holders });
+    if (isTwice || holders.some(({ network, nic }) => !nic.vlan && isGatewayOf(network, address)))
+      conflicts.push({ address, holders });
   }
   return conflicts;
 }
 
-const isOfGateway = ({ network, nic }: Port, address: string): boolean =>
-  !nic.vlan && network?.[familyOf(address)].address?.startsWith(`${address}/`) === true;
+export const isGatewayOf = (network: NetworkFacts | undefined, address: string): boolean =>
+  network?.[familyOf(address)].address?.startsWith(`${address}/`) === true;
 
 export const isRouted = ({ externalRoutes, routes = [] }: NicFacts, address: string): boolean =>
   [...routes, ...externalRoutes].some((route) => contains(parsePrefix(route), parsePrefix(address)));

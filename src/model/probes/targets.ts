@@ -15,7 +15,8 @@ import { isIdle } from '../instances.ts';
 import { completeList, knownList } from '../known-list.ts';
 import { projectsWithoutAddress } from '../listeners.ts';
 import { oncePerView } from '../once-per-view.ts';
-import { canonicalAddress, contains, familyOf, hostInUrl, parsePrefix } from '../routes/prefix.ts';
+import { canonicalAddress, contains, hostInUrl, parsePrefix } from '../routes/prefix.ts';
+import { isGatewayOf } from '../segments.ts';
 import { partOf, thingId } from '../things.ts';
 import { instanceThing } from '../things-of-facts.ts';
 import type { PortMapping, Publication } from './published.ts';
@@ -120,7 +121,7 @@ function listensOnItsServer(facts: FactsView, { address, id, mappings }: Publica
   const instances = mappings.flatMap((mapping) => mapping.instances);
   if (instances.some(({ member }) => addressesOfServer(facts, member).includes(address))) return true;
   const bridges = (knownList(facts, lxdFacts, 'networks') ?? []).filter(({ kind }) => kind === 'bridge');
-  if (bridges.some((bridge) => bridge[familyOf(address)].address?.startsWith(`${address}/`))) return true;
+  if (bridges.some((bridge) => isGatewayOf(bridge, address))) return true;
   return (lastResults(facts).get(id) ?? []).some((result) => result.name === name && result.hasAnswered);
 }
 
