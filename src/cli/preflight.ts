@@ -53,7 +53,7 @@ async function waitForYes(ask: Client['ask'], waitMs: number, isQuiet: boolean):
   for (;;) {
     const result = await ask();
     const remainingMs = endMs - performance.now();
-    if (result.answer === 'yes' || remainingMs <= 0) return result;
+    if (result.answer === 'yes' || result.reasons[0]?.isLoginRefused || remainingMs <= 0) return result;
     const reasons = enumerate(result.reasons.map(({ text }) => plainText(text)));
     if (!isQuiet && reasons !== printedReasons) process.stderr.write(`waiting because ${reasons}\n`);
     printedReasons = reasons;
@@ -65,11 +65,15 @@ async function waitForYes(ask: Client['ask'], waitMs: number, isQuiet: boolean):
 /** Rethrows the error if the member does not exist, because waiting cannot help. */
 function unknownResult(member: string, error: unknown): PreflightResponse {
   if (codeOf(error) === 'not_found') throw error;
-  const text = `rackwatch does not answer: ${describeError(error)}`;
-  const remedy = 'start rackwatch, correct --url, or use --config';
+  const isLoginRefused = codeOf(error) === 'auth';
+  const text = `rackwatch ${isLoginRefused ? 'refuses the login' : 'does not answer'}: ${describeError(error)}`;
+  const remedy = isLoginRefused
+    ? 'correct secrets/web.password; docs/rolling-reboot.md shows the login from another host'
+    : 'start rackwatch, correct --url, or use --config';
   const reason = { when: 'now', isUnknown: true, text, check: 'RackwatchDown', thing: 'rackwatch', remedy } as const;
-  const lists = { conditions: [], notes: [], moves: [], stops: [], units: [] };
-  return { member, answer: 'unknown', reasons: [reason], ...lists, identity: { isSimulated: false, osds: [] } };
+  const lists = { conditions: [], notes: [], moves: [], stops: [], units: [], unrequestedStops: [] };
+  const identity = { isSimulated: false, osds: [] };
+  return { member, answer: 'unknown', reasons: [{ ...reason, isLoginRefused }], ...lists, identity };
 }
 
 function connectToRackwatch(address: string | undefined, member: string): Client {

@@ -14,8 +14,17 @@ const reason = {
   thing: 'osd.1',
   remedy: 'start osd.1',
 } as const;
-const identity = { certificate: 'ab12', cephFsid: '05263375', osds: [] };
-const lists = { reasons: [], conditions: [], notes: [], moves: [], stops: [], units: [], identity };
+const identity = { server: 'lxd', certificate: 'ab12', cephFsid: '05263375', osds: [] };
+const lists = {
+  reasons: [],
+  conditions: [],
+  notes: [],
+  moves: [],
+  stops: [],
+  units: [],
+  unrequestedStops: [],
+  identity,
+};
 const yes: Preflight = { member: 'a', answer: 'yes', ...lists };
 const no: Preflight = { ...yes, answer: 'no', reasons: [reason] };
 
@@ -112,6 +121,16 @@ test('--json prints the response of the API', async () => {
   answers = [no];
   expect(await run('--json')).toBe(1);
   expect(JSON.parse(output)).toEqual(no);
+});
+
+test.each([
+  [401, '0s', 3],
+  [401, '1h', 1],
+  [403, '1h', 1],
+])('after the status %i, --wait %s asks no more', async (status, wait, code) => {
+  [answers, refusal] = [[], [status, '']];
+  expect([await run('--json', '--wait', wait), urls.length]).toEqual([code, 1]);
+  expect(JSON.parse(output)).toMatchObject({ answer: 'unknown', reasons: [{ isLoginRefused: true }] });
 });
 
 test('no response does not mean yes', async () => {

@@ -83,8 +83,11 @@ test('the result of a preflight has the documented fields, and no others', () =>
     units: [{ thing: 'osd.1', works: true }],
     moves: [{ instance: 'infra/dns1', to: ['orilla'] }],
     stops: ['infra/frr1'],
+    unrequestedStops: ['instance.web.www1'],
     identity: {
       isSimulated: false,
+      server: 'lxd',
+      macAddresses: expect.not.arrayContaining(['00:00:00:00:00:00']),
       certificate: 'ab12',
       cephFsid: '05263375',
       osds: [{ id: 1, host: 'abydos', address: '192.0.2.1' }],

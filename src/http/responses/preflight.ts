@@ -1,3 +1,4 @@
+import { networkInterfaces } from 'node:os';
 import type { Preflight } from '../../verdict/preflight/preflight.ts';
 
 /** The body of `/api/preflight`, and the output of `preflight --json`. `Preflight` describes the fields. */
@@ -10,13 +11,17 @@ export interface PreflightResponse {
   readonly moves: readonly { readonly instance: string; readonly to: readonly string[] }[];
   readonly stops: readonly string[];
   readonly units: readonly { readonly thing: string; readonly works: boolean }[];
-  /** Absent if rackwatch is an older release. */
+  /** This and `identity` are absent if rackwatch is an older release. */
+  readonly unrequestedStops?: readonly string[];
   readonly identity?: IdentityResponse;
 }
 
 export interface IdentityResponse {
   /** Whether the answer is from `rackwatch demo`. */
   readonly isSimulated: boolean;
+  readonly server?: string | undefined;
+  /** Of the host of rackwatch. They identify the instance in which it runs, also behind a proxy. */
+  readonly macAddresses?: readonly string[] | undefined;
   readonly certificate?: string | undefined;
   readonly cephFsid?: string | undefined;
   readonly osds: readonly {
@@ -33,6 +38,18 @@ export interface ReasonResponse {
   readonly check: string;
   readonly thing: string;
   readonly remedy: string;
+  /** Only from the command. Waiting does not help then. */
+  readonly isLoginRefused?: boolean;
+}
+
+function listOwnMacAddresses(): readonly string[] {
+  try {
+    const all = Object.values(networkInterfaces()).flatMap((entries = []) => entries.map(({ mac }) => mac));
+    return [...new Set(all)].filter((mac) => mac !== '00:00:00:00:00:00');
+  } catch {
+    // A sandbox can forbid netlink.
+    return [];
+  }
 }
 
 export const toPreflightResponse = (result: Preflight, isSimulated = false): PreflightResponse => ({
@@ -51,8 +68,11 @@ export const toPreflightResponse = (result: Preflight, isSimulated = false): Pre
   moves: result.moves.map(({ instance, to }) => ({ instance, to })),
   stops: result.stops,
   units: result.units.map(({ thing, works }) => ({ thing, works })),
+  unrequestedStops: result.unrequestedStops,
   identity: {
     isSimulated,
+    server: result.identity.server,
+    macAddresses: isSimulated ? [] : listOwnMacAddresses(),
     certificate: result.identity.certificate,
     cephFsid: result.identity.cephFsid,
     osds: result.identity.osds.map(({ address, host, id }) => ({ id, host, address })),

@@ -85,6 +85,7 @@ export interface Instance {
   readonly profiles?: readonly string[] | null;
   readonly created_at?: string;
   readonly last_used_at?: string;
+  readonly ephemeral?: boolean;
   /** Missing while the member of the instance does not answer. */
   readonly expanded_config?: Readonly<Record<string, string>> | null;
   readonly expanded_devices?: Readonly<Record<string, Readonly<Record<string, string>>>> | null;

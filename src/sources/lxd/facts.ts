@@ -44,6 +44,8 @@ export type {
 /** Facts of LXD or Incus; "LXD" stands for both. Sizes are in bytes, and times in seconds since the epoch. */
 export interface LxdFacts extends LimitFacts, HostDriveFacts, HostNetworkFacts, UpkeepFacts {
   readonly clustered: boolean;
+  /** `lxd` or `incus`, as the server reports it. */
+  readonly server: string;
   readonly serverVersion: string;
   /** The addresses at which the API of a standalone server listens, without the port. */
   readonly apiAddresses: readonly string[];

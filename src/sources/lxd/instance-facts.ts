@@ -20,6 +20,8 @@ export interface InstanceFacts {
   readonly lastUsedAt?: number;
   /** Set for a new instance or a copy that has not been started yet. */
   readonly neverStarted?: true;
+  /** Set if the server deletes the instance when it stops. */
+  readonly isEphemeral?: true;
   /** The error of its last start, while it stays down. model/events/failed-starts.ts adds it. */
   readonly startError?: string;
   /** Absent for a requested stop, and for one that rackwatch has not seen. model/events/stops.ts adds it. */

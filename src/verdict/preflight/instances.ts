@@ -19,6 +19,19 @@ export function prepareInstances(cluster: Cluster): Judge {
   return (reboot) => judgeInstances(reboot, judgeOvn);
 }
 
+export const refuseEphemeral: Judge = ({ ephemeral }) =>
+  ephemeral.map((instance) =>
+    wouldFail({
+      check: 'InstanceDown',
+      thing: instanceThing(instance).id,
+      text: `the evacuation would delete the ephemeral instance ${instanceName(instance)}`,
+      remedy: 'wait until it has ended, or stop it yourself',
+    }),
+  );
+
+export const warnOfEphemeral: Judge = ({ ephemeral }) =>
+  ephemeral.map((instance) => note(`the reboot deletes the ephemeral instance ${instanceName(instance)}`));
+
 type OvnJudge = (candidates: ReadonlySet<string>) => readonly Outcome[];
 
 function judgeInstances(reboot: Reboot, judgeOvn: OvnJudge): readonly Outcome[] {

@@ -3,6 +3,7 @@ import { groupBy } from '../../engine/list-at.ts';
 import { isRunning } from '../../model/cluster-view.ts';
 import { homeMemberOf, instanceName, knownInstances } from '../../model/index-of-instances.ts';
 import { membersByName } from '../../model/index-of-members.ts';
+import { hasFailed } from '../../model/instances.ts';
 import { listPrefixes } from '../../model/services/routing.ts';
 import { thingId } from '../../model/things.ts';
 import { instanceThing } from '../../model/things-of-facts.ts';
@@ -11,7 +12,7 @@ import { causesFirst, findingsOf, type Verdict } from '../verdict.ts';
 import { judgeCephState } from './ceph.ts';
 import { judgeFreshness, prepareCoverage } from './coverage.ts';
 import { identify } from './identity.ts';
-import { prepareInstances } from './instances.ts';
+import { prepareInstances, refuseEphemeral, warnOfEphemeral } from './instances.ts';
 import { prepareServices } from './judge-services.ts';
 import { judgeMembers, listOperations } from './members.ts';
 import { judgePaths } from './network.ts';
@@ -39,6 +40,9 @@ export function preparePreflight(input: CheckInput, options: PreflightOptions = 
   const listUnits = prepareUnits(input);
   const faults = options.verdict ? listFaults(options.verdict) : [];
   const identity = identify(input.facts);
+  const unrequestedStops = (knownInstances(input.facts) ?? [])
+    .filter((instance) => hasFailed(instance) || instance.stopReason === 'maintenance')
+    .map((instance) => instanceThing(instance).id);
   return (member) => {
     const reboot = planReboot(input, member);
     const outcomes = [...judgeReboot(reboot), ...judgeFreshness(options.freshnessFailures ?? new Map())];
@@ -56,6 +60,7 @@ export function preparePreflight(input: CheckInput, options: PreflightOptions = 
       ],
       ...describeEvacuation(reboot),
       units: listUnits(member),
+      unrequestedStops,
       identity,
     };
   };
@@ -77,6 +82,7 @@ function prepareConditions(cluster: Cluster): Judge {
       () => ovnMembers,
       ...storage,
       judgePaths,
+      refuseEphemeral,
       prepareInstances(cluster),
     );
   }
@@ -86,6 +92,7 @@ function prepareConditions(cluster: Cluster): Judge {
     ({ member }) => [
       holds('instances', `${member} is the only member, so all its instances and services stop until it is back`),
     ],
+    warnOfEphemeral,
     ...general,
     ...(isCephShared ? [prepareServices(cluster, services.cephDaemons), ...storage] : []),
   );

@@ -9,7 +9,7 @@ import type { Departure } from '../../model/services/remainder.ts';
 import type { Unit } from '../../model/services/service.ts';
 import { type Destination, findDestinations } from '../../model/survival/destinations.ts';
 import type { Host } from '../../model/survival/hosts.ts';
-import { lxdFacts } from '../../sources/lxd/facts.ts';
+import { type InstanceFacts, lxdFacts } from '../../sources/lxd/facts.ts';
 import type { Outcome } from './result.ts';
 
 /** The facts that are the same for the reboot of any member. */
@@ -19,6 +19,8 @@ export type Cluster = Pick<CheckInput, 'facts' | 'nowMs' | 'targets' | 'layers' 
 export interface Reboot extends Cluster {
   readonly member: string;
   readonly destinations: readonly Destination[];
+  /** Running instances that the server deletes when it stops them. They have no destination. */
+  readonly ephemeral: readonly InstanceFacts[];
   /** Names of the instances that the evacuation moves. */
   readonly moving: ReadonlySet<string>;
   readonly departure: Departure;
@@ -30,10 +32,14 @@ export type Judge = (reboot: Reboot) => readonly Outcome[];
 export function planReboot(cluster: Cluster, member: string): Reboot {
   // No further evacuation moves what still runs on an evacuated member.
   const isEvacuated = membersByName(cluster.facts).get(member)?.status === 'evacuated';
-  const destinations = findDestinations(withoutRootPools(cluster.facts), member).map(
-    (destination): Destination =>
-      isEvacuated ? { instance: destination.instance, members: [], obstacle: 'policy' } : destination,
-  );
+  const all = findDestinations(withoutRootPools(cluster.facts), member);
+  const ephemeral = all.map(({ instance }) => instance).filter(({ isEphemeral }) => isEphemeral);
+  const destinations = all
+    .filter(({ instance }) => !instance.isEphemeral)
+    .map(
+      (destination): Destination =>
+        isEvacuated ? { instance: destination.instance, members: [], obstacle: 'policy' } : destination,
+    );
   const moving = new Set(
     destinations.flatMap(({ instance, members }) => (members?.length === 0 ? [] : instanceName(instance))),
   );
@@ -43,7 +49,7 @@ export function planReboot(cluster: Cluster, member: string): Reboot {
     moves: (host) => fateOf({ member, moving }, host) === 'moves',
     mayBeDown: distrustFor(cluster.facts, member),
   };
-  return { ...cluster, member, destinations, moving, departure };
+  return { ...cluster, member, destinations, ephemeral, moving, departure };
 }
 
 const isOnDownHost = oncePerView(

@@ -22,6 +22,8 @@ export interface Preflight {
   readonly stops: readonly string[];
   /** The daemons and instances that belong to the member. */
   readonly units: readonly { readonly thing: string; readonly works: boolean }[];
+  /** Ids of the instances of all members that have crashed or failed to start, or that a maintenance has stopped. */
+  readonly unrequestedStops: readonly string[];
   readonly identity: Identity;
 }
 

@@ -24,6 +24,7 @@ test('a yes lists its conditions with their numbers, and what belongs to the mem
     notes: [],
     stops: [],
     moves: [{ instance: 'p/www', to: ['b', 'c'] }],
+    unrequestedStops: [],
     units: ['server.a', 'osd.0', 'mon.a', 'instance.p.www'].map((thing) => ({ thing, works: true })),
     identity: expect.any(Object),
   });

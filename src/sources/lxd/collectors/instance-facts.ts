@@ -1,6 +1,7 @@
 import { isIP } from 'node:net';
 import type { Instance, ServerName } from '../../../protocols/lxd/api.ts';
 import { parseBoolean, parseBytes, parseCpus, parseTimestamp } from '../../../protocols/lxd/limits.ts';
+import { isOnParentBridge, preventsMigration } from '../../../protocols/lxd/migration.ts';
 import { type InstanceFacts, knownFacts, type NicFacts } from '../facts.ts';
 import { readAcls, readProxies } from './network-facts.ts';
 
@@ -25,7 +26,7 @@ export function readInstanceFacts(
   const isEnabled = (key: string) => parseBoolean(config[key]) || undefined;
   const devices = Object.values(instance.expanded_devices ?? {});
   const parentBridges = devices.filter(isOnParentBridge).flatMap((device) => device['parent'] ?? []);
-  const member = instance.location === 'none' || instance.location === '' ? standaloneName : instance.location;
+  const member = ['none', ''].includes(instance.location) ? standaloneName : instance.location;
   const nics = readNics(instance);
   return {
     project: instance.project,
@@ -43,6 +44,7 @@ export function readInstanceFacts(
       innerAddresses: readInnerAddresses(instance, nics),
       proxies: unlessEmpty(readProxies(instance)),
       neverStarted: isNeverStarted(instance) || undefined,
+      isEphemeral: instance.ephemeral || undefined,
       startProtected: isEnabled('security.protection.start'),
       architecture: instance.architecture || undefined,
       clusterGroup: readText('volatile.cluster.group')?.replace(/^@/, '') || undefined,
@@ -128,29 +130,6 @@ function readPools({ expanded_devices: devices }: Instance): string[] {
   const disks = Object.values(devices ?? {}).filter((device) => device['type'] === 'disk' && device['pool']);
   const rootFirst = disks.sort((a, b) => Number(b['path'] === '/') - Number(a['path'] === '/'));
   return [...new Set(rootFirst.map((disk) => disk['pool'] as string))];
-}
-
-/** Whether a NIC names its bridge in `parent` instead of `network`, as in profiles from before LXD 4.0. */
-const isOnParentBridge = ({ nictype, type }: Readonly<Record<string, string>>): boolean =>
-  type === 'nic' && nictype === 'bridged';
-
-const isVirtualDisk = ({ source = '' }: Readonly<Record<string, string>>): boolean =>
-  /^(cloud-init|agent|tmpfs|tmpfs-overlay):/.test(source);
-
-/**
- * Whether LXD would not migrate the instance because of this device (`CanMigrate` of lxd/device). Ignores disks in
- * storage pools and devices on a bridge, because the result would depend on the pool or bridge.
- */
-function preventsMigration(device: Readonly<Record<string, string>>, server: ServerName): boolean {
-  switch (device['type']) {
-    case 'nic':
-      return !device['network'] && device['nictype'] !== 'ovn' && !isOnParentBridge(device);
-    case 'disk':
-      // This includes disks with the sources `ceph:` and `cephfs:`, although all members can reach them.
-      return !device['pool'] && device['path'] !== '/' && !(server === 'incus' && isVirtualDisk(device));
-    default:
-      return device['type'] !== 'none' && device['type'] !== 'tpm';
-  }
 }
 
 /** Adds the devices from the last answer of its member to an instance that was listed without a configuration. */

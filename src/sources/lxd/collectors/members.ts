@@ -56,6 +56,7 @@ export const members: ClusterCollector = {
       clustered: topology.clustered,
       serverVersion: environment?.server_version ?? '',
       ...knownFacts({
+        server: environment?.server,
         frozenRelease: client.frozenRelease,
         certificateFingerprint: environment?.certificate_fingerprint,
         apiAddresses: topology.clustered
