@@ -106,7 +106,13 @@ const layers: Readonly<Record<string, readonly string[] | 'all earlier'>> = {
   'main.ts': ['cli'],
   'healthy.ts': [],
   // Last, so that nothing can import the only code that changes a cluster. It gets no credentials of rackwatch.
-  reboot: ['engine/clock.ts', 'engine/plain-text.ts', 'model/things.ts', 'http/responses/preflight.ts'],
+  reboot: [
+    'engine/clock.ts',
+    'engine/plain-text.ts',
+    'model/things.ts',
+    'protocols/lxd/migration.ts',
+    'http/responses/preflight.ts',
+  ],
 };
 
 /**

@@ -64,6 +64,7 @@ export function createApi(host: Host, client: string) {
 
   return {
     send,
+    getOnce,
 
     /**
      * Never use `PATCH /1.0`: if a member does not answer, Incus 6.0.4 undoes it by deleting all keys that the request

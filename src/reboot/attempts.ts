@@ -24,6 +24,11 @@ export const failWith =
     throw new Failure(`${context}: ${asFailure(error).message}`);
   };
 
+/** For `catch`: any failure is worth another attempt. */
+export function failForNow(error: unknown): never {
+  throw new NotYet(asFailure(error).message);
+}
+
 export const describeExit = ({ status, stderr, stdout }: Exit): string =>
   (stderr.trim() || stdout.trim()).replace(/^Error: /m, '') || `exit status ${status}`;
 

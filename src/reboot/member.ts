@@ -1,11 +1,13 @@
-import { thingId } from '../model/things.ts';
 import { asFailure, Failure, failWith, NotYet, retry, SHORT_MS } from './attempts.ts';
 import { setNoout } from './ceph.ts';
-import { changeMember, listInstances, readEvacuation, readSettledStatus, readStatus } from './cluster.ts';
-import { printYes, waitForYes } from './preflight.ts';
+import { changeMember, listRunningOn, nameOf, readEvacuation, readSettledStatus } from './cluster.ts';
+import { checkServer, requireStatus, waitUntilSafe } from './guards.ts';
+import { requireRunning, reviewInstances, startStopped } from './instances.ts';
+import { printYes, waitForRecovery, waitForYes } from './preflight.ts';
+import { hasRestarted, readSighting, waitForRestart } from './restart.ts';
 import type { Run } from './run.ts';
-import { checkBoot, isNewBoot, openServer, pollBoot, type Server } from './server.ts';
-import { advance, type Outcome, type Progress, resume, type Step } from './steps.ts';
+import { openServer, type Server } from './server.ts';
+import { advance, daemonsOf, isInstanceId, type Outcome, type Progress, resume, type Step } from './steps.ts';
 
 type Action = (run: Run, progress: Progress, server: Server) => Promise<Outcome>;
 
@@ -16,59 +18,70 @@ function requireTime({ host, options }: Run, member: string): number {
   return leftMs;
 }
 
-export async function requireStatus({ api }: Run, member: string, expected: string): Promise<void> {
-  const status = await readStatus(api, member);
-  if (status !== expected) throw new Failure(`${member} is ${status}, and not ${expected}`);
+/** The cleanup stores the result, if the step fails afterwards. */
+async function review(run: Run, progress: Progress): Promise<Progress> {
+  const reviewed = await reviewInstances(run, progress);
+  run.record.update({ progress: reviewed });
+  return reviewed;
 }
 
-const ask: Action = async (run, { member }, server) => {
+const ask: Action = async (run, progress, server) => {
+  const { member } = progress;
   const limitMs = Math.min(run.options.waitMs, requireTime(run, member));
-  await checkBoot(run, server, member);
-  const yes = await waitForYes(run, { member, limitMs }).catch(failWith(`${member} cannot be rebooted`));
+  await checkServer(run, server, member);
+  const yes = await waitUntilSafe(run, member, limitMs).catch(failWith(`${member} cannot be rebooted`));
   requireTime(run, member);
-  // The loop must not end the maintenance of somebody else.
-  await requireStatus(run, member, 'online');
   printYes(run, yes);
   await setNoout(run, yes.identity);
-  return { running: yes.units.flatMap(({ thing, works }) => (works ? [thing] : [])) };
+  const daemons = yes.units.filter(({ thing, works }) => works && !isInstanceId(thing)).map(({ thing }) => thing);
+  return reviewInstances(run, { ...progress, running: [...new Set([...progress.running, ...daemons])] });
 };
 
-const evacuate: Action = async ({ api, host, options: { waitMs } }, { member }) => {
+const evacuate: Action = async (run, progress) => {
+  const [{ api, host, options }, { member }] = [run, progress];
   const failed = `the evacuation of ${member} has failed`;
-  if (await changeMember(api, member, 'evacuate', waitMs).catch(failWith(failed))) return {};
-  if ((await retry(host, waitMs, () => readEvacuation(api, member))) === 'complete') return { mayHaveStopped: true };
-  throw new Failure(`${failed}, and the server no longer has its operation`);
+  const hasSucceeded = await changeMember(api, member, 'evacuate', options.waitMs).catch(failWith(failed));
+  if (!hasSucceeded && (await retry(host, options.waitMs, () => readEvacuation(api, member))) !== 'complete')
+    throw new Failure(`${failed}, and the server no longer has its operation`);
+  return review(run, progress);
 };
 
-const confirm: Action = async (run, { boot: earlier, member }, server) => {
+const confirm: Action = async (run, progress, server) => {
+  const { member } = progress;
   const refused = failWith(`${member} cannot be rebooted after its evacuation`);
+  // The yes can depend on an instance that has stopped on its new member. After the restore, it gets another attempt.
+  await startStopped(run, progress).catch((error: unknown) => run.output.warn(asFailure(error).message));
   const yes = await waitForYes(run, { member, limitMs: run.options.waitMs }).catch(refused);
   await setNoout(run, yes.identity);
   // After an interruption, the reboot may be under way.
-  const boot = await retry(run.host, SHORT_MS, () => pollBoot(server)).catch(refused);
+  const sighting = await retry(run.host, SHORT_MS, () => readSighting(run, server, member)).catch(refused);
   await requireStatus(run, member, 'evacuated');
-  return { boot, isRebooted: earlier !== undefined && isNewBoot(earlier, boot) };
+  const remaining = await listRunningOn(run.api, member);
+  if (remaining.length > 0) refused(new Failure(`it still runs ${remaining.map(nameOf).join(', ')}`));
+  return { ...sighting, isRebooted: hasRestarted(progress, sighting) };
 };
 
-const reboot: Action = async ({ host, options, record }, progress, server) => {
-  const { boot, member } = progress;
+const reboot: Action = async (run, progress, server) => {
+  const { member } = progress;
+  const notRebooted = (reason: string): Failure => {
+    run.record.update({ progress: { ...progress, step: 'confirm' } });
+    return new Failure(reason);
+  };
   const refusal = await server.reboot();
-  if (refusal !== undefined) {
-    record.update({ progress: { ...progress, step: 'confirm' } });
-    throw new Failure(`the reboot of ${member} was refused: ${refusal}`);
-  }
-  await retry(host, options.waitMs, async () => {
-    // A server still answers for some seconds after the command.
-    if (!boot || !isNewBoot(boot, await pollBoot(server))) throw new NotYet('it has not restarted');
-  }).catch(failWith(`${member} has not come back within ${options.wait}`));
-  return {};
+  if (refusal !== undefined) throw notRebooted(`the reboot of ${member} was refused: ${refusal}`);
+  const isLate = failWith(`${member} has not come back within ${run.options.wait}`);
+  if (await waitForRestart(run, server, progress).catch(isLate)) return {};
+  const remedy = 'Look after that host, and correct ssh or --reboot';
+  throw notRebooted(`another host was rebooted: the API of ${member} shows no restart. ${remedy}`);
 };
 
-const restore: Action = async ({ api, host, lock, options, output }, { mayHaveStopped, member }) => {
-  let lastRefusal: string | undefined;
+const restore: Action = async (run, progress) => {
+  const [{ api, host, options, output }, { member }] = [run, progress];
+  let [current, lastRefusal] = [progress, ''];
   await retry(host, options.waitMs, async (leftMs) => {
     if ((await readSettledStatus(api, member)) === 'online') return;
-    await lock.verify();
+    current = { ...(await review(run, current)), mayHaveStopped: true };
+    await storeProgress(run, current);
     const result = await changeMember(api, member, 'restore', leftMs).catch(asFailure);
     if (result === true) return;
     const failure = result || new NotYet('the server no longer has the operation');
@@ -77,30 +90,35 @@ const restore: Action = async ({ api, host, lock, options, output }, { mayHaveSt
     lastRefusal = failure.message;
     throw failure;
   }).catch(failWith(`the restore of ${member} has failed`));
-  return { mayHaveStopped: mayHaveStopped || lastRefusal !== undefined };
+  return { ...current, mayHaveStopped: true };
 };
 
 /** LXD stops an instance before it notices that it cannot move it. The next attempt moves it, and leaves it stopped. */
-const start: Action = async ({ api, lock, options, output }, { member, running }) => {
-  const failures: string[] = [];
-  for (const { name, project, status } of await listInstances(api)) {
-    if (status !== 'Stopped' || !running.includes(thingId('instance', project, name))) continue;
-    await lock.verify();
-    output.info(`${member}: starting ${project}/${name}, which ran before the evacuation`);
-    const path = `/1.0/instances/${encodeURIComponent(name)}/state?project=${encodeURIComponent(project)}`;
-    const result = await api.operate('PUT', path, { action: 'start' }, options.waitMs).catch(asFailure);
-    // The other instances are still worth starting.
-    if (result instanceof Failure) failures.push(`${project}/${name} has not started: ${result.message}`);
-  }
-  if (failures.length > 0) throw new Failure(failures.join('; '));
+const start: Action = async (run, progress) => {
+  const reviewed = await review(run, progress);
+  await startStopped(run, reviewed);
+  return reviewed;
+};
+
+const recover: Action = async (run, progress) => {
+  const { member } = progress;
+  const notRecovered = failWith(`the cluster has not recovered from the maintenance of ${member}`);
+  await waitForRecovery(run, { member, limitMs: run.options.waitMs, expected: daemonsOf(progress) }).catch(
+    notRecovered,
+  );
+  await requireRunning(run, await review(run, progress)).catch(notRecovered);
   return {};
 };
 
-const recover: Action = async (run, { member, running }) => {
-  const question = { member, limitMs: run.options.waitMs, expected: running };
-  await waitForYes(run, question).catch(failWith(`the cluster has not recovered from the maintenance of ${member}`));
-  return {};
-};
+/** A failed operation leaves instances stopped, on Incus 6.0 all that it has not moved. They need not wait for a person. */
+async function repairAfter(run: Run, step: Step): Promise<void> {
+  const { progress } = run.record.changes;
+  if (!progress || step === 'reboot') return;
+  await readSettledStatus(run.api, progress.member);
+  const reviewed = await review(run, progress);
+  if (step !== 'evacuate' && step !== 'restore') return;
+  await startStopped(run, reviewed).finally(() => review(run, reviewed));
+}
 
 const actions: Readonly<Record<Step, readonly [title: string, action: Action]>> = {
   ask: ['asking before the evacuation', ask],
@@ -120,7 +138,12 @@ export async function finishMember(run: Run, server: Server, first: Progress): P
   while (progress) {
     const [title, action]: (typeof actions)[Step] = actions[progress.step];
     output.info(`${first.member}: ${title}`);
-    progress = advance(progress, await action(run, progress, server));
+    const outcome: Outcome | Failure = await action(run, progress, server).catch(asFailure);
+    if (outcome instanceof Failure) {
+      await repairAfter(run, progress.step).catch((error: unknown) => output.warn(asFailure(error).message));
+      throw outcome;
+    }
+    progress = advance(progress, outcome);
     await storeProgress(run, progress);
   }
   run.finished.push(first.member);
@@ -129,7 +152,7 @@ export async function finishMember(run: Run, server: Server, first: Progress): P
 
 async function storeProgress({ host, lock, options, record }: Run, progress: Progress | undefined): Promise<void> {
   const step = progress?.step;
-  const update = () => record.update({ progress: step === 'ask' ? undefined : progress });
+  const update = () => record.update({ progress });
   // These steps must not begin late, because their yes would be old. Before others, the API may still be starting.
   const restsOnYes = step === 'evacuate' || step === 'reboot';
   if (!restsOnYes) update();
@@ -146,10 +169,11 @@ export async function resumeMember(run: Run, left: Progress): Promise<void> {
   run.output.info(`${member}: resuming when it answers and its operations have ended`);
   const [server, progress] = await retry(run.host, run.options.waitMs, async () => {
     const opened = await openServer(run, member);
-    const hasNewBoot = !isRebooted && boot !== undefined && isNewBoot(boot, await pollBoot(opened));
+    const hasNewBoot = !isRebooted && boot !== undefined && hasRestarted(left, await readSighting(run, opened, member));
     return [opened, resume(left, await readEvacuation(run.api, member), hasNewBoot)] as const;
   }).catch(failWith(`cannot resume ${member}`));
-  if (!progress.isRebooted) await checkBoot(run, server, member);
-  await storeProgress(run, progress);
-  await finishMember(run, server, progress);
+  if (progress.step === 'confirm') await checkServer(run, server, member);
+  const reviewed = await review(run, progress);
+  await storeProgress(run, reviewed);
+  await finishMember(run, server, reviewed);
 }

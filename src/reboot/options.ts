@@ -11,13 +11,14 @@ Evacuates, reboots and restores each member, if \`rackwatch preflight\` allows i
   --until TIME            start no member after this time, such as 05:30, or after this duration
   --resume                first finish the member that an earlier run has left, and clean up
   --dry-run               ask once for each member, print the changes, and make none
-  --client COMMAND        lxc or incus; by default lxc if it is installed
+  --client COMMAND        lxc or incus; by default the client of the server that rackwatch reports
   --reboot COMMAND        shell command that reboots the member "$1"; by default ssh "$1" reboot,
                           or the API of IncusOS
   --boot-id COMMAND       shell command that prints the boot id of the member "$1"; by default over ssh.
                           With only --reboot, the uptime from the API of the cluster is used
   --needs-reboot COMMAND  shell command that exits with 0 if the member "$1" needs a reboot, and with 1
-                          if not; by default a test for /var/run/reboot-required. Implies --if-needed
+                          if not; by default a test for /var/run/reboot-required and for a newer kernel.
+                          Implies --if-needed
   --wait DURATION         limit of each step, such as 90s, 30m or 2h; 30m by default
   --no-ceph               do not set noout
   --url URL               URL of the running rackwatch
@@ -73,7 +74,6 @@ export function parseOptions(args: readonly string[], host: Host) {
   return {
     ...values,
     members: positionals,
-    client: values.client ?? (host.isInstalled('lxc') ? 'lxc' : 'incus'),
     /** The last `--url` or `--config`, with its value. */
     source: sources.slice(-2),
     waitMs,

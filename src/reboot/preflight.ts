@@ -1,24 +1,36 @@
 import { fileURLToPath } from 'node:url';
 import * as z from 'zod';
 import type { IdentityResponse } from '../http/responses/preflight.ts';
-import { describeExit, Failure, parseJson } from './attempts.ts';
+import { asFailure, describeExit, Failure, NotYet, parseJson, retry } from './attempts.ts';
 import { readServer } from './cluster.ts';
 import type { Run } from './run.ts';
+import { isInstanceId } from './steps.ts';
 
 const optionalText = z.string().optional();
 const texts = z.array(z.object({ text: z.string() }));
 const answerSchema = z.object({
   member: z.string(),
   answer: z.string(),
-  reasons: z.array(z.object({ text: z.string(), remedy: optionalText })),
+  reasons: z.array(
+    z.object({
+      text: z.string(),
+      remedy: optionalText,
+      when: optionalText,
+      thing: optionalText,
+      isLoginRefused: z.boolean().optional(),
+    }),
+  ),
   conditions: texts,
   notes: texts,
   moves: z.array(z.unknown()),
   stops: z.array(z.string()),
   units: z.array(z.object({ thing: z.string(), works: z.boolean() })),
+  unrequestedStops: z.array(z.string()).default([]),
   identity: z
     .object({
       isSimulated: z.boolean(),
+      server: optionalText,
+      macAddresses: z.array(z.string()).optional(),
       certificate: optionalText,
       cephFsid: optionalText,
       osds: z.array(z.object({ id: z.number(), host: optionalText, address: optionalText })),
@@ -33,8 +45,13 @@ export type Yes = Answer & { readonly identity: IdentityResponse };
 const LAST_ATTEMPT_MS = 330_000;
 const MIN_SLICE_MS = 30_000;
 
+type Caller = Pick<Run, 'host' | 'options'>;
+
+const describeReasons = ({ reasons }: Answer): string =>
+  reasons.map(({ remedy, text }) => (remedy ? `${text} (${remedy})` : text)).join('; ');
+
 /** The command finds the address and the login of rackwatch. One in the PATH can be a wrapper for a container. */
-async function callPreflight({ host, options }: Run, member: string, waitMs: number, expected: readonly string[]) {
+async function callPreflight({ host, options }: Caller, member: string, waitMs = 0, expected: readonly string[] = []) {
   const ownProgram = [process.execPath, fileURLToPath(new URL('../main.js', import.meta.url))];
   const command = [
     ...(host.isInstalled('rackwatch') ? ['rackwatch'] : ownProgram),
@@ -44,12 +61,52 @@ async function callPreflight({ host, options }: Run, member: string, waitMs: num
   ];
   const exit = await host.run(command, waitMs + LAST_ATTEMPT_MS);
   if (exit.stdout.trim() === '') throw new Failure(describeExit(exit));
-  return parseJson(answerSchema, exit.stdout, 'the output of rackwatch preflight');
+  const answer = parseJson(answerSchema, exit.stdout, 'the output of rackwatch preflight');
+  if (answer.reasons[0]?.isLoginRefused) throw new Failure(describeReasons(answer));
+  return answer;
+}
+
+/** Only the client could list the members. But for an unknown name, `preflight` lists them in its error. */
+const askAboutAny = (caller: Caller): Promise<Answer> =>
+  callPreflight(caller, caller.options.members[0] ?? '.').catch((error: unknown) => {
+    const [, member] = /there are: ([\w.][\w.-]*)/.exec(asFailure(error).message) ?? [];
+    if (member === undefined) throw error;
+    return callPreflight(caller, member);
+  });
+
+/** The client of the server that rackwatch reports. On Ubuntu, `lxc` can be a stub that installs LXD when it runs. */
+export async function chooseClient(caller: Caller & Pick<Run, 'output'>): Promise<string> {
+  const { host, options, output } = caller;
+  if (options.client || !host.isInstalled('lxc')) return options.client ?? 'incus';
+  let printed = '';
+  return retry(host, options['dry-run'] ? 0 : options.waitMs, async () => {
+    const answer = await askAboutAny(caller);
+    refuseDemo(answer);
+    const { identity } = answer;
+    if (identity?.server) return identity.server === 'incus' ? 'incus' : 'lxc';
+    const isOlderRelease = !identity || identity.certificate !== undefined;
+    // The earlier run can have stopped rackwatch.
+    if (isOlderRelease || (options.resume && !host.isInstalled('incus'))) return 'lxc';
+    const cause = `the client is unknown without --client: ${describeReasons(answer)}`;
+    if (cause !== printed && !options['dry-run']) output.info(`waiting because ${cause}`);
+    printed = cause;
+    throw new NotYet(cause);
+  });
+}
+
+/** The list of instances shows a crash like a requested stop. rackwatch follows the events. Empty if it is silent. */
+export async function listUnrequestedStops(run: Run, member: string): Promise<readonly string[]> {
+  const answer = await callPreflight(run, member).catch(asFailure);
+  const isKnown = !(answer instanceof Failure) && run.certificates.has(answer.identity?.certificate ?? '');
+  return isKnown ? answer.unrequestedStops : [];
+}
+
+function refuseDemo({ identity }: Answer): void {
+  if (identity?.isSimulated) throw new Failure('the answer is from the demo, whose cluster is simulated. See --url');
 }
 
 /** @throws if the answer is about another cluster, or is a yes that does not prove its cluster */
-async function verifyCluster({ api, certificates, options }: Run, { answer, identity }: Answer): Promise<void> {
-  if (identity?.isSimulated) throw new Failure('the answer is from the demo, whose cluster is simulated. See --url');
+async function verifyCluster({ api, certificates, client }: Run, { answer, identity }: Answer): Promise<void> {
   const watched = identity?.certificate;
   // Only a yes rests on new data, so another answer can still have the certificate from before a renewal.
   if (answer !== 'yes' && (watched === undefined || certificates.has(watched))) return;
@@ -58,7 +115,7 @@ async function verifyCluster({ api, certificates, options }: Run, { answer, iden
   certificates.add(own);
   if (watched === own) return;
   const difference = `its certificate is ${watched.slice(0, 12)}, not ${own.slice(0, 12)}`;
-  throw new Failure(`rackwatch watches another cluster than ${options.client} would change: ${difference}. See --url`);
+  throw new Failure(`rackwatch watches another cluster than ${client} would change: ${difference}. See --url`);
 }
 
 /** Waits for any answer, also a no, that is about the cluster of the client. */
@@ -76,18 +133,25 @@ interface Question {
 export const waitForYes = (run: Run, question: Question): Promise<Yes> =>
   waitFor(run, question, ({ answer }) => answer === 'yes');
 
+/** An instance that would prevent the next evacuation, such as a new ephemeral one, is no fault. */
+export const waitForRecovery = (run: Run, question: Question): Promise<unknown> =>
+  waitFor(run, question, ({ reasons }) =>
+    reasons.every(({ thing = '', when }) => when === 'then' && isInstanceId(thing)),
+  );
+
 async function waitFor(run: Run, { expected = [], limitMs, member }: Question, accepts: (answer: Answer) => boolean) {
   const startMs = run.host.monotonic();
   let [sliceMs, printed] = [0, ''];
   for (;;) {
     const answer = await callPreflight(run, member, sliceMs, expected);
+    refuseDemo(answer);
     await verifyCluster(run, answer);
     const { identity, reasons } = answer;
     if (identity && accepts(answer)) return { ...answer, identity };
     const elapsedMs = run.host.monotonic() - startMs;
     if (elapsedMs >= limitMs) {
       printNotes(run, answer);
-      throw new Failure(reasons.map(({ remedy, text }) => (remedy ? `${text} (${remedy})` : text)).join('; '));
+      throw new Failure(describeReasons(answer));
     }
     const causes = reasons.map(({ text }) => text).join('; ');
     if (causes !== printed) run.output.info(`${member}: waiting because ${causes}`);

@@ -6,8 +6,10 @@ import type { Host } from './host.ts';
 import { progressSchema } from './steps.ts';
 
 /** A profile, because the configuration of the server must not be written while a member is down. */
-export const RECORD_PROFILE = 'rackwatch-reboot-record';
+const RECORD_PROFILE = 'rackwatch-reboot-record';
 const RECORD_KEY = 'user.rackwatch.reboot';
+
+export const forgetCommand = (client: string): string => `${client} profile delete ${RECORD_PROFILE} --project default`;
 
 const changesSchema = z.object({
   progress: progressSchema.optional(),

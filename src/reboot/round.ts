@@ -1,14 +1,16 @@
 import { asFailure, Failure, failWith } from './attempts.ts';
 import { readWatchedCeph } from './ceph.ts';
-import { listInstances, listMembers, readServer, readStatus } from './cluster.ts';
+import { listMembers, readServer, readStatus } from './cluster.ts';
+import { checkServer, refuseOwnHost, waitUntilSafe } from './guards.ts';
+import { requireRunning, reviewInstances } from './instances.ts';
 import { LOCK_PROFILE, SCRIPT_KEY } from './lock.ts';
-import { finishMember, requireStatus, resumeMember } from './member.ts';
+import { finishMember, resumeMember } from './member.ts';
 import { memberName } from './options.ts';
-import { printYes, requireSameCluster, waitForYes } from './preflight.ts';
-import { type Changes, RECORD_PROFILE } from './record.ts';
+import { printYes, requireSameCluster, waitForRecovery } from './preflight.ts';
+import { type Changes, forgetCommand } from './record.ts';
 import type { Run } from './run.ts';
-import { checkBoot, openServer, ownHostFailure, type Server } from './server.ts';
-import { begin, describeProgress, type Progress } from './steps.ts';
+import { openServer, type Server } from './server.ts';
+import { begin, daemonsOf, describeProgress, type Progress, resume } from './steps.ts';
 
 /** Reboots the members one after the other. The caller cleans up. */
 export async function rebootMembers(run: Run): Promise<void> {
@@ -18,7 +20,8 @@ export async function rebootMembers(run: Run): Promise<void> {
   const affected = left.progress ? [left.progress.member, ...members] : members;
   await refuseOwnHost(run, left.progress?.isRebooted ? members : affected);
   if (options['dry-run']) return rehearse(run, members);
-  if (affected[0] !== undefined) await requireSameCluster(run, affected[0]);
+  // A restore and a start need no yes, and the earlier run can have stopped rackwatch.
+  if (!left.progress && members[0] !== undefined) await requireSameCluster(run, members[0]);
 
   await lock.acquire(abandoned);
   if (JSON.stringify(await record.read()) !== JSON.stringify(stored))
@@ -31,11 +34,9 @@ export async function rebootMembers(run: Run): Promise<void> {
   }
 }
 
-async function selectMembers({ api, certificates, options }: Run): Promise<readonly string[]> {
-  const { environment } = await readServer(api).catch(
-    failWith(`${options.client} cannot read the cluster (see --client)`),
-  );
-  if (!environment.server_clustered) throw new Failure(`the server of ${options.client} is not a member of a cluster`);
+async function selectMembers({ api, certificates, client, options }: Run): Promise<readonly string[]> {
+  const { environment } = await readServer(api).catch(failWith(`${client} cannot read the cluster (see --client)`));
+  if (!environment.server_clustered) throw new Failure(`the server of ${client} is not a member of a cluster`);
   certificates.add(environment.certificate_fingerprint);
   const names = (await listMembers(api)).map(({ server_name: name }) => name).sort();
   const selected = options.all ? names : options.members;
@@ -64,27 +65,17 @@ async function findLeftovers(run: Run) {
   return { abandoned, left: {}, stored };
 }
 
-/** For a member that the operator has restored by hand. */
-async function requireRecovery(run: Run, { member, running }: Progress): Promise<void> {
-  const { client, 'dry-run': isDryRun, waitMs } = run.options;
-  const result = await waitForYes(run, { member, limitMs: isDryRun ? 0 : waitMs, expected: running }).catch(asFailure);
-  const remedy = `Use --resume, or forget that run with: ${client} profile delete ${RECORD_PROFILE} --project default`;
-  if (result instanceof Failure) throw new Failure(`${member} has not recovered: ${result.message}. ${remedy}`);
+/** For a member that is online again: after a restore by hand, or after a failed evacuation. */
+async function requireRecovery(run: Run, left: Progress): Promise<void> {
+  const [{ client, options }, { member }] = [run, left];
+  try {
+    await requireRunning(run, await reviewInstances(run, resume(left, 'online', false)));
+    await waitForRecovery(run, { member, limitMs: options['dry-run'] ? 0 : options.waitMs, expected: daemonsOf(left) });
+  } catch (error) {
+    const remedy = `Use --resume, or forget that run with: ${forgetCommand(client)}`;
+    throw new Failure(`${member} has not recovered: ${asFailure(error).message}. ${remedy}`);
+  }
   run.output.info(`${member} has recovered since`);
-}
-
-async function refuseOwnHost({ api, host }: Run, members: readonly string[]): Promise<void> {
-  const own = [host.name, host.name.replace(/\..*/, ''), ...host.addresses].map((name) => name.toLowerCase());
-  const isOwn = (name: string) => own.includes(name.toLowerCase());
-  for (const { server_name: name, url } of await listMembers(api)) {
-    const match = [name, url.replace(/^https:\/\/\[?|\]?:\d+$/g, '')].find(isOwn);
-    if (match && members.includes(name)) throw ownHostFailure(name, `is ${match}`);
-  }
-  for (const { config, location, name, project, status } of await listInstances(api)) {
-    const hasOwnMac = Object.entries(config ?? {}).some(([key, value]) => key.endsWith('.hwaddr') && isOwn(value));
-    if (hasOwnMac && status !== 'Stopped' && members.includes(location))
-      throw ownHostFailure(location, `is its instance ${project}/${name}`);
-  }
 }
 
 async function openIfDue(run: Run, member: string): Promise<Server | undefined> {
@@ -110,9 +101,8 @@ async function rehearse(run: Run, members: readonly string[]): Promise<void> {
 async function rehearseMember(run: Run, member: string): Promise<undefined> {
   const server = await openIfDue(run, member);
   if (!server) return;
-  await checkBoot(run, server, member);
-  const yes = await waitForYes(run, { member, limitMs: 0 });
-  await requireStatus(run, member, 'online');
+  await checkServer(run, server, member);
+  const yes = await waitUntilSafe(run, member, 0);
   const setsNoout = !run.options['no-ceph'] && !(await readWatchedCeph(run.host, yes.identity)).hasNoout;
   printYes(run, yes);
   run.output.info(

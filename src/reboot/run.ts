@@ -8,6 +8,8 @@ import type { ChangeRecord } from './record.ts';
 /** One call of `rackwatch-reboot`. */
 export interface Run {
   readonly options: Options;
+  /** The command `lxc` or `incus`. */
+  readonly client: string;
   readonly host: Host;
   readonly output: Output;
   readonly api: Api;
@@ -15,6 +17,8 @@ export interface Run {
   readonly record: ChangeRecord;
   /** The certificates that the cluster has had during the run. ACME can renew it at any time. */
   readonly certificates: Set<string>;
+  /** Ids of the instances of all members that ran at the last listing. The record would be too large with them. */
+  readonly lastRunning: Set<string>;
   /** For the summary. */
   readonly finished: string[];
   readonly notes: Set<string>;

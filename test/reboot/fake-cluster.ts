@@ -1,4 +1,13 @@
 import type { Exit } from '../../src/reboot/host.ts';
+import {
+  createInstance,
+  type FakeInstance,
+  moveAway,
+  moveBack,
+  type Release,
+  releases,
+  setStatus,
+} from './fake-maintenance.ts';
 
 export const ok = (body: unknown = ''): Exit => ({
   status: 0,
@@ -7,6 +16,8 @@ export const ok = (body: unknown = ''): Exit => ({
 });
 export const failed = (stderr: string, status = 1): Exit => ({ status, stdout: '', stderr });
 const apiError = (text: string) => failed(`Error: ${text}\n`);
+
+const MOVE_ERROR = 'Failed to migrate instance: No space left on device';
 
 type Config = Record<string, string>;
 interface Body {
@@ -39,7 +50,11 @@ export class FakeCluster {
   /** LXD from 5.0.9 answers `/wait` with an error for a failed operation, and after the timeout. */
   waitsWithErrors = false;
   refusesEarlyRestore = false;
-  evacuationError: string | undefined;
+  release: Release = 'lxd-5.0.2';
+  /** The instance whose moves fail. */
+  immovable: string | undefined;
+  /** Whether a daemon gets the same pid at each boot. */
+  keepsPid = false;
   os = 'Debian';
   certificate = 'a'.repeat(64);
   noout = false;
@@ -50,14 +65,7 @@ export class FakeCluster {
   readonly profiles = new Map<string, Config>();
   readonly members = ['b', 'a'].map(createMember);
   readonly instances = ['a', 'b'].flatMap((home) =>
-    ['Running', 'Stopped'].map((status) => ({
-      name: `${status.toLowerCase()}-${home}`,
-      project: 'db.eu',
-      home,
-      location: home,
-      status,
-      config: { 'volatile.eth0.hwaddr': `00:16:3e:00:00:0${home}` },
-    })),
+    ['Running', 'Stopped'].map((status) => createInstance(`${status.toLowerCase()}-${home}`, home, status)),
   );
   /** Each yes, and each change except for locks and records. */
   readonly events: string[] = [];
@@ -69,6 +77,12 @@ export class FakeCluster {
     const member = this.members.find((candidate) => candidate.name === name);
     if (!member) throw new Error(`no member ${name}`);
     return member;
+  }
+
+  instance(name: string): FakeInstance {
+    const instance = this.instances.find((candidate) => candidate.name === name);
+    if (!instance) throw new Error(`no instance ${name}`);
+    return instance;
   }
 
   get changes(): readonly string[] {
@@ -89,6 +103,7 @@ export class FakeCluster {
   run([program, ...args]: readonly string[]): Exit {
     this.pass(10);
     if (program === 'ssh') return this.#ssh(this.member(args[4] ?? ''), args.slice(5).join(' '));
+    if (program === 'getent') return failed('', 2);
     if (program === 'ceph') return this.#ceph(args[1]);
     if (program === 'rackwatch') return this.#preflight(args);
     if (args[0] === 'config') return this.#setKey(args[2] ?? '');
@@ -97,7 +112,7 @@ export class FakeCluster {
     const target = url.searchParams.get('target') ?? /members\/(\w+)/.exec(url.pathname)?.[1];
     if (target && this.#isDown(this.member(target)))
       return apiError('Missing event connection with target cluster member');
-    const member = this.member(target ?? 'a');
+    const member = this.member(target ?? 'b');
     return args[2] === 'GET' ? this.#get(url, member) : this.#change(`${args[2]} ${url.pathname}`, member, body);
   }
 
@@ -120,20 +135,33 @@ export class FakeCluster {
   #guard(change: string, member: Member): void {
     if (this.events.findLast((event) => event !== 'set noout') !== `yes ${member.name}`)
       this.violations.push(`${change} without a yes`);
-    if (this.members.some((other) => other !== member && !this.#unitsOf(other).every(({ works }) => works)))
+    if (this.members.some((other) => other !== member && !this.#isBack(other)))
       this.violations.push(`${change} before the other member is back`);
     this.events.push(change);
   }
+
+  #isBack = (member: Member): boolean =>
+    member.status === 'Online' &&
+    !this.#isDown(member) &&
+    this.#instancesOf(member).every(({ name, status }) => status === 'Running' || !name.startsWith('running'));
 
   #isDown = (member: Member): boolean => member.upAtMs > this.nowMs;
 
   #get({ pathname, searchParams }: URL, member: Member): Exit {
     const [, id] = /operations\/(\d+)/.exec(pathname) ?? [];
     if (id) return this.#wait(id, Number(searchParams.get('timeout')) * 1000);
+    if (pathname.startsWith('/1.0/instances/')) return ok(this.instance(pathname.split('/')[3] ?? ''));
     const body = {
       '/1.0': {
         config: this.config,
-        environment: { certificate_fingerprint: this.certificate, server_clustered: true, os_name: this.os },
+        environment: {
+          certificate_fingerprint: this.certificate,
+          server_clustered: true,
+          os_name: this.os,
+          server_name: member.name,
+          addresses: [`[2001:db8:1::${member.name}]:8443`],
+          server_pid: this.keepsPid ? 1 : member.boots + 1,
+        },
       },
       '/1.0/cluster/members': this.members.map(({ name, status }) => ({
         server_name: name,
@@ -174,7 +202,7 @@ export class FakeCluster {
     if (body.action === 'evacuate') return this.#evacuate(member);
     if (body.action === 'restore') return this.restore(member);
     this.events.push(`start ${name}`);
-    for (const instance of this.instances) if (instance.name === name) instance.status = 'Running';
+    setStatus(this.instance(name), 'Running');
     return this.#operate('Starting instance', () => undefined);
   }
 
@@ -202,22 +230,22 @@ export class FakeCluster {
     if (member.status === 'Evacuated') return apiError('Cluster member is already evacuated');
     member.status = 'Evacuated';
     return this.#operate('Evacuating cluster member', () => {
-      if (!this.evacuationError) for (const instance of this.#instancesOf(member)) instance.location = 'elsewhere';
-      return this.evacuationError;
+      if (moveAway(this, member.name, this.immovable)) return undefined;
+      member.status = releases[this.release].failedStatus;
+      return MOVE_ERROR;
     });
   }
 
   restore(member: Member): Exit {
     this.events.push(`restore ${member.name}`);
-    if (member.status === 'Online') return apiError('Cluster member is already restored');
+    if (member.status === 'Online' && !releases[this.release].restoresOnline)
+      return apiError('Cluster member is already restored');
     const isRefused = this.refusesEarlyRestore && member.isFresh;
     Object.assign(member, { status: 'Online', isFresh: false });
     return this.#operate('Restoring cluster member', () => {
-      for (const instance of this.#instancesOf(member))
-        Object.assign(instance, isRefused ? { status: 'Stopped' } : { location: member.name });
-      if (!isRefused) return undefined;
+      if (moveBack(this, member.name, isRefused ? `running-${member.name}` : this.immovable)) return undefined;
       member.status = 'Evacuated';
-      return 'Migration API failure: Target node is offline';
+      return isRefused ? 'Migration API failure: Target node is offline' : MOVE_ERROR;
     });
   }
 
@@ -237,6 +265,9 @@ export class FakeCluster {
     if (this.#isDown(member)) return failed(`ssh: connect to host ${member.name} port 22: No route to host`, 255);
     if (command === 'reboot') return this.reboot(member);
     if (command === 'test -e /var/run/reboot-required') return member.needsReboot ? ok() : failed('');
+    if (command.includes('uname -n'))
+      return ok(`${member.name}\n2: eth0    inet6 2001:db8::${member.name}/64 scope global\n`);
+    if (command.includes('uname -r')) return ok('6.1.0-18-amd64\nvmlinuz-6.1.0-18-amd64\n');
     return ok(`boot-${member.name}-${member.boots}\n`);
   }
 
@@ -252,13 +283,22 @@ export class FakeCluster {
   #preflight(args: readonly string[]): Exit {
     const after = (word: string) => (args.includes(word) && args[args.indexOf(word) + 1]) || '';
     const member = after('preflight');
+    if (!this.members.some(({ name }) => name === member))
+      return failed(`there is no member ${member}; there are: a, b`);
     const units = [...this.#unitsOf(this.member(member)), { thing: `instance.db.eu.stopped-${member}`, works: false }];
     const missing = units.filter(({ thing, works }) => !works && after('--expect').split(',').includes(thing));
     const result = {
       ...{ member, units, conditions: [], notes: [], moves: [], stops: [] },
       answer: missing.length > 0 ? 'no' : 'yes',
       reasons: missing.map(({ thing }) => ({ text: `${thing} is not back` })),
-      identity: { isSimulated: false, certificate: this.certificate, cephFsid: 'ours', osds: [], ...this.identity },
+      identity: {
+        isSimulated: false,
+        server: 'lxd',
+        certificate: this.certificate,
+        cephFsid: 'ours',
+        osds: [],
+        ...this.identity,
+      },
       ...this.answer,
     };
     if (result.answer === 'yes') this.events.push(`yes ${member}`);

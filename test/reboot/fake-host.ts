@@ -60,3 +60,11 @@ export async function reboot(cluster: FakeCluster, args: string, hook?: Hook, ma
     writes: calls.filter((call) => /-X (?!GET)|set noout| reboot$/.test(call)),
   };
 }
+
+export const [EVACUATE, REBOOT, RESTORE] = [/"action":"evacuate"/, / reboot$/, /"action":"restore"/];
+
+/** The first reaction of several hooks. */
+export const hooks =
+  (...all: readonly Hook[]): Hook =>
+  (...call) =>
+    all.map((hook) => hook(...call)).find((reaction) => reaction !== undefined);

@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import { progressSchema } from '../../src/reboot/steps.ts';
 import { FakeCluster, failed } from './fake-cluster.ts';
 import { type Hook, on, reboot } from './fake-host.ts';
+import { releaseNames, setStatus } from './fake-maintenance.ts';
 
 const signals = ['SIGKILL', 'SIGTERM'] as const;
 const at =
@@ -38,20 +39,24 @@ test.each(signals)(
   },
 );
 
-test('the same holds if the resumed runs are interrupted too', async () => {
+test('the same holds if the resumed runs are interrupted too, and moves fail', async () => {
   const fields = fc.record({
     noout: fc.boolean(),
     waitsWithErrors: fc.boolean(),
     refusesEarlyRestore: fc.boolean(),
+    release: fc.constantFrom(...releaseNames),
     os: fc.constantFrom('Debian', 'IncusOS'),
   });
-  const interruption = fc.tuple(fc.nat(90), fc.constantFrom(...signals), fc.nat(60_000));
+  const immovable = fc.constantFrom(undefined, undefined, 'running-a', 'stopped-a', 'running-b');
+  const interruption = fc.tuple(fc.nat(160), fc.constantFrom(...signals), fc.nat(60_000), immovable);
   const property = fc.asyncProperty(fields, fc.array(interruption), async (initial, interruptions) => {
     const cluster = clusterWith(initial);
-    for (const [position, signal, pauseMs] of interruptions) {
+    for (const [position, signal, pauseMs, name] of interruptions) {
+      cluster.immovable = name;
       await reboot(cluster, ALL, at(position, signal));
       cluster.pass(pauseMs);
     }
+    cluster.immovable = undefined;
     await expectToFinish(cluster, initial.noout ? ['noout'] : []);
   });
   await fc.assert(property);
@@ -97,13 +102,13 @@ test('after a reboot of the host, another process with the same pid does not kee
 test.each([
   ['Running', 0],
   ['Stopped', 1],
-])('after a restore by hand with a %s instance, the next run exits with %i', async (state, status) => {
+] as const)('after a restore by hand with a %s instance, the next run exits with %i', async (state, status) => {
   const cluster = new FakeCluster();
   await reboot(cluster, 'a', on(/ reboot$/, failed('Access denied')));
   expect(await reboot(cluster, 'b')).toMatchObject({ status: 1, writes: [] });
   cluster.restore(cluster.member('a'));
   cluster.pass(cluster.durationMs);
-  Object.assign(cluster.instances[0] ?? {}, { status: state });
+  setStatus(cluster.instance('running-a'), state);
   expect([(await reboot(cluster, 'b')).status, cluster.violations]).toEqual([status, []]);
 });
 

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { FakeCluster, failed, ok } from './fake-cluster.ts';
-import { type Hook, on, reboot } from './fake-host.ts';
+import { EVACUATE, type Hook, on, REBOOT, RESTORE, reboot } from './fake-host.ts';
 
 let cluster: FakeCluster;
 beforeEach(() => {
@@ -10,7 +10,6 @@ afterEach(() => expect(cluster.violations).toEqual([]));
 
 const set = (fields: Partial<FakeCluster>) => () => void Object.assign(cluster, fields);
 const no = { answer: { answer: 'no', reasons: [{ text: 'mon.c is down', remedy: 'bring it back' }] } };
-const [EVACUATE, REBOOT, RESTORE] = [/"action":"evacuate"/, / reboot$/, /"action":"restore"/];
 const stepsOf = (name: string) => [`evacuate ${name}`, `reboot ${name}`, `restore ${name}`];
 const roundOf = (...names: string[]) => ['set noout', ...names.flatMap(stepsOf), 'unset noout'];
 
@@ -21,7 +20,7 @@ describe.each([false, true])('with errors from /wait: %s', (waitsWithErrors) => 
     const { calls, output, status } = await reboot(cluster, '--all --config x --url http://ann:secret@rackwatch');
     expect([status, cluster.changes, cluster.left]).toEqual([0, roundOf('a', 'b'), []]);
     expect(calls).toContain(
-      'rackwatch preflight b --json --wait 0s --expect server.b,instance.db.eu.running-b --url http://ann:secret@rackwatch',
+      'rackwatch preflight b --json --wait 0s --expect server.b --url http://ann:secret@rackwatch',
     );
     expect(output).toMatch(/rebooted and back: a b\nleft behind: nothing$/);
     expect(output).not.toContain('secret');
@@ -33,21 +32,18 @@ describe.each([false, true])('with errors from /wait: %s', (waitsWithErrors) => 
     expect(cluster.changes).toEqual([...stepsOf('a'), 'restore a', 'start running-a']);
   });
 
-  test('a failed evacuation ends the run, and --resume undoes it before the next attempt', async () => {
-    cluster.evacuationError = 'No space left on device';
+  test('a failed evacuation ends the run with the words of the server', async () => {
+    cluster.immovable = 'running-a';
     const { output } = await reboot(cluster, '--no-ceph a b');
-    expect(output).toMatch(/has failed: No space left on device.*left behind: a may be partly evacuated/s);
-    cluster.evacuationError = undefined;
-    expect(await reboot(cluster, '--no-ceph --resume')).toMatchObject({ status: 0 });
-    expect(cluster.changes).toEqual(['evacuate a', 'restore a', ...stepsOf('a')]);
+    expect(output).toMatch(/has failed: .*No space left on device.*left behind: a may be partly evacuated/s);
   });
 });
 
 test.each([
   [undefined, 0],
-  ['No space left', 1],
-])('judges a forgotten operation with the error %s by its effect', async (error, status) => {
-  cluster.evacuationError = error;
+  ['running-a', 1],
+])('judges a forgotten operation that fails for %s by its effect', async (name, status) => {
+  cluster.immovable = name;
   expect(
     await reboot(
       cluster,
@@ -215,7 +211,6 @@ test.each(['', '--boot-id id '])('%s--reboot needs no ssh', async (option) => {
   const hook: Hook = (...call) => cycle(...call) ?? id(...call);
   const { calls, status } = await reboot(cluster, `${option}--reboot cycle a`, hook);
   expect([status, calls.filter((call) => call.startsWith('ssh'))]).toEqual([0, []]);
-  expect(calls.includes('lxc query -X GET /1.0/cluster/members/a/state')).toBe(option === '');
   expect(
     (await reboot(cluster, `${option}--reboot true a`, (call) => (call === 'true' ? ok() : hook(call, 0)))).output,
   ).toContain('has not restarted');

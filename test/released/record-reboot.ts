@@ -1,6 +1,7 @@
 import type { Host } from '../../src/reboot/host.ts';
 import { FakeCluster } from '../reboot/fake-cluster.ts';
 import { fakeHost } from '../reboot/fake-host.ts';
+import { ORIGIN, POWER } from '../reboot/fake-maintenance.ts';
 import type { Load } from './modules.ts';
 
 /** What a killed `rackwatch-reboot` leaves: `profiles` and `config` are its data, and the rest is the fake cluster. */
@@ -15,6 +16,11 @@ const REBOOT = 'ssh -o BatchMode=yes -o ConnectTimeout=10 "$1" reboot';
 
 export function restoreCluster(interruption: Interruption): FakeCluster {
   const { profiles, ...fields } = structuredClone(interruption);
+  // The fake cluster of 7193db1 lacked these keys of the server.
+  for (const { config, home, location, status } of fields.instances) {
+    config[POWER] ??= status.toUpperCase();
+    if (location !== home) config[ORIGIN] ??= home;
+  }
   return Object.assign(new FakeCluster(), fields, { profiles: new Map(Object.entries(profiles)) });
 }
 

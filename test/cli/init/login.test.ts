@@ -78,8 +78,15 @@ test('serve requires the shown password, and status sends it only to its own rac
   const errorOf = async (...args: string[]) => (await runCommand('status', '--config', file, ...args)).stderr;
   expect([await errorOf(), await errorOf('--url', `${url}/`)]).toEqual(['', '']);
   expect(await errorOf('--url', `${url}/other`)).toContain('it requires a user and a password');
+  // On another host, with the configuration of the manual and only the password.
+  const manual = readFileSync(new URL('../../../docs/rolling-reboot.md', import.meta.url), 'utf8');
+  writeFileSync(
+    file,
+    (/```yaml\n(.*?)```/s.exec(manual)?.[1] ?? '').replace(/http:\S+/, url).replace('-web', '-missing'),
+  );
+  expect(await errorOf('--url', url)).toBe('');
   rmSync(join(folder, 'secrets/web.password'));
-  expect(await errorOf()).toContain('secrets/web.password does not exist');
+  expect(await errorOf('--url', url)).toContain('secrets/web.password does not exist');
 });
 
 test('with TLS, status only accepts the certificate of its own web configuration', async () => {

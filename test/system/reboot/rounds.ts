@@ -1,4 +1,5 @@
-import { existsSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { main } from '../../cli/program.ts';
@@ -17,7 +18,8 @@ interface Lab {
   readonly env: Readonly<Record<string, string>>;
   /** A container of m2 in the default project. */
   readonly instance: string;
-  source(): object;
+  source(kind: 'client' | 'restricted'): object;
+  socket(member: 'm1'): string;
   start(): Promise<unknown>;
   stop(): Promise<unknown>;
 }
@@ -38,14 +40,14 @@ async function expectExit(copy: Running, status: number | string): Promise<strin
 
 export function testRounds(lab: Lab): void {
   let rackwatch: Rackwatch;
-  const env = { ...lab.env, PATH: `${programs}:${process.env['PATH']}` };
+  const env = { ...lab.env, SSH_REACHES: '', PATH: `${programs}:${process.env['PATH']}` };
   const client = (...args: string[]) => run(lab.client, args, { env });
   const query = async (path: string) => JSON.parse(await client('query', path));
   const reboot = (...args: string[]) =>
     start(
       `reboot-${lab.client}${lab.env['V'] ?? ''}`,
       rebootProgram,
-      ['--client', lab.client, '--no-ceph', '--wait', '5m', '--url', rackwatch.url, ...args],
+      ['--no-ceph', '--wait', '5m', '--url', rackwatch.url, ...args],
       { env },
     );
   const readBoots = () => Promise.all(members.map((member) => run(`${programs}/ssh`, [member, 'cat'], { env })));
@@ -65,12 +67,30 @@ export function testRounds(lab: Lab): void {
     expect(await readState()).toEqual(state);
   }
 
+  const watch = (kind: 'client' | 'restricted') => {
+    // On a busy machine, the default timeouts would prevent a yes.
+    const source = { ...lab.source(kind), timeout: '90s', stale_after: '10m' };
+    const sources = { [lab.client === 'lxc' ? 'lxd' : 'incus']: source };
+    return startRackwatch({ sources, scrape_timeout: '100s' });
+  };
+  const labFile = (path: string) => join(lab.socket('m1'), '../..', path);
+
+  /** Meanwhile, m1 and m3 cannot receive an instance that has a snapshot. */
+  async function withFailingMoves<T>(action: () => Promise<T>): Promise<T> {
+    const folders = ['m1', 'm3'].map((member) => labFile(`${member}/storage-pools/default/containers-snapshots`));
+    const replace = (create: (folder: string) => unknown) => {
+      for (const folder of folders) {
+        rmSync(folder, { recursive: true });
+        create(folder);
+      }
+    };
+    replace((folder) => symlinkSync('missing/folder', folder));
+    return action().finally(() => replace(mkdirSync));
+  }
+
   beforeAll(async () => {
     await lab.start();
-    // On a busy machine, the default timeouts would prevent a yes.
-    const source = { ...lab.source(), timeout: '90s', stale_after: '10m' };
-    const sources = { [lab.client === 'lxc' ? 'lxd' : 'incus']: source };
-    rackwatch = await startRackwatch({ sources, scrape_timeout: '100s' });
+    rackwatch = await watch('client');
   });
 
   afterAll(async () => {
@@ -83,6 +103,45 @@ export function testRounds(lab: Lab): void {
       const copies = [reboot('--all'), reboot('--all')];
       const statuses = await Promise.all(copies.map(({ ended }) => ended));
       expect(statuses.sort(), copies.map((copy) => copy.output()).join('\n')).toEqual([0, 1]);
+    }));
+
+  test('after an evacuation that fails halfway, --resume finishes the member, and the timer continues', () =>
+    expectReboots(['m2', 'm3'], async () => {
+      // This rackwatch only sees the project web.
+      const restricted = await watch('restricted');
+      onTestFinished(async () => void (await restricted.stop()));
+      const [url, immovable] = [`--url=${restricted.url}`, `${lab.instance}-late`];
+      await client('launch', 'bb', immovable, '--target=m2');
+      await client('query', '--wait', '-X', 'POST', '-d', '{}', `/1.0/instances/${immovable}/snapshots`);
+      for (const member of ['m2', 'm3']) writeFileSync(labFile(`run/${member}.reboot-required`), '');
+      const timer = () => reboot('--all', '--if-needed', '--until', '3h', url);
+
+      const output = await withFailingMoves(() => expectExit(timer(), 1));
+      expect(output).toMatch(/containers-snapshots.*m2 may be partly evacuated/s);
+      const isEvacuated = (await query('/1.0/cluster/members/m2')).status === 'Evacuated';
+      expect((await query(`/1.0/instances/${lab.instance}`)).location).not.toBe('m2');
+      expect((await readState()).instances.includes('STOPPED'), output).toBe(isEvacuated);
+      expect(output.includes('cluster restore m2')).toBe(isEvacuated);
+
+      await client('stop', lab.instance);
+      expect(await expectExit(reboot('--resume', url), 0)).toContain(`${lab.instance} was stopped meanwhile`);
+      expect(await query(`/1.0/instances/${immovable}`)).toMatchObject({ status: 'Running', location: 'm2' });
+      expect(await query(`/1.0/instances/${lab.instance}`)).toMatchObject({ status: 'Stopped', location: 'm2' });
+      await client('start', lab.instance);
+      await client('delete', '--force', immovable);
+      expect(await expectExit(timer(), 0)).toContain('rebooted and back: m3\n');
+    }));
+
+  test('an ephemeral instance and an ssh that reaches another member prevent the evacuation', () =>
+    expectReboots([], async () => {
+      const job = `${lab.instance}-job`;
+      await client('launch', 'bb', job, '--ephemeral', '--target=m2');
+      expect(await expectExit(reboot('m2', '--wait=1s'), 1)).toContain(`ephemeral instance default/${job} (wait`);
+      await client('stop', '--force', job);
+      env.SSH_REACHES = 'm3';
+      const misled = reboot('m2');
+      env.SSH_REACHES = '';
+      expect(await expectExit(misled, 1)).toContain('ssh m2 reaches the member m3');
     }));
 
   test('a failed restore ends the round with the words of the server, and --resume finishes that member', () =>

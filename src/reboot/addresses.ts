@@ -1,0 +1,14 @@
+import { isIP } from 'node:net';
+import { SHORT_MS } from './attempts.ts';
+import type { Host } from './host.ts';
+
+/** The name or the IP address in a URL, in its canonical form. */
+export const hostOf = (url: string): string => (URL.canParse(url) ? new URL(url).hostname.replace(/^\[|\]$/g, '') : '');
+
+/** The IP addresses of the host of a URL. Empty if its name is unknown. */
+export async function addressesOf(host: Host, url: string): Promise<readonly string[]> {
+  const name = hostOf(url);
+  if (isIP(name)) return [name];
+  const { stdout } = await host.run(['getent', 'ahosts', '--', name], SHORT_MS);
+  return stdout.split(/\s+/).filter((word) => isIP(word));
+}
