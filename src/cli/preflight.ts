@@ -68,7 +68,7 @@ function unknownResult(member: string, error: unknown): PreflightResponse {
   const isLoginRefused = codeOf(error) === 'auth';
   const text = `rackwatch ${isLoginRefused ? 'refuses the login' : 'does not answer'}: ${describeError(error)}`;
   const remedy = isLoginRefused
-    ? 'correct secrets/web.password; docs/rolling-reboot.md shows the login from another host'
+    ? 'check secrets/web.password, which is only sent to the address of listen or links.rackwatch'
     : 'start rackwatch, correct --url, or use --config';
   const reason = { when: 'now', isUnknown: true, text, check: 'RackwatchDown', thing: 'rackwatch', remedy } as const;
   const lists = { conditions: [], notes: [], moves: [], stops: [], units: [], unrequestedStops: [] };

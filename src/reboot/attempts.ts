@@ -19,9 +19,9 @@ export function asFailure(error: unknown): Failure {
 
 /** For `catch`: puts the context before the words of the other program. */
 export const failWith =
-  (context: string) =>
+  (context: string, remedy?: string) =>
   (error: unknown): never => {
-    throw new Failure(`${context}: ${asFailure(error).message}`);
+    throw new Failure(`${context}: ${asFailure(error).message}${remedy ? `. ${remedy}` : ''}`);
   };
 
 /** For `catch`: any failure is worth another attempt. */

@@ -41,7 +41,6 @@ export async function runCommand(args: readonly string[], host: Host, output: Ou
     lock: new Lock(api, host, client),
     record: new ChangeRecord(api, host),
     certificates: new Set(),
-    lastRunning: new Set(),
     finished: [],
     notes: new Set(),
   });
@@ -52,14 +51,14 @@ async function execute(run: Run): Promise<number> {
   const error = await rebootMembers(run).catch((cause: Error) => cause);
   if (error) output.error(error.message);
   if (!lock.wasRequested) {
-    for (const note of notes) output.info(note);
+    for (const note of notes) output.warn(note);
     output.info(UNCHANGED);
     return error ? 1 : 0;
   }
   host.ignoreSignals();
   const leftovers = await cleanUp(run);
   output.info(`rebooted and back: ${finished.join(' ') || 'none'}`);
-  for (const note of notes) output.info(note);
+  for (const note of notes) output.warn(note);
   for (const text of leftovers) output.warn(`left behind: ${text}`);
   if (leftovers.length === 0) output.info('left behind: nothing');
   return error || leftovers.length > 0 ? 1 : 0;
@@ -93,7 +92,7 @@ async function adviseOn({ api, client }: Run, progress: Progress, isApiUp: boole
     ? (await readStatus(api, member).catch(asFailure)) === 'evacuated'
     : isEvacuated(progress);
   let remedy = 'Use --resume to finish it';
-  if (step === 'reboot') remedy = 'Use --resume when it is up again, or removed from the cluster';
+  if (step === 'reboot') remedy = 'Use --resume once it answers, or after its removal from the cluster';
   else if (canRestore) remedy += `, or run: ${client} cluster restore ${member}`;
   else if (step !== 'evacuate') remedy += `, or accept this state with: ${forgetCommand(client)}`;
   return [

@@ -1,6 +1,6 @@
 import * as z from 'zod';
 import { preventsMigration } from '../protocols/lxd/migration.ts';
-import { addressesOf, hostOf } from './addresses.ts';
+import { addressesOf, hostOf, listDaemonAddresses } from './addresses.ts';
 import { Failure, failWith, NotYet, retry } from './attempts.ts';
 import {
   type Instance,
@@ -82,21 +82,31 @@ const fullInstanceSchema = z.object({
   state: z.object({ network: z.record(z.string(), interfaceSchema).nullish() }).nullish(),
 });
 
+async function hasAnyAddress({ api }: Run, instance: Instance, wanted: readonly string[]): Promise<boolean> {
+  const { state } = await api.get(`${pathOf(instance)}&recursion=1`, fullInstanceSchema);
+  return Object.entries(state?.network ?? {}).some(
+    ([name, { addresses, hwaddr }]) =>
+      name !== 'lo' && (wanted.includes(hwaddr) || addresses?.some(({ address }) => wanted.includes(address))),
+  );
+}
+
 /** The second yes would never come. */
-async function refuseOwnRackwatch({ api, host, options }: Run, yes: Yes, instances: readonly Instance[]) {
+async function refuseOwnRackwatch(run: Run, { identity, member, stops }: Yes, instances: readonly Instance[]) {
+  const { api, host, options } = run;
   const [option, url] = options.source;
   if (option === '--config') return;
-  const own = new Set([...(yes.identity.macAddresses ?? []), ...(url ? await addressesOf(host, url) : [])]);
+  const asked = url ? await addressesOf(host, url) : [];
   const { server } = (await readServer(api)).environment;
-  for (const instance of instances.filter((one) => yes.stops.includes(nameOf(one)) || isPinned(one, server))) {
-    const { state } = await api.get(`${pathOf(instance)}&recursion=1`, fullInstanceSchema);
-    const isOwn = Object.entries(state?.network ?? {}).some(
-      ([name, { addresses, hwaddr }]) =>
-        name !== 'lo' && (own.has(hwaddr) || addresses?.some(({ address }) => own.has(address))),
-    );
-    const remedy = 'Let it move (cluster.evacuate), use --config, or name the other members';
-    if (isOwn)
-      throw new Failure(`the evacuation would stop ${nameOf(instance)}, in which rackwatch answers. ${remedy}`);
+  // A proxy device listens on the member that runs its instance.
+  const isAskedAtMember = (await listDaemonAddresses(api, member)).some((address) => asked.includes(address));
+  for (const instance of instances) {
+    const name = nameOf(instance);
+    const isStopped = stops.includes(name) || isPinned(instance, server);
+    if (!isStopped && !isAskedAtMember) continue;
+    if (!(await hasAnyAddress(run, instance, [...(identity.macAddresses ?? []), ...asked]))) continue;
+    const effect = isStopped ? `stop ${name}` : `take the address of --url from ${name}`;
+    const remedy = 'Let it move (cluster.evacuate) with an address of its own, use --config, or name the other members';
+    throw new Failure(`the evacuation would ${effect}, in which rackwatch answers. ${remedy}`);
   }
 }
 

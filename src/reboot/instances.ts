@@ -13,11 +13,13 @@ const belongsTo = (member: string, instance: Instance): boolean =>
 /** An evacuation keeps this key. After a restore or a crash, it is the same as after a stop by the owner. */
 const isMarkedRunning = ({ config }: Instance): boolean => config?.['volatile.last_state.power'] === 'RUNNING';
 
+const listExpected = ({ others = [], running }: Progress) => new Set([...running.filter(isInstanceId), ...others]);
+
 /** The instances by id. After a boot, the members need some seconds to report those of each other. */
-function listReported({ api, host, lastRunning, options }: Run, { member, running }: Progress) {
+function listReported({ api, host, options }: Run, progress: Progress) {
+  const expected = listExpected(progress);
   const isUnreported = (instance: Instance) =>
-    instance.status === 'Error' &&
-    (instance.location === member || lastRunning.has(idOf(instance)) || running.includes(idOf(instance)));
+    instance.status === 'Error' && (instance.location === progress.member || expected.has(idOf(instance)));
   const endMs = host.monotonic() + Math.min(SHORT_MS, options.waitMs);
   return retry(host, options.waitMs, async () => {
     const instances = await listInstances(api);
@@ -32,7 +34,7 @@ async function findStopped(run: Run, progress: Progress, instances: ReadonlyMap<
   const suspects = new Set(mayHaveStopped ? running : stoppedBefore);
   const stopped: string[] = [];
   const unexplained: string[] = [];
-  for (const id of new Set([...running.filter(isInstanceId), ...run.lastRunning])) {
+  for (const id of listExpected(progress)) {
     const instance = instances.get(id);
     if (!instance) run.notes.add(`${nameOfId(id)} ran before, and was deleted or renamed meanwhile`);
     if (!instance || isUp(instance)) continue;
@@ -44,7 +46,7 @@ async function findStopped(run: Run, progress: Progress, instances: ReadonlyMap<
 }
 
 const describeForeignStop = (id: string): string =>
-  `${nameOfId(id)} was stopped meanwhile, and not by this run. It stays stopped`;
+  `${nameOfId(id)} was stopped meanwhile, by its owner or from inside. It stays stopped`;
 
 /**
  * Compares the instances of the cluster with the last listing, and updates those that must run. Called before and
@@ -54,14 +56,13 @@ export async function reviewInstances(run: Run, progress: Progress): Promise<Pro
   const instances = await listReported(run, progress);
   const stopped = await findStopped(run, progress, instances);
   const running = [...daemonsOf(progress), ...stopped];
-  run.lastRunning.clear();
+  const others: string[] = [];
   for (const [id, instance] of instances) {
     if (!isUp(instance)) continue;
-    run.lastRunning.add(id);
     run.notes.delete(describeForeignStop(id));
-    if (belongsTo(progress.member, instance)) running.push(id);
+    (belongsTo(progress.member, instance) ? running : others).push(id);
   }
-  return { ...progress, running, stopped, mayHaveStopped: false };
+  return { ...progress, running, stopped, others, mayHaveStopped: false };
 }
 
 /** Starts the stopped instances of a review, except on an evacuated member. @throws if any of them does not start */
@@ -74,7 +75,7 @@ export async function startStopped({ api, lock, options, output }: Run, { member
     await lock.verify();
     const starting = `${member}: starting ${nameOf(instance)}, which ran before`;
     if (isMarkedRunning(instance)) output.info(starting);
-    else output.warn(`${starting}. The server does not report who has stopped it: stop it again if that was you`);
+    else output.warn(`${starting}. No request of its owner is known: stop it again if it should not run`);
     const path = pathOf(instance, '/state');
     const result = await api.operate('PUT', path, { action: 'start' }, options.waitMs).catch(asFailure);
     // The other instances are still worth starting.
@@ -87,7 +88,9 @@ export async function startStopped({ api, lock, options, output }: Run, { member
 export async function requireRunning(run: Run, progress: Progress): Promise<void> {
   const { member, stopped = [] } = progress;
   if (stopped.length > 0) throw new Failure(`ran before, and not now: ${stopped.map(nameOfId).join(', ')}`);
-  for (const instance of await listInstances(run.api))
-    if (originOf(instance) === member && instance.location !== member)
-      run.output.warn(`${nameOf(instance)} stays on ${instance.location} until the next restore of ${member}`);
+  for (const instance of await listInstances(run.api)) {
+    const note = `${nameOf(instance)} has not returned to ${member}. To bring it back, run: rackwatch-reboot ${member}`;
+    if (originOf(instance) === member && instance.location !== member) run.notes.add(note);
+    else run.notes.delete(note);
+  }
 }

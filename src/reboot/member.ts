@@ -11,6 +11,10 @@ import { advance, daemonsOf, isInstanceId, type Outcome, type Progress, resume, 
 
 type Action = (run: Run, progress: Progress, server: Server) => Promise<Outcome>;
 
+const EVACUATION_REMEDY = 'Remove the cause first. If an instance cannot move, set its cluster.evacuate=stop';
+const RESTORE_REMEDY =
+  'Remove the cause first. To skip an instance, unset its volatile.evacuate.origin and volatile.last_state.power';
+
 /** Returns the time that `--until` leaves. @throws if there is none */
 function requireTime({ host, options }: Run, member: string): number {
   const leftMs = options.lastStartMs - host.monotonic();
@@ -40,7 +44,9 @@ const ask: Action = async (run, progress, server) => {
 const evacuate: Action = async (run, progress) => {
   const [{ api, host, options }, { member }] = [run, progress];
   const failed = `the evacuation of ${member} has failed`;
-  const hasSucceeded = await changeMember(api, member, 'evacuate', options.waitMs).catch(failWith(failed));
+  const hasSucceeded = await changeMember(api, member, 'evacuate', options.waitMs).catch(
+    failWith(failed, EVACUATION_REMEDY),
+  );
   if (!hasSucceeded && (await retry(host, options.waitMs, () => readEvacuation(api, member))) !== 'complete')
     throw new Failure(`${failed}, and the server no longer has its operation`);
   return review(run, progress);
@@ -89,7 +95,7 @@ const restore: Action = async (run, progress) => {
       output.info(`${member}: trying again after: ${failure.message}`);
     lastRefusal = failure.message;
     throw failure;
-  }).catch(failWith(`the restore of ${member} has failed`));
+  }).catch(failWith(`the restore of ${member} has failed`, RESTORE_REMEDY));
   return { ...current, mayHaveStopped: true };
 };
 

@@ -19,6 +19,16 @@ const changesSchema = z.object({
 
 export type Changes = Readonly<z.infer<typeof changesSchema>>;
 
+/** The record is quoted in an argument of the client, which Linux limits to 128 KiB. */
+const MAX_LENGTH = 96_000;
+
+function serialize({ noout, progress }: Changes): string {
+  const text = JSON.stringify({ version: 1, progress, noout });
+  return text.length > MAX_LENGTH && progress?.others
+    ? serialize({ noout, progress: { ...progress, others: undefined } })
+    : text;
+}
+
 /** The changes that a run still has to undo. They are stored in the cluster before they are made. */
 export class ChangeRecord {
   readonly #api: Api;
@@ -54,7 +64,7 @@ export class ChangeRecord {
   /** Only the holder of the lock may call this. */
   async store(): Promise<void> {
     const { noout, progress } = this.#changes;
-    const text = progress || noout ? JSON.stringify({ version: 1, progress, noout }) : undefined;
+    const text = progress || noout ? serialize(this.#changes) : undefined;
     await retry(this.#host, SHORT_MS, async () => {
       const result = await this.#write(text).catch(asFailure);
       // The server stores a profile first, and then fails if it cannot notify a member.

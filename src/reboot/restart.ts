@@ -50,7 +50,8 @@ export async function waitForRestart(run: Run, server: Server, progress: Progres
     if (await isSilent(`/1.0?target=${member}`)) absent.add((await isSilent('/1.0')) ? 'client' : 'member');
     const current = await readSighting(run, server, member);
     // A server still answers for some seconds after the command.
-    if (!boot || !isNewBoot(boot, current.boot)) throw new NotYet('it has not restarted');
+    if (!boot || !isNewBoot(boot, current.boot))
+      throw new NotYet(`it has not restarted${options.reboot ? '. Check which host --reboot reaches' : ''}`);
     // All members seem absent while the server of the client reboots.
     const isServerOfClient = (await readServer(api)).environment.server_name === member;
     return hasRestarted(progress, current, absent.has(isServerOfClient ? 'client' : 'member'));

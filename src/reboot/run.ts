@@ -17,8 +17,6 @@ export interface Run {
   readonly record: ChangeRecord;
   /** The certificates that the cluster has had during the run. ACME can renew it at any time. */
   readonly certificates: Set<string>;
-  /** Ids of the instances of all members that ran at the last listing. The record would be too large with them. */
-  readonly lastRunning: Set<string>;
   /** For the summary. */
   readonly finished: string[];
   readonly notes: Set<string>;

@@ -1,7 +1,7 @@
 import { isIP } from 'node:net';
-import { addressesOf, hostOf } from './addresses.ts';
+import { addressesOf, hostOf, listDaemonAddresses } from './addresses.ts';
 import { describeExit, Failure, SHORT_MS } from './attempts.ts';
-import { listMembers, readServer } from './cluster.ts';
+import { listMembers } from './cluster.ts';
 import type { Host } from './host.ts';
 import type { Run } from './run.ts';
 
@@ -36,8 +36,7 @@ export async function requireSameHost({ api, host, notes }: Run, member: string)
   if ((await addressesOf(host, url)).some((address) => addresses.includes(address))) return;
   const other = members.find((candidate) => addresses.includes(hostOf(candidate.url)));
   // Behind NAT, a host lacks the address of its member, but not those at which its daemon listens.
-  const endpoints = (await readServer(api, member)).environment.addresses ?? [];
-  const listening = endpoints.map((endpoint) => hostOf(`https://${endpoint}`)).filter((one) => isIP(one));
+  const listening = await listDaemonAddresses(api, member);
   const isTwin = addresses.length > 0 && listening.length > 0 && !listening.some((one) => addresses.includes(one));
   if (other || isTwin || !(isSameName(name, member) || isSameName(name, hostOf(url)))) {
     const reached = other ? `the member ${other.server_name}` : `another host named "${name}"`;

@@ -16,6 +16,8 @@ export const progressSchema = z.object({
   running: z.array(z.string()),
   /** The instances among them that did not run at the last listing. Absent in a record of 0.5. */
   stopped: z.array(z.string()).optional(),
+  /** Ids of the instances of the other members that ran then. */
+  others: z.array(z.string()).optional(),
   /** The boot that the reboot must end. */
   boot: bootSchema.optional(),
   daemon: daemonSchema.optional(),

@@ -145,6 +145,12 @@ describe('rackwatch in an instance of the member', () => {
     return expectRefusal(reason, 'a');
   });
 
+  test('must not be asked at the address of the member that it leaves', () => {
+    place({ ...withProxy, expanded_config: { 'cluster.evacuate': 'migrate' } });
+    cluster.identity = { macAddresses: [hwaddr] };
+    return expectRefusal('take the address of --url from db.eu/running-a', 'a --url http://[2001:db8:1::a]:9947');
+  });
+
   test('is awaited after each move', () => {
     place({});
     cluster.identity = { macAddresses: [hwaddr] };

@@ -66,8 +66,15 @@ describe.each(releaseNames)('on %s', (release) => {
         cluster.restore(cluster.member('a'));
         cluster.pass(cluster.durationMs);
       }
-      await expectRun(0, TIMER);
+      expect(await expectRun(0, TIMER)).not.toContain('has not returned');
       expectAsBefore();
+    });
+
+    test('the advice for an instance that can never move works', async () => {
+      expect(output).toContain('set its cluster.evacuate=stop');
+      cluster.instance('db').expanded_config = { 'cluster.evacuate': 'stop' };
+      await expectRun(0, '--resume', block('db'));
+      expect([listStopped(), cluster.member('a').boots]).toEqual([[], 1]);
     });
 
     test('a no for the second attempt keeps the record', async () => {
@@ -117,7 +124,9 @@ test.each([
 });
 
 test.each([EVACUATE, RESTORE])('starts an instance that has stopped during %s, and says so', async (call) => {
-  expect(await expectRun(0, 'a', on(call, stop('db')))).toMatch(/starting db.eu\/db.*stop it again if that was you/);
+  expect(await expectRun(0, 'a', on(call, stop('db')))).toMatch(
+    /starting db.eu\/db.*stop it again if it should not run/,
+  );
   expectAsBefore();
 });
 
@@ -188,4 +197,27 @@ test('--resume starts the instance of rackwatch without an answer', async () => 
   const needsDb = on(/preflight/, () => (listStopped().length > 0 ? failed('Instance is not running') : undefined));
   await expectRun(0, '--resume --client lxc', needsDb);
   expectAsBefore();
+});
+
+test('--resume starts an instance that another member has lost meanwhile', async () => {
+  await reboot(cluster, 'a', on(REBOOT, 'SIGKILL'));
+  cluster.instance('www').status = 'Stopped';
+  await expectRun(0, '--resume');
+  expectAsBefore();
+});
+
+test('a run that skips a partly evacuated member names the command that finishes it', async () => {
+  await expectRun(1, 'a', block('db'));
+  expect(await expectRun(0, 'b', block())).toContain(
+    'running-a has not returned to a. To bring it back, run: rackwatch-reboot a',
+  );
+  await expectRun(0, 'a');
+  expectAsBefore();
+});
+
+test('with 6,000 instances, the record fits in an argument, and the run compares all of them', async () => {
+  cluster.instances.push(...Array.from({ length: 6000 }, (_, index) => createInstance(`www${index}`, 'b')));
+  const lose = on(REBOOT, () => void Object.assign(cluster.instance('www5999'), { status: 'Stopped' }));
+  const { calls, status } = await reboot(cluster, 'a', lose);
+  expect([status, listStopped(), calls.filter(({ length }) => length >= 2 ** 17).length]).toEqual([0, [], 0]);
 });

@@ -155,6 +155,9 @@ export function testRounds(lab: Lab): void {
       await client('config', 'device', 'add', lab.instance, 'data', 'disk', `source=${source}`, 'path=/data');
       const round = reboot('m2', 'm3', '--reboot', `rm ${source}; ssh "$1" reboot`, '--boot-id', 'ssh "$1" cat');
       expect(await expectExit(round, 1)).toContain(source);
+      // As advised. Then the member is online, and only this instance is missing.
+      await client('config', 'unset', lab.instance, 'volatile.last_state.power');
+      expect(await expectExit(reboot('--resume'), 1)).toMatch(/has not started.*m2 was rebooted and is online/s);
       await client('config', 'device', 'remove', lab.instance, 'data');
       await expectExit(reboot('--resume'), 0);
     }));
