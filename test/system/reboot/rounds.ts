@@ -107,8 +107,8 @@ export function testRounds(lab: Lab): void {
 
   test('after an evacuation that fails halfway, --resume finishes the member, and the timer continues', () =>
     expectReboots(['m2', 'm3'], async () => {
-      // This rackwatch only sees the project web.
-      const restricted = await watch('restricted');
+      // This rackwatch only sees the project web. Incus 6.0 would also hide the pools, which a yes needs.
+      const restricted = await watch(lab.env['V'] === '6' ? 'client' : 'restricted');
       onTestFinished(async () => void (await restricted.stop()));
       const [url, immovable] = [`--url=${restricted.url}`, `${lab.instance}-late`];
       await client('launch', 'bb', immovable, '--target=m2');
