@@ -61,8 +61,13 @@ export const readStatus = async (api: Api, member: string): Promise<string> =>
 export const listInstances = (api: Api) =>
   api.get('/1.0/instances?recursion=1&all-projects=true', z.array(instanceSchema));
 
-export const listRunningOn = async (api: Api, member: string) =>
-  (await listInstances(api)).filter((instance) => instance.location === member && isUp(instance));
+/** @throws NotYet if the member has not answered, so that its instances are listed without a configuration */
+export async function listRunningOn(api: Api, member: string): Promise<readonly Instance[]> {
+  const instances = (await listInstances(api)).filter(({ location }) => location === member);
+  if (instances.some(({ config, status }) => status === 'Error' && !config))
+    throw new NotYet(`${member} does not report its instances`);
+  return instances.filter(isUp);
+}
 
 /** Without `mode`, the `cluster.evacuate` of each instance applies. `force` would skip the quorum check of LXD 6.9. */
 export const changeMember = (api: Api, member: string, action: 'evacuate' | 'restore', limitMs: number) =>

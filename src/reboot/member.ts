@@ -3,13 +3,16 @@ import { setNoout } from './ceph.ts';
 import { changeMember, listRunningOn, nameOf, readEvacuation, readSettledStatus } from './cluster.ts';
 import { checkServer, requireStatus, waitUntilSafe } from './guards.ts';
 import { requireRunning, reviewInstances, startStopped } from './instances.ts';
-import { printYes, waitForRecovery, waitForYes } from './preflight.ts';
+import { printYes, waitForRecovery, waitForYes, type Yes } from './preflight.ts';
 import { hasRestarted, readSighting, waitForRestart } from './restart.ts';
 import type { Run } from './run.ts';
 import { openServer, type Server } from './server.ts';
 import { advance, daemonsOf, isInstanceId, type Outcome, type Progress, resume, type Step } from './steps.ts';
 
 type Action = (run: Run, progress: Progress, server: Server) => Promise<Outcome>;
+
+/** How long the listing of the instances may delay the step that a yes allows. */
+const MAX_YES_AGE_MS = 30_000;
 
 const EVACUATION_REMEDY = 'Remove the cause first. If an instance cannot move, set its cluster.evacuate=stop';
 const RESTORE_REMEDY =
@@ -29,16 +32,27 @@ async function review(run: Run, progress: Progress): Promise<Progress> {
   return reviewed;
 }
 
-const ask: Action = async (run, progress, server) => {
-  const { member } = progress;
+async function requireYes(run: Run, member: string): Promise<Yes> {
   const limitMs = Math.min(run.options.waitMs, requireTime(run, member));
-  await checkServer(run, server, member);
   const yes = await waitUntilSafe(run, member, limitMs).catch(failWith(`${member} cannot be rebooted`));
   requireTime(run, member);
+  return yes;
+}
+
+const ask: Action = async (run, progress, server) => {
+  const { member } = progress;
+  await checkServer(run, server, member);
+  const yes = await requireYes(run, member);
+  const yesAtMs = run.host.monotonic();
   printYes(run, yes);
   await setNoout(run, yes.identity);
   const daemons = yes.units.filter(({ thing, works }) => works && !isInstanceId(thing)).map(({ thing }) => thing);
-  return reviewInstances(run, { ...progress, running: [...new Set([...progress.running, ...daemons])] });
+  const reviewed = await reviewInstances(run, {
+    ...progress,
+    running: [...new Set([...progress.running, ...daemons])],
+  });
+  if (run.host.monotonic() - yesAtMs > MAX_YES_AGE_MS) await requireYes(run, member);
+  return reviewed;
 };
 
 const evacuate: Action = async (run, progress) => {
@@ -62,7 +76,7 @@ const confirm: Action = async (run, progress, server) => {
   // After an interruption, the reboot may be under way.
   const sighting = await retry(run.host, SHORT_MS, () => readSighting(run, server, member)).catch(refused);
   await requireStatus(run, member, 'evacuated');
-  const remaining = await listRunningOn(run.api, member);
+  const remaining = await retry(run.host, MAX_YES_AGE_MS, () => listRunningOn(run.api, member)).catch(refused);
   if (remaining.length > 0) refused(new Failure(`it still runs ${remaining.map(nameOf).join(', ')}`));
   return { ...sighting, isRebooted: hasRestarted(progress, sighting) };
 };

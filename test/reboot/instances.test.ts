@@ -221,3 +221,20 @@ test('with 6,000 instances, the record fits in an argument, and the run compares
   const { calls, status } = await reboot(cluster, 'a', lose);
   expect([status, listStopped(), calls.filter(({ length }) => length >= 2 ** 17).length]).toEqual([0, [], 0]);
 });
+
+test.each([
+  ['Online', []],
+  ['Evacuated', ['evacuate a']],
+])('a member that is %s and does not report its instances is not taken for empty', async (status, changes) => {
+  const unreported = cluster.instances.map((instance) => ({ ...instance, status: 'Error', config: null }));
+  const hook = on(/all-projects/, () => (cluster.member('a').status === status ? ok(unreported) : undefined));
+  expect(await expectRun(1, '--no-ceph a', hook)).toContain('a does not report its instances');
+  expect(cluster.changes.filter((change) => !change.startsWith('start'))).toEqual(changes);
+});
+
+test('asks again if the listing has delayed the evacuation', async () => {
+  cluster.instance('db').status = 'Error';
+  const no = { answer: 'no', reasons: [{ text: 'mon.c is down' }] };
+  await expectRun(1, '--no-ceph a', () => void (cluster.nowMs > 10_000 && Object.assign(cluster.answer, no)));
+  expect(cluster.changes).toEqual([]);
+});
