@@ -106,6 +106,10 @@ sources: # the systems to read
     lxd: *services # to reach the stats socket
     instances: [{ project: web, name: "haproxy*" }] # new ones are found within a minute
 
+  node: # CPU, memory and disks of the servers
+    targets: # each with node_exporter
+      - { member: abydos, url: "http://abydos.example.net:9100" }
+
   nginx: # connections and requests
     servers: # each with a location for stub_status
       - { name: www1, project: web, url: "http://www1.example.net/stub_status" }

@@ -73,7 +73,9 @@ const layers: Readonly<Record<string, readonly string[] | 'all earlier'>> = {
   'self-signed.ts': [],
   engine: ['foreign-errors.ts'],
   demo: ['self-signed.ts', 'engine'],
-  protocols: ['abort', 'clock', 'errors', 'event-loop', 'limited-file', 'merge'].map((name) => `engine/${name}.ts`),
+  protocols: ['abort', 'clock', 'errors', 'event-loop', 'limited-file', 'merge', 'text/read-family'].map(
+    (name) => `engine/${name}.ts`,
+  ),
   config: ['foreign-errors.ts', 'engine', 'protocols'],
   sources: ['engine', 'protocols', 'config'],
   model: ['engine', 'config', FACTS],

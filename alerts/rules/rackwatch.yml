@@ -129,10 +129,11 @@ groups:
             {{ with printf "rackwatch_scrapes:rackwatch_period{alert='AllSourcesSilent', cluster=%q}" $labels.cluster | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
-      # Targets of all sources that none of the following alerts covers.
+      # Targets of all sources that none of the following alerts covers. An absent member mutes its node_exporter.
       - alert: TargetSilent
         expr: >-
-          (rackwatch_scrapes:target_up{source!~"lxd|incus|ceph|ovn|frr|bmc"} == 0
+          (rackwatch_scrapes:target_up{source!~"lxd|incus|ceph|ovn|frr|bmc|node"} == 0
+          or label_replace(rackwatch_scrapes:target_up{source="node"}, "absent", "$1", "target", "(.*)") == 0
           or rackwatch_scrapes:target_up{source=~"lxd|incus", target="instances"} == 0)
           unless on (cluster, source, target) rackwatch_scrapes:rackwatch_accepted{alert="TargetSilent"}
         for: 5m # longer than a restart

@@ -32,7 +32,15 @@ function valueAt(bytes: Buffer, column: number): number {
 }
 
 /** Forecasts read these of all things at once, so they share a file. */
-const measuresOfSpace: readonly Measure[] = ['poolUsed', 'poolSize', 'cephPoolStored', 'cephPoolSize', 'volumeUsed'];
+const measuresOfSpace: readonly Measure[] = [
+  'poolUsed',
+  'poolSize',
+  'cephPoolStored',
+  'cephPoolSize',
+  'volumeUsed',
+  'filesystemUsed',
+  'filesystemSize',
+];
 /** The other values of a thing are in one of this many files, so that its page reads only that. */
 const FILES = 16;
 

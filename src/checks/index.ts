@@ -24,6 +24,7 @@ import { hostFaults } from './members/hosts.ts';
 import { maintenanceFaults } from './members/maintenance.ts';
 import { nodeExporterFaults } from './members/node-exporter.ts';
 import { localPoolFaults } from './members/pools.ts';
+import { systemDiskFaults } from './members/system-disks.ts';
 import { datapathFaults } from './network/datapath.ts';
 import { forwardFaults } from './network/forwards.ts';
 import { linkTrafficFaults } from './network/link-traffic.ts';
@@ -93,6 +94,7 @@ export const faults: readonly FaultDefinition[] = [
   ...processFaultsOfInstances,
   ...hostFaults,
   ...nodeExporterFaults,
+  ...systemDiskFaults,
   ...certificateFaults,
   ...lxdDaemonFaults,
   ...resourceFaults,

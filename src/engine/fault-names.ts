@@ -101,6 +101,7 @@ export type FaultName =
   | 'HostArrayDegraded'
   | 'HostClockFree'
   | 'HostDiskNearlyFull'
+  | 'HostDiskReadOnly'
   | 'HostZfsPoolUnhealthy'
   | 'ImagesNotUpdated'
   | 'InstanceAddressDuplicate'

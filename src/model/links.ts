@@ -9,6 +9,7 @@ import {
 } from '../sources/lxd/facts.ts';
 import { switchFacts } from '../sources/switch/facts.ts';
 import { findCables } from './cables.ts';
+import { answeringNodes } from './hosts.ts';
 import { currentList } from './known-list.ts';
 import { oncePerView } from './once-per-view.ts';
 
@@ -48,10 +49,8 @@ const witnessedCarriers = oncePerView((facts): ReadonlyMap<string, boolean> => {
   const atSwitches = findCables(facts)
     .filter((cable) => switches.has(cable.switch))
     .map(({ device, isUpAtSwitch, member }) => [keyOf(member, device), isUpAtSwitch] as const);
-  const relayed = facts
-    .of(lxdFacts)
-    .flatMap(({ facts: { relayedCarriers = [] }, target }) =>
-      [...relayedCarriers].map(([device, hasCarrier]) => [keyOf(target, device), hasCarrier] as const),
-    );
-  return new Map([...atSwitches, ...relayed]);
+  const atHosts = answeringNodes(facts).flatMap(({ facts: { carriers = [] }, target }) =>
+    [...carriers].map(([device, hasCarrier]) => [keyOf(target, device), hasCarrier] as const),
+  );
+  return new Map([...atSwitches, ...atHosts]);
 });

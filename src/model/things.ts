@@ -38,7 +38,7 @@ export type ThingKind =
   | 'instance'
   | 'nic'
   | 'pool'
-  /** A file system or ZFS pool of a host. */
+  /** A file system, ZFS pool or RAID array of a host. */
   | 'disk'
   /** A physical disk. */
   | 'drive'

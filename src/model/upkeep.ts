@@ -1,6 +1,7 @@
 import type { FactsView } from '../engine/insight.ts';
 import { type LxdFacts, lxdFacts } from '../sources/lxd/facts.ts';
 import { isRunning } from './cluster-view.ts';
+import { nodesByMember } from './hosts.ts';
 import { instanceName, instancesByName } from './index-of-instances.ts';
 import { currentList } from './known-list.ts';
 import { oncePerView } from './once-per-view.ts';
@@ -43,9 +44,10 @@ const toMs = (seconds: number | undefined) => (seconds === undefined ? undefined
 
 /** The servers that report that they need a reboot. Others may need one too. */
 export const listRebootNeeds = oncePerView((facts): readonly { readonly member: string; readonly reason: string }[] =>
-  facts.of(lxdFacts).flatMap(({ facts: { osNeedsReboot, packagesNeedReboot }, target: member, up }) => {
+  facts.of(lxdFacts).flatMap(({ facts: { osNeedsReboot }, target: member, up }) => {
     if (!up) return [];
     if (osNeedsReboot) return { member, reason: 'IncusOS has installed an update' };
+    const { packagesNeedReboot } = nodesByMember(facts).get(member)?.facts ?? {};
     return packagesNeedReboot ? { member, reason: 'updated packages require it' } : [];
   }),
 );

@@ -8,6 +8,7 @@ import { backendsOf } from './backends.ts';
 import { isFresh, isOsdUp } from './ceph-layout.ts';
 import { isRunning } from './cluster-view.ts';
 import { dnsServers } from './dns.ts';
+import { answeringNodes, distinctFilesystems, hasSpace, isSystemDisk } from './hosts.ts';
 import { instancesByUuid } from './index-of-instances.ts';
 import { currentList } from './known-list.ts';
 import { listProbes } from './probes/probes.ts';
@@ -22,6 +23,18 @@ function count<T>(
   return items.length === 0
     ? []
     : [`${items.filter(isGood).length} of ${items.length} ${items.length === 1 ? singular : plural}${suffix}`];
+}
+
+function verifyHosts(facts: FactsView): readonly string[] {
+  const hosts = answeringNodes(facts).map((node) => node.facts);
+  const disks = hosts.flatMap(({ hostFilesystems }) => distinctFilesystems(hostFilesystems).filter(isSystemDisk));
+  const zpools = hosts.flatMap((host) => host.zpools ?? []);
+  const arrays = hosts.flatMap((host) => host.arrays ?? []);
+  return [
+    ...count(disks, hasSpace, ['system disks have space', 'system disk has space']),
+    ...count(zpools, ({ state }) => state === 'online', ['ZFS pools are online', 'ZFS pool is online']),
+    ...count(arrays, (one) => one.active >= one.required, ['RAID arrays are complete', 'RAID array is complete']),
+  ];
 }
 
 /**
@@ -60,6 +73,7 @@ export function listVerified(
       'servers are online',
       'server is online',
     ]),
+    ...verifyHosts(facts),
     ...count(facts.reachability(bmcFacts), ({ up }) => up, ['BMCs answer', 'BMC answers']),
     ...count(
       instances,

@@ -4,6 +4,7 @@ import type { SeriesId } from '../archive/values.ts';
 import { memberSuffix } from '../checks/finding.ts';
 import { DAY_MS, HOUR_MS } from '../checks/units.ts';
 import type { FactsView } from '../engine/insight.ts';
+import { answeringNodes, distinctFilesystems, filesystemThing } from '../model/hosts.ts';
 import { knownList } from '../model/known-list.ts';
 import { cephPoolsOf } from '../model/storage-pools.ts';
 import { type Thing, thingOf } from '../model/things.ts';
@@ -15,7 +16,7 @@ import { FORECAST_DAYS, forecast, measureGrowth } from './forecast.ts';
 
 /** Something that can fill up. */
 export interface Space {
-  readonly kind: 'pool' | 'cephPool' | 'root' | 'custom';
+  readonly kind: 'pool' | 'cephPool' | 'root' | 'custom' | 'filesystem';
   /** The id of its values in `Usage`. */
   readonly id: string;
   readonly name: string;
@@ -39,6 +40,7 @@ export interface Outlook extends Space {
 const measures = {
   pool: ['poolUsed', 'poolSize'],
   cephPool: ['cephPoolStored', 'cephPoolSize'],
+  filesystem: ['filesystemUsed', 'filesystemSize'],
   root: ['volumeUsed'],
   custom: ['volumeUsed'],
 } as const;
@@ -46,13 +48,15 @@ const measures = {
 export const seriesOfSpace = ({ id, kind }: Space): SeriesId => [measures[kind][0], id];
 
 export function describeSpace({ kind, member, name, project }: Space): string {
+  if (kind === 'filesystem') return `the file system ${name}${memberSuffix(member)}`;
   if (kind === 'root') return `the root disk of ${project}/${name}`;
   if (kind === 'custom') return `the volume ${project}/${name}`;
   return `the ${kind === 'pool' ? 'pool' : 'Ceph pool'} ${name}${memberSuffix(member)}`;
 }
 
 /** The thing on whose page it is. */
-export function thingOfSpace({ kind, name, pool = '', project = '' }: Space): Thing {
+export function thingOfSpace({ kind, member = '', name, pool = '', project = '' }: Space): Thing {
+  if (kind === 'filesystem') return filesystemThing(member, name);
   if (kind === 'root') return thingOf('instance', project, name);
   return thingOf(kind === 'cephPool' ? 'cephpool' : 'pool', kind === 'custom' ? pool : name);
 }
@@ -65,16 +69,31 @@ export const listPoolSpaces = (usage: Usage, kind: 'pool' | 'cephPool'): readonl
     return usedBytes === undefined ? [] : { kind, id, name, member, usedBytes, sizeBytes };
   });
 
+/** The file systems of the hosts that answer. */
+export const listFilesystemSpaces = (facts: FactsView): readonly Space[] =>
+  answeringNodes(facts).flatMap(({ facts: { hostFilesystems }, target: member }) =>
+    distinctFilesystems(hostFilesystems).map(
+      ({ availableBytes, mountpoint: name, sizeBytes }): Space => ({
+        kind: 'filesystem',
+        id: member + name,
+        name,
+        member,
+        usedBytes: sizeBytes - availableBytes,
+        sizeBytes,
+      }),
+    ),
+  );
+
 /** A Ceph pool that stores less of its size, such as `.mgr`, is only full because others are. */
 const MIN_SHARE = 0.01;
 
-/** Each pool and volume once. */
+/** Each pool, file system and volume once. */
 export function listSpaces(facts: FactsView, usage: Usage): readonly Space[] {
   const behindPools = knownList(facts, lxdFacts, 'pools')?.flatMap((pool) => cephPoolsOf(facts, pool)) ?? [];
   const cephPools = listPoolSpaces(usage, 'cephPool').filter(
     ({ name, sizeBytes = 0, usedBytes }) => !behindPools.includes(name) && usedBytes > MIN_SHARE * sizeBytes,
   );
-  return [...listPoolSpaces(usage, 'pool'), ...cephPools, ...listVolumes(facts)];
+  return [...listPoolSpaces(usage, 'pool'), ...cephPools, ...listFilesystemSpaces(facts), ...listVolumes(facts)];
 }
 
 const forecastGrid = (nowMs: number): Grid => gridUntil({ steps: 24 * FORECAST_DAYS, stepMs: HOUR_MS }, nowMs);

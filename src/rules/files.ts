@@ -35,7 +35,7 @@ export const alertFiles: Readonly<Record<RuleFileName, readonly string[]>> = {
     'exporter.',
   ],
   hosts: [
-    'Metrics of node_exporter on the members, if prometheus.yml scrapes it. Without it, these alerts cannot fire.',
+    'Metrics of node_exporter on the members, which prometheus.yml scrapes or rackwatch reads.',
     '`instance` identifies the host: only the scrape job in prometheus.yml adds the label `member`, and your own',
     'job may not.',
   ],

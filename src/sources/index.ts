@@ -7,6 +7,7 @@ import { frr } from './frr/index.ts';
 import { haproxy } from './haproxy/index.ts';
 import { incus, lxd } from './lxd/index.ts';
 import { nginx } from './nginx/index.ts';
+import { node } from './node/index.ts';
 import { nsd } from './nsd/index.ts';
 import { ovn } from './ovn/index.ts';
 import { probes, probesOn } from './probes/index.ts';
@@ -16,6 +17,7 @@ import { unbound } from './unbound/index.ts';
 export const sources: readonly AnySource[] = [
   lxd,
   incus,
+  node,
   ceph,
   ovn,
   frr,

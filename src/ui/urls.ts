@@ -83,6 +83,7 @@ export function urlOfThing(
     targets.find(({ target }) => target === first)?.target;
   if (kind === 'instance' || kind === 'nic') return urlOf('instances', ...keys.slice(0, 2));
   if (isDrive(kind, keys)) return 'disks';
+  if (kind === 'disk') return urlOf('servers', first);
   if (kind === 'probe') return probeUrl(first);
   const folder = folders.get(kind);
   if (folder) return urlOf(folder, ...keys.slice(-1));

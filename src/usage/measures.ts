@@ -30,6 +30,9 @@ const graphed = {
   serverPower: 'watts',
   serverTemperature: 'celsius',
   serverFans: 'rpm',
+  // The member, followed by the mount point.
+  filesystemUsed: 'bytes',
+  filesystemSize: 'bytes',
   // MEMBER/DEVICE
   linkReceive: 'traffic',
   linkSend: 'traffic',

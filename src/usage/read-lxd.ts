@@ -1,10 +1,12 @@
 import type { FactsView } from '../engine/insight.ts';
 import type { Snapshot } from '../engine/snapshot.ts';
+import { currentNodeFacts, hasNodeExporter } from '../model/hosts.ts';
 import { instanceName } from '../model/index-of-instances.ts';
 import { instanceDisks } from '../model/instance-disks.ts';
 import { listVolumes } from '../model/volumes.ts';
 import { IDLE_CPU_MODES, type LxdFacts } from '../sources/lxd/facts.ts';
 import type { Measure } from './measures.ts';
+import { readHost } from './read-host.ts';
 import { byFirst, byPair, type Recording, recordCounters, recordGauges } from './recording.ts';
 import { sumSamples } from './samples.ts';
 
@@ -16,10 +18,11 @@ const innerDevices = /^(lo$|docker|br-|veth|virbr|lxdbr|incusbr|cni|flannel|cali
 const innerDisks = /^((s|v|xv)d[a-z]+\d+$|nvme\d+n\d+p|dm-|loop|md\d|zram)/;
 
 /** For LXD and Incus. Each target has only some of these families. */
-export function readLxd(snapshot: Snapshot, recording: Recording): void {
+export function readLxd(snapshot: Snapshot, recording: Recording, facts: FactsView): void {
   readInstances(snapshot, recording);
   readMemory(snapshot, recording);
-  readCpu(snapshot, recording);
+  readCpu(snapshot, recording, facts);
+  readServer(snapshot, recording, facts);
   const { source } = snapshot;
   const ofLinks = (family: string) => sumSamples(snapshot, `${source}_link_${family}`, ['member', 'device'], byPair);
   recordCounters(recording, 'linkReceive', ofLinks('receive_bytes_total'));
@@ -30,6 +33,16 @@ export function readLxd(snapshot: Snapshot, recording: Recording): void {
     );
   recordGauges(recording, 'poolUsed', ofPools('used_bytes'));
   recordGauges(recording, 'poolSize', ofPools('size_bytes'));
+}
+
+/** The values of node_exporter take precedence. */
+function readServer(snapshot: Snapshot, recording: Recording, facts: FactsView): void {
+  const { source, target } = snapshot;
+  readHost(snapshot, recording, facts);
+  const { hostLoad, hostMemory } = currentNodeFacts(facts, target);
+  const { host } = snapshot.facts as Partial<LxdFacts>;
+  if (host && !hostMemory) recording.gauge('serverMemory', host.member, host.memoryUsedBytes);
+  if (hostLoad !== undefined) return;
   const loads = sumSamples(snapshot, `${source}_cluster_member_load_average`, ['member', 'window'], (labels) =>
     labels[1] === '1m' ? labels[0] : undefined,
   );
@@ -71,8 +84,7 @@ const countInstances = ({ source, texts }: Snapshot): number =>
   texts.reduce((sum, families) => sum + (families.get(`${source}_memory_MemTotal_bytes`)?.series ?? 0), 0);
 
 function readMemory(snapshot: Snapshot, recording: Recording): void {
-  const { host, memoryWithoutCache = [], withoutAgent = [] } = snapshot.facts as Partial<LxdFacts>;
-  if (host) recording.gauge('serverMemory', host.member, host.memoryUsedBytes);
+  const { memoryWithoutCache = [], withoutAgent = [] } = snapshot.facts as Partial<LxdFacts>;
   for (const memory of memoryWithoutCache) recording.gauge('instanceMemory', instanceName(memory), memory.bytes);
   const ofInstances = (field: string) => sumByInstance(snapshot, `memory_${field}_bytes`, '', () => true);
   if (countInstances(snapshot) <= memoryWithoutCache.length + withoutAgent.length) return;
@@ -85,19 +97,15 @@ function readMemory(snapshot: Snapshot, recording: Recording): void {
   }
 }
 
-/** The server only reports the CPU time of its instances, unless it relays node_exporter, as IncusOS does. */
-function readCpu(snapshot: Snapshot, recording: Recording): void {
+/** Without node_exporter, the CPU time of the instances stands for that of their server. */
+function readCpu(snapshot: Snapshot, recording: Recording, facts: FactsView): void {
   const instances = sumByInstance(snapshot, 'cpu_seconds_total', 'mode', (mode) => !idleModes.has(mode));
   const { host, memoryWithoutCache, withoutAgent } = snapshot.facts as Partial<LxdFacts>;
   const unknown = new Set(withoutAgent);
   const rates = [...instances]
     .filter(([id]) => !unknown.has(id))
     .map(([id, sum]) => recording.counter('instanceCpu', id, sum));
-  if (!host || host.cpus === 0) return;
-  const busy = sumSamples(snapshot, 'node_cpu_seconds_total', ['mode'], ([mode]) =>
-    idleModes.has(mode) ? undefined : '',
-  ).get('');
-  if (busy) return void recording.counter('serverCpu', host.member, { ...busy, total: busy.total / host.cpus });
+  if (!host || host.cpus === 0 || hasNodeExporter(facts, host.member)) return;
   const known = rates.filter((rate) => !Number.isNaN(rate));
   const hasNoInstance = rates.length === 0 && memoryWithoutCache?.length === 0 && countInstances(snapshot) === 0;
   if (known.length > 0 || hasNoInstance)

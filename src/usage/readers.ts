@@ -1,9 +1,11 @@
+import type { FactsView } from '../engine/insight.ts';
 import type { Snapshot } from '../engine/snapshot.ts';
 import type { BmcFacts } from '../sources/bmc/facts.ts';
 import type { FrrFacts } from '../sources/frr/facts.ts';
 import type { SwitchFacts } from '../sources/switch/facts.ts';
 import { requestCounters, type ServiceSource, serviceSources } from './measures.ts';
 import { readCeph } from './read-ceph.ts';
+import { readHost } from './read-host.ts';
 import { readLxd } from './read-lxd.ts';
 import { byFirst, byPair, type Recording, recordCounters, recordGauges } from './recording.ts';
 import { listSamples, sumSamples } from './samples.ts';
@@ -62,9 +64,10 @@ const readDns = (snapshot: Snapshot, recording: Recording): void =>
   recording.gauge('probeLatency', `dns/${snapshot.target}`, highest(valuesOf(snapshot, 'dns_response_seconds')));
 
 /** Extracts the values for the pages from a snapshot, by source. */
-export const readers: Readonly<Record<string, (snapshot: Snapshot, recording: Recording) => void>> = {
+export const readers: Readonly<Record<string, (snapshot: Snapshot, recording: Recording, facts: FactsView) => void>> = {
   lxd: readLxd,
   incus: readLxd,
+  node: readHost,
   ceph: readCeph,
   bmc: readBmc,
   frr: readRouter,

@@ -1,4 +1,5 @@
 import type { FactsView } from '../engine/insight.ts';
+import { hostSizes } from '../model/hosts.ts';
 import { instanceName, knownInstances } from '../model/index-of-instances.ts';
 import { hostsByMember, membersByName, powerByMember } from '../model/index-of-members.ts';
 import { networkProjectLookup } from '../model/index-of-networks.ts';
@@ -22,7 +23,7 @@ export function recordTotals(facts: FactsView, usage: CurrentValues, recording: 
     const values = ids.flatMap((id) => usage.now(measure, id) ?? []);
     if (values.length > 0) recording.gauge(total, values.length < ids.length ? PARTIAL : WHOLE, combine(values));
   };
-  const hosts = hostsByMember(facts);
+  const hosts = hostSizes(facts);
   const members = [...new Set([...membersByName(facts).keys(), ...hosts.keys()])];
   const busy = members.filter((member) => usage.now('serverCpu', member) !== undefined);
   const cpus = busy.map((member) => hosts.get(member)?.cpus ?? 0);

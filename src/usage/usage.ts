@@ -35,6 +35,7 @@ export class Usage {
   /** Takes the values of the snapshots that are new. Those of targets that do not answer become unknown. */
   record(views: readonly TargetView[], nowMs: number): void {
     this.startedAtMs ??= nowMs;
+    const facts = factsView(views);
     const previous = this.#rounds;
     this.#rounds = new Map();
     for (const { ageSeconds = 0, snapshot, source, target, up } of views) {
@@ -42,10 +43,9 @@ export class Usage {
       if (!up || !snapshot || !read) continue;
       const round = previous.get(key);
       if (round?.takenAt === snapshot.takenAt) this.#rounds.set(key, round);
-      else read(snapshot, this.#startRound(key, nowMs - 1000 * ageSeconds, snapshot));
+      else read(snapshot, this.#startRound(key, nowMs - 1000 * ageSeconds, snapshot), facts);
     }
     for (const [key, round] of previous) if (key !== TOTALS && this.#rounds.get(key) !== round) interruptRest(round);
-    const facts = factsView(views);
     const derived = this.#startRound(TOTALS, nowMs);
     recordVolumes(facts, derived);
     recordTotals(facts, this, derived);

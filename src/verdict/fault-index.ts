@@ -9,7 +9,7 @@ export type Faults = readonly FaultDefinition[];
 
 /** The alerts of the file `hosts` work without a source, but are about the members. */
 export const sourcesOfFault = ({ alert }: FaultDefinition): readonly string[] =>
-  alert.file === 'hosts' ? sourcesOf('lxd') : sourcesOfAlert(alert);
+  alert.file === 'hosts' ? [...sourcesOf('lxd'), 'node'] : sourcesOfAlert(alert);
 
 /** Finds the faults that need an input. The answers are cached, because rendering the PromQL takes longer than a scrape. */
 export function indexFaults(faults: Faults) {

@@ -1,74 +1,18 @@
-import { thingOf } from '../../model/things.ts';
-import { type LxdFacts, lxdFacts } from '../../sources/lxd/facts.ts';
+import { answeringNodes, arrayThing, zpoolThing } from '../../model/hosts.ts';
+import type { NodeFacts } from '../../sources/node/facts.ts';
 import { withZfs } from '../applies.ts';
-import { type CheckInput, type Find, forEachTarget } from '../check.ts';
+import type { Find } from '../check.ts';
 import { defineFault, type FaultDefinition } from '../definition.ts';
 import type { Fault } from '../finding.ts';
-import { amountLimit, ratioLimit } from '../limit.ts';
-import { oneOf } from '../pattern.ts';
+import { amountLimit } from '../limit.ts';
 import { heldPerInstance } from '../recordings.ts';
 import { delay, promql, template } from '../template.ts';
-import { percent } from '../units.ts';
+import { orFromFindings } from './host-alerts.ts';
 
-/** Only for servers that relay node_exporter, as IncusOS does. The alerts also work if Prometheus scrapes one. */
-const forEachHost = (find: (host: LxdFacts['hostStorage'], input: CheckInput) => readonly Fault[]): Find =>
-  forEachTarget(lxdFacts, ({ hostStorage }, input) => (hostStorage ? find(hostStorage, input) : []));
-
-const maxDiskUsed = ratioLimit(0.9, 'Used space of a file system of a host, as a ratio.');
-
-/** File systems of the operating system and of Ceph's monitors. */
-const systemMountpoints = oneOf('/', '/var(/log|/lib|/lib/ceph)?');
-
-const hostDiskUsed = heldPerInstance(
-  'host:node_filesystem_used:ratio',
-  promql`max without (replica, job) (1 - node_filesystem_avail_bytes{mountpoint=~"${systemMountpoints}", fstype!="tmpfs"} / (node_filesystem_size_bytes > 0))`,
-);
-
-const hostDiskNearlyFull = defineFault({
-  name: 'HostDiskNearlyFull',
-  action: 'Make room on NAME',
-  stableText: 'NAME is nearly full',
-  subject: 'full system disks',
-  inputs: ['node-exporter', 'node-filesystem'],
-  limit: maxDiskUsed,
-  check: {
-    part: 'members',
-    find: forEachHost(({ filesystems, member }, { limits }) =>
-      filesystems
-        .filter(
-          ({ fstype, mountpoint, usedRatio }) =>
-            systemMountpoints.matches(mountpoint) && fstype !== 'tmpfs' && usedRatio > limits.of(maxDiskUsed),
-        )
-        .map(({ mountpoint, usedRatio }) => ({
-          state: 'degraded',
-          thing: thingOf('disk', member, mountpoint),
-          name: `${mountpoint} of ${member}`,
-          member,
-          labels: { mountpoint },
-          text: `the system disk of ${member} is ${percent(usedRatio)} full (${mountpoint})`,
-        })),
-    ),
-  },
-  alert: {
-    file: 'hosts',
-    component: 'lxd',
-    severity: 'warning',
-    comment: [
-      "File systems of the operating system and of Ceph's monitors. Instances have their own disks and alerts.",
-    ],
-    expr: promql`${hostDiskUsed} > ${maxDiskUsed}`,
-    for: ['5m', 'unpacking a package temporarily needs space'],
-    thingLabels: ['member', 'mountpoint'],
-    summary:
-      '{{ $labels.mountpoint }} of {{ or $labels.member $labels.instance }} is {{ $value | humanizePercentage }} full',
-    description: template`
-      {{ $labels.mountpoint }} on {{ or $labels.member $labels.instance }} is {{ $value | humanizePercentage }} full.
-      When it is full, the log, the database of LXD and upgrades stop. Ceph's monitor stops at 95 %. du -xh -d2
-      {{ $labels.mountpoint }} shows the large directories.
-    `,
-    dashboard: ['rackwatch-server', 'File systems'],
-  },
-});
+const forEachHost =
+  (find: (host: Partial<NodeFacts>, member: string) => readonly Fault[]): Find =>
+  ({ facts }) =>
+    answeringNodes(facts).flatMap((node) => find(node.facts, node.target));
 
 const unsynchronisedError = amountLimit(
   16,
@@ -115,21 +59,43 @@ const mdDisksMissing = heldPerInstance(
   'max without (replica, job) (node_md_disks_required - ignoring (state) node_md_disks{state="active"})',
 );
 
+const MAX_LOST_DISKS = 8;
+
 const hostArrayDegraded = defineFault({
   name: 'HostArrayDegraded',
+  action: 'Replace the failed disk of the RAID array(s) NAME',
+  stableText: 'the RAID array NAME is degraded',
   subject: 'degraded RAID arrays',
   inputs: ['node-exporter'],
+  check: {
+    part: 'members',
+    find: forEachHost(({ arrays = [] }, member) =>
+      arrays
+        .filter(({ active, required }) => active < required)
+        .map(({ active, device, required }) => ({
+          state: 'degraded',
+          thing: arrayThing(member, device),
+          name: `${device} of ${member}`,
+          member,
+          labels: { device },
+          // An acceptance does not cover the loss of another disk.
+          items: Array.from({ length: Math.min(required - active, MAX_LOST_DISKS) }, (_, index) => `disk ${index + 1}`),
+          text: `the RAID array ${device} of ${member} lacks ${required - active} of its ${required} disks`,
+        })),
+    ),
+  },
   alert: {
     file: 'hosts',
     component: 'hardware',
     severity: 'warning',
-    expr: promql`${mdDisksMissing} > 0`,
+    expr: orFromFindings(promql`${mdDisksMissing} > 0`, 'device'),
     for: ['5m', 'ignores a disk that returns after a reset'],
-    summary: '{{ $labels.device }} of {{ or $labels.member $labels.instance }} lacks {{ $value }} of its disks',
+    thingLabels: ['member', 'device'],
+    summary:
+      '{{ $labels.device }} of {{ or $labels.member $labels.instance }} {{ if $labels.check }}is degraded{{ else }}lacks {{ $value }} of its disks{{ end }}',
     description: template`
-      The array {{ $labels.device }} on {{ or $labels.member $labels.instance }} lacks {{ $value }} of its disks, and
-      may not survive the loss of another one. /proc/mdstat shows the missing disk, and whether the array is being
-      rebuilt.
+      This RAID array may not survive the loss of another disk. /proc/mdstat shows the missing disk, and whether the
+      array is being rebuilt.
     `,
     dashboard: ['rackwatch-server', 'Software RAID'],
   },
@@ -148,13 +114,13 @@ const hostZfsPoolUnhealthy = defineFault({
   inputs: ['node-exporter', 'node-zfs'],
   check: {
     part: 'members',
-    find: forEachHost(({ member, zpools }) =>
+    find: forEachHost(({ zpools = [] }, member) =>
       zpools
         .filter(({ state }) => state !== 'online')
         .map(({ name, state }) => ({
           // A degraded pool has lost a disk, and still serves all data.
           state: state === 'degraded' ? 'degraded' : 'broken',
-          thing: thingOf('disk', member, 'zpool', name),
+          thing: zpoolThing(member, name),
           name: `${name} of ${member}`,
           member,
           labels: { zpool: name },
@@ -167,7 +133,7 @@ const hostZfsPoolUnhealthy = defineFault({
     component: 'hardware',
     severity: 'warning',
     comment: ['Aggregated over the states, so that a pool that gets worse remains one alert.'],
-    expr: promql`${zpoolNotOnline} == 1`,
+    expr: orFromFindings(promql`${zpoolNotOnline} == 1`, 'zpool'),
     for: ['5m', 'ignores a disk that returns after a reset'],
     thingLabels: ['member', 'zpool'],
     summary: 'The ZFS pool {{ $labels.zpool }} of {{ or $labels.member $labels.instance }} is not online',
@@ -179,9 +145,4 @@ const hostZfsPoolUnhealthy = defineFault({
   },
 });
 
-export const nodeExporterFaults: readonly FaultDefinition[] = [
-  hostZfsPoolUnhealthy,
-  hostDiskNearlyFull,
-  hostClockFree,
-  hostArrayDegraded,
-];
+export const nodeExporterFaults: readonly FaultDefinition[] = [hostZfsPoolUnhealthy, hostClockFree, hostArrayDegraded];

@@ -1,3 +1,4 @@
+import { diskOfPool } from '../../model/hosts.ts';
 import { knownList } from '../../model/known-list.ts';
 import { thingId, thingOf } from '../../model/things.ts';
 import { cephFacts } from '../../sources/ceph/facts.ts';
@@ -138,14 +139,16 @@ function describeUse({ driver, spaceRatio, usedRatio }: PoolUse, limit: Limit, l
 
 /** Excludes pools on Ceph, which the storage checks cover. */
 function findFullPools(limit: Limit, state: Fault['state']): FindOnTarget<LxdFacts> {
-  return ({ poolUse = [] }, { limits }) =>
+  return ({ poolUse = [] }, { facts, limits, target }) =>
     poolUse
       .filter((pool) => !pool.driver.startsWith('ceph') && describeUse(pool, limit, limits))
       .map((pool) => {
         // Drops `dependsOn`, because a member that is down or in maintenance is not the cause of a full pool.
         const { dependsOn: _, ...fields } = poolFields(pool);
+        const disk = diskOfPool(facts, target, pool.sizeBytes);
         return {
           ...fields,
+          possibleCauses: disk ? [disk.id] : [],
           state,
           text: `the storage pool ${fields.name} ${describeUse(pool, limit, limits)}`,
         };

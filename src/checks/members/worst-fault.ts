@@ -2,6 +2,7 @@ import type { FaultName } from '../../engine/fault-names.ts';
 import type { FactsView } from '../../engine/insight.ts';
 import { type ClusterView, viewCluster } from '../../model/cluster-view.ts';
 import { isHealed, mayRunTwice } from '../../model/healing.ts';
+import { blockedDatabaseDisks } from '../../model/hosts.ts';
 import { powerByMember } from '../../model/index-of-members.ts';
 import { reportedPhase } from '../../model/maintenance.ts';
 import { oncePerView } from '../../model/once-per-view.ts';
@@ -28,9 +29,18 @@ const memberFaults = oncePerView((facts: FactsView): readonly (Fault & MemberFau
     const outageStartSeconds = view.currentOutages?.get(name);
     const start = outageStartSeconds === undefined ? {} : { sinceMs: outageStartSeconds * 1000 };
     const dependsOn = ['lxd', 'incus'].map((source) => thingId('target', source, 'cluster'));
-    return [{ thing: thingOf('server', name), name, member: name, dependsOn, ...fault, ...start }];
+    return [
+      { thing: thingOf('server', name), name, member: name, dependsOn, ...withDisk(fault, name, facts), ...start },
+    ];
   });
 });
+
+/** A daemon that cannot write its database misses heartbeats, or exits. */
+function withDisk(fault: MemberFault, member: string, facts: FactsView): MemberFault {
+  const disks = ['MemberOffline', 'MemberSilent'].includes(fault.check) ? blockedDatabaseDisks(facts, member) : [];
+  const { hint: _guess, ...explained } = fault;
+  return disks.length === 0 ? fault : { ...explained, possibleCauses: disks };
+}
 
 const phaseTexts = {
   evacuating: 'is being evacuated',

@@ -1,3 +1,4 @@
+import { blockedDatabaseDisks } from '../../model/hosts.ts';
 import { powerByMember } from '../../model/index-of-members.ts';
 import { listProbes, type PlacedProbe } from '../../model/probes/probes.ts';
 import { thingId } from '../../model/things.ts';
@@ -14,7 +15,7 @@ const MAX_NAMES = 5;
 export interface SilentServers {
   /** Id of the target `cluster`, whose finding reports this. */
   readonly thing: string;
-  readonly fault: Pick<Fault, 'text' | 'silence'>;
+  readonly fault: Pick<Fault, 'text' | 'silence' | 'possibleCauses'>;
   /** The services that have failed with the servers. */
   readonly lostProbes: readonly PlacedProbe[];
 }
@@ -35,7 +36,10 @@ export function findSilentServers(input: CheckInput): SilentServers | undefined 
   const isCutOff = probes.some(lacksRoute) && probes.every(({ condition }) => !['passes', 'fails'].includes(condition));
   const names = rememberedMembers(input);
   const areOff = names.length > 0 && names.every((name) => powerByMember(facts).get(name) === false);
-  const daemons = targets.filter(({ source }) => ['ceph', 'ovn', 'frr'].includes(source));
+  const daemons = targets.filter(
+    ({ isPending, source, target }) =>
+      ['ceph', 'ovn', 'frr'].includes(source) || (source === 'node' && !isPending && names.includes(target)),
+  );
   // Ceph counts as up for a while with the last page of its manager.
   const isCephSilent = facts
     .of(cephFacts)
@@ -47,9 +51,14 @@ export function findSilentServers(input: CheckInput): SilentServers | undefined 
   const isTotal = areOff || (isAllSilent && !isServing && !isCutOff);
   const api = `${cluster.profile.title}${names.length > 0 ? ` on ${enumerate(names, MAX_NAMES)}` : ''} does not answer`;
   const text = isCutOff ? `the host of rackwatch has no route or link, and ${api}` : api;
+  const disks = names.flatMap((name) => blockedDatabaseDisks(facts, name));
+  // The database needs a majority.
+  const possibleCauses = 2 * disks.length >= names.length ? disks : [];
   return {
     thing: thingId('target', cluster.source, cluster.target),
-    fault: isTotal ? { silence: 'total', text: describeServers(names, areOff) } : { silence: 'api', text },
+    fault: isTotal
+      ? { silence: 'total', text: describeServers(names, areOff) }
+      : { silence: 'api', text, possibleCauses },
     lostProbes,
   };
 }

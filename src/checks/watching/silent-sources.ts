@@ -82,9 +82,12 @@ const targetSilent = defineFault({
     file: 'rackwatch',
     component: 'rackwatch',
     severity: 'warning',
-    comment: ['Targets of all sources that none of the following alerts covers.'],
+    comment: [
+      'Targets of all sources that none of the following alerts covers. An absent member mutes its node_exporter.',
+    ],
     expr: promql`
-      ${targetUp}{source!~"lxd|incus|ceph|ovn|frr|bmc"} == 0
+      ${targetUp}{source!~"lxd|incus|ceph|ovn|frr|bmc|node"} == 0
+      or label_replace(${targetUp}{source="node"}, "absent", "$1", "target", "(.*)") == 0
       or ${targetUp}{source=~"lxd|incus", target="instances"} == 0
     `,
     for: ['5m', 'longer than a restart'],
@@ -103,7 +106,11 @@ const clusterSilent = defineFault({
   name: 'ClusterSilent',
   action: 'Check the servers and their network',
   settles: [ifItRepeats],
-  mutes: [{ faults: ['TargetSilent'], equal: ['source'] }, { faults: ['ProbesCutOff'] }],
+  mutes: [
+    { faults: ['TargetSilent'], equal: ['source'] },
+    { faults: ['TargetSilent'], labels: { source: 'node' } },
+    { faults: ['ProbesCutOff'] },
+  ],
   check: {
     part: 'members',
     find: findUnreachableTargets,

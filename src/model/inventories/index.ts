@@ -9,6 +9,7 @@ import { cephThings } from './ceph-things.ts';
 import { listAddresses } from './connectivity-things.ts';
 import { hostDriveThings } from './drive-things.ts';
 import { frrThings } from './frr-things.ts';
+import { listWritableDisks, nodeThings } from './host-things.ts';
 import { probeThings } from './probe-things.ts';
 import { switchThings } from './switch-things.ts';
 import { createLister, type ListedThing, type Lister } from './things.ts';
@@ -16,6 +17,7 @@ import { createLister, type ListedThing, type Lister } from './things.ts';
 /** Members, storage pools, configured network links, and addresses of instances. */
 export const lxdThings = createLister(lxdFacts, ({ links, members, pools, ...others }, view) => [
   listAddresses(others),
+  ...listWritableDisks(others),
   others.networks && listHeldTargets(view),
   members && { kind: 'member', things: members.map(({ name }) => ({ name })) },
   pools && { kind: 'storage_pool', things: pools.map(({ name }) => ({ name })) },
@@ -51,5 +53,14 @@ const nsdThings = createLister(nsdFacts, ({ zones }) => [
 
 /** Functions that list the expected things of each source. Sources and targets themselves are always expected. */
 export const listers: readonly Lister[] = [
-  ...[lxdThings, hostDriveThings, cephThings, ovnThings, frrThings, bmcThings, switchThings, nsdThings, probeThings],
+  lxdThings,
+  hostDriveThings,
+  nodeThings,
+  cephThings,
+  ovnThings,
+  frrThings,
+  bmcThings,
+  switchThings,
+  nsdThings,
+  probeThings,
 ];

@@ -11,6 +11,7 @@ export type InputName =
   | 'ip-forwarding'
   | 'node-exporter'
   | 'node-filesystem'
+  | 'node-read-only'
   | 'node-zfs'
   | 'ovn-controller'
   | 'ovn-databases'

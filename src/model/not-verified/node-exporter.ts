@@ -1,29 +1,48 @@
 import type { FactsView } from '../../engine/insight.ts';
 import { lxdFacts } from '../../sources/lxd/facts.ts';
+import { INSTALL_NODE_EXPORTER, nodeFacts } from '../../sources/node/facts.ts';
+import { answeringNodes, hasNodeExporter, isSystemDisk } from '../hosts.ts';
 import type { NotVerified } from './item.ts';
 
-/** The values of node_exporter that a member lacks. The faults that need them supply the subject. */
-export function listMissingHostValues(facts: FactsView): readonly Omit<NotVerified, 'subject'>[] {
-  const targets = facts.of(lxdFacts);
-  const source = targets[0]?.source ?? lxdFacts.source;
-  const members = targets.filter(({ target }) => target !== 'cluster' && target !== 'instances');
-  const hosts = members.flatMap((member) => member.facts.hostStorage ?? []);
-  const lacking = (collector: 'filesystem' | 'zfs') => ({
-    source,
-    input: `node-${collector}` as const,
-    reason: 'the relayed metrics of node_exporter lack these values',
-    remedy: `enable the collector \`${collector}\` of node_exporter, or upgrade it`,
-  });
-  const missing: Omit<NotVerified, 'subject'>[] = [];
-  if (hosts.length < members.length)
-    missing.push({
-      source,
+/** Without a subject, the faults that need the input supply it. */
+type MissingValue = Omit<NotVerified, 'subject'> & { readonly subject?: string };
+
+const lacking = (collector: 'filesystem' | 'zfs'): MissingValue => ({
+  source: nodeFacts.source,
+  input: `node-${collector}`,
+  reason: 'node_exporter does not report these values',
+  remedy: `enable the collector \`${collector}\` of node_exporter, or upgrade it`,
+});
+
+const ext4Errors: MissingValue = {
+  source: nodeFacts.source,
+  input: 'node-read-only',
+  subject: 'a system disk with ext4 that turns read-only after an error',
+  reason: 'this node_exporter or kernel may still report it as writable',
+  remedy: 'upgrade to node_exporter 1.12 and Linux 6.15 or later',
+};
+
+const MAX_NAMES = 5;
+
+/** The values of node_exporter that a member lacks. */
+export function listMissingHostValues(facts: FactsView): readonly MissingValue[] {
+  const unread = facts
+    .of(lxdFacts)
+    .map(({ target }) => target)
+    .filter((target) => target !== 'cluster' && target !== 'instances' && !hasNodeExporter(facts, target));
+  const missing = new Set<MissingValue>();
+  if (unread.length > 0)
+    missing.add({
+      source: nodeFacts.source,
       input: 'node-exporter',
-      reason: 'rackwatch gets no values of node_exporter; only IncusOS relays them',
-      remedy:
-        'install node_exporter on each server, for the job `node` of Prometheus. The alerts then work, but the pages cannot see that, so this line stays',
+      reason: `rackwatch reads no node_exporter on ${unread.length > MAX_NAMES ? `${unread.length} servers` : unread.join(', ')}`,
+      remedy: `install node_exporter (\`${INSTALL_NODE_EXPORTER}\`), and run \`rackwatch init\` again`,
     });
-  if (hosts.some(({ filesystems }) => filesystems.length === 0)) missing.push(lacking('filesystem'));
-  if (hosts.some(({ zpools }) => zpools.length === 0)) missing.push(lacking('zfs'));
-  return missing;
+  const hosts = answeringNodes(facts).map((node) => node.facts);
+  if (hosts.some(({ hostFilesystems }) => !hostFilesystems?.some(isSystemDisk))) missing.add(lacking('filesystem'));
+  if (hosts.some(({ zpools }) => !zpools?.length)) missing.add(lacking('zfs'));
+  for (const { hostFilesystems = [], missesExt4Errors } of hosts)
+    if (missesExt4Errors && hostFilesystems.some((disk) => isSystemDisk(disk) && disk.fstype === 'ext4'))
+      missing.add(ext4Errors);
+  return [...missing];
 }

@@ -3,6 +3,7 @@ import type { Failure } from '../../protocols/lxd/events/failure.ts';
 import type { InstanceStop } from '../../protocols/lxd/events/instance-stops.ts';
 import type { Change, MemberJournal, RecentEvent } from '../../protocols/lxd/events/journal.ts';
 import type { Maintenance } from '../../protocols/lxd/maintenance.ts';
+import type { NodeFacts } from '../../protocols/node-exporter/facts.ts';
 import type { HostDriveFacts } from './drive-facts.ts';
 import type { InstanceFacts, MemoryFacts } from './instance-facts.ts';
 import type { LimitFacts } from './limit-facts.ts';
@@ -42,7 +43,7 @@ export type {
 } from './network-facts.ts';
 
 /** Facts of LXD or Incus; "LXD" stands for both. Sizes are in bytes, and times in seconds since the epoch. */
-export interface LxdFacts extends LimitFacts, HostDriveFacts, HostNetworkFacts, UpkeepFacts {
+export interface LxdFacts extends LimitFacts, HostDriveFacts, HostNetworkFacts, NodeFacts, UpkeepFacts {
   readonly clustered: boolean;
   /** `lxd` or `incus`, as the server reports it. */
   readonly server: string;

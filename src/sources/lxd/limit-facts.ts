@@ -24,8 +24,6 @@ export interface LimitFacts {
   readonly filesystems: readonly DiskFacts[];
   /** Disk devices whose usage the storage driver reports. `instanceDisks` chooses between these and `filesystems`. */
   readonly disks: readonly DiskFacts[];
-  /** Only if the member relays node_exporter. */
-  readonly hostStorage: HostStorageFacts;
   /** Offset of a member's clock; positive if it is ahead of the clock of rackwatch. */
   readonly clock: { readonly member: string; readonly offsetSeconds: number };
 }
@@ -39,6 +37,7 @@ export interface PoolUseFacts {
   readonly usedRatio: number;
   /** Usage of space, if that of inodes is higher. */
   readonly spaceRatio?: number;
+  readonly sizeBytes?: number;
 }
 
 export interface ProjectUseFacts {
@@ -71,13 +70,6 @@ export interface DiskFacts {
   readonly isUpperBound?: true;
   /** Set for a file system of ZFS. */
   readonly isDataset?: true;
-}
-
-export interface HostStorageFacts {
-  readonly member: string;
-  readonly filesystems: readonly { readonly mountpoint: string; readonly fstype: string; readonly usedRatio: number }[];
-  /** `state` is `online`, `degraded`, `faulted`, `offline`, `removed`, `unavail` or `suspended`. */
-  readonly zpools: readonly { readonly name: string; readonly state: string }[];
 }
 
 /** The last occurrence of a warning about one object. */

@@ -12,8 +12,6 @@ export interface HostNetworkFacts {
   readonly failedNetworks: readonly { readonly member: string; readonly project: string; readonly name: string }[];
   /** The Linux bridges that running instances use. */
   readonly bridges: readonly BridgeFacts[];
-  /** `node_network_carrier` by device, if the server relays the metrics of node_exporter. */
-  readonly relayedCarriers: ReadonlyMap<string, boolean>;
   /** `PROJECT/NAME` of the networks with external interfaces on this member. The list of a cluster omits that key. */
   readonly extendedNetworks: readonly string[];
 }

@@ -7,8 +7,6 @@ export interface UpkeepFacts {
   readonly attachments: readonly AttachmentFacts[];
   /** `needs_reboot` of IncusOS. Only on member targets. */
   readonly osNeedsReboot: true;
-  /** `node_reboot_required`, if the member relays it. Only on member targets. */
-  readonly packagesNeedReboot: true;
 }
 
 export interface CopyFacts {

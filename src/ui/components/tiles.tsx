@@ -1,5 +1,5 @@
 import { plural } from '../../checks/finding.ts';
-import { hostsByMember } from '../../model/index-of-members.ts';
+import { hostSizes } from '../../model/hosts.ts';
 import { type Measure, units, WHOLE } from '../../usage/measures.ts';
 import { type Page, usePage } from '../context.ts';
 import { formatCount, formatValue, splitValue } from '../format.ts';
@@ -24,7 +24,7 @@ interface Tile {
 
 /** The hosts for which a value is known. */
 const hostsWith = ({ facts, usage }: Page, measure: Measure) =>
-  [...hostsByMember(facts).values()].filter(({ member }) => usage.now(measure, member) !== undefined);
+  [...hostSizes(facts).values()].filter(({ member }) => usage.now(measure, member) !== undefined);
 
 const sumOf = (values: readonly number[]): number => values.reduce((sum, value) => sum + value, 0);
 

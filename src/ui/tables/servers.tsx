@@ -3,7 +3,8 @@ import type { FactsView } from '../../engine/insight.ts';
 import { groupBy } from '../../engine/list-at.ts';
 import { isOsdUp } from '../../model/ceph-layout.ts';
 import { isRunning, viewCluster } from '../../model/cluster-view.ts';
-import { apiHostOf, hostsByMember, membersByName } from '../../model/index-of-members.ts';
+import { type HostSize, hasNodeExporter, hostSizes } from '../../model/hosts.ts';
+import { apiHostOf, membersByName } from '../../model/index-of-members.ts';
 import { knownList } from '../../model/known-list.ts';
 import { currentLinks } from '../../model/links.ts';
 import { oncePerView } from '../../model/once-per-view.ts';
@@ -11,7 +12,7 @@ import { thingOf } from '../../model/things.ts';
 import { listRebootNeeds } from '../../model/upkeep.ts';
 import { bmcFacts } from '../../sources/bmc/facts.ts';
 import { cephFacts } from '../../sources/ceph/facts.ts';
-import { type HostFacts, lxdFacts } from '../../sources/lxd/facts.ts';
+import { lxdFacts } from '../../sources/lxd/facts.ts';
 import type { Preflight } from '../../verdict/preflight/preflight.ts';
 import { conditionsOfInstances } from '../../verdict/states/availability.ts';
 import type { Look } from '../../verdict/states/looks.ts';
@@ -36,14 +37,14 @@ export interface ServerRow {
   readonly id: string;
   readonly status: Status;
   readonly reason: string | undefined;
-  readonly host: HostFacts | undefined;
+  readonly host: HostSize | undefined;
 }
 
 /** The members, and other machines with a BMC. */
 function serverNames({ facts, records }: Page): readonly string[] {
   const members = records.lastKnown.servers?.items.map(({ name }) => name) ?? membersByName(facts).keys();
   const withBmc = facts.of(bmcFacts).map(({ facts: { member }, target }) => member || target);
-  const names = new Set([...members, ...hostsByMember(facts).keys(), ...withBmc]);
+  const names = new Set([...members, ...hostSizes(facts).keys(), ...withBmc]);
   return [...names].sort((a, b) => (naturalKey(a) < naturalKey(b) ? -1 : 1));
 }
 
@@ -56,7 +57,7 @@ function statusOf({ facts, states }: Page, name: string): Status {
 }
 
 export function serverRows(page: Page): readonly ServerRow[] {
-  const hosts = hostsByMember(page.facts);
+  const hosts = hostSizes(page.facts);
   const members = new Set(page.records.lastKnown.servers?.items.map(({ name }) => name));
   const age = lastSeen(page, 'servers');
   return serverNames(page).map((id) => {
@@ -125,18 +126,19 @@ const rebootColumn = ({ reboots }: Page): Column<ServerRow> => ({
   },
 });
 
-/** Only a server that relays node_exporter reports the CPU time of the whole host. */
+/** Only node_exporter reports the CPU time of the whole host. */
 export function cpuTitle(
   { facts }: Pick<Page, 'facts'>,
-  members: readonly string[] = [...hostsByMember(facts).keys()],
+  members: readonly string[] = [...hostSizes(facts).keys()],
 ): string {
-  const relaying = facts.of(lxdFacts).map((target) => target.facts.hostStorage?.member);
-  return members.every((member) => relaying.includes(member)) ? 'CPU' : 'CPU of instances';
+  return members.every((member) => hasNodeExporter(facts, member)) ? 'CPU' : 'CPU of instances';
 }
 
 /** The virtual machines that the CPU time of the instances lacks. @param member by default, all of them */
 export function countUnmeasured({ facts }: Pick<Page, 'facts'>, member?: string): number {
-  const summed = facts.of(lxdFacts).filter((one) => !one.facts.hostStorage && one.target === (member ?? one.target));
+  const summed = facts
+    .of(lxdFacts)
+    .filter((one) => !hasNodeExporter(facts, one.target) && one.target === (member ?? one.target));
   return summed.flatMap((one) => one.facts.withoutAgent ?? []).length;
 }
 
@@ -145,7 +147,7 @@ export function describeCpuGap(page: Page, member?: string): string | undefined 
   return count > 0 ? `lacks ${plural(count, 'VM')} without an agent` : undefined;
 }
 
-const cpuHelp = 'The CPU time of the instances, or of the whole server if it relays node_exporter';
+const cpuHelp = 'The CPU time of the whole server with node_exporter, and otherwise that of its instances';
 
 export function serverColumns(page: Page): readonly Column<ServerRow>[] {
   const { facts, usage, verdict } = page;

@@ -15,7 +15,13 @@ import { type Column, Table } from '../components/table.tsx';
 import { type Page, usePage } from '../context.ts';
 import { urlOfThing } from '../urls.ts';
 
-const kindWords = { pool: 'pool', cephPool: 'Ceph pool', root: 'root disk', custom: 'volume' } as const;
+const kindWords = {
+  pool: 'pool',
+  cephPool: 'Ceph pool',
+  root: 'root disk',
+  custom: 'volume',
+  filesystem: 'file system',
+} as const;
 
 type Row = WithGrowth<Space> & { readonly reason?: undefined };
 
@@ -36,7 +42,8 @@ export const spaceColumns = ({ facts }: Page) =>
       },
     ),
     growth: {
-      title: 'In 7 days',
+      title: 'Last 7 days',
+      key: 'in-7-days',
       kind: 'number',
       value: ({ growthBytes }) => growthBytes,
       cell: ({ growthBytes }) =>

@@ -1,4 +1,4 @@
-import { parseSample } from '../../../engine/text/regroup-sample.ts';
+import { readFamily, type Sample } from '../../../engine/text/read-family.ts';
 import type { MemoryFacts } from '../facts.ts';
 import type { DiskFacts } from '../limit-facts.ts';
 import { IGNORED_FILESYSTEM_DEVICES, IGNORED_FILESYSTEM_TYPES } from '../native-values.ts';
@@ -51,14 +51,14 @@ export function readInstanceMemory(
 /** Bytes that each instance has read from its busiest disk, by `PROJECT/NAME`. A sum would count stacked devices twice. */
 export function readInstanceReads(text: Buffer, metricPrefix: string): ReadonlyMap<string, number> {
   const reads = new Map<string, number>();
-  for (const { name, project, value } of readSamples(text, `${metricPrefix}disk_read_bytes_total`, 'counter').values())
+  for (const { name, project, value } of readSamples(text, `${metricPrefix}disk_read_bytes_total`).values())
     reads.set(`${project}/${name}`, Math.max(value, reads.get(`${project}/${name}`) ?? 0));
   return reads;
 }
 
 /** A CPU time that grows while an instance is active, by `PROJECT/NAME`. */
 export function readInstanceCpuSeconds(text: Buffer, metricPrefix: string): ReadonlyMap<string, number> {
-  const samples = readSamples(text, `${metricPrefix}cpu_seconds_total`, 'counter');
+  const samples = readSamples(text, `${metricPrefix}cpu_seconds_total`);
   const seconds = new Map<string, number>();
   for (const { labels, name, project, value } of samples.values()) {
     const key = `${project}/${name}`;
@@ -105,56 +105,18 @@ export function readInstanceFilesystems(text: Buffer, metricPrefix: string): Dis
   });
 }
 
-/** The carriers of the host's devices, if the server relays node_exporter, as IncusOS does. */
-export const readCarriers = (text: Buffer): ReadonlyMap<string, boolean> =>
-  new Map(
-    readGauge(text, 'node_network_carrier').map(({ labels, value }) => [labels.get('device') ?? '', value === 1]),
-  );
-
-interface Sample {
-  readonly labels: ReadonlyMap<string, string>;
-  readonly value: number;
-}
-
 interface InstanceSample extends Sample {
   readonly project: string;
   readonly name: string;
 }
 
 /** The samples of instances in a family, keyed by their labels. */
-function readSamples(text: Buffer, family: string, type = 'gauge'): ReadonlyMap<string, InstanceSample> {
+function readSamples(text: Buffer, family: string): ReadonlyMap<string, InstanceSample> {
   const samples = new Map<string, InstanceSample>();
-  for (const { labels, value } of readFamily(text, family, type)) {
+  for (const { labels, value } of readFamily(text, family)) {
     const [project, name] = [labels.get('project'), labels.get('name')];
     if (project !== undefined && name !== undefined)
       samples.set(JSON.stringify([...labels]), { labels, project, name, value });
-  }
-  return samples;
-}
-
-export const readGauge = (text: Buffer, family: string): readonly Sample[] => readFamily(text, family, 'gauge');
-
-/**
- * Returns the samples between the `# TYPE` line of the family and the next comment. A guest can inject
- * lines through names that it controls, such as disk names. If there are two `# TYPE` lines, one of them is injected,
- * and the family is ignored.
- */
-function readFamily(text: Buffer, family: string, type: string): readonly Sample[] {
-  const samples: Sample[] = [];
-  const typeLine = `# TYPE ${family} ${type}\n`;
-  const typeLineIndex = text.indexOf(typeLine);
-  if (typeLineIndex < 0 || text.includes(typeLine, typeLineIndex + 1)) return samples;
-  let position = typeLineIndex + typeLine.length;
-  while (position < text.length) {
-    const lineFeed = text.indexOf('\n', position);
-    const end = lineFeed < 0 ? text.length : lineFeed;
-    const line = text.toString('utf8', position, end);
-    position = end + 1;
-    if (line.startsWith('#')) break;
-    const sample = line.startsWith(`${family}{`) ? parseSample(line.trimEnd()) : undefined;
-    const value = Number(sample?.value);
-    // Negative values can appear as unsigned numbers above 2^63.
-    if (sample && value >= 0 && value < 2 ** 63) samples.push({ labels: sample.labels, value });
   }
   return samples;
 }

@@ -5,15 +5,14 @@ import type { CollectInput } from '../../../engine/source.ts';
 import { type RegroupOptions, regroupText } from '../../../engine/text/regroup-text.ts';
 import type { Project } from '../../../protocols/lxd/api.ts';
 import type { LxdMember } from '../../../protocols/lxd/member.ts';
+import { findHostPage, HostReader, hostEntryKeys } from '../../../protocols/node-exporter/host-reader.ts';
 import { withTimeout } from '../../../protocols/with-timeout.ts';
 import type { LxdConfig } from '../config.ts';
 import type { MemoryFacts } from '../facts.ts';
-import type { DiskFacts, HostStorageFacts } from '../limit-facts.ts';
+import type { DiskFacts } from '../limit-facts.ts';
 import { itemTimeoutMs, type MemberCollector } from './collector.ts';
-import { readHostStorage, readRebootRequired } from './host-facts.ts';
 import {
   readAgents,
-  readCarriers,
   readInstanceCpuSeconds,
   readInstanceFilesystems,
   readInstanceMemory,
@@ -47,6 +46,7 @@ export const native: MemberCollector = {
   help: 'Native metrics of `/1.0/metrics` with the additional label `member`.',
   scope: 'member',
   metrics: [impossibleSamples, refusedSamples, trimmedSamples],
+  entryKeys: hostEntryKeys,
   async collect(input) {
     const { client, emit } = input;
     const relay = new NativeRelay(input);
@@ -59,14 +59,11 @@ export const native: MemberCollector = {
     emit(refusedSamples, labels, relay.refused);
     emit(trimmedSamples, labels, relay.trimmed);
     client.sampleFaults = { refused: relay.refused, trimmed: relay.trimmed, impossible: relay.impossible };
-    const { carriers, filesystems, hostStorage, packagesNeedReboot } = relay;
     return {
-      filesystems,
+      filesystems: relay.filesystems,
       withoutAgent: [...relay.agents.keys()].filter((name) => !relay.agents.get(name)),
       memoryWithoutCache: withReadRates(input, relay),
-      ...(hostStorage && { hostStorage }),
-      ...(packagesNeedReboot && { packagesNeedReboot }),
-      ...(carriers.size > 0 && { relayedCarriers: carriers }),
+      ...readHost(input, relay),
     };
   },
 };
@@ -80,6 +77,14 @@ async function relayAll(input: CollectInput<LxdMember, LxdConfig>, relay: Native
     await emitByProject(input, relay);
   }
   if (await lacksInstances(client, relay, signal)) await emitMissingInstances(input, relay);
+}
+
+const readersByMember = new WeakMap<LxdMember, HostReader>();
+
+function readHost({ client, reportUnread }: CollectInput<LxdMember, LxdConfig>, { hostPage }: NativeRelay) {
+  const reader = readersByMember.get(client) ?? new HostReader();
+  readersByMember.set(client, reader);
+  return reader.read(hostPage, reportUnread);
 }
 
 const ratesByMember = new WeakMap<LxdMember, ReadRates>();
@@ -124,14 +129,12 @@ class NativeRelay {
   refused = 0;
   trimmed = 0;
   hasInstances = false;
-  packagesNeedReboot = false;
   readonly memory: MemoryFacts[] = [];
   readonly agents = new Map<string, boolean>();
   readonly reads = new Map<string, number>();
   readonly cpuSeconds = new Map<string, number>();
   readonly filesystems: DiskFacts[] = [];
-  carriers: ReadonlyMap<string, boolean> = new Map();
-  hostStorage: HostStorageFacts | undefined;
+  hostPage: Buffer | undefined;
   readonly #input: CollectInput<LxdMember, LxdConfig>;
 
   constructor(input: CollectInput<LxdMember, LxdConfig>) {
@@ -170,9 +173,7 @@ class NativeRelay {
     const isHostFamily = (name: string) => !isNative(name) && scopeOfFamily(name, rules) === 'member';
     if (text.includes('\nnode_')) {
       await this.#emit(text, { ...memberOptions, keep: isHostFamily });
-      this.carriers = readCarriers(text);
-      this.hostStorage = readHostStorage(text, member);
-      this.packagesNeedReboot = readRebootRequired(text);
+      this.hostPage = findHostPage(text);
     }
     // Only samples of instances have another label before `project`.
     this.hasInstances ||= text.includes('",project="');

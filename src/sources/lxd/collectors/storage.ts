@@ -170,6 +170,7 @@ async function emitUsage(
         name: pool,
         driver,
         ...memberField,
+        sizeBytes: resources.space.total,
         usedRatio: Math.max(spaceRatio, usedRatioOf(resources.inodes)),
       };
       poolUse.push(use.usedRatio > spaceRatio ? { ...use, spaceRatio } : use);

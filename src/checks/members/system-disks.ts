@@ -1,0 +1,109 @@
+import { answeringNodes, filesystemThing, isSystemDisk, SYSTEM_MOUNTPOINTS } from '../../model/hosts.ts';
+import { WRITABLE_DISK } from '../../model/inventories/host-things.ts';
+import { type FilesystemFacts, nodeFacts } from '../../sources/node/facts.ts';
+import type { CheckInput, Find } from '../check.ts';
+import { defineFault, type FaultDefinition } from '../definition.ts';
+import type { Fault } from '../finding.ts';
+import { ratioLimit } from '../limit.ts';
+import { fromFindings, heldPerInstance } from '../recordings.ts';
+import { promql, template } from '../template.ts';
+import { percent } from '../units.ts';
+import { orFromFindings } from './host-alerts.ts';
+
+/** Completes a sentence about a system disk. Undefined without a fault. */
+type Describe = (disk: FilesystemFacts, input: CheckInput, wasWritable: boolean) => string | undefined;
+
+const forEachSystemDisk =
+  (describe: Describe): Find =>
+  (input) => {
+    const faults: Fault[] = [];
+    for (const { facts, source = nodeFacts.source, target: member } of answeringNodes(input.facts))
+      for (const disk of facts.hostFilesystems?.filter(isSystemDisk) ?? []) {
+        const { mountpoint } = disk;
+        const wasWritable = input.hasSeen({ source, target: member, kind: WRITABLE_DISK, name: mountpoint });
+        const predicate = describe(disk, input, wasWritable);
+        if (!predicate) continue;
+        faults.push({
+          state: 'degraded',
+          thing: filesystemThing(member, mountpoint),
+          name: `${mountpoint} of ${member}`,
+          title: `the system disk of ${member} (${mountpoint})`,
+          member,
+          labels: { mountpoint },
+          text: `the system disk of ${member} ${predicate} (${mountpoint})`,
+          isEarlyWarning: true,
+        });
+      }
+    return faults;
+  };
+
+const maxDiskUsed = ratioLimit(0.9, 'Used space or inodes of a file system of a host, as a ratio.');
+
+const hostDiskUsed = heldPerInstance(
+  'host:node_filesystem_used:ratio',
+  promql`max without (replica, job) (1 - node_filesystem_avail_bytes{mountpoint=~"${SYSTEM_MOUNTPOINTS}", fstype!="tmpfs"} / (node_filesystem_size_bytes > 0))`,
+);
+
+const hostDiskNearlyFull = defineFault({
+  name: 'HostDiskNearlyFull',
+  action: 'Make room on NAME',
+  stableText: 'NAME is nearly full',
+  subject: 'full system disks',
+  inputs: ['node-exporter', 'node-filesystem'],
+  limit: maxDiskUsed,
+  check: {
+    part: 'members',
+    find: forEachSystemDisk(({ availableBytes, freeInodes, inodes, sizeBytes }, { limits }) => {
+      const usedRatio = 1 - availableBytes / sizeBytes;
+      if (usedRatio > limits.of(maxDiskUsed)) return `is ${percent(usedRatio)} full`;
+      const inodeRatio = inodes === 0 ? 0 : 1 - freeInodes / inodes;
+      return inodeRatio > limits.of(maxDiskUsed) ? `has used ${percent(inodeRatio)} of its inodes` : undefined;
+    }),
+  },
+  alert: {
+    file: 'hosts',
+    component: 'lxd',
+    severity: 'warning',
+    comment: [
+      "File systems of the operating system and of Ceph's monitors. Instances have their own disks and alerts.",
+    ],
+    expr: orFromFindings(promql`${hostDiskUsed} > ${maxDiskUsed}`, 'mountpoint'),
+    for: ['5m', 'unpacking a package temporarily needs space'],
+    thingLabels: ['member', 'mountpoint'],
+    summary:
+      '{{ $labels.mountpoint }} of {{ or $labels.member $labels.instance }} is {{ if $labels.check }}nearly{{ else }}{{ $value | humanizePercentage }}{{ end }} full',
+    description: template`
+      When this disk is full, the log, the database of LXD or Incus and upgrades stop. du -xh -d2
+      {{ $labels.mountpoint }} shows the large directories, and df -i the inodes.
+    `,
+    dashboard: ['rackwatch-server', 'File systems'],
+  },
+});
+
+const hostDiskReadOnly = defineFault({
+  name: 'HostDiskReadOnly',
+  action: 'Check and repair NAME',
+  subject: 'read-only system disks',
+  inputs: ['node-exporter', 'node-filesystem', 'node-read-only'],
+  check: {
+    part: 'members',
+    find: forEachSystemDisk(({ isReadOnly }, _, wasWritable) =>
+      isReadOnly && wasWritable ? 'has become read-only' : undefined,
+    ),
+  },
+  alert: {
+    file: 'hosts',
+    component: 'hardware',
+    severity: 'critical',
+    expr: fromFindings,
+    for: ['5m', 'a shutdown also remounts the disks'],
+    summary: 'The system disk {{ $labels.name }} has become read-only',
+    description: template`
+      The kernel does this after an error of the file system or its disk. Logs and the database of LXD or Incus cannot
+      be written, and the server may not boot again. Read dmesg on {{ $labels.member }} before you reboot it.
+    `,
+    dashboard: ['rackwatch-server', 'File systems'],
+  },
+});
+
+export const systemDiskFaults: readonly FaultDefinition[] = [hostDiskNearlyFull, hostDiskReadOnly];

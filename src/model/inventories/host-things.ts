@@ -1,0 +1,14 @@
+import { type NodeFacts, nodeFacts } from '../../sources/node/facts.ts';
+import { isSystemDisk } from '../hosts.ts';
+import { createLister, type Inventory } from './things.ts';
+
+export const WRITABLE_DISK = 'writable_disk';
+
+/** Some operating systems always have a read-only root, so only a disk that was writable can have that fault. */
+export function listWritableDisks({ hostFilesystems }: Partial<NodeFacts>): readonly Inventory[] {
+  if (!hostFilesystems) return [];
+  const writable = hostFilesystems.filter((disk) => isSystemDisk(disk) && !disk.isReadOnly);
+  return [{ kind: WRITABLE_DISK, things: writable.map(({ mountpoint }) => ({ name: mountpoint })), unread: 'others' }];
+}
+
+export const nodeThings = createLister(nodeFacts, listWritableDisks);

@@ -1,0 +1,41 @@
+/** What node_exporter reports about a host, directly or through IncusOS. */
+export interface NodeFacts {
+  /** Sums of all CPUs since the boot. */
+  readonly hostCpu: { readonly cpus: number; readonly busySeconds: number; readonly totalSeconds: number };
+  readonly hostMemory: {
+    readonly totalBytes: number;
+    /** All that is not available, as `free` counts it. */
+    readonly usedBytes: number;
+    /** The part of `usedBytes` that is the cache of ZFS. */
+    readonly zfsCacheBytes: number | undefined;
+  };
+  /** The average of one minute. */
+  readonly hostLoad: number;
+  /** In seconds since the epoch. */
+  readonly hostBootTime: number;
+  /** Without those in memory, and those of instances. */
+  readonly hostFilesystems: readonly FilesystemFacts[];
+  /** `state` is `online`, `degraded`, `faulted`, `offline`, `removed`, `unavail` or `suspended`. */
+  readonly zpools: readonly { readonly name: string; readonly state: string }[];
+  /** Software RAID, with numbers of disks. */
+  readonly arrays: readonly { readonly device: string; readonly active: number; readonly required: number }[];
+  /** By network device. */
+  readonly carriers: ReadonlyMap<string, boolean>;
+  /** From `node_reboot_required` of a textfile collector. Present for every host that reports anything. */
+  readonly packagesNeedReboot: boolean;
+  /** An ext4 that refuses writes after an error may still be reported as writable. */
+  readonly missesExt4Errors: boolean;
+}
+
+export interface FilesystemFacts {
+  readonly mountpoint: string;
+  readonly device: string;
+  readonly fstype: string;
+  readonly sizeBytes: number;
+  /** Without the blocks that are reserved for root. */
+  readonly availableBytes: number;
+  /** Both are 0 if the number is not fixed, as with btrfs. */
+  readonly inodes: number;
+  readonly freeInodes: number;
+  readonly isReadOnly: boolean;
+}

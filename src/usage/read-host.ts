@@ -1,0 +1,19 @@
+import type { FactsView } from '../engine/insight.ts';
+import type { Snapshot } from '../engine/snapshot.ts';
+import { currentNodeFacts, distinctFilesystems, nodesByMember } from '../model/hosts.ts';
+import type { Recording } from './recording.ts';
+
+/** The values of node_exporter, if this snapshot is the one that has them for its member. */
+export function readHost({ source, target: member }: Snapshot, recording: Recording, facts: FactsView): void {
+  const node = nodesByMember(facts).get(member);
+  if (node?.source !== source) return;
+  const { hostCpu: cpu, hostLoad, hostMemory } = currentNodeFacts(facts, member);
+  if (cpu) recording.counter('serverCpu', member, { total: cpu.busySeconds, parts: cpu.cpus }, cpu.totalSeconds);
+  recording.gauge('serverMemory', member, hostMemory?.usedBytes);
+  recording.gauge('serverLoad', member, hostLoad);
+  if (node.oldLists?.includes('hostFilesystems')) return;
+  for (const { availableBytes, mountpoint, sizeBytes } of distinctFilesystems(node.facts.hostFilesystems)) {
+    recording.gauge('filesystemUsed', member + mountpoint, sizeBytes - availableBytes);
+    recording.gauge('filesystemSize', member + mountpoint, sizeBytes);
+  }
+}
