@@ -7,10 +7,13 @@ import type { Discovery } from './render.ts';
 /** Entries for a list of a source that is already configured. */
 export interface Addition {
   readonly path: readonly string[];
-  readonly entries: readonly (string | { readonly device: string })[];
+  readonly entries: readonly (string | { readonly device: string } | { readonly member: string })[];
 }
 
-const nameOf = (entry: Addition['entries'][number]): string => (typeof entry === 'string' ? entry : entry.device);
+function nameOf(entry: Addition['entries'][number]): string {
+  if (typeof entry === 'string') return entry;
+  return 'device' in entry ? entry.device : entry.member;
+}
 
 /** Finds the entries that an earlier run has missed. It asks, because the user may have removed them on purpose. */
 export async function offerAdditions(
@@ -26,7 +29,7 @@ export async function offerAdditions(
   return accepted;
 }
 
-function listAdditions(oldText: string, { ceph, links, lxd, ovn }: Discovery): readonly Addition[] {
+function listAdditions(oldText: string, { ceph, links, lxd, nodes, ovn }: Discovery): readonly Addition[] {
   const document = parseDocument(oldText);
   const compare = (source: string, key: string, found: Addition['entries']) => {
     const path = ['sources', source, key];
@@ -46,5 +49,6 @@ function listAdditions(oldText: string, { ceph, links, lxd, ovn }: Discovery): r
     compare(lxd.server, 'links', links),
     ...ofServers(compare('ceph', 'managers', ceph.managers), compare('ceph', 'monitors', monitors)),
     ...ofServers(compare('ovn', 'northbound', ovn.northbound), compare('ovn', 'southbound', ovn.southbound)),
+    compare('node', 'targets', nodes),
   ].filter(({ entries }) => entries.length > 0);
 }

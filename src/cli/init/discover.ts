@@ -7,6 +7,7 @@ import { findAuthority } from '../trust/authority.ts';
 import { discoverBmcs } from './discover-bmc.ts';
 import { discoverCeph } from './discover-ceph.ts';
 import { discoverLxd } from './discover-lxd.ts';
+import { discoverNodes } from './discover-nodes.ts';
 import { discoverOvn, needsKeys } from './discover-ovn.ts';
 import { saveOvnKeys } from './files.ts';
 import type { LxdAccess } from './lxd-access.ts';
@@ -37,16 +38,17 @@ export async function discover({ access, bmcAddresses, folder, probes }: Search)
   const { cephInstances, members, northbound: connection } = lxd;
   const layers = listLayersOf(lxd.layerUsers, { notMonitored: [], sources: [] }).map(({ layer }) => layer);
   const signal = deadline(TIMEOUT_MS);
-  const [ceph, ovn, bmcs] = await Promise.all([
+  const [ceph, ovn, bmcs, nodes] = await Promise.all([
     progress.watch('Ceph', discoverCeph([...members, ...cephInstances], layers.includes('ceph'), probes, signal)),
     progress.watch('OVN', discoverOvn({ connection, isInUse: layers.includes('ovn'), members, folder }, probes)),
     progress.watch('BMCs', discoverBmcs(bmcAddresses, lxd.membersByBoardUuid, signal)),
+    progress.watch('node_exporter', discoverNodes(lxd, access.endpoint, probes)),
   ]);
   const { missed } = progress;
   // Roles that are derived from a part of the devices can be wrong, and a later run would keep them.
   const hosts = missed.has('networks') || missed.has('links') || missed.has('uplinks') ? [] : lxd.hosts;
   const links = proposeLinks({ ...lxd, hosts, storage: ceph.addresses, bmcs: bmcs.map(({ address }) => address) });
-  return { access, lxd, ceph, ovn, bmcs, links, missed };
+  return { access, lxd, ceph, ovn, bmcs, nodes, links, missed };
 }
 
 /** Replaces the pin of a cluster with ACME by its CA and name, if they verify the pinned certificate. */

@@ -13,6 +13,7 @@ import { packageFolder } from '../configure/shipped.ts';
 export interface Probes {
   /** The metrics of a Ceph manager: empty for a standby, undefined if no manager answers. */
   readManager(url: string): Promise<string | undefined>;
+  hasNodeExporter(url: string): Promise<boolean>;
   /** The hosts on which a Ceph monitor answers. */
   findMonitors(hosts: readonly string[], signal: AbortSignal): Promise<readonly string[]>;
   /** The scheme of an OVN database server, or undefined if none answers. */
@@ -35,21 +36,28 @@ const isInImage = packageFolder === '/app';
 
 const TIMEOUT_MS = 3000;
 /** A busy manager needs seconds for its metrics. */
-const MANAGER_TIMEOUT_MS = 10_000;
+const METRICS_TIMEOUT_MS = 10_000;
+
+async function readMetrics(url: string): Promise<string | undefined> {
+  try {
+    const response = await fetchUrl(`${url}/metrics`, {
+      signal: AbortSignal.timeout(METRICS_TIMEOUT_MS),
+      redirect: 'error',
+    });
+    const body = await response.text();
+    return response.ok ? body : undefined;
+  } catch {
+    return undefined;
+  }
+}
 
 export const systemProbes: Probes = {
   async readManager(url) {
-    try {
-      const response = await fetchUrl(`${url}/metrics`, {
-        signal: AbortSignal.timeout(MANAGER_TIMEOUT_MS),
-        redirect: 'error',
-      });
-      const body = await response.text();
-      return response.ok && (body === '' || body.includes('ceph_health_status')) ? body : undefined;
-    } catch {
-      return undefined;
-    }
+    const body = await readMetrics(url);
+    return body === '' || body?.includes('ceph_health_status') ? body : undefined;
   },
+  // NSD has the same default port.
+  hasNodeExporter: async (url) => (await readMetrics(url))?.includes('# TYPE node_') === true,
   async findMonitors(hosts, signal) {
     const candidates = hosts.map((host) => ({ label: host, addresses: parseMonitor(host) }));
     const results = await new MonitorProbe(candidates).run(signal);

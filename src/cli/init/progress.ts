@@ -18,6 +18,7 @@ export type Subject =
   | 'instances of Ceph'
   | 'routers'
   | 'boards'
+  | 'node_exporter'
   | 'Ceph'
   | 'OVN'
   | 'BMCs'

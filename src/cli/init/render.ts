@@ -8,6 +8,7 @@ import { printable } from '../printable.ts';
 import type { FoundBmc } from './discover-bmc.ts';
 import type { FoundCeph } from './discover-ceph.ts';
 import type { FoundLxd } from './discover-lxd.ts';
+import type { FoundNode } from './discover-nodes.ts';
 import { type FoundOvn, needsKeys } from './discover-ovn.ts';
 import type { LxdAccess } from './lxd-access.ts';
 import { ovnKeyNames } from './ovn-keys.ts';
@@ -18,6 +19,7 @@ import type { FoundRoles } from './read-roles.ts';
 export interface Discovery {
   readonly access: LxdAccess;
   readonly lxd: FoundLxd;
+  readonly nodes: readonly FoundNode[];
   readonly ceph: FoundCeph;
   readonly ovn: FoundOvn;
   readonly links: readonly ProposedLink[];
@@ -46,7 +48,7 @@ export interface Settings {
 
 /** Renders a valid configuration with comments on what to check or add. */
 export function renderConfig(discovery: Discovery, { listen, ...settings }: Settings = {}): string {
-  const sections = [renderLxd, renderCeph, renderOvn, renderProbes, renderFrr, renderBmc].map((render) =>
+  const sections = [renderLxd, renderNodes, renderCeph, renderOvn, renderProbes, renderFrr, renderBmc].map((render) =>
     render(discovery),
   );
   return [
@@ -89,6 +91,15 @@ function renderLxd({ access, links, lxd }: Discovery): string[] {
       : []),
     ...(links.length > 0 ? ['  # Check the roles: they are derived from addresses and VLANs.'] : []),
     '  # Add other links, such as { device: bond0.50, role: wan }, to monitor their traffic and bonds.',
+  ];
+}
+
+function renderNodes({ nodes: targets }: Discovery): string[] {
+  if (targets.length === 0) return [];
+  return [
+    '',
+    '# node_exporter: CPU, memory, file systems, ZFS pools and RAID arrays.',
+    ...yamlLines({ node: { targets } }),
   ];
 }
 

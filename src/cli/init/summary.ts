@@ -1,14 +1,16 @@
 import { dirname } from 'node:path';
-import { plural } from '../../checks/finding.ts';
+import { enumerate, plural } from '../../checks/finding.ts';
 import type { AccessConfig } from '../../config/http-access.ts';
 import type { Config } from '../../config/schema.ts';
 import { type Layer, listLayersOf } from '../../model/layers.ts';
 import { pinnedAcmeAdvice } from '../../protocols/lxd/acme.ts';
 import { serverTitles } from '../../protocols/lxd/api.ts';
+import { INSTALL_NODE_EXPORTER } from '../../sources/node/facts.ts';
 import { printable } from '../printable.ts';
 import { suggestCommand } from '../suggest-command.ts';
 import { describeAuthority } from '../trust/authority.ts';
 import { MANAGER_PORT } from './discover-ceph.ts';
+import { NODE_PORT } from './discover-nodes.ts';
 import { NORTHBOUND_PORT } from './discover-ovn.ts';
 import { copyOvnKeys, enableCephMetrics } from './remedies.ts';
 import type { Discovery } from './render.ts';
@@ -39,9 +41,10 @@ export function describeDiscovery(discovery: Discovery, config: Config, file: st
     {
       mark: '✓',
       name: lxd.server,
-      text: `${plural(lxd.members.length, 'member')}, ${product}`,
+      text: `${plural(lxd.members.length, lxd.clustered ? 'member' : 'server')}, ${product}`,
       steps: describeTrust(discovery, config),
     },
+    describeNodes(input, config),
     ...[describeCeph, describeOvn, describeFrr, describeBmc].map((describe) => describe(input)),
     ...layers.filter(({ coverage, source }) => coverage === 'unread' && !source).map(describeUnsupported),
   ];
@@ -86,7 +89,8 @@ function describeUnread(
   steps: readonly string[],
 ): Row {
   const layer = layers.find(({ source }) => source === name);
-  const scope = lxd.rights?.scope === 'projects' ? 'what the certificate can see' : 'the cluster';
+  const whole = lxd.clustered ? 'the cluster' : 'the server';
+  const scope = lxd.rights?.scope === 'projects' ? 'what the certificate can see' : whole;
   if (!layer && missed.has(name === 'ceph' ? 'storage pools' : 'networks')) return notKnown(name);
   if (!layer) return { mark: '–', name, text: `not used by ${scope}` };
   if (layer.coverage === 'declared') return { mark: '–', name, text: 'listed in not_monitored' };
@@ -95,6 +99,23 @@ function describeUnread(
 }
 
 const alreadyConfigured = (name: string): Row => ({ mark: '✓', name, text: 'already in the file' });
+
+function describeNodes({ file, lxd }: Input, { sources }: Config): Row {
+  if (lxd.platform === 'IncusOS') return { mark: '✓', name: 'node', text: 'IncusOS relays its node_exporter' };
+  const { targets = [] } = (sources['node'] ?? {}) as { targets?: readonly { member: string }[] };
+  const names = lxd.members.map(({ name }) => name);
+  const missing = names.filter((name) => !targets.some(({ member }) => member === name));
+  if (missing.length === 0) return { mark: '✓', name: 'node', text: `node_exporter on ${enumerate(names)}` };
+  return {
+    mark: '–',
+    name: 'node',
+    text: `no node_exporter is read on ${enumerate(missing)}. For CPU, system disks, ZFS and RAID, run there:`,
+    steps: [
+      INSTALL_NODE_EXPORTER,
+      `It listens on port ${NODE_PORT} of all addresses. Then run: ${suggestCommand('init', file)}`,
+    ],
+  };
+}
 
 function describeCeph(input: Input): Row {
   const { managers, monitors, unreachableMonitors } = input.ceph;

@@ -14,6 +14,8 @@ import { temporaryFile } from '../../support/temporary.ts';
 export interface Surroundings {
   /** Metrics by URL. */
   readonly managers?: Readonly<Record<string, string>>;
+  /** URLs of node_exporter. */
+  readonly nodes?: readonly string[];
   readonly monitors?: readonly string[];
   /** Schemes by `HOST:PORT`, without brackets. */
   readonly databases?: Readonly<Record<string, 'ssl' | 'tcp'>>;
@@ -25,10 +27,19 @@ export interface Surroundings {
 
 /** Probes that open no connection, and read real files only in `folder`. */
 export const fakeProbes = (
-  { databases = {}, files = {}, managers = {}, monitors = [], names = {}, ownAddresses = ['10.0.0.5'] }: Surroundings,
+  {
+    databases = {},
+    files = {},
+    managers = {},
+    monitors = [],
+    names = {},
+    nodes = [],
+    ownAddresses = ['10.0.0.5'],
+  }: Surroundings,
   folder = '/nowhere',
 ): Probes => ({
   readManager: async (url) => managers[url],
+  hasNodeExporter: async (url) => nodes.includes(url),
   findMonitors: async (hosts) => hosts.filter((host) => monitors.includes(host)),
   findDatabase: async (host, port) => databases[`${host}:${port}`],
   readFile: (file) => (file.startsWith(`${folder}/`) ? tryRead(file) : files[file]),

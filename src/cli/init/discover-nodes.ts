@@ -1,0 +1,25 @@
+import { bracketIPv6, stripBrackets } from '../listen-address.ts';
+import type { FoundLxd } from './discover-lxd.ts';
+import type { Probes } from './probes.ts';
+
+export const NODE_PORT = 9100;
+
+export interface FoundNode {
+  readonly member: string;
+  readonly url: string;
+}
+
+/**
+ * Looks for node_exporter at the address of each member. IncusOS relays its own.
+ * @param endpoint a standalone server is where this host has reached it, whatever it listens on
+ */
+export async function discoverNodes(lxd: FoundLxd, endpoint: string, probes: Probes): Promise<readonly FoundNode[]> {
+  if (lxd.platform === 'IncusOS') return [];
+  const ownHost = endpoint.startsWith('unix:') ? '127.0.0.1' : stripBrackets(new URL(endpoint).hostname);
+  const found = lxd.members.map(async ({ host, name: member }) => {
+    const address = lxd.clustered ? host : ownHost;
+    const url = address && `http://${bracketIPv6(address)}:${NODE_PORT}`;
+    return url && (await probes.hasNodeExporter(url)) ? { member, url } : undefined;
+  });
+  return (await Promise.all(found)).filter((node) => node !== undefined);
+}
