@@ -4,7 +4,11 @@ import type { App } from '../app.ts';
 import type { DatedFinding } from '../checks/finding.ts';
 import type { FactsView } from '../engine/insight.ts';
 import type { SystemEvent } from '../model/events/event.ts';
+import { hasOnlyDefaultProject, isSingleServer } from '../model/extent.ts';
+import { hostSizes } from '../model/hosts.ts';
+import { membersByName } from '../model/index-of-members.ts';
 import type { FiringAlert } from '../protocols/prometheus/api.ts';
+import { bmcFacts } from '../sources/bmc/facts.ts';
 import { isInMemory, type RangeName, ranges } from '../usage/ring.ts';
 import type { Usage } from '../usage/usage.ts';
 import type { HistoryScope, Span } from '../verdict/history.ts';
@@ -51,6 +55,8 @@ export interface Cluster {
   readonly records: Records;
   /** The time of the result, at which graphs end. */
   readonly atMs: number;
+  /** Its name, if there is only one server. The pages then omit what only tells servers apart. */
+  readonly onlyServer: string | undefined;
 }
 
 export interface Page extends Visit, Cluster {
@@ -85,8 +91,36 @@ export function clusterOf({ app }: Pick<Visit, 'app'>): Cluster | undefined {
   const { latest: result, usage } = records;
   if (!result) return undefined;
   const { events = [], findings, input, states, verdict } = result;
-  return { result, facts: input.facts, verdict, findings, events, states, usage, records, atMs: input.nowMs };
+  const servers = isSingleServer(input) ? serverNames({ facts: input.facts, records }) : [];
+  const onlyServer = servers.length === 1 ? servers[0] : undefined;
+  return {
+    result,
+    facts: input.facts,
+    verdict,
+    findings,
+    events,
+    states,
+    usage,
+    records,
+    atMs: input.nowMs,
+    onlyServer,
+  };
 }
+
+/** The members, and other machines with a BMC or node_exporter. */
+export function serverNames({ facts, records }: Pick<Cluster, 'facts' | 'records'>): readonly string[] {
+  const members = records.lastKnown.servers?.items.map(({ name }) => name) ?? membersByName(facts).keys();
+  const withBmc = facts.of(bmcFacts).map(({ facts: { member }, target }) => member || target);
+  return [...new Set([...members, ...hostSizes(facts).keys(), ...withBmc])];
+}
+
+/** A project, unless it is the only one. */
+export const projectNote = ({ facts }: Pick<Cluster, 'facts'>, project: string | undefined): string | undefined =>
+  project === 'default' && hasOnlyDefaultProject(facts) ? undefined : project;
+
+/** A server, unless it is the only one. */
+export const serverNote = ({ onlyServer }: Cluster, member: string | undefined): string | undefined =>
+  member === onlyServer ? undefined : member;
 
 /** `last seen 10 min ago`. Undefined while the list is current. */
 export function lastSeen({ atMs, records }: Cluster, kind: keyof LastKnown): string | undefined {

@@ -3,6 +3,7 @@ import { affectsState, plural } from '../checks/finding.ts';
 import type { ClusterPart } from '../engine/cluster-part.ts';
 import type { Look } from '../verdict/states/looks.ts';
 import { isFine } from '../verdict/states/looks.ts';
+import type { Cluster } from './context.ts';
 
 const lookWords: Readonly<Record<Look, string>> = {
   broken: 'Broken',
@@ -27,6 +28,9 @@ export const partNames: Readonly<Record<ClusterPart, string>> = {
   services: 'services',
   watching: 'monitoring',
 };
+
+export const partName = ({ onlyServer }: Cluster, part: ClusterPart): string =>
+  onlyServer && part === 'members' ? 'server' : partNames[part];
 
 /** `2 faults` or `1 accepted fault`. Undefined without any. */
 export function countFaults(findings: readonly DatedFinding[]): string | undefined {

@@ -20,7 +20,7 @@ const waiting = ({ app }: Visit): Content => ({
   body: (
     <Heading
       look="unknown"
-      title="The cluster has not been read yet"
+      title="Nothing has been read yet"
       facts={[
         app.config.read_interval === false
           ? 'Only scrapes update this page, because read_interval is false.'

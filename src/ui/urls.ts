@@ -70,7 +70,7 @@ const folders = new Map<ThingKind, Folder>([
   ['cephpool', 'ceph-pools'],
 ]);
 
-const isDrive = (kind: ThingKind, keys: readonly string[]): boolean =>
+export const isDrive = (kind: ThingKind, keys: readonly string[]): boolean =>
   kind === 'drive' || (kind === 'part' && keys[1] === 'drive') || (kind === 'missing' && keys[2] === 'drive');
 
 /** The page that shows a thing, or else the table of its part. */

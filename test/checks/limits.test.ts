@@ -3,6 +3,7 @@ import type { Counts } from '../../src/checks/counts.ts';
 import { faults } from '../../src/checks/index.ts';
 import { createLimits } from '../../src/checks/limits.ts';
 import type { ObservedCluster } from '../insights/targets.ts';
+import { host } from '../sources/node/hosts.ts';
 import { cluster as probed } from '../verdict/probes/cluster.ts';
 import { instance as running } from '../verdict/small-cluster.ts';
 import { findingsOf } from './judging.ts';
@@ -84,10 +85,7 @@ const cases: Readonly<Record<string, readonly [facts: object, limit: number]>> =
     lxd({ memoryWithoutCache: [{ project: 'p', name: 'i', bytes: 60, totalBytes: 100 }] }),
     0.5,
   ],
-  HostDiskNearlyFull: [
-    lxd({ hostStorage: { member: 'a', zpools: [], filesystems: [{ mountpoint: '/', usedRatio: 0.6 }] } }),
-    0.5,
-  ],
+  HostDiskNearlyFull: [lxd(host()), 0.5],
   CephWritesStalled: [
     ceph({
       osds: [{ id: '1', member: 'a', up: true }],

@@ -5,6 +5,7 @@ import { cpuTitle } from '../../src/ui/tables/servers.tsx';
 import { Records } from '../../src/verdict/records.ts';
 import { computeVerdict } from '../../src/verdict/verdict.ts';
 import { inputOf } from '../checks/judging.ts';
+import { host } from '../sources/node/hosts.ts';
 import { linksOf, renderAt, rowsOf, textOf } from './render.ts';
 
 const instance = (name: string, more: object = {}) => ({
@@ -154,7 +155,7 @@ test('a CephFS pool links to the Ceph pools of its file system', () => {
 
 test.each([
   [{}, 'CPU of instances'],
-  [{ hostStorage: { member: 'a', filesystems: [], zpools: [] } }, 'CPU'],
+  [host(), 'CPU'],
 ])('the CPU time of a server with %j is called %s', (more, title) => {
   const { facts } = inputOf(clusterOf([], 'a', more));
   expect(cpuTitle({ facts }, ['a'])).toBe(title);

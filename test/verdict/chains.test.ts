@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { findingsOf } from '../../src/verdict/verdict.ts';
 import type { ObservedCluster } from '../insights/targets.ts';
+import { disk, host } from '../sources/node/hosts.ts';
 import { temporaryFile } from '../support/temporary.ts';
 import { start, watch } from './assessing.ts';
 import { ceph, instance, lxd, router } from './small-cluster.ts';
@@ -210,12 +211,11 @@ test.each([
   ['unavail', 'Broken: the ZFS pool local of a is unavailable.'],
   ['online', WELL],
 ])('a ZFS pool of a host is %s', (state, sentence) => {
-  const hostStorage = {
-    member: 'a',
-    filesystems: [{ mountpoint: '/usr', fstype: 'erofs', usedRatio: 1 }],
+  const facts = host({
+    hostFilesystems: [disk({ mountpoint: '/usr', availableBytes: 0 })],
     zpools: [{ name: 'local', state }],
-  };
-  expect(watch()(lxd({ hostStorage })).sentence).toBe(sentence);
+  });
+  expect(watch()({ node: [{ target: 'a', facts }] }).sentence).toBe(sentence);
 });
 
 describe('a timeout is unknown until it repeats', () => {

@@ -13,6 +13,7 @@ import { indexFaults } from '../../src/verdict/fault-index.ts';
 import { listAllNotVerified } from '../../src/verdict/not-verified.ts';
 import { inputOf } from '../checks/judging.ts';
 import { configFile } from '../cli/program.ts';
+import { host } from '../sources/node/hosts.ts';
 import { watchRack } from './watched-rack.ts';
 
 const allSources = sources.map(({ name }) => name).filter((name) => name !== 'incus');
@@ -23,18 +24,13 @@ const completeSettings = {
   vswitches: [{}],
   unixctl: { northd: 'a' },
 };
-const hostStorage = {
-  member: 'a',
-  filesystems: [{ mountpoint: '/', fstype: 'ext4', usedRatio: 0.1 }],
-  zpools: [{ name: 'local', state: 'online' }],
-};
 
 /** By default, no input is missing, and no fact excludes a fault. */
 function list({
   names = allSources,
   settings = {},
   isScraped = true,
-  facts = { hostStorage } as Partial<LxdFacts>,
+  facts = host() as Partial<LxdFacts>,
   definitions = faults,
 }) {
   const configured = Object.fromEntries(
@@ -54,7 +50,7 @@ test('without Prometheus and node_exporter, every fault is either judged, not ap
   const hasCheck = (name?: string) => faults.some((fault) => fault.name === name && fault.check);
   for (const { judgedAs, name } of faults) {
     const expr = rules.find(({ alert }) => alert === name)?.expr ?? '';
-    const needsNodeExporter = /\bnode_/.test(expr) && !expr.includes('ovn_vswitch');
+    const needsNodeExporter = name === 'HostDiskReadOnly' || (/\bnode_/.test(expr) && !expr.includes('ovn_vswitch'));
     const isJudged = (hasCheck(name) || hasCheck(judgedAs)) && !needsNodeExporter;
     const isAboutPrometheus = /^(Watchdog|Prometheus|Alert|RackwatchScrapes|RackwatchReplica)/.test(name);
     expect
@@ -100,8 +96,10 @@ test('omits the faults that one server without ZFS and Ceph cannot have', () => 
 });
 
 test('a relayed node_exporter only covers the values that it has', () => {
-  expect(listed({ facts: { hostStorage: { ...hostStorage, zpools: [] } } })).toEqual(['HostZfsPoolUnhealthy']);
-  expect(listed({ isScraped: false })).toContain('HostArrayDegraded');
+  expect(listed({ facts: host({ zpools: [] }) })).toEqual(['HostZfsPoolUnhealthy']);
+  expect(listed({ isScraped: false })).toContain('HostClockFree');
+  expect(listed({ facts: host({ missesExt4Errors: true }) })).toEqual(['HostDiskReadOnly']);
+  expect(listed({ facts: host({ hostFilesystems: [] }) })).toEqual(['HostDiskNearlyFull', 'HostDiskReadOnly']);
 });
 
 test('the page, the API and doctor agree, and list Prometheus only while it does not scrape', async () => {

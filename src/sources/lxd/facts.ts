@@ -173,6 +173,8 @@ export interface StoragePoolFacts {
   readonly cephPool?: string;
   /** Name of the file system in Ceph; only for the driver cephfs, if the configuration is visible. */
   readonly filesystem?: string;
+  /** Name of the pool in ZFS. The list of a cluster omits it. */
+  readonly zpool?: string;
   /** Custom volumes; only for the driver ceph. */
   readonly volumes?: readonly { readonly project: string; readonly name: string }[];
   /** Whether all members access the same data, as with Ceph. */

@@ -48,6 +48,7 @@ export const stateColumn = <Row,>(of: (row: Row) => Status | undefined, title = 
 export const serverColumn = <Row,>(of: (row: Row) => string | undefined, title = 'Server'): Column<Row> => ({
   title,
   isExtra: true,
+  namesServer: true,
   value: (row) => of(row) || undefined,
   cell(row) {
     const member = of(row);

@@ -3,8 +3,8 @@ import { isChangeByUser } from '../../model/events/lxd.ts';
 import { eventsOfIncident } from '../../verdict/events/relations.ts';
 import type { Incident } from '../../verdict/incidents.ts';
 import { lookOf } from '../../verdict/states/looks.ts';
-import { usePage } from '../context.ts';
-import { partNames } from '../looks.ts';
+import { serverNote, usePage } from '../context.ts';
+import { partName } from '../looks.ts';
 import { urlOfThing } from '../urls.ts';
 import { Link, Since, State } from './basics.tsx';
 import { EventRows } from './events.tsx';
@@ -20,7 +20,8 @@ function withoutRepeats(effects: Incident['effects']): Incident['effects'] {
 }
 
 function IncidentCard({ incident }: { readonly incident: Incident }) {
-  const { events: allEvents, facts } = usePage();
+  const page = usePage();
+  const { events: allEvents, facts } = page;
   const { affected, cause, causes, hint, where, worstEffect } = incident;
   const effects = withoutRepeats(incident.effects);
   const events = eventsOfIncident(allEvents, incident, facts);
@@ -35,7 +36,7 @@ function IncidentCard({ incident }: { readonly incident: Incident }) {
           </h2>
           <p>
             <State look={look} /> <Since atMs={incident.sinceMs} />
-            {where && ` · on ${where}`}
+            {serverNote(page, where) && ` · on ${where}`}
             {worstEffect && ` · ${worstEffect}`}
           </p>
           {affected && <p>Affected: {affected}.</p>}
@@ -57,7 +58,7 @@ function IncidentCard({ incident }: { readonly incident: Incident }) {
         <details class="more">
           <summary>
             {plural(effects.length, 'effect')} on{' '}
-            {enumerate([...new Set(effects.map(({ part }) => partNames[part]))], 9)}
+            {enumerate([...new Set(effects.map(({ part }) => partName(page, part)))], 9)}
           </summary>
           <Effects findings={effects} />
         </details>

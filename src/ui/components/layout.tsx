@@ -1,12 +1,11 @@
-import { capitalized } from '../../checks/finding.ts';
 import type { Look } from '../../verdict/states/looks.ts';
-import { isFine, lookOf, worstLook } from '../../verdict/states/looks.ts';
-import type { KindWithPaths } from '../../verdict/states/parts.ts';
+import { isFine, lookOf } from '../../verdict/states/looks.ts';
 import { version } from '../../version.ts';
-import { type Content, type Page, type Section, sections, useVisit } from '../context.ts';
+import { type Content, type Page, useVisit } from '../context.ts';
 import { formatDuration } from '../format.ts';
-import { isOfProbes, wordOf } from '../looks.ts';
-import { changeQuery, relativeTo, sectionOfPart } from '../urls.ts';
+import { wordOf } from '../looks.ts';
+import { listTabs } from '../tabs.ts';
+import { changeQuery, relativeTo } from '../urls.ts';
 import { joined, Link, Mark } from './basics.tsx';
 import { DemoBanner } from './demo-banner.tsx';
 
@@ -14,18 +13,6 @@ const AUTO_REFRESH_SECONDS = 5;
 
 export const lookOfCluster = (page: Page | undefined): Look =>
   !page || page.isOutdated ? 'unknown' : lookOf(page.verdict);
-
-const kindsOfSections: Partial<Record<Section, KindWithPaths>> = {
-  storage: 'pool',
-  network: 'network',
-};
-
-function lookOfSection(page: Page | undefined, section: Section): Look {
-  if (section === 'probes') return worstLook(page?.findings.filter(isOfProbes).map(lookOf) ?? []);
-  const parts = page?.verdict.parts.filter(({ part }) => sectionOfPart[part] === section) ?? [];
-  const kind = kindsOfSections[section];
-  return kind && page?.states.hasCut(kind) ? 'broken' : worstLook(parts.map(lookOf));
-}
 
 interface LayoutProps {
   readonly content: Content;
@@ -60,18 +47,15 @@ function Header({ content, page }: LayoutProps) {
         rackwatch{name && <span class="soft"> / {name}</span>}
       </Link>
       <nav id="sections" aria-label="Sections" data-live>
-        {sections.map((section) => {
-          const look = lookOfSection(page, section);
-          return (
-            <Link
-              to={section === 'overview' ? '' : section}
-              aria-current={section === content.section ? 'page' : undefined}
-            >
-              {capitalized(section)}
-              {!isFine(look) && <Mark look={look} />}
-            </Link>
-          );
-        })}
+        {listTabs(page, content.section).map(({ look, section, title }) => (
+          <Link
+            to={section === 'overview' ? '' : section}
+            aria-current={section === content.section ? 'page' : undefined}
+          >
+            {title}
+            {!isFine(look) && <Mark look={look} />}
+          </Link>
+        ))}
       </nav>
       <search>
         <form action={relativeTo(visit, 'search')}>
@@ -134,7 +118,7 @@ export function Live({ content, page }: LayoutProps) {
     <>
       {page?.isOutdated && (
         <p class="warning">
-          This is the state of <Age atMs={page.atMs} /> ago. Nothing has read the cluster since.
+          This is the state of <Age atMs={page.atMs} /> ago. Nothing has been read since.
         </p>
       )}
       {content.body}

@@ -59,7 +59,7 @@ export function Reboot({ member }: { readonly member: string }) {
       )}
       <p class="foot">
         This answer can be two minutes old. Before a reboot, run <code>rackwatch preflight {member}</code>, which reads
-        the cluster again.
+        everything again.
       </p>
     </Card>
   );

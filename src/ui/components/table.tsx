@@ -1,5 +1,5 @@
 import type { ComponentChildren } from 'preact';
-import { useVisit, type Visit } from '../context.ts';
+import { type Page, usePage, type Visit } from '../context.ts';
 import { formatCount } from '../format.ts';
 import { changeQuery } from '../urls.ts';
 import { Card, Link, Unknown } from './basics.tsx';
@@ -18,6 +18,8 @@ export interface Column<Row> {
   /** Only shown on wide screens. */
   readonly isExtra?: boolean;
   readonly help?: string;
+  /** Its values are names of servers. It is left out if they all name the only one. */
+  readonly namesServer?: true;
 }
 
 interface TableProps<Row> {
@@ -62,7 +64,7 @@ export function Table<Row>({
   title,
   ...table
 }: TableProps<Row>) {
-  const visit = useVisit();
+  const visit = usePage();
   const foot = note && <p class="foot">{note}</p>;
   if (table.rows.length === 0)
     return foot ? (
@@ -73,7 +75,7 @@ export function Table<Row>({
   const words = searchWords(visit);
   const matching =
     textOf && words.length > 0 ? table.rows.filter((row) => containsAll(textOf(row), words)) : table.rows;
-  const columns = table.columns.filter(({ value }) => table.rows.some((row) => value(row) !== undefined));
+  const columns = table.columns.filter((column) => isInformative(column, table.rows, visit));
   const controls = controlsOf(visit, id, table.pageSize ?? PAGE_SIZE);
   const sorted = limit === undefined ? sortRows(matching, columns, controls.order) : matching;
   const first = limit === undefined ? controls.firstRow(sorted.length) : 0;
@@ -100,6 +102,9 @@ export function Table<Row>({
     </Card>
   );
 }
+
+const isInformative = <Row,>({ namesServer, value }: Column<Row>, rows: readonly Row[], { onlyServer }: Page) =>
+  rows.some((row) => value(row) !== undefined && !(namesServer && value(row) === onlyServer));
 
 /** The parameters of one table, and the addresses that change them. */
 function controlsOf(visit: Visit, id: string, size: number) {

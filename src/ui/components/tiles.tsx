@@ -11,6 +11,8 @@ import { sparkline } from './sparkline.tsx';
 interface Tile {
   readonly title: string | ((page: Page) => string);
   readonly measure: Measure;
+  /** For a value of the only server: its id. */
+  readonly idOn?: (server: string) => string;
   readonly url: string;
   /** Follows the unit. */
   readonly suffix?: string;
@@ -35,6 +37,8 @@ function describeOther(page: Page, measure: Measure, describe: (text: string, va
 
 const memoryOf = (page: Page): number => sumOf(hostsWith(page, 'serverMemory').map((host) => host.memoryTotalBytes));
 
+const systemDiskOf = ({ onlyServer, usage }: Page) => usage.now('filesystemSize', `${onlyServer}/`);
+
 const tiles: readonly Tile[] = [
   {
     title: cpuTitle,
@@ -56,6 +60,21 @@ const tiles: readonly Tile[] = [
     url: 'servers',
     describe: (page) => `of ${formatValue('bytes', memoryOf(page))}`,
     limit: memoryOf,
+  },
+  {
+    title: 'Load',
+    measure: 'serverLoad',
+    idOn: (server) => server,
+    url: 'servers',
+    describe: () => 'average of one minute',
+  },
+  {
+    title: 'System disk',
+    measure: 'filesystemUsed',
+    idOn: (server) => `${server}/`,
+    url: 'servers#filesystems',
+    describe: (page) => `of ${formatValue('bytes', systemDiskOf(page) ?? 0)}`,
+    limit: systemDiskOf,
   },
   {
     title: 'WAN',
@@ -104,7 +123,9 @@ function describeTile(page: Page, { describe, summand }: Tile, value: number, is
 export function Tiles() {
   const page = usePage();
   const shown = tiles.flatMap((tile) => {
-    const { current, isPartial, traces } = readLine(page, [tile.measure, WHOLE]);
+    const id = tile.idOn ? page.onlyServer && tile.idOn(page.onlyServer) : WHOLE;
+    if (id === undefined) return [];
+    const { current, isPartial, traces } = readLine(page, [tile.measure, id]);
     if (!traces.some(Boolean)) return [];
     const [number, symbol] = current === undefined ? [] : splitValue(units[tile.measure], current);
     return (

@@ -118,12 +118,13 @@ function summarize(rows: readonly DriveRow[], nowMs: number) {
   const faults = ['gone', 'failing', 'worn', 'too hot']
     .filter(count)
     .map((word) => `${plural(count(word), 'disk')} ${count(word) === 1 ? 'is' : 'are'} ${word}`);
+  const serverCount = new Set(rows.map(({ member }) => member)).size;
   const oldestMs = Math.min(...rows.flatMap(({ smart }) => smart?.atMs ?? []));
   return {
     look: rows.length === 0 ? 'unknown' : worstLook(rows.map(({ status }) => status.look)),
     title: enumerate(faults) || 'Disks',
     facts: [
-      `${plural(rows.length, 'disk')} in ${plural(new Set(rows.map(({ member }) => member)).size, 'server')}`,
+      `${plural(rows.length, 'disk')}${serverCount > 1 ? ` in ${serverCount} servers` : ''}`,
       count('works') > 0 && `${count('works')} without a fault`,
       count('not verified') > 0 && `${count('not verified')} not verified`,
       count('wear not verified') > 0 && `${count('wear not verified')} with unknown wear`,
@@ -145,7 +146,7 @@ export const disks: View = (page) => {
   const body = (
     <>
       <Heading {...summarize(rows, page.nowMs)}>
-        <Filter hint="Serial, model or OSD" />
+        <Filter hint={page.app.config.sources['ceph'] ? 'Serial, model or OSD' : 'Serial or model'} />
         <StorageTabs />
       </Heading>
       {matching

@@ -14,7 +14,7 @@ import { Filter, Heading } from '../components/heading.tsx';
 import { stateBar } from '../components/state-bar.tsx';
 import { containsAll, searchWords, Table } from '../components/table.tsx';
 import type { Page, View } from '../context.ts';
-import { partNames, wordOf } from '../looks.ts';
+import { partName, wordOf } from '../looks.ts';
 import { entryColumns } from '../tables/entries.tsx';
 
 interface Period extends Span {
@@ -40,7 +40,7 @@ function bars(page: Page) {
     <Card title="The last 24 hours" aside={legend}>
       <div class="bars">
         {scopes.map((scope) => [
-          <span>{capitalized(scope === 'cluster' ? scope : partNames[scope])}</span>,
+          <span>{capitalized(scope === 'cluster' ? 'overall' : partName(page, scope))}</span>,
           stateBar(periodsOf(page, scope), { fromMs: page.atMs - HISTORY_MS, toMs: page.atMs }, page.atMs),
         ])}
         <svg class="axis" aria-hidden="true">
@@ -88,7 +88,7 @@ export const history: View = (page) => {
       <Events of={() => true} pageSize={25} />
       <Table
         id="changes"
-        title="Recent changes of servers and instances"
+        title="Recent changes"
         rows={changes}
         textOf={({ action, subject }) => `${subject} ${action}`}
         columns={[

@@ -20,7 +20,7 @@ import { Filter, Heading, Ranges } from '../components/heading.tsx';
 import { Paths } from '../components/path.tsx';
 import { type Column, searchWords, Table } from '../components/table.tsx';
 import { NO_UPTIME, Uptime, uptimeColumns } from '../components/uptime.tsx';
-import { lastSeen, type Page, type View } from '../context.ts';
+import { lastSeen, type Page, projectNote, serverNote, type View } from '../context.ts';
 import { formatCount, formatDuration, formatValue } from '../format.ts';
 import { copyColumns, describeCopiesOf } from '../tables/copies.tsx';
 import {
@@ -114,7 +114,7 @@ function describeInstance(page: Page, instance: InstanceFacts) {
   const uptime = word === 'running' && lastUsedAt ? ` for ${formatDuration(page.atMs - 1000 * lastUsedAt)}` : '';
   return [
     kind && (kind === 'container' ? 'Container' : 'Virtual machine'),
-    [word, uptime, member && [' on ', <Link to={urlOf('servers', member)}>{member}</Link>]],
+    [word, uptime, serverNote(page, member) && [' on ', <Link to={urlOf('servers', member)}>{member}</Link>]],
     evacuateOrigin !== undefined && evacuateOrigin !== member && `evacuated from ${evacuateOrigin}`,
     addressesOfInstance(instance).slice(0, 4).join(', '),
     used !== undefined &&
@@ -173,7 +173,7 @@ export const instance: View = (page) => {
       <Heading
         look={instanceStatus(page, found).look}
         title={name}
-        note={project}
+        note={projectNote(page, project)}
         facts={describeInstance(page, found)}
       >
         <Ranges dashboard={{ kind: 'instance', variables: { project, name } }} />

@@ -11,10 +11,10 @@ import { Faults } from '../components/findings.tsx';
 import { Filter, Heading, Ranges } from '../components/heading.tsx';
 import { Paths } from '../components/path.tsx';
 import { Table } from '../components/table.tsx';
-import type { View } from '../context.ts';
+import { projectNote, type View } from '../context.ts';
 import { ovnItems } from '../rack/network-items.ts';
 import { virtualRouterItem } from '../rack/router-cards.ts';
-import { componentItem } from '../rack/switch-cards.ts';
+import { componentItem, countPorts } from '../rack/switch-cards.ts';
 import {
   portColumns,
   portRows,
@@ -66,7 +66,7 @@ export const networks: View = (page) => {
       </div>
       <Table
         id="links"
-        title="Links of the servers"
+        title={page.onlyServer ? 'Links' : 'Links of the servers'}
         rows={links}
         columns={linkColumns(page)}
         textOf={({ id, link }) => [id, link.role, ...(link.addresses ?? [])].join(' ')}
@@ -93,7 +93,7 @@ export const network: View = (page) => {
   const thing = thingOf('network', facts.project, facts.name);
   const body = (
     <>
-      <Heading look={status.look} title={facts.name} note={facts.project} facts={description}>
+      <Heading look={status.look} title={facts.name} note={projectNote(page, facts.project)} facts={description}>
         <Ranges dashboard={gateway ? { kind: 'gateway', variables: { network: gateway.network } } : { kind: 'link' }} />
       </Heading>
       <Faults of={page.states.concerning(thing)} />
@@ -151,14 +151,13 @@ export const networkSwitch: View = (page) => {
   const ports = portRows(page, row);
   const components = (facts.components ?? []).filter(({ health }) => health !== 'absent');
   const outer = ports.filter(({ port }) => port.role === 'wan' || port.role === 'uplink').slice(0, MAX_PORT_CHARTS);
-  const upCount = ports.filter(({ port }) => port.isUp).length;
   const body = (
     <>
       <Heading
         look={status.look}
         title={id}
         note="switch"
-        facts={[status.word, facts.ports && `${upCount} of ${ports.length} ports up`]}
+        facts={[status.word, facts.ports && `${countPorts(facts).join(' of ')} ports up`]}
       >
         <Ranges dashboard={{ kind: 'port', variables: { switch: id } }} />
       </Heading>

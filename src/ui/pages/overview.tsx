@@ -1,4 +1,5 @@
 import { plural } from '../../checks/finding.ts';
+import { isRunning } from '../../model/cluster-view.ts';
 import { instanceName } from '../../model/index-of-instances.ts';
 import { toleratedFailures } from '../../model/services/rows.ts';
 import { lookOf, rankOfLook } from '../../verdict/states/looks.ts';
@@ -10,16 +11,20 @@ import { UnexplainedErrors } from '../components/events.tsx';
 import { Heading, Ranges } from '../components/heading.tsx';
 import { Incidents, QuietFindings } from '../components/incidents.tsx';
 import { Age, lookOfCluster } from '../components/layout.tsx';
-import { Table } from '../components/table.tsx';
+import { type Column, Table } from '../components/table.tsx';
 import { Tiles } from '../components/tiles.tsx';
+import { uptimeColumns } from '../components/uptime.tsx';
 import { lastSeen, type Page, type View } from '../context.ts';
-import { formatCount } from '../format.ts';
+import { formatCount, formatDuration } from '../format.ts';
 import { wordOf } from '../looks.ts';
-import { type InstanceRow, instanceColumns, listInstances, toInstanceRow } from '../tables/instances.tsx';
+import { filesystemColumns, filesystemRows } from '../tables/hosts.tsx';
+import { offeredColumn } from '../tables/instance-services.tsx';
+import { type InstanceRow, instanceColumns, instanceRows, listInstances, toInstanceRow } from '../tables/instances.tsx';
 import { serverColumns, serverRows } from '../tables/servers.tsx';
 import { requestLines } from '../tables/services.tsx';
 import { poolColumns, poolRows } from '../tables/storage.tsx';
 import { lastReadMs, listGaps } from './monitoring.tsx';
+import { describeUptime } from './servers.tsx';
 
 const MAX_SERVERS = 8;
 const MAX_ROWS = 5;
@@ -33,6 +38,11 @@ function describeReserve({ reboots, result }: Page) {
   return answers.length > 1 && answers.every(({ answer }) => answer === 'yes') && 'Any one server can be rebooted';
 }
 
+function describeOnlyServer(page: Page) {
+  const [row] = page.onlyServer ? serverRows(page) : [];
+  return row ? [<Link to="servers">{row.id}</Link>, ...describeUptime(page, row)] : [];
+}
+
 export function headline(page: Page) {
   const { verdict } = page;
   const look = lookOfCluster(page);
@@ -40,6 +50,7 @@ export function headline(page: Page) {
   const text = verdict.headline.replace(/\.$/, '');
   const facts = [
     look !== 'ok' && look === lookOf(verdict) && [wordOf(look), ' since ', <Time atMs={verdict.sinceMs} />],
+    ...describeOnlyServer(page),
     describeReserve(page),
     <Link to="monitoring#verified">What was verified</Link>,
     gapCount > 0 && <Link to="monitoring#gaps">What is not monitored ({gapCount})</Link>,
@@ -60,10 +71,68 @@ function busiestInstances(page: Page): readonly InstanceRow[] {
   return (busiest.length > 0 ? busiest : instances.slice(0, MAX_ROWS)).map(toInstanceRow);
 }
 
+function poolTable(page: Page) {
+  const pools = poolColumns(page);
+  return (
+    <Table
+      title="Storage pools"
+      rows={poolRows(page)}
+      columns={[pools.name, pools.used, pools.free, pools.spare]}
+      limit={MAX_ROWS}
+      aside={
+        <More to="storage">
+          {poolRows(page).length > MAX_ROWS ? `All ${plural(poolRows(page).length, 'pool')}` : 'Storage'}
+        </More>
+      }
+    />
+  );
+}
+
+const runningColumn = (page: Page): Column<InstanceRow> => {
+  const isCurrent = !lastSeen(page, 'instances');
+  const value = ({ instance }: InstanceRow) =>
+    isCurrent && isRunning(instance) && instance.lastUsedAt
+      ? Math.max(0, page.atMs - 1000 * instance.lastUsedAt)
+      : undefined;
+  const cell = (row: InstanceRow) => (value(row) === undefined ? '' : formatDuration(value(row) ?? 0));
+  return { title: 'Running for', kind: 'number', isExtra: true, value, cell };
+};
+
+const MAX_INSTANCES = 20;
+
+function tablesOfServer(page: Page) {
+  const rows = instanceRows(page, () => true).slice(0, MAX_INSTANCES);
+  const count = listInstances(page).length;
+  const { cpu, memory, name, state } = instanceColumns(page);
+  const { percent } = uptimeColumns(page, rows, ({ id }) => ({ kind: 'instance', name: id }));
+  const usage = [cpu, memory].map((column) => ({ ...column, isExtra: true }));
+  const disks = filesystemColumns(page);
+  return (
+    <>
+      <Table
+        title={lastSeen(page, 'instances') ? 'Last known instances' : 'Instances'}
+        rows={rows}
+        columns={[name, state, offeredColumn(page), percent, runningColumn(page), ...usage]}
+        limit={MAX_INSTANCES}
+        aside={<More to="instances">{count > rows.length ? `All ${formatCount(count)}` : 'Details'}</More>}
+      />
+      <div class="columns">
+        {poolTable(page)}
+        <Table
+          title="File systems"
+          rows={filesystemRows(page)}
+          columns={[disks.name, disks.used, disks.free, disks.fullIn]}
+          limit={MAX_ROWS}
+          aside={<More to="servers">Server</More>}
+        />
+      </div>
+    </>
+  );
+}
+
 function tables(page: Page) {
   const servers = serverRows(page).toSorted((a, b) => rankOfLook(a.status.look) - rankOfLook(b.status.look));
   const instances = instanceColumns(page);
-  const pools = poolColumns(page);
   const instanceCount = listInstances(page).length;
   const isOld = lastSeen(page, 'instances') !== undefined;
   const usage = [instances.cpu, usageColumn<InstanceRow>(page, 'Memory', ['instanceMemory']), instances.network];
@@ -85,17 +154,7 @@ function tables(page: Page) {
           limit={MAX_ROWS}
           aside={<More to="instances">All {formatCount(instanceCount)}</More>}
         />
-        <Table
-          title="Storage pools"
-          rows={poolRows(page)}
-          columns={[pools.name, pools.used, pools.free, pools.spare]}
-          limit={MAX_ROWS}
-          aside={
-            <More to="storage">
-              {poolRows(page).length > MAX_ROWS ? `All ${plural(poolRows(page).length, 'pool')}` : 'Storage'}
-            </More>
-          }
-        />
+        {poolTable(page)}
       </div>
     </>
   );
@@ -114,7 +173,7 @@ export const overview: View = (page) => ({
       <QuietFindings />
       <Tiles />
       <Alerts />
-      {tables(page)}
+      {page.onlyServer ? tablesOfServer(page) : tables(page)}
       <Charts>
         <Chart title="WAN traffic" lines={trafficLines('wan', '')} />
         <Chart title="Service requests" lines={requestLines} />

@@ -1,6 +1,14 @@
-import { plural } from '../../checks/finding.ts';
+import { type DatedFinding, plural } from '../../checks/finding.ts';
 import { viewCluster } from '../../model/cluster-view.ts';
+import {
+  currentNodeFacts,
+  distinctFilesystems,
+  type HostSize,
+  isSystemDisk,
+  nodesByMember,
+} from '../../model/hosts.ts';
 import { membersByName } from '../../model/index-of-members.ts';
+import { listRebootNeeds } from '../../model/upkeep.ts';
 import { lxdFacts } from '../../sources/lxd/facts.ts';
 import { WHOLE } from '../../usage/measures.ts';
 import { listSamples } from '../../usage/samples.ts';
@@ -12,10 +20,11 @@ import { Faults } from '../components/findings.tsx';
 import { Filter, Heading, Ranges } from '../components/heading.tsx';
 import { Reboot } from '../components/reboot.tsx';
 import { Table } from '../components/table.tsx';
-import type { Page, View } from '../context.ts';
+import type { Content, Page, View } from '../context.ts';
 import { formatDuration, formatValue } from '../format.ts';
 import { hardwareItems } from '../rack/hardware-items.ts';
 import { DriveTable, driveRows } from '../tables/drives.tsx';
+import { Arrays, Filesystems } from '../tables/hosts.tsx';
 import { InstancesOf } from '../tables/instances.tsx';
 import { ItemTable } from '../tables/items.tsx';
 import { linkColumns, linkRows } from '../tables/network.tsx';
@@ -29,8 +38,10 @@ import {
   serverRows,
 } from '../tables/servers.tsx';
 import { osdColumns, osdRows } from '../tables/storage.tsx';
+import { sectionOf } from '../tabs.ts';
 
 export const servers: View = (page) => {
+  if (page.onlyServer) return showServer(page, page.onlyServer);
   const rows = serverRows(page);
   const body = (
     <>
@@ -61,7 +72,17 @@ export const servers: View = (page) => {
   return { title: 'Servers', section: 'servers', body };
 };
 
-function describeServer(page: Page, { host, id, reason, status }: ServerRow) {
+export function describeUptime({ atMs, facts }: Page, { id, reason }: ServerRow) {
+  const ofDaemon = reason === undefined ? viewCluster(facts).bootTimes.get(id) : undefined;
+  const bootedAt = ofDaemon ?? currentNodeFacts(facts, id).hostBootTime;
+  return [
+    bootedAt !== undefined && `up for ${formatDuration(atMs - 1000 * bootedAt)}`,
+    listRebootNeeds(facts).some(({ member }) => member === id) && 'needs a reboot',
+  ];
+}
+
+function describeServer(page: Page, row: ServerRow) {
+  const { host, id, status } = row;
   const source = page.facts.of(lxdFacts)[0]?.source;
   const [software] = listSamples(snapshotOf(page, source, id), `${source}_cluster_member_software_info`, [
     'os',
@@ -71,17 +92,36 @@ function describeServer(page: Page, { host, id, reason, status }: ServerRow) {
     'manufacturer',
     'product',
   ]);
-  const bootedAt = reason === undefined ? viewCluster(page.facts).bootTimes.get(id) : undefined;
   return [
     status.word,
-    bootedAt !== undefined && `up for ${formatDuration(page.atMs - 1000 * bootedAt)}`,
+    ...describeUptime(page, row),
     board && `${board.labels.manufacturer} ${board.labels.product}`.trim(),
     host && `${plural(host.cpus, 'CPU')}, ${formatValue('bytes', host.memoryTotalBytes)}`,
     software?.labels.os,
     software && `${source === 'incus' ? 'Incus' : 'LXD'} ${software.labels.version}`,
-    membersByName(page.facts).get(id)?.roles.join(', '),
+    !page.onlyServer && membersByName(page.facts).get(id)?.roles.join(', '),
   ];
 }
+
+function describeMemory({ facts }: Page, { member, memoryTotalBytes }: HostSize): string {
+  const cache = currentNodeFacts(facts, member).hostMemory?.zfsCacheBytes;
+  return `of ${formatValue('bytes', memoryTotalBytes)}${cache ? `, with ${formatValue('bytes', cache)} of ZFS cache` : ''}`;
+}
+
+const MAX_FILESYSTEM_CHARTS = 3;
+
+const filesystemCharts = ({ facts }: Page, member: string) =>
+  distinctFilesystems(nodesByMember(facts).get(member)?.facts.hostFilesystems)
+    .filter(isSystemDisk)
+    .slice(0, MAX_FILESYSTEM_CHARTS)
+    .map(({ mountpoint, sizeBytes }) => (
+      <Chart
+        title={`System disk ${mountpoint}`}
+        lines={[['filesystemUsed', member + mountpoint]]}
+        limit={sizeBytes}
+        note={`of ${formatValue('bytes', sizeBytes)}`}
+      />
+    ));
 
 const serverCharts = (page: Page, { host, id }: ServerRow) => (
   <Charts>
@@ -94,19 +134,25 @@ const serverCharts = (page: Page, { host, id }: ServerRow) => (
       title="Memory"
       lines={[['serverMemory', id]]}
       limit={host?.memoryTotalBytes}
-      note={host && `of ${formatValue('bytes', host.memoryTotalBytes)}`}
+      note={host && describeMemory(page, host)}
     />
     <Chart title="Load" lines={[['serverLoad', id]]} />
+    {filesystemCharts(page, id)}
     <Chart title="Power" lines={[['serverPower', id]]} />
     <Chart title="Hottest sensor" lines={[['serverTemperature', id]]} />
     <Chart title="Fastest fan" lines={[['serverFans', id]]} />
   </Charts>
 );
 
-export const server: View = (page) => {
-  const row = serverRows(page).find(({ id }) => id === page.params['name']);
+/** The only server also has the faults that the list of servers would show. */
+const isOfServer = ({ onlyServer }: Page, name: string, finding: DatedFinding): boolean =>
+  finding.member === name || finding.silence !== undefined || (onlyServer === name && sectionOf(finding) === 'servers');
+
+export const server: View = (page) => showServer(page, page.params['name'] ?? '');
+
+function showServer(page: Page, name: string): Content | undefined {
+  const row = serverRows(page).find(({ id }) => id === name);
   if (!row) return undefined;
-  const { id: name } = row;
   // Fans and sensors with a reading are in the table of sensors.
   const components = (hardwareItems(page.facts).get(name) ?? []).filter(
     ({ thing }) => thing.kind === 'supply' || thing.kind === 'part',
@@ -116,12 +162,14 @@ export const server: View = (page) => {
       <Heading look={row.status.look} title={name} facts={describeServer(page, row)}>
         <Ranges dashboard={{ kind: 'server', variables: { member: name } }} />
       </Heading>
-      <Faults of={({ member, silence }) => member === name || silence !== undefined} />
+      <Faults of={(finding) => isOfServer(page, name, finding)} />
       <Alerts labels={{ member: name }} />
-      <Reboot member={name} />
+      {!page.onlyServer && <Reboot member={name} />}
       <Events of={({ member }) => member === name} />
       {serverCharts(page, row)}
-      <InstancesOf that={({ member }) => member === name} without="server" />
+      <Filesystems member={name} />
+      <Arrays member={name} />
+      {!page.onlyServer && <InstancesOf that={({ member }) => member === name} without="server" />}
       <Table
         id="osds"
         title="OSDs"
@@ -137,7 +185,8 @@ export const server: View = (page) => {
       />
       <ItemTable id="components" title="Components" items={components.map((item) => ({ item, member: '' }))} />
       <Sensors rows={serverSensorRows(page, name)} />
+      {page.onlyServer && <Reboot member={name} />}
     </>
   );
   return { title: name, section: 'servers', body };
-};
+}

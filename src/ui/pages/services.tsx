@@ -17,6 +17,7 @@ import {
   textOfCertificate,
   textOfService,
 } from '../tables/services.tsx';
+import { sectionOf } from '../tabs.ts';
 
 export const services: View = (page) => {
   const [programs, dns, backends] = [programRows(page), dnsRows(page), backendRows(page)];
@@ -26,11 +27,11 @@ export const services: View = (page) => {
         <Filter hint="Name" />
         <Ranges dashboard={{ kind: backends.length > 0 ? 'balancer' : 'dns' }} />
       </Heading>
-      <Faults of={({ part }) => part === 'services'} />
+      <Faults of={(finding) => sectionOf(finding) === 'services'} />
       {programs.length + dns.length === 0 && (
         <Empty>
-          No service is monitored. The sources dns, haproxy, nginx, nsd and unbound would appear here.{' '}
-          <Link to="monitoring">What is monitored</Link>
+          The sources dns, haproxy, nginx, nsd and unbound would appear here. <Link to="probes">Probes</Link> test other
+          services.
         </Empty>
       )}
       <Charts>

@@ -11,10 +11,11 @@ import { Events } from '../components/events.tsx';
 import { Faults } from '../components/findings.tsx';
 import { Filter, Heading, Ranges } from '../components/heading.tsx';
 import { containsAll, searchWords, Table } from '../components/table.tsx';
-import type { View } from '../context.ts';
+import { serverNote, type View } from '../context.ts';
 import { formatValue } from '../format.ts';
 import { storageItems } from '../rack/storage-items.ts';
 import { DriveTable, driveRows } from '../tables/drives.tsx';
+import { Arrays, Filesystems } from '../tables/hosts.tsx';
 import { InstancesOf } from '../tables/instances.tsx';
 import { ItemTable } from '../tables/items.tsx';
 import { describeBases, describeForecast, forecastColumn, LargestVolumes } from '../tables/spaces.tsx';
@@ -28,6 +29,7 @@ import {
   poolColumns,
   poolRows,
 } from '../tables/storage.tsx';
+import { sectionOf } from '../tabs.ts';
 import { urlOf } from '../urls.ts';
 import { StorageTabs } from './disks.tsx';
 
@@ -52,7 +54,7 @@ export const storage: View = (page) => {
         <StorageTabs />
         <Ranges dashboard={{ kind: 'monitor' }} />
       </Heading>
-      <Faults of={({ part, subject }) => part === 'storage' || subject.kind === 'pool' || subject.kind === 'drive'} />
+      <Faults of={(finding) => sectionOf(finding) === 'storage'} />
       {pools.length + osds.length === 0 && (
         <Empty>{isUnread ? 'The list of storage pools is unknown.' : 'No source reports a storage pool.'}</Empty>
       )}
@@ -68,6 +70,8 @@ export const storage: View = (page) => {
         <Chart title="Ceph operations" lines={[['osdOperations', WHOLE]]} />
         <Chart title="Ceph used" lines={[['osdUsed', WHOLE]]} limit={size} note={ofBytes(size)} />
       </Charts>
+      <Filesystems />
+      <Arrays />
       <LargestVolumes
         that={({ name, pool, project }) => containsAll(`${project}/${name} ${pool}`, searchWords(page))}
       />
@@ -130,7 +134,7 @@ export const pool: View = (page) => {
     const [size, member] = [page.usage.now('poolSize', id), id.slice(facts.name.length + 1)];
     return (
       <Chart
-        title={member ? `Used on ${member}` : 'Used'}
+        title={serverNote(page, member) ? `Used on ${member}` : 'Used'}
         lines={[['poolUsed', id]]}
         limit={size}
         note={ofBytes(size)}

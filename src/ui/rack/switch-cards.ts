@@ -8,6 +8,13 @@ import type { States } from '../../verdict/states/states.ts';
 import type { Card, Item, ItemRow, StatelessItem } from './item.ts';
 import { withState } from './item.ts';
 
+/** A bundle of ports is no further port. */
+export function countPorts({ lagPorts = [], ports = [] }: Partial<SwitchFacts>): readonly [up: number, total: number] {
+  const bundles = new Set(lagPorts.map(({ bundle }) => bundle));
+  const physical = ports.filter(({ ifName }) => !bundles.has(ifName));
+  return [physical.filter(({ isUp }) => isUp).length, physical.length];
+}
+
 /** A card for each switch with its power supplies, fans, and ports grouped by connected member. */
 export function switchCards(facts: FactsView, states: States): readonly Card[] {
   const switchesByTarget = new Map(facts.of(switchFacts).map((entry) => [entry.target, entry]));
@@ -25,13 +32,9 @@ export function switchCards(facts: FactsView, states: States): readonly Card[] {
       },
       ...portRows(ports, cables, (port) => withState(states, portItem(port, cables.get(port.ifName), target))),
     ];
-    const lagNames = new Set(lagPorts.map(({ bundle }) => bundle));
-    const physicalPorts = ports.filter(({ ifName }) => !lagNames.has(ifName));
     return {
       title: target,
-      status: up
-        ? `switch, ${physicalPorts.filter(({ isUp }) => isUp).length} of ${physicalPorts.length} ports up`
-        : 'does not answer',
+      status: up ? `switch, ${countPorts({ lagPorts, ports }).join(' of ')} ports up` : 'does not answer',
       state: states.of(thingOf('switch', target)),
       rows,
     };

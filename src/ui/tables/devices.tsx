@@ -11,7 +11,7 @@ import type { Column } from '../components/table.tsx';
 import type { Page } from '../context.ts';
 import { countFaults } from '../looks.ts';
 import { sessionStatus } from '../rack/router-cards.ts';
-import { portStatus } from '../rack/switch-cards.ts';
+import { countPorts, portStatus } from '../rack/switch-cards.ts';
 import { urlOf } from '../urls.ts';
 
 /** A router or a switch. */
@@ -70,7 +70,7 @@ export const routerColumns = (page: Page): readonly Column<DeviceRow<FrrFacts>>[
 export const switchColumns = (page: Page): readonly Column<DeviceRow<SwitchFacts>>[] => [
   nameColumn(({ id }) => ({ name: id, url: urlOf('switches', id) })),
   stateColumn(({ status }) => status),
-  countColumn('Ports up', ({ facts }) => countUp(facts.ports, ({ isUp }) => isUp), {}),
+  countColumn('Ports up', ({ facts }) => facts.ports && countPorts(facts), {}),
   usageColumn(page, 'CPU', ['switchCpu'], { isExtra: true }),
 ];
 

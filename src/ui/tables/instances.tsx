@@ -16,7 +16,7 @@ import {
   usageColumn,
 } from '../components/columns.tsx';
 import { type Column, Table } from '../components/table.tsx';
-import { lastSeen, type Page, usePage } from '../context.ts';
+import { lastSeen, type Page, projectNote, usePage } from '../context.ts';
 import { instanceUrl } from '../urls.ts';
 
 export interface InstanceRow {
@@ -89,7 +89,7 @@ export function instanceColumns(page: Page) {
   return {
     name: nameColumn<InstanceRow>(({ instance }) => ({
       name: instance.name,
-      note: instance.project,
+      note: projectNote(page, instance.project),
       url: instanceUrl(instance),
     })),
     state: stateColumn<InstanceRow>(({ instance }) => instanceStatus(page, instance)),

@@ -16,7 +16,7 @@ import {
   usageColumn,
 } from '../components/columns.tsx';
 import type { Column } from '../components/table.tsx';
-import type { Page } from '../context.ts';
+import { type Page, projectNote, serverNote } from '../context.ts';
 import { wordOf } from '../looks.ts';
 import { linkStatus, listLinks } from '../rack/member-items.ts';
 import { urlOf } from '../urls.ts';
@@ -71,7 +71,11 @@ export const textOfNetwork = ({ id, network }: NetworkRow): string =>
   [id, network.kind, ...subnetsOf(network), ...listenAddressesOf(network)].join(' ');
 
 export const networkColumns = (page: Page): readonly Column<NetworkRow>[] => [
-  nameColumn(({ network: { name, project } }) => ({ name, note: project, url: urlOf('networks', project, name) })),
+  nameColumn(({ network: { name, project } }) => ({
+    name,
+    note: projectNote(page, project),
+    url: urlOf('networks', project, name),
+  })),
   stateColumn(({ status }) => status),
   { title: 'Type', kind: 'text', isExtra: true, value: ({ network }) => network.kind },
   { title: 'Subnet', kind: 'text', isExtra: true, value: ({ network }) => subnetsOf(network)[0] },
@@ -106,7 +110,7 @@ export function linkRows({ facts, states }: Page): readonly LinkRow[] {
 export const linkColumns = (page: Page): readonly Column<LinkRow>[] => [
   nameColumn(({ link: { device, member } }) => ({
     name: device,
-    note: member,
+    note: serverNote(page, member),
     url: `${urlOf('servers', member)}#links`,
   })),
   stateColumn(({ status }) => status),

@@ -62,12 +62,14 @@ const MAX_LOSSES = 40;
 
 /** How many failures each component tolerates, and what the loss of a server or an OSD would break. */
 export function RedundancyTables() {
-  const { app, result, states } = usePage();
+  const { app, onlyServer, result, states } = usePage();
   const impact = impacts.get(result) ?? app.assessment.failureImpact(result.input);
   impacts.set(result, impact);
-  const rows = listRedundancy(impact.rows);
+  const rows = listRedundancy(impact.rows).filter(({ expected }) => !onlyServer || expected > 1);
   const { known, member_loss: members, osd_loss: osds, redundancy: atRisk } = predictNextFailure(impact);
   if (!known) return null;
+  // One server can still have two power supplies, or a bond.
+  if (onlyServer) return <Table id="next-failure" title="Redundancy" rows={rows} columns={columns(states)} />;
   const losses = [...members.map(describeMemberLoss), ...osds.map(describeOsdLoss)];
   const summary =
     atRisk.length === 0

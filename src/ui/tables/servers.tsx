@@ -28,7 +28,7 @@ import {
   usageColumn,
 } from '../components/columns.tsx';
 import { type Column, naturalKey } from '../components/table.tsx';
-import { lastSeen, type Page } from '../context.ts';
+import { lastSeen, type Page, serverNames } from '../context.ts';
 import { countFaults } from '../looks.ts';
 import { urlOf } from '../urls.ts';
 
@@ -38,14 +38,6 @@ export interface ServerRow {
   readonly status: Status;
   readonly reason: string | undefined;
   readonly host: HostSize | undefined;
-}
-
-/** The members, and other machines with a BMC. */
-function serverNames({ facts, records }: Page): readonly string[] {
-  const members = records.lastKnown.servers?.items.map(({ name }) => name) ?? membersByName(facts).keys();
-  const withBmc = facts.of(bmcFacts).map(({ facts: { member }, target }) => member || target);
-  const names = new Set([...members, ...hostSizes(facts).keys(), ...withBmc]);
-  return [...names].sort((a, b) => (naturalKey(a) < naturalKey(b) ? -1 : 1));
 }
 
 function statusOf({ facts, states }: Page, name: string): Status {
@@ -60,7 +52,8 @@ export function serverRows(page: Page): readonly ServerRow[] {
   const hosts = hostSizes(page.facts);
   const members = new Set(page.records.lastKnown.servers?.items.map(({ name }) => name));
   const age = lastSeen(page, 'servers');
-  return serverNames(page).map((id) => {
+  const names = serverNames(page).toSorted((a, b) => (naturalKey(a) < naturalKey(b) ? -1 : 1));
+  return names.map((id) => {
     const { look, word } = readServer(page.facts, id);
     const row = { id, status: statusOf(page, id), reason: look === 'ok' ? undefined : word, host: hosts.get(id) };
     const isSilent = members.has(id) && !viewCluster(page.facts).reachable.get(id);

@@ -12,7 +12,7 @@ import { describeBasis, describeOutlook, formatDate, formatGrowth, formatTimeLef
 import { State, Unknown } from '../components/basics.tsx';
 import { nameColumn, shareColumn } from '../components/columns.tsx';
 import { type Column, Table } from '../components/table.tsx';
-import { type Page, usePage } from '../context.ts';
+import { type Page, projectNote, serverNote, usePage } from '../context.ts';
 import { urlOfThing } from '../urls.ts';
 
 const kindWords = {
@@ -25,12 +25,14 @@ const kindWords = {
 
 type Row = WithGrowth<Space> & { readonly reason?: undefined };
 
-export const spaceColumns = ({ facts }: Page) =>
+export const spaceColumns = (page: Page) =>
   ({
     name: nameColumn<Row>((space) => ({
       name: space.name,
-      note: [space.project ?? space.member, kindWords[space.kind]].filter(Boolean).join(', '),
-      url: urlOfThing(facts, { subject: thingOfSpace(space), part: 'storage' }),
+      note: [space.project ? projectNote(page, space.project) : serverNote(page, space.member), kindWords[space.kind]]
+        .filter(Boolean)
+        .join(', '),
+      url: urlOfThing(page.facts, { subject: thingOfSpace(space), part: 'storage' }),
     })),
     pool: { title: 'Pool', kind: 'text', isExtra: true, value: ({ pool }) => pool },
     used: shareColumn<Row>(

@@ -77,7 +77,11 @@ const spareColumn = <Row,>({ result, states }: Page, namesOf: (row: Row) => read
   };
 };
 
-const bytesColumn = <Row,>(title: string, value: (row: Row) => number | undefined, isExtra = true): Column<Row> => ({
+export const bytesColumn = <Row,>(
+  title: string,
+  value: (row: Row) => number | undefined,
+  isExtra = true,
+): Column<Row> => ({
   title,
   kind: 'number',
   isExtra,
@@ -85,7 +89,8 @@ const bytesColumn = <Row,>(title: string, value: (row: Row) => number | undefine
   cell: (row) => showValue('bytes', value(row)),
 });
 
-const warningOf = ({ look }: Status): Look | undefined => (look === 'broken' || look === 'degraded' ? look : undefined);
+export const warningOf = ({ look }: Status): Look | undefined =>
+  look === 'broken' || look === 'degraded' ? look : undefined;
 
 export const poolColumns = (page: Page) => ({
   name: nameColumn<PoolRow>((row) => ({

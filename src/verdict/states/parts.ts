@@ -3,6 +3,7 @@ import type { FactsView } from '../../engine/insight.ts';
 import { listAt } from '../../engine/list-at.ts';
 import { isRunning } from '../../model/cluster-view.ts';
 import { drivesByMember, thingsOfDrive } from '../../model/drives/drives.ts';
+import { nodesByMember, zpoolThing } from '../../model/hosts.ts';
 import { instancesByName } from '../../model/index-of-instances.ts';
 import { gatewaysByNetwork, networksByName } from '../../model/index-of-networks.ts';
 import { knownList } from '../../model/known-list.ts';
@@ -52,8 +53,10 @@ export function partsOfThing(facts: FactsView, thing: Thing): readonly Thing[] {
     }
     case 'pool': {
       const pool = poolNamed(facts, name);
+      const members = pool?.driver === 'zfs' ? [...nodesByMember(facts).keys()] : [];
       return [
         thingOf('pool'),
+        ...members.map((member) => zpoolThing(member, pool?.zpool ?? name)),
         ...(pool ? cephPoolsOf(facts, pool) : []).map((cephPool) => thingOf('cephpool', cephPool)),
       ];
     }

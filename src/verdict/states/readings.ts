@@ -2,6 +2,7 @@ import type { FactsOf, FactsView } from '../../engine/insight.ts';
 import { backendsOf } from '../../model/backends.ts';
 import { isFresh, isOsdUp } from '../../model/ceph-layout.ts';
 import { lacksWear, listDrives } from '../../model/drives/drives.ts';
+import { nodesByMember } from '../../model/hosts.ts';
 import { hostsByMember, membersByName, powerByMember } from '../../model/index-of-members.ts';
 import { currentList, knownList } from '../../model/known-list.ts';
 import { linksAndBonds } from '../../model/links.ts';
@@ -19,6 +20,9 @@ import { ovnFacts } from '../../sources/ovn/facts.ts';
 import { switchFacts } from '../../sources/switch/facts.ts';
 import type { Usage } from '../../usage/usage.ts';
 import type { Look } from './looks.ts';
+
+const diskLists: readonly string[] = ['hostFilesystems', 'zpools', 'arrays'];
+
 /** Things without current data. Their parts have none either. */
 export function listUnread(facts: FactsView): readonly Thing[] {
   const silent = <F extends object>(source: FactsOf<F>) => facts.of(source).filter(({ up }) => !up);
@@ -34,6 +38,9 @@ export function listUnread(facts: FactsView): readonly Thing[] {
     ...old(lxdFacts, 'instances').map(() => thingOf('instance')),
     ...old(lxdFacts, 'networks').map(() => thingOf('network')),
     ...old(lxdFacts, 'links').map((member) => thingOf('link', member)),
+    ...[...nodesByMember(facts).values()]
+      .filter(({ oldLists, up }) => !up || oldLists?.some((list) => diskLists.includes(list)))
+      .map(({ target }) => thingOf('disk', target)),
     ...old(ovnFacts, 'gateways').map(() => thingOf('gateway')),
     ...old(frrFacts, 'peers').map((router) => thingOf('session', router)),
     ...old(switchFacts, 'ports').map((name) => thingOf('port', name)),
@@ -98,9 +105,10 @@ export function readServer(facts: FactsView, name: string): { readonly look: Loo
   if (member?.status === 'offline') return { look: 'unknown', word: member.answers ? 'misses heartbeats' : 'offline' };
   if (member)
     return member.answers ? { look: 'ok', word: member.status } : { look: 'unknown', word: 'does not answer' };
+  const runs = isPowered || nodesByMember(facts).get(name)?.up;
   // It may be a member of a cluster that does not answer.
   const isUnlisted = facts.reachability(lxdFacts).length > 0 && membersByName(facts).size === 0;
-  return { look: isPowered && !isUnlisted ? 'ok' : 'unknown', word: isPowered ? 'powered on' : 'not read' };
+  return { look: runs && !isUnlisted ? 'ok' : 'unknown', word: runs ? 'powered on' : 'not read' };
 }
 
 /** A pool that reports no usage is not known to work. */

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { factsView } from '../../../src/engine/insight.ts';
 import type { Snapshot } from '../../../src/engine/snapshot.ts';
 import { listVolumes } from '../../../src/model/volumes.ts';
 import { InstanceReader } from '../../../src/protocols/lxd/instance-reader.ts';
@@ -19,13 +20,17 @@ async function read(metrics: string) {
     '/1.0/metrics?target=m1': metrics.replaceAll('incus_', 'lxd_'),
   });
   const values: Record<string, number | undefined> = {};
-  readLxd(views.find(({ target }) => target === 'm1')?.snapshot as Snapshot, {
-    gauge: (measure, _, value) => Object.assign(values, { [measure]: value }),
-    counter(measure, _, { total }) {
-      values[measure] = total;
-      return 1;
+  readLxd(
+    views.find(({ target }) => target === 'm1')?.snapshot as Snapshot,
+    {
+      gauge: (measure, _, value) => Object.assign(values, { [measure]: value }),
+      counter(measure, _, { total }) {
+        values[measure] = total;
+        return 1;
+      },
     },
-  });
+    factsView(views),
+  );
   return { facts: facts['m1'], page, values };
 }
 

@@ -66,7 +66,10 @@ export const sharedStorage: ClusterCollector = {
       driver: pool.driver,
       shared: sharedPools.includes(pool),
       ...(pool.driver === 'ceph' ? cephPoolFacts(pool) : {}),
-      ...knownFacts({ filesystem: pool.config?.['cephfs.path']?.split('/')[0] }),
+      ...knownFacts({
+        filesystem: pool.config?.['cephfs.path']?.split('/')[0],
+        zpool: pool.config?.['zfs.pool_name']?.split('/')[0],
+      }),
     }));
     return { pools: facts, ...usage };
   },

@@ -1,0 +1,117 @@
+import { answeringNodes, arrayThing, zpoolThing } from '../../model/hosts.ts';
+import type { Thing } from '../../model/things.ts';
+import {
+  addGrowth,
+  listFilesystemSpaces,
+  listOutlooks,
+  type Outlook,
+  thingOfSpace,
+  type WithGrowth,
+} from '../../report/spaces.ts';
+import { isFine, rankOfLook } from '../../verdict/states/looks.ts';
+import { nameColumn, type Status, shareColumn, stateColumn } from '../components/columns.tsx';
+import { Table } from '../components/table.tsx';
+import { type Page, serverNote, usePage } from '../context.ts';
+import { urlOf } from '../urls.ts';
+import { describeBases, forecastColumn, spaceColumns } from './spaces.tsx';
+import { bytesColumn, warningOf } from './storage.tsx';
+
+type FilesystemRow = WithGrowth<Outlook> & { readonly status: Status; readonly reason?: undefined };
+
+interface OfServer {
+  /** By default, all servers. */
+  readonly member?: string;
+}
+
+function statusOf({ states }: Page, thing: Thing): Status {
+  const look = states.of(thing);
+  const isReadOnly = states.findingsOf(thing).some(({ check }) => check === 'HostDiskReadOnly');
+  return { look, word: look === 'unknown' ? 'unknown' : isReadOnly ? 'read-only' : 'nearly full' };
+}
+
+/** Those with a fault first, then the first to be full. */
+export function filesystemRows(page: Page, member?: string): readonly FilesystemRow[] {
+  const { atMs, facts, records } = page;
+  const spaces = listFilesystemSpaces(facts).filter((space) => space.member === (member ?? space.member));
+  return addGrowth(records.archive, listOutlooks(records.archive, spaces, atMs), { toMs: atMs })
+    .map((row) => ({ ...row, status: statusOf(page, thingOfSpace(row)) }))
+    .sort((a, b) => rankOfLook(a.status.look) - rankOfLook(b.status.look));
+}
+
+export const filesystemColumns = (page: Page) => ({
+  name: nameColumn<FilesystemRow>(({ member = '', name }) => ({
+    name,
+    note: serverNote(page, member),
+    url: `${urlOf('servers', member)}#filesystems`,
+  })),
+  // No tick, because only system disks are judged.
+  state: stateColumn<FilesystemRow>(({ status }) => (isFine(status.look) ? undefined : status)),
+  used: shareColumn<FilesystemRow>(
+    'Used',
+    ({ sizeBytes, status, usedBytes }) => ({ used: usedBytes, size: sizeBytes, look: warningOf(status) }),
+    { help: 'The reserve of root counts as used' },
+  ),
+  free: bytesColumn<FilesystemRow>('Free', ({ sizeBytes = 0, usedBytes }) => sizeBytes - usedBytes, false),
+  size: bytesColumn<FilesystemRow>('Size', ({ sizeBytes }) => sizeBytes),
+  growth: { ...spaceColumns(page).growth, isExtra: true },
+  fullIn: forecastColumn<FilesystemRow>(page, (row) => row),
+});
+
+export function Filesystems({ member }: OfServer) {
+  const page = usePage();
+  const rows = filesystemRows(page, member);
+  const lacksHistory = rows.every(({ hasEnoughHistory }) => !hasEnoughHistory);
+  const needed = page.records.archive ? 'two weeks of history' : 'expectations.state_file';
+  return (
+    <Table
+      id="filesystems"
+      title="File systems"
+      rows={rows}
+      columns={Object.values(filesystemColumns(page))}
+      aside={lacksHistory ? `a forecast needs ${needed}` : describeBases(rows)}
+      textOf={(row) => `${row.name} ${row.member}`}
+      pageSize={8}
+    />
+  );
+}
+
+const listArrays = ({ facts }: Page) =>
+  answeringNodes(facts).flatMap(({ facts: { arrays = [], zpools = [] }, target: member }) => [
+    ...zpools.map(({ name, state }) => ({
+      kind: 'ZFS pools',
+      member,
+      name,
+      thing: zpoolThing(member, name),
+      word: state,
+    })),
+    ...arrays.map(({ active, device: name, required }) => ({
+      kind: 'RAID arrays',
+      member,
+      name,
+      thing: arrayThing(member, name),
+      word: `${active} of ${required} disks`,
+    })),
+  ]);
+
+/** ZFS pools and software RAID. */
+export function Arrays({ member }: OfServer) {
+  const page = usePage();
+  const rows = listArrays(page).filter((row) => row.member === (member ?? row.member));
+  return (
+    <Table
+      id="arrays"
+      title={[...new Set(rows.map(({ kind }) => kind))].join(' and ')}
+      rows={rows}
+      columns={[
+        nameColumn((row) => ({
+          name: row.name,
+          note: serverNote(page, row.member),
+          url: `${urlOf('servers', row.member)}#arrays`,
+        })),
+        stateColumn(({ thing, word }) => ({ look: page.states.of(thing), word })),
+      ]}
+      textOf={(row) => `${row.name} ${row.member}`}
+      pageSize={8}
+    />
+  );
+}
