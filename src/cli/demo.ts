@@ -20,7 +20,7 @@ import { listenOn, parseListen, serverUrl, stop, waitForStopSignal } from './ser
 export async function demo(options: CliOptions): Promise<number> {
   const { listen, scenario, server: serverName = 'lxd', speed = '1' } = options;
   chooseRackSize(parseSize(options));
-  const { ScenarioRunner, findScenario, instances, members, projects, simulatePast, startDemoRack } = await loadDemo();
+  const { ScenarioRunner, findScenario, describeRack, instances, simulatePast, startDemoRack } = await loadDemo();
   if (scenario !== undefined) findScenario(scenario);
   const clock = createLateClock();
   const rack = await startDemoRack(clock, parseSpeed(speed), parseServer(serverName));
@@ -44,11 +44,9 @@ export async function demo(options: CliOptions): Promise<number> {
     simulatePast(rack.state, app.assessment.records, app.facts(), stateFile);
     app.update();
     const server = await listenOn(app, listen === undefined ? config.listen : parseListen(listen), config);
-    const membersText = members.length > 3 ? `${members.length} members` : 'abydos, langara and orilla';
-    const inventory = `${membersText}, ${instances.length} instances in ${projects.length} projects`;
     // Install the signal handlers first: a script may send SIGTERM as soon as it reads the printed address.
     const stopped = waitForStopSignal();
-    process.stdout.write(describeDemo(serverUrl(server), inventory));
+    process.stdout.write(describeDemo(serverUrl(server), describeRack()));
     if (scenario !== undefined) runner.play(scenario);
     await stopped;
     await stop(server, app);
@@ -63,11 +61,10 @@ export async function demo(options: CliOptions): Promise<number> {
 function configOf(rack: DemoRack, instanceCount: number, stateFile: string) {
   // One process simulates and reads, so a large cluster needs more time.
   const isLarge = instanceCount > 500;
-  // Redfish then reads the drives every 30 s, so that their scenarios show within a minute.
-  const bmc = { ...rack.sources['bmc'], min_age: '3s' };
-  const settings = Object.entries({ ...rack.sources, bmc, probes: rack.probes.config }).map(([name, keys]) => [
+  const settings = Object.entries({ ...rack.sources, probes: rack.probes.config }).map(([name, keys]) => [
     name,
-    { ...keys, ...(isLarge && { timeout: '1m' }) },
+    // Redfish then reads the drives every 30 s, so that their scenarios show within a minute.
+    { ...keys, ...(name === 'bmc' && { min_age: '3s' }), ...(isLarge && { timeout: '1m' }) },
   ]);
   const configYaml = stringify({
     read_interval: isLarge ? '30s' : '5s',
@@ -141,7 +138,7 @@ function parseServer(name: string): 'lxd' | 'incus' {
 }
 
 const describeDemo = (url: string, inventory: string): string => `
-rackwatch monitors a simulated cluster: ${inventory}.
+rackwatch monitors ${inventory}.
 Everything runs in this process and listens on loopback only.
 
   Status page     ${url}/

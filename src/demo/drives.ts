@@ -1,14 +1,15 @@
-import { osds } from './rack.ts';
+import { isStandalone, osds } from './rack.ts';
 
 /** Linux continues with `sdaa` after `sdz`. */
 export const diskName = (index: number): string =>
   (index < 26 ? 'sd' : diskName(Math.floor(index / 26) - 1)) + String.fromCharCode(0x61 + (index % 26));
 
-/** The drive of each OSD of a member, in the order of the bays. The SSDs are NVMe drives. */
+const mirroredSsds = [0, 1].map((id) => ({ id, deviceClass: 'ssd', sizeBytes: 1.92e12 }));
+
+/** The drive of each OSD of a member, or the mirror of the single server, in the order of the bays. SSDs are NVMe. */
 export const drivesOf = (member: string) =>
-  osds
-    .filter((osd) => osd.member === member)
-    .map(({ deviceClass, id, sizeBytes }, bay) => ({
+  (isStandalone ? mirroredSsds : osds.filter((osd) => osd.member === member)).map(
+    ({ deviceClass, id, sizeBytes }, bay) => ({
       osd: id,
       bay,
       sizeBytes,
@@ -16,7 +17,8 @@ export const drivesOf = (member: string) =>
       ...(deviceClass === 'ssd'
         ? { device: `nvme${bay}n1`, model: 'SAMSUNG MZQLB1T9HAJR', serial: `S439NA0M${410_700 + 37 * id}` }
         : { device: diskName(bay), model: 'HGST HUH721008AL', serial: `7SG${31_200 + 53 * id}` }),
-    }));
+    }),
+  );
 
 export type DemoDrive = ReturnType<typeof drivesOf>[number];
 export type DriveFault = 'predicted' | 'failing' | 'worn';

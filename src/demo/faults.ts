@@ -187,7 +187,7 @@ export const noFaults = () => ({
   failedReloads: new Map<string, number>(),
   /** Days that are left of a certificate of HAProxy that was not renewed, by domain. */
   overdueCertificates: new Map<string, number>(),
-  /** Web servers that do not respond to HAProxy. */
+  /** Web servers that do not respond to HAProxy or to their proxy device. */
   deadWebServers: new Set<string>(),
   /** Time at which the last server of an HAProxy backend went down, by backend. */
   backendsDownSince: new Map<string, number>(),

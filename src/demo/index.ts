@@ -10,13 +10,14 @@ import { startNginx } from './nginx.ts';
 import { startNsd } from './nsd.ts';
 import { startOvn } from './ovn/index.ts';
 import { startProbes } from './probes.ts';
+import { isStandalone } from './rack.ts';
 import { type LxdFlavor, RackState } from './state.ts';
 import { startSwitch } from './switch/index.ts';
 import type { SimulatedSystem } from './system.ts';
 import { startUnbound } from './unbound.ts';
 
 /** The function that starts each simulated system, by source name. `lxd` can also simulate Incus. */
-const startFunctions: Readonly<Record<string, (state: RackState) => Promise<SimulatedSystem>>> = {
+const clusterSystems: Readonly<Record<string, (state: RackState) => Promise<SimulatedSystem>>> = {
   bmc: (state) =>
     startBmcs({ isPowered: (member) => state.isPowered(member), faults: state.faults, clock: state.clock }),
   ceph: startCeph,
@@ -30,6 +31,7 @@ const startFunctions: Readonly<Record<string, (state: RackState) => Promise<Simu
   switch: startSwitch,
   unbound: startUnbound,
 };
+const startFunctions = isStandalone ? { lxd: startLxd } : clusterSystems;
 
 export interface DemoRack {
   /** The `sources:` section of a rackwatch configuration that monitors this simulated cluster. */

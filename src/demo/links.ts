@@ -1,5 +1,5 @@
 import type { Span } from './outages.ts';
-import { members } from './rack.ts';
+import { isStandalone, members } from './rack.ts';
 import type { RackState } from './state.ts';
 import { sumOf } from './sum.ts';
 import { fractionOf, totalOver, type Wave } from './wave.ts';
@@ -21,7 +21,7 @@ export interface HostLink {
  * mesh: two ports on different cards connect directly to each of the two neighbouring servers.
  * The VLANs are 50 (WAN), 51 (uplink of the OVN networks), 52 (hosts) and 53 (BMCs).
  */
-export const hostLinks: readonly HostLink[] = [
+const clusterLinks: readonly HostLink[] = [
   { name: 'eno1', kind: 'physical', mtu: 1500, lower: [], speed: 1000 },
   { name: 'eno2', kind: 'physical', mtu: 1500, lower: [], speed: 1000 },
   { name: 'enp3s0f0', kind: 'physical', mtu: 9000, lower: [], speed: 10_000 },
@@ -38,10 +38,15 @@ export const hostLinks: readonly HostLink[] = [
   { name: 'br-hosts', kind: 'bridge', mtu: 1500, lower: ['bond-sw01.52'] },
 ];
 
+/** The single server only uses its first port. */
+export const hostLinks = isStandalone ? clusterLinks.slice(0, 1) : clusterLinks;
+
 type Direction = 'receive' | 'send';
 
 /** Mean bytes per second, by device. bond-sw01 is not listed, because its traffic is the sum of its VLANs. */
 const traffic: Readonly<Record<string, Readonly<Record<Direction, number>>>> = {
+  // Only without a bond.
+  eno1: { receive: 2.1e6, send: 3.4e6 },
   'bond-sw01.50': { receive: 7.5e6, send: 3.1e6 },
   'bond-sw01.51': { receive: 3.3e6, send: 7.9e6 },
   'bond-sw01.52': { receive: 4e5, send: 6e5 },
@@ -51,7 +56,7 @@ const traffic: Readonly<Record<string, Readonly<Record<Direction, number>>>> = {
   'br-hosts': { receive: 3.8e5, send: 5.7e5 },
 };
 
-export const findLink = (name: string): HostLink => hostLinks.find((link) => link.name === name) as HostLink;
+export const findLink = (name: string): HostLink => clusterLinks.find((link) => link.name === name) as HostLink;
 
 export interface LinkState {
   readonly up: boolean;

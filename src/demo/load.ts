@@ -1,4 +1,4 @@
-import { type DemoInstance, instances, members, osds } from './rack.ts';
+import { type DemoInstance, instances, isStandalone, members, osds } from './rack.ts';
 import type { RackState } from './state.ts';
 import { sumOf } from './sum.ts';
 import { fractionOf, rateAt, totalOver, type Wave } from './wave.ts';
@@ -7,9 +7,12 @@ const GIB = 2 ** 30;
 const MIB = 2 ** 20;
 const DAY_MS = 86_400_000;
 
-/** Each server has two Xeon E5-2650 v4 CPUs and sixteen 16 GiB DIMMs. */
-export const hostCpu = { sockets: 2, coresPerSocket: 12, threadsPerCore: 2, threads: 48 } as const;
-export const hostMemoryBytes = 256 * GIB;
+export const hostCpu = isStandalone
+  ? { model: 'D-1541', megahertz: 2100, sockets: 1, coresPerSocket: 8, threadsPerCore: 2, threads: 16 }
+  : { model: 'E5-2650 v4', megahertz: 2200, sockets: 2, coresPerSocket: 12, threadsPerCore: 2, threads: 48 };
+export const hostMemoryBytes = (isStandalone ? 32 : 256) * GIB;
+/** Scales the usage of the host's own daemons. */
+const daemonShare = isStandalone ? 0.3 : 1;
 
 /** Resource usage of an instance. Counters start at 0 when the instance starts. */
 export interface InstanceLoad {
@@ -42,7 +45,7 @@ interface LoadProfile {
   readonly diskGrowthPerDay: number;
 }
 
-const lightServices = /^(alertmanager|bastion|dns|frr|irc|ldap|ntp|rackwatch|turn)/;
+const lightServices = /^(alertmanager|bastion|dns|frr|irc|ldap|ntp|rackwatch|turn|wireguard)/;
 
 /** Below 1 if the servers have so many instances that these must be idle to fit. */
 const intensity = Math.min(1, (30 * members.length) / instances.length);
@@ -111,9 +114,11 @@ export function usedDiskBytesOf(instance: DemoInstance, state: RackState): numbe
 }
 
 export const VOLUME_GIB = 500;
-const usedGibByInstance = new Map(Object.entries({ nas: 312, media: 268, photos: 141, backup: 96, mariadb: 37 }));
+const usedGibByInstance = new Map(
+  Object.entries({ nas: 312, media: 268, photos: 141, backup: 96, mariadb: 37, nextcloud: 214, jellyfin: 356 }),
+);
 
-/** The custom volume that some instances have in the pool hdd in addition to their root disk, in bytes. */
+/** The custom volume that some instances have in addition to their root disk, in bytes. */
 export function volumeOf({ name }: DemoInstance): { readonly usage: number; readonly total: number } | undefined {
   const usedGib = usedGibByInstance.get(name);
   return usedGib === undefined ? undefined : { usage: usedGib * GIB, total: VOLUME_GIB * GIB };
@@ -129,7 +134,11 @@ export interface HostLoad {
 export function hostLoadOf(member: string, state: RackState): HostLoad {
   const now = state.clock.now();
   const osdCount = osds.filter((osd) => osd.member === member).length;
-  const total = { memoryUsedBytes: 9 * GIB + osdCount * 4.3 * GIB, load: 1.2 + 0.3 * osdCount, processes: 610 };
+  const total = {
+    memoryUsedBytes: 9 * GIB * daemonShare + osdCount * 4.3 * GIB,
+    load: 1.2 * daemonShare + 0.3 * osdCount,
+    processes: 610,
+  };
   for (const instance of instances) {
     if (!state.isRunning(instance) || state.placementOf(instance).location !== member) continue;
     const { memoryBytes, processes } = loadOf(instance, state);
@@ -155,7 +164,7 @@ const cpuOf = (instance: DemoInstance): Wave => (profiles.get(instance) as LoadP
 /** Below 1 if a rack has too many instances: a host must have idle time at twice the mean load without one member. */
 const cpuShare = Math.min(
   1,
-  (0.5 * hostCpu.threads * (members.length - 1)) / sumOf(instances, (instance) => cpuOf(instance).mean),
+  (0.5 * hostCpu.threads * Math.max(1, members.length - 1)) / sumOf(instances, (instance) => cpuOf(instance).mean),
 );
 
 export function hostCountersOf(member: string, state: RackState): HostCounters {
@@ -172,7 +181,7 @@ export function hostCountersOf(member: string, state: RackState): HostCounters {
     writtenBytes: roundToPages(sinceBoot(`${name} written`, index === 0 ? 4e5 : 4.5e6)),
   }));
   // OSDs, OVN and the other daemons of the host.
-  const daemonSeconds = sinceBoot('daemons', 2.4);
+  const daemonSeconds = sinceBoot('daemons', isStandalone ? 0.3 : 2.4);
   return { uptimeSeconds: (now - bootedAt) / 1000, busySeconds: cpuShare * instanceSeconds + daemonSeconds, disks };
 }
 

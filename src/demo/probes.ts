@@ -5,7 +5,8 @@ import { connect, createServer, Socket } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createIdentity } from '../self-signed.ts';
-import { type DemoInstance, forwards, instances, loadBalancers, networks } from './rack.ts';
+import { homeServer } from './home-server.ts';
+import { type DemoInstance, forwards, instances, isStandalone, loadBalancers, networks } from './rack.ts';
 import { listen } from './server.ts';
 import type { RackState } from './state.ts';
 
@@ -13,6 +14,7 @@ const addresses: Readonly<Record<string, string>> = {
   'www.example.net': '203.0.113.80',
   'blog.example.net': '203.0.113.80',
   'mail.example.net': '203.0.113.25',
+  'cloud.example.net': homeServer.address,
 };
 
 const MTU = 1400;
@@ -35,20 +37,17 @@ export async function startProbes(state: RackState) {
   const folder = mkdtempSync(join(tmpdir(), 'rackwatch-demo-'));
   const ca_file = join(folder, 'ca.crt');
   writeFileSync(ca_file, cert);
-  const targets = [
-    { url: 'https://www.example.net/', ca_file, text: 'Welcome' },
-    { url: 'https://blog.example.net/', ca_file },
-    'tcp://mail.example.net:25',
-  ];
+  const reach = (port: number) =>
+    connect({ host: '127.0.0.1', port: (port === 443 ? web : other).port, noDelay: true });
   return {
-    config: { derived: true, targets, min_age: '10s' },
+    config: { derived: true, targets: listTargets(ca_file), min_age: '10s' },
     network: {
       resolve: async (host: string) => [addresses[host] ?? ''],
       // A socket that never connects stands for lost packets.
-      connect: (address: string, port: number) =>
-        isServed(state, address)
-          ? connect({ host: '127.0.0.1', port: (port === 443 ? web : other).port, noDelay: true })
-          : new Socket(),
+      connect: (address: string, port: number) => {
+        if (isStandalone && state.isReachable(homeServer.name)) return connectToProxy(state, port, reach);
+        return isServed(state, address) ? reach(port) : new Socket();
+      },
       canSendTo: async () => true,
     },
     async close() {
@@ -56,6 +55,24 @@ export async function startProbes(state: RackState) {
       rmSync(folder, { recursive: true, force: true });
     },
   };
+}
+
+function listTargets(ca_file: string) {
+  if (isStandalone) return [{ url: 'https://cloud.example.net/', ca_file, text: 'Welcome' }];
+  return [
+    { url: 'https://www.example.net/', ca_file, text: 'Welcome' },
+    { url: 'https://blog.example.net/', ca_file },
+    'tcp://mail.example.net:25',
+  ];
+}
+
+/** A proxy device only listens while its instance runs, and closes the connection if the service does not accept it. */
+function connectToProxy(state: RackState, port: number, reach: (port: number) => Socket): Socket {
+  const instance = instances.find(({ proxyPort }) => proxyPort === port);
+  if (!instance || !state.isRunning(instance))
+    return new Socket().destroy(Object.assign(new Error('connect ECONNREFUSED'), { code: 'ECONNREFUSED' }));
+  // The simulated server closes its side as soon as this one is closed.
+  return state.faults.deadWebServers.has(instance.name) ? reach(port).end() : reach(port);
 }
 
 function isServed(state: RackState, address: string): boolean {

@@ -1,11 +1,12 @@
 import { createHash } from 'node:crypto';
+import { homeInstances, homeServer } from './home-server.ts';
 import { rackSize } from './size.ts';
 import { formatUuid } from './uuid.ts';
 
 /**
  * Inventory of the simulated cluster. All simulated systems use it, so that they are consistent. The reference cluster
  * has three servers, nine projects, 63 instances on twelve OVN networks, twelve OSDs and three routers. A larger one
- * (see size.ts) has more members, OSDs, projects and instances.
+ * (see size.ts) has more members, OSDs, projects and instances. home-server.ts has the single server.
  */
 export interface DemoMember {
   readonly name: string;
@@ -49,6 +50,8 @@ export interface DemoInstance {
   readonly pinned: boolean;
   /** Announced /32 route of an anycast service or public address. */
   readonly externalRoute?: string;
+  /** TCP port of a proxy device, the same on the host and in the instance. */
+  readonly proxyPort?: number;
 }
 
 /** A network forward or load balancer: an address on the uplink, and the instances that receive its traffic. */
@@ -68,6 +71,7 @@ export interface DemoOsd {
 }
 
 const size = rackSize();
+export const isStandalone = size.members === 1;
 const createList = <T>(length: number, create: (index: number) => T): readonly T[] =>
   Array.from({ length }, (_, index) => create(index));
 
@@ -76,6 +80,7 @@ export const members: readonly DemoMember[] = createList(size.members, (index) =
   address: `10.0.0.${11 + index}`,
   bmcAddress: `10.0.2.${11 + index}`,
   failureDomain: `pdu${index + 1}`,
+  ...(isStandalone && homeServer),
 }));
 
 /** The members that run a Ceph monitor and manager, and vote in the databases of OVN and LXD. */
@@ -97,7 +102,7 @@ const referenceInstanceNames: Readonly<Record<string, readonly string[]>> = {
 };
 
 const INSTANCES_PER_TENANT = 100;
-const tenantInstanceCount = size.instances - 63;
+const tenantInstanceCount = Math.max(0, size.instances - 63);
 
 /** Names of instances by tenant. A tenant is an additional project of a larger cluster, with its own network. */
 const tenantInstanceNames: Readonly<Record<string, readonly string[]>> = Object.fromEntries(
@@ -107,11 +112,13 @@ const tenantInstanceNames: Readonly<Record<string, readonly string[]>> = Object.
   }),
 );
 
-const instanceNames = { ...referenceInstanceNames, ...tenantInstanceNames };
+const instanceNames = isStandalone
+  ? { default: Object.keys(homeInstances) }
+  : { ...referenceInstanceNames, ...tenantInstanceNames };
 
 export const projects: readonly string[] = Object.keys(instanceNames);
 
-const networkNames: readonly (readonly [project: string, name: string])[] = [
+const ovnNetworkNames: readonly (readonly [project: string, name: string])[] = [
   ['infra', 'infra'],
   ['infra', 'anycast'],
   ['web', 'web'],
@@ -126,6 +133,7 @@ const networkNames: readonly (readonly [project: string, name: string])[] = [
   ['lab', 'k8s'],
   ...Object.keys(tenantInstanceNames).map((tenant) => [tenant, tenant] as const),
 ];
+const networkNames = isStandalone ? [['default', 'lxdbr0'] as const] : ovnNetworkNames;
 
 /** Public addresses are documentation prefixes (RFC 5737, RFC 3849). The uplink is 172.17.0.0/24. */
 export const networks: readonly DemoNetwork[] = networkNames.map(([project, name], index) => ({
@@ -134,7 +142,7 @@ export const networks: readonly DemoNetwork[] = networkNames.map(([project, name
   project,
   ipv4: `10.${100 + index}.0.0/24`,
   ipv6: `2001:db8:${(0x100 + index).toString(16)}::/64`,
-  routed: index % 4 === 0,
+  routed: !isStandalone && index % 4 === 0,
   uplinkIpv4: `172.17.0.${100 + index}`,
   uplinkIpv6: `2001:db8:17::${(0x100 + index).toString(16)}`,
 }));
@@ -158,14 +166,16 @@ export const instances: readonly DemoInstance[] = Object.entries(instanceNames).
     .map((name, index) => createInstance(project, name, index)),
 );
 
+const hasNetwork = ({ network }: DemoListener): boolean => networks.some(({ name }) => name === network);
+
 export const forwards: readonly DemoListener[] = [
   { network: 'games', listenAddress: '203.0.113.65', port: 25565, backends: ['minecraft'] },
   { network: 'chat', listenAddress: '203.0.113.66', port: 6697, backends: ['irc'] },
-];
+].filter(hasNetwork);
 
 export const loadBalancers: readonly DemoListener[] = [
   { network: 'cdn', listenAddress: '203.0.113.81', port: 443, backends: ['www1', 'cdn1'] },
-];
+].filter(hasNetwork);
 
 /** OSDs are distributed evenly over the members. Half of each member's OSDs have the device class hdd. */
 export const osds: readonly DemoOsd[] = members.flatMap(({ name: member }, index) => {
@@ -178,6 +188,12 @@ export const osds: readonly DemoOsd[] = members.flatMap(({ name: member }, index
       : { id, member, deviceClass: 'ssd', sizeBytes: 2e12 };
   });
 });
+
+export function describeRack(): string {
+  if (isStandalone) return `a simulated server: ${homeServer.name}, with ${instances.length} instances`;
+  const names = members.length > 3 ? `${members.length} members` : 'abydos, langara and orilla';
+  return `a simulated cluster: ${names}, ${instances.length} instances in ${projects.length} projects`;
+}
 
 function createInstance(project: string, name: string, index: number): DemoInstance {
   const key = `${project}/${name}`;
@@ -203,5 +219,6 @@ function createInstance(project: string, name: string, index: number): DemoInsta
     stopped: name === 'old' || name === 'scratch',
     pinned: ordinal !== undefined,
     ...(externalRoute ? { externalRoute } : {}),
+    ...(isStandalone && homeInstances[name]),
   };
 }

@@ -1,3 +1,5 @@
+import { homeInstances } from './home-server.ts';
+
 export interface RackSize {
   readonly members: number;
   readonly instances: number;
@@ -16,6 +18,12 @@ let currentSize = referenceSize;
 /** Must be called before `rack.ts` is imported. The defaults grow with the number of members. */
 export function chooseRackSize(options: Partial<RackSize>): void {
   const { members = referenceSize.members } = options;
+  if (members === 1) {
+    const [other] = Object.keys(options).filter((name) => name !== 'members');
+    if (other) throw new Error(`--${other} only applies to a cluster: omit it, or use --members 3 or more`);
+    currentSize = { members, instances: Object.keys(homeInstances).length, osds: 0, peers: 0 };
+    return;
+  }
   const minimum: RackSize = {
     members: referenceSize.members,
     instances: referenceSize.instances,
@@ -27,7 +35,8 @@ export function chooseRackSize(options: Partial<RackSize>): void {
   const size = { members, instances: 21 * members, osds: 4 * members, peers: minimum.peers, ...options };
   for (const name of Object.keys(referenceSize) as (keyof RackSize)[]) {
     if (Number.isInteger(size[name]) && size[name] >= minimum[name] && size[name] <= maximum[name]) continue;
-    throw new Error(`--${name}: use a whole number from ${minimum[name]} to ${maximum[name]}`);
+    const range = `a whole number from ${minimum[name]} to ${maximum[name]}`;
+    throw new Error(`--${name}: use ${range}${name === 'members' ? ' for a cluster, or 1 for a single server' : ''}`);
   }
   currentSize = size;
 }

@@ -1,5 +1,5 @@
 import { loadOf } from '../load.ts';
-import { poolOf } from '../lxd/storage.ts';
+import { cephPoolOf } from '../lxd/storage.ts';
 import { instances } from '../rack.ts';
 import type { RackState } from '../state.ts';
 import { fractionOf } from '../wave.ts';
@@ -17,7 +17,7 @@ export function writeImageMetrics(writer: MetricsWriter, state: RackState): void
     .filter((instance) => state.isRunning(instance))
     .map((instance) => {
       const { readBytes, writtenBytes } = loadOf(instance, state);
-      const pool = poolOf(instance.project);
+      const pool = cephPoolOf(instance.project);
       const suffix = instance.kind === 'virtual-machine' ? '.block' : '';
       const image = `${instance.kind}_${instance.project}_${instance.name}${suffix}`;
       const latencyFactor = 0.8 + 0.4 * fractionOf(image);

@@ -1,4 +1,5 @@
 import { createIdentity, type Identity } from '../../self-signed.ts';
+import { isStandalone } from '../rack.ts';
 import type { ApiRequest } from './request.ts';
 
 /** Created on demand and cached, because generating a key is slow. */
@@ -20,7 +21,7 @@ export const expiringClusterCertificate = (): string => identityOf('cluster', tr
 export const listCertificates = ({ state }: ApiRequest) =>
   ['rackwatch', 'deploy'].map((name) => {
     const { certificate, fingerprint } = identityOf(name, state.faults.expiringCertificates.has(name));
-    const isRestricted = name === 'deploy';
+    const isRestricted = name === 'deploy' && !isStandalone;
     const projects = isRestricted ? ['web'] : [];
     return { name, type: 'client', restricted: isRestricted, projects, certificate, fingerprint };
   });

@@ -6,7 +6,7 @@ import { instances } from '../rack.ts';
 import type { RackState } from '../state.ts';
 import { maintenanceOperations } from './activity.ts';
 import { eventsOfChange } from './instance-events.ts';
-import { formatTime, urlOf } from './request.ts';
+import { formatTime, toJson, urlOf } from './request.ts';
 import { snapshotTimes } from './volumes.ts';
 import { acceptWebSocket } from './websocket.ts';
 
@@ -166,7 +166,7 @@ export class EventServer {
 
   #send(type: string, metadata: object, location: string, project?: string): void {
     const timestamp = formatTime(this.#state.clock.now());
-    const text = JSON.stringify({ type, timestamp, metadata, location, ...(project ? { project } : {}) });
+    const text = toJson({ type, timestamp, metadata, location, ...(project ? { project } : {}) });
     for (const { send } of this.#clients) send(text);
   }
 }

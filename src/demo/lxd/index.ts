@@ -2,7 +2,7 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createIdentity } from '../../self-signed.ts';
-import { members } from '../rack.ts';
+import { isStandalone, members } from '../rack.ts';
 import { listen, type RunningServer } from '../server.ts';
 import type { RackState } from '../state.ts';
 import type { SimulatedSystem } from '../system.ts';
@@ -51,7 +51,7 @@ export async function startLxd(state: RackState, eventWaitMs = EVENT_WAIT_MS): P
     config: {
       endpoints: [...addresses.values()],
       ...Object.fromEntries(Object.entries(files).map(([key, name]) => [key, join(directory, name)])),
-      links: linkRoles,
+      links: isStandalone ? [{ device: 'eno1', role: 'uplink' }] : linkRoles,
     },
     close: async () => {
       await Promise.all(servers.map((server) => server.close()));

@@ -1,11 +1,14 @@
 import { type InstanceLoad, loadOf, volumeOf } from '../load.ts';
-import type { DemoInstance } from '../rack.ts';
+import { type DemoInstance, isStandalone } from '../rack.ts';
 import type { RackState } from '../state.ts';
 import { fractionOf } from '../wave.ts';
 
 /** Name of the host-side interface of the instance's NIC. */
 export const hostInterfaceOf = ({ kind, mac }: DemoInstance): string =>
   `${kind === 'container' ? 'veth' : 'tap'}${mac.replaceAll(':', '').slice(4)}`;
+
+/** The tunnels of OVN need 58 bytes. */
+export const networkMtu = isStandalone ? 1500 : 1442;
 
 const stoppedState = {
   status: 'Stopped',
@@ -67,7 +70,7 @@ function describeNic(instance: DemoInstance, { receivedBytes, receivedPackets, s
     },
     hwaddr: instance.mac,
     host_name: hostInterfaceOf(instance),
-    mtu: 1442,
+    mtu: networkMtu,
     state: 'up',
     type: 'broadcast',
   };

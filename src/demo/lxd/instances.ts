@@ -6,7 +6,7 @@ import { fractionOf } from '../wave.ts';
 import { hostInterfaceOf, instanceState } from './instance-state.ts';
 import { allProjects } from './projects.ts';
 import { ApiError, type ApiRequest, formatTime, isForAllProjects, projectOf, urlOf } from './request.ts';
-import { poolOf } from './storage.ts';
+import { mainPool, poolOf } from './storage.ts';
 import { snapshotSchedule, snapshotTimes } from './volumes.ts';
 
 const DAY_MS = 86_400_000;
@@ -127,6 +127,12 @@ function configOf(instance: DemoInstance, { origin, running }: Placement): Recor
   };
 }
 
+const proxyDevice = (port: number) => ({
+  connect: `tcp:127.0.0.1:${port}`,
+  listen: `tcp:0.0.0.0:${port}`,
+  type: 'proxy',
+});
+
 const devicesOf = (instance: DemoInstance) => ({
   eth0: {
     name: 'eth0',
@@ -135,7 +141,10 @@ const devicesOf = (instance: DemoInstance) => ({
     'ipv4.address': instance.ipv4,
     ...(instance.externalRoute ? { 'ipv4.routes.external': instance.externalRoute } : {}),
   },
-  ...(volumeOf(instance) ? { data: { path: '/srv', pool: 'hdd', source: `${instance.name}-data`, type: 'disk' } } : {}),
+  ...(volumeOf(instance)
+    ? { data: { path: '/srv', pool: mainPool, source: `${instance.name}-data`, type: 'disk' } }
+    : {}),
+  ...(instance.proxyPort ? { service: proxyDevice(instance.proxyPort) } : {}),
 });
 
 /** Instances without a schedule, with the ages of their manual snapshots in days. */

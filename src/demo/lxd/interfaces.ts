@@ -1,5 +1,5 @@
 import { type HostLink, linkStateOf } from '../links.ts';
-import { members } from '../rack.ts';
+import { isStandalone, members } from '../rack.ts';
 import type { RackState } from '../state.ts';
 
 /** State of a host interface. `state` is the administrative state, which stays `up` without a carrier. */
@@ -52,7 +52,7 @@ const describeBond = (link: HostLink, up: boolean) => ({
   lower_devices: link.lower,
 });
 
-const describeBridge = (member: string, link: HostLink) => ({
+export const describeBridge = (member: string, link: Pick<HostLink, 'name' | 'lower'>) => ({
   id: `8000.${hardwareAddress(member, link.name).replaceAll(':', '')}`,
   stp: false,
   forward_delay: 1500,
@@ -75,7 +75,7 @@ const cableIndex = (member: string, device: string): number =>
 
 function ipAddressOf(member: string, device: string): string | undefined {
   const host = 11 + memberIndex(member);
-  if (device === 'br-hosts') return members[memberIndex(member)]?.address;
+  if (device === (isStandalone ? 'eno1' : 'br-hosts')) return members[memberIndex(member)]?.address;
   if (device === 'bond-sw01.53') return `10.0.2.${100 + host}`;
   if (device.startsWith('bond-mesh')) return `10.0.1${cableIndex(member, device)}.${host}`;
   return undefined;

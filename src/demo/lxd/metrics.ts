@@ -1,5 +1,5 @@
 import { type InstanceLoad, loadOf } from '../load.ts';
-import { type DemoInstance, instances } from '../rack.ts';
+import { type DemoInstance, instances, isStandalone } from '../rack.ts';
 import { fractionOf } from '../wave.ts';
 import { listOperations, listWarnings } from './activity.ts';
 import { formatLabels, formatValue } from './exposition.ts';
@@ -60,7 +60,8 @@ function addInstance(addSample: AddSample, instance: DemoInstance, load: Instanc
   const labels = formatLabels(labelsOf(instance));
   addSample('lxd_cpu_effective_total', labels, cpus);
   addCpu(addSample, instance, load.cpuSeconds);
-  const device = kind === 'container' ? `rbd${Math.floor(fractionOf(instance.uuid) * 40)}` : 'sda';
+  const hostDevice = isStandalone ? 'nvme0n1' : `rbd${Math.floor(fractionOf(instance.uuid) * 40)}`;
+  const device = kind === 'container' ? hostDevice : 'sda';
   const diskLabels = formatLabels({ device, ...labelsOf(instance) });
   addSample('lxd_disk_read_bytes_total', diskLabels, load.readBytes);
   addSample('lxd_disk_reads_completed_total', diskLabels, Math.floor(load.readBytes / 16_384));
@@ -68,7 +69,11 @@ function addInstance(addSample: AddSample, instance: DemoInstance, load: Instanc
   addSample('lxd_disk_writes_completed_total', diskLabels, Math.floor(load.writtenBytes / 12_288));
   // LXD omits the `type` label from the file systems of containers.
   const owner = kind === 'container' ? { name, project } : labelsOf(instance);
-  const fsLabels = formatLabels({ device: `/dev/${device}`, fstype: 'ext4', mountpoint: '/', ...owner });
+  const filesystem =
+    isStandalone && kind === 'container'
+      ? { device: `local/containers/${name}`, fstype: 'zfs' }
+      : { device: `/dev/${device}`, fstype: 'ext4' };
+  const fsLabels = formatLabels({ ...filesystem, mountpoint: '/', ...owner });
   const freeBytes = load.diskSizeBytes - load.diskUsedBytes;
   addSample('lxd_filesystem_avail_bytes', fsLabels, freeBytes);
   addSample('lxd_filesystem_free_bytes', fsLabels, freeBytes);

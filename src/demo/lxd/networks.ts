@@ -1,6 +1,16 @@
 import { hostLinks } from '../links.ts';
-import { type DemoListener, type DemoNetwork, forwards, instances, loadBalancers, members, networks } from '../rack.ts';
-import { interfaceState, loopbackState } from './interfaces.ts';
+import {
+  type DemoListener,
+  type DemoNetwork,
+  forwards,
+  instances,
+  isStandalone,
+  loadBalancers,
+  members,
+  networks,
+} from '../rack.ts';
+import { hostInterfaceOf, networkMtu } from './instance-state.ts';
+import { describeBridge, interfaceState, loopbackState } from './interfaces.ts';
 import { allProjects } from './projects.ts';
 import { ApiError, type ApiRequest, isForAllProjects, projectOf, urlOf } from './request.ts';
 
@@ -14,6 +24,7 @@ export function listNetworks(request: ApiRequest): unknown[] {
 
 function selectNetworks(request: ApiRequest) {
   const project = projectOf(request);
+  if (isStandalone) return [...networks.map(describeNetwork), ...hostDevices];
   if (isForAllProjects(request)) return [uplink, ...networks.map(describeNetwork), ...hostDevices];
   if (!allProjects.includes(project)) throw new ApiError(404, 'Project not found');
   if (project === 'default') return [uplink, ...hostDevices];
@@ -23,7 +34,7 @@ function selectNetworks(request: ApiRequest) {
 /** `GET /1.0/networks/NAME`. Only with `target` does it have the status and the keys of a member. */
 export function showNetwork(request: ApiRequest) {
   const isLocal = request.query.has('target');
-  if (request.path[0] === uplink.name && projectOf(request) === 'default')
+  if (!isStandalone && request.path[0] === uplink.name && projectOf(request) === 'default')
     return isLocal ? { ...uplink, config: { ...uplink.config, ...uplinkKeysOfMember } } : uplink;
   const network = findNetwork(request);
   const hasFailed = request.state.faults.failedNetworks.has(`${request.member}/${network.project}/${network.name}`);
@@ -52,20 +63,24 @@ const uplink = {
   locations: memberNames,
 };
 
+const ovnKeysOf = (network: DemoNetwork) => ({
+  'bridge.mtu': String(networkMtu),
+  network: 'UPLINK',
+  'volatile.network.ipv4.address': network.uplinkIpv4,
+  'volatile.network.ipv6.address': network.uplinkIpv6,
+});
+
 const describeNetwork = (network: DemoNetwork) => ({
   config: {
-    'bridge.mtu': '1442',
     'ipv4.address': network.ipv4.replace('.0/24', '.1/24'),
     'ipv4.nat': String(!network.routed),
     'ipv6.address': network.ipv6.replace('::/', '::1/'),
-    'ipv6.nat': 'false',
-    network: 'UPLINK',
-    'volatile.network.ipv4.address': network.uplinkIpv4,
-    'volatile.network.ipv6.address': network.uplinkIpv6,
+    'ipv6.nat': String(isStandalone),
+    ...(!isStandalone && ovnKeysOf(network)),
   },
   description: '',
   name: network.name,
-  type: 'ovn',
+  type: isStandalone ? 'bridge' : 'ovn',
   used_by: instances
     .filter((instance) => instance.network === network.name)
     .map(({ name, project }) => urlOf('instances', name, project)),
@@ -93,20 +108,22 @@ export function showNetworkState(request: ApiRequest) {
   if (link) return interfaceState(member, link, state);
   if (name === 'lo') return loopbackState;
   const network = findNetwork(request, `Network interface "${name}" not found`);
+  const scope = isStandalone ? 'global' : 'link';
+  const ports = () => instances.filter((instance) => state.isRunning(instance)).map(hostInterfaceOf);
   return {
     addresses: [
-      { family: 'inet', address: network.ipv4.replace('.0/24', '.1'), netmask: '24', scope: 'link' },
-      { family: 'inet6', address: network.ipv6.replace('::/64', '::1'), netmask: '64', scope: 'link' },
+      { family: 'inet', address: network.ipv4.replace('.0/24', '.1'), netmask: '24', scope },
+      { family: 'inet6', address: network.ipv6.replace('::/64', '::1'), netmask: '64', scope },
     ],
     counters: { bytes_received: 0, bytes_sent: 0, packets_received: 0, packets_sent: 0 },
     hwaddr: `00:16:3e:00:${network.id.toString(16).padStart(2, '0')}:01`,
-    mtu: 1442,
+    mtu: networkMtu,
     state: 'up',
     type: 'broadcast',
     bond: null,
-    bridge: null,
+    bridge: isStandalone ? describeBridge(member, { name: network.name, lower: ports() }) : null,
     vlan: null,
-    ovn: { chassis: state.gatewayOf(network) ?? '' },
+    ovn: isStandalone ? null : { chassis: state.gatewayOf(network) ?? '' },
   };
 }
 

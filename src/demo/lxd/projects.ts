@@ -4,8 +4,8 @@ import type { RackState } from '../state.ts';
 import { sumOf } from '../sum.ts';
 import { ApiError, type ApiRequest, urlOf } from './request.ts';
 
-/** LXD always has a default project. Here it contains the uplink and no instances. */
-export const allProjects: readonly string[] = ['default', ...projects];
+/** LXD always has a default project. In the cluster, it contains the uplink and no instances. */
+export const allProjects: readonly string[] = [...new Set(['default', ...projects])];
 
 /** Projects with `features.images`; the others use the images of the default project. */
 export const projectsWithImages: readonly string[] = ['default', 'ci'];

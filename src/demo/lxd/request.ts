@@ -1,3 +1,4 @@
+import { isStandalone } from '../rack.ts';
 import type { RackState } from '../state.ts';
 
 /** A request to the simulated LXD API. `member` is the cluster member that handles it. */
@@ -33,3 +34,11 @@ export const formatTime = (ms: number): string => new Date(ms).toISOString();
 /** Returns a URL such as `/1.0/instances/c1?project=web`. The query is omitted for the default project. */
 export const urlOf = (kind: string, name: string, project: string): string =>
   `/1.0/${kind}/${name}${project === 'default' ? '' : `?project=${project}`}`;
+
+/** A standalone server has the name `none` wherever a cluster names a member. */
+function withoutMemberNames(key: string, value: unknown): unknown {
+  if (value && key === 'location') return 'none';
+  return value && key === 'locations' ? ['none'] : value;
+}
+
+export const toJson = (body: object): string => JSON.stringify(body, isStandalone ? withoutMemberNames : undefined);

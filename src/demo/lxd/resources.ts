@@ -1,7 +1,7 @@
 import { drivesOf } from '../drives.ts';
 import { type HostLink, hostLinks, linkStateOf } from '../links.ts';
 import { hostCpu, hostLoadOf, hostMemoryBytes } from '../load.ts';
-import { members } from '../rack.ts';
+import { isStandalone, members } from '../rack.ts';
 import type { RackState } from '../state.ts';
 import { hardwareAddress } from './interfaces.ts';
 import type { ApiRequest } from './request.ts';
@@ -21,7 +21,7 @@ export const showResources = ({ member, state }: ApiRequest) => ({
 const KIB = 1024;
 
 const cpuSockets = Array.from({ length: hostCpu.sockets }, (_, socket) => ({
-  name: 'Intel(R) Xeon(R) CPU E5-2650 v4 @ 2.20GHz',
+  name: `Intel(R) Xeon(R) CPU ${hostCpu.model} @ ${(hostCpu.megahertz / 1000).toFixed(2)}GHz`,
   vendor: 'GenuineIntel',
   socket,
   cache: [
@@ -40,9 +40,9 @@ const cpuSockets = Array.from({ length: hostCpu.sockets }, (_, socket) => ({
       online: true,
       isolated: false,
     })),
-    frequency: 2200,
+    frequency: hostCpu.megahertz,
   })),
-  frequency: 2200,
+  frequency: hostCpu.megahertz,
   frequency_minimum: 1200,
   frequency_turbo: 2900,
 }));
@@ -53,11 +53,11 @@ function describeMemory(member: string, state: RackState) {
     numa_node,
     hugepages_used: 0,
     hugepages_total: 0,
-    used: used / 2,
-    total: hostMemoryBytes / 2,
+    used: used / hostCpu.sockets,
+    total: hostMemoryBytes / hostCpu.sockets,
   });
   return {
-    nodes: [node(0), node(1)],
+    nodes: cpuSockets.map(({ socket }) => node(socket)),
     hugepages_total: 0,
     hugepages_used: 0,
     hugepages_size: 2048 * KIB,
@@ -86,7 +86,7 @@ function describeNetworkCards(member: string, state: RackState) {
     card('igb', '01', 'I350 Gigabit Network Connection', physicalPorts('eno')),
     card('ixgbe', '03', 'Ethernet Controller 10-Gigabit X540-AT2', physicalPorts('enp3')),
     card('ixgbe', '05', 'Ethernet Controller 10-Gigabit X540-AT2', physicalPorts('enp5')),
-  ];
+  ].filter(({ ports }) => ports.length > 0);
   return { cards, total: cards.length };
 }
 
@@ -132,7 +132,7 @@ function describeDisks(member: string) {
 const describeSystem = (member: string) => ({
   uuid: '',
   vendor: 'Supermicro',
-  product: 'SYS-6028R-TRT',
+  product: isStandalone ? 'SYS-5028D-TN4T' : 'SYS-6028R-TRT',
   family: 'SMC X10',
   version: '0123456789',
   sku: '',
@@ -140,5 +140,10 @@ const describeSystem = (member: string) => ({
   type: 'physical',
   firmware: { vendor: 'American Megatrends Inc.', date: '10/05/2020', version: '3.4' },
   chassis: { vendor: 'Supermicro', type: 'Main Server Chassis', serial: '', version: '' },
-  motherboard: { vendor: 'Supermicro', product: 'X10DRi-T', serial: '', version: '1.02' },
+  motherboard: {
+    vendor: 'Supermicro',
+    product: isStandalone ? 'X10SDV-TLN4F' : 'X10DRi-T',
+    serial: '',
+    version: '1.02',
+  },
 });

@@ -1,5 +1,6 @@
+import { homeServer } from '../home-server.ts';
 import { hostCpu, hostLoadOf, hostMemoryBytes } from '../load.ts';
-import { members, voters } from '../rack.ts';
+import { isStandalone, members, voters } from '../rack.ts';
 import { apiExtensions } from './api-extensions.ts';
 import { expiringClusterCertificate } from './certificates.ts';
 import { ApiError, type ApiRequest } from './request.ts';
@@ -47,13 +48,13 @@ const commonEnvironment = {
   os_version: '24.04',
   project: 'default',
   server: 'lxd',
-  server_clustered: true,
+  server_clustered: !isStandalone,
   server_event_mode: 'full-mesh',
   server_lts: true,
   server_pid: 2417,
   server_version: '5.21.4',
-  storage: 'ceph | cephfs | zfs',
-  storage_version: '17.2.9 | 17.2.9 | 2.2.2-0ubuntu9.4',
+  storage: isStandalone ? 'zfs' : 'ceph | cephfs | zfs',
+  storage_version: isStandalone ? '2.2.2-0ubuntu9.4' : '17.2.9 | 17.2.9 | 2.2.2-0ubuntu9.4',
   storage_supported_drivers: [
     { Name: 'ceph', Version: '17.2.9', Remote: true },
     { Name: 'cephfs', Version: '17.2.9', Remote: true },
@@ -67,8 +68,8 @@ export function showServer({ addresses, certificate, fingerprint, member, state 
   const address = addresses.get(member)?.replace('https://', '') as string;
   return {
     config: {
-      'cluster.https_address': address,
-      'core.https_address': address,
+      'cluster.https_address': isStandalone ? undefined : address,
+      'core.https_address': isStandalone ? address.replace('127.0.0.1', '[::]') : address,
       ...Object.fromEntries(state.lxdConfig),
     },
     ...untrustedInfo(),
@@ -81,7 +82,7 @@ export function showServer({ addresses, certificate, fingerprint, member, state 
     auth_user_method: 'tls',
     client_certificate: true,
     environment: {
-      addresses: [address],
+      addresses: [isStandalone ? address.replace('127.0.0.1', homeServer.address) : address],
       certificate: state.faults.expiringCertificates.has('cluster') ? expiringClusterCertificate() : certificate,
       certificate_fingerprint: fingerprint,
       ...commonEnvironment,
@@ -94,8 +95,8 @@ export function showServer({ addresses, certificate, fingerprint, member, state 
 
 /** `GET /1.0/cluster` */
 export const showCluster = ({ member }: ApiRequest) => ({
-  server_name: member,
-  enabled: true,
+  server_name: isStandalone ? '' : member,
+  enabled: !isStandalone,
   member_config: [
     {
       entity: 'storage-pool',
@@ -109,6 +110,7 @@ export const showCluster = ({ member }: ApiRequest) => ({
 
 /** `GET /1.0/cluster/members?recursion=1` */
 export const listClusterMembers = (request: ApiRequest) => {
+  if (isStandalone) throw new ApiError(400, 'This server is not clustered');
   const leader = voters.find(({ name }) => request.state.isReachable(name))?.name;
   return members.map((member) => {
     const { failureDomain, name } = member;
@@ -147,7 +149,8 @@ function memberStatus(name: string, { state }: ApiRequest): { status: string; me
 
 /** `GET /1.0/cluster/members/NAME/state`, which LXD 5.21 supports. LXD 5.0 responds with 501. */
 export function showClusterMemberState({ path: [name = ''], state }: ApiRequest) {
-  if (!members.some((member) => member.name === name)) throw new ApiError(404, 'Cluster member not found');
+  if (isStandalone || !members.some((member) => member.name === name))
+    throw new ApiError(404, 'Cluster member not found');
   const { load, memoryUsedBytes, processes } = hostLoadOf(name, state);
   return {
     sysinfo: {

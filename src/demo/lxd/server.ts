@@ -9,7 +9,7 @@ import { members } from '../rack.ts';
 import type { RackState } from '../state.ts';
 import type { EventServer } from './events.ts';
 import { renderMetrics } from './metrics.ts';
-import { ApiError } from './request.ts';
+import { ApiError, toJson } from './request.ts';
 import { memberInPath, routeRequest } from './routes.ts';
 import { untrustedInfo } from './server-info.ts';
 
@@ -106,7 +106,7 @@ async function findRespondingMember(url: URL, { eventWaitMs, member, state }: Me
 /** Wraps `metadata` in the response envelope of LXD, in which all keys are always present. */
 function sendSuccess(response: ServerResponse, metadata: unknown): void {
   const envelope = { type: 'sync', status: 'Success', status_code: 200, operation: '', error_code: 0, error: '' };
-  sendJson(response, 200, `${JSON.stringify({ ...envelope, metadata })}\n`);
+  sendJson(response, 200, `${toJson({ ...envelope, metadata })}\n`);
 }
 
 function sendError(response: ServerResponse, status: number, message: string): void {

@@ -1,5 +1,5 @@
 import { usedDiskBytesOf, volumeOf } from '../load.ts';
-import { instances, members, osds, projects } from '../rack.ts';
+import { instances, isStandalone, members, osds, projects } from '../rack.ts';
 import type { RackState } from '../state.ts';
 import { sumOf } from '../sum.ts';
 import { fractionOf } from '../wave.ts';
@@ -32,10 +32,14 @@ export const storagePools: readonly StoragePool[] = [
     config: { 'cephfs.cluster_name': 'ceph', 'cephfs.path': 'lxd-cephfs', 'cephfs.user.name': 'lxd' },
   },
   { name: 'local', driver: 'zfs', config: { 'zfs.pool_name': 'local' } },
-];
+].filter(({ name }) => !isStandalone || name === 'local');
+
+/** The pool of the custom volumes, and of most instances. */
+export const mainPool = isStandalone ? 'local' : 'hdd';
 
 /** Databases, CI and web servers use the fast pool. */
-export const poolOf = (project: string): 'hdd' | 'ssd' => (['db', 'ci', 'web'].includes(project) ? 'ssd' : 'hdd');
+export const cephPoolOf = (project: string): 'hdd' | 'ssd' => (['db', 'ci', 'web'].includes(project) ? 'ssd' : 'hdd');
+export const poolOf = (project: string): string => (isStandalone ? mainPool : cephPoolOf(project));
 
 /** `GET /1.0/storage-pools?recursion=1` */
 export const listStoragePools = () =>
@@ -71,6 +75,8 @@ export function showStoragePoolResources({ member, path: [name = ''], state }: A
 const LOCAL_POOL_BYTES = 200e9;
 
 export function resourcesOfPool(name: string, member: string, state: RackState) {
+  if (isStandalone)
+    return { space: { used: usedDiskBytes(name, state), total: 1.8e12 }, inodes: { used: 0, total: 0 } };
   if (name === 'local') {
     const growthBytes = (state.clock.now() - state.bootedAt(member)) * 0.05;
     const initialRatio = state.faults.localPoolRatios.get(member) ?? 0.1 + 0.2 * fractionOf(`${member}/local`);
@@ -94,4 +100,4 @@ export const usedDiskBytes = (pool: string, state: RackState): number =>
   sumOf(
     instances.filter(({ project }) => poolOf(project) === pool),
     (instance) => usedDiskBytesOf(instance, state),
-  ) + (pool === 'hdd' ? volumeBytes : 0);
+  ) + (pool === mainPool ? volumeBytes : 0);

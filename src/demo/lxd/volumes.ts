@@ -1,8 +1,8 @@
 import { VOLUME_GIB, volumeOf } from '../load.ts';
-import { instances } from '../rack.ts';
+import { instances, isStandalone } from '../rack.ts';
 import type { RackState } from '../state.ts';
 import { ApiError, type ApiRequest, formatTime, urlOf } from './request.ts';
-import { storagePools } from './storage.ts';
+import { mainPool, storagePools } from './storage.ts';
 
 const DAY_MS = 86_400_000;
 
@@ -18,12 +18,18 @@ export function snapshotTimes(instanceOrVolume: string, state: RackState): reado
 
 /** `GET /1.0/storage-pools/NAME/volumes/custom?recursion=1&all-projects=true`: each volume, then its snapshots. */
 export const listVolumes = ({ path: [pool], state }: ApiRequest) =>
-  pool !== 'hdd'
+  pool !== mainPool
     ? []
     : instances.filter(volumeOf).flatMap((instance) => {
         const { project } = instance;
         const name = `${instance.name}-data`;
-        const common = { description: '', type: 'custom', location: '', content_type: 'filesystem', project };
+        const common = {
+          description: '',
+          type: 'custom',
+          location: isStandalone ? instance.home : '',
+          content_type: 'filesystem',
+          project,
+        };
         const volume = {
           ...common,
           config: { size: `${VOLUME_GIB}GiB`, 'snapshots.schedule': snapshotSchedule },
@@ -46,6 +52,7 @@ export function listBuckets({ path: [name] }: ApiRequest) {
   const pool = storagePools.find((candidate) => candidate.name === name);
   if (!pool) throw new ApiError(404, 'Storage pool not found');
   if (pool.driver !== 'zfs') throw new ApiError(400, `Storage pool driver "${pool.driver}" does not support buckets`);
+  if (isStandalone) return [];
   const config = { size: '50GiB' };
   return [{ name: 'photos', description: '', s3_url: '', location: 'abydos', project: 'home', config }];
 }

@@ -7,7 +7,8 @@ import type { Measure } from '../../usage/measures.ts';
 import { addAffected } from '../../verdict/affected.ts';
 import type { Past } from '../../verdict/history.ts';
 import type { LogEntry } from '../../verdict/log-entry.ts';
-import { type DemoInstance, instances, members, osds } from '../rack.ts';
+import { homeServer } from '../home-server.ts';
+import { type DemoInstance, instances, isStandalone, members, osds } from '../rack.ts';
 import type { RackState } from '../state.ts';
 import { fractionOf } from '../wave.ts';
 
@@ -30,22 +31,45 @@ function withoutServer(name: string, lost: readonly DemoInstance[]) {
   return { thing: `server.${name}`, part: 'members', lost, lacks: (_: Measure, id: string) => ids.has(id) } as const;
 }
 
-function listFaults(nowMs: number): readonly PastIncident[] {
-  const ago = (hours: number, minutes: number) => {
+const periodBefore =
+  (nowMs: number) =>
+  (hours: number, minutes: number): Period => {
     const fromMs = Math.round(nowMs - hours * HOUR_MS);
     return { fromMs, toMs: fromMs + minutes * MINUTE_MS };
   };
+
+const crashOf = (key: string, period: Period): PastIncident => ({
+  check: 'InstanceDown',
+  thing: `instance.${key.replace('/', '.')}`,
+  cause: `${key.replace('default/', '')} is down`,
+  part: 'instances',
+  ...period,
+  lost: running.filter((instance) => instance.key === key),
+});
+
+/** The oldest first. The server has its uptime from a power cut. */
+function listHomeFaults(state: RackState): readonly PastIncident[] {
+  const ago = periodBefore(state.clock.now());
+  const { name } = homeServer;
+  return [
+    crashOf('default/gitea', ago(1730.6, 52)),
+    crashOf('default/nextcloud', ago(591.4, 38)),
+    {
+      check: 'ClusterSilent',
+      cause: `${name} does not answer`,
+      ...periodBefore(state.bootedAt(name))(0.1, 7),
+      ...withoutServer(name, running),
+    },
+    crashOf('default/minecraft', ago(7.2, 18)),
+  ];
+}
+
+function listFaults(nowMs: number): readonly PastIncident[] {
+  const ago = periodBefore(nowMs);
   const osd = osds[5] as (typeof osds)[number];
   const onLangara = running.filter(({ home }) => home === 'langara');
   return [
-    {
-      check: 'InstanceDown',
-      thing: 'instance.chat.matrix',
-      cause: 'chat/matrix is down',
-      part: 'instances',
-      ...ago(4130.2, 95),
-      lost: running.filter(({ name }) => name === 'matrix'),
-    },
+    crashOf('chat/matrix', ago(4130.2, 95)),
     {
       check: 'BgpTransitLost',
       thing: 'session',
@@ -54,14 +78,7 @@ function listFaults(nowMs: number): readonly PastIncident[] {
       ...ago(989.7, 4),
       lost: running,
     },
-    {
-      check: 'InstanceDown',
-      thing: 'instance.infra.mail',
-      cause: 'infra/mail is down',
-      part: 'instances',
-      ...ago(591.4, 38),
-      lost: running.filter(({ name }) => name === 'mail'),
-    },
+    crashOf('infra/mail', ago(591.4, 38)),
     {
       check: 'BmcPoweredOff',
       cause: 'langara is powered off',
@@ -115,7 +132,9 @@ const listReboots = (state: RackState): readonly PastIncident[] =>
 
 /** The oldest first. */
 export const listPastIncidents = (state: RackState): readonly PastIncident[] =>
-  [...listFaults(state.clock.now()), ...listReboots(state)].sort((a, b) => a.fromMs - b.fromMs);
+  isStandalone
+    ? listHomeFaults(state)
+    : [...listFaults(state.clock.now()), ...listReboots(state)].sort((a, b) => a.fromMs - b.fromMs);
 
 /** What has an uptime, with the instances of which it needs one. */
 export interface Served extends Subject {

@@ -13,6 +13,7 @@ import { graphedMeasures } from '../../usage/measures.ts';
 import { ranges } from '../../usage/ring.ts';
 import type { LogEntry } from '../../verdict/log-entry.ts';
 import type { Records } from '../../verdict/records.ts';
+import { homeServer } from '../home-server.ts';
 import { forwards, instances, loadBalancers } from '../rack.ts';
 import type { RackState } from '../state.ts';
 import { listPastIncidents, type Served, toEntry, toSpans } from './incidents.ts';
@@ -97,6 +98,11 @@ const listServed = (facts: FactsView): readonly Served[] => [
       instances: instances.flatMap(({ key, name }) => (backends.includes(name) ? key : [])),
     }),
   ),
+  ...instances
+    .filter(({ proxyPort }) => proxyPort)
+    .map(
+      ({ key, proxyPort }): Served => ({ kind: 'probe', name: `${homeServer.address}:${proxyPort}`, instances: [key] }),
+    ),
   ...listProbes({ facts, hasSeen: () => false })
     .filter(({ owner }) => !owner)
     .map((probe): Served => ({ kind: 'probe', name: probe.name, instances: probe.instances.map(instanceName) })),

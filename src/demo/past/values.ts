@@ -26,7 +26,12 @@ function createNoise(): Float32Array {
 }
 
 /** The days in which a pool or a volume would have grown to its present use. */
-const growthDays: Readonly<Record<string, number>> = { 'infra/mail': 75, 'local/orilla': 40, 'home/photos': 130 };
+const growthDays: Readonly<Record<string, number>> = {
+  'infra/mail': 75,
+  'local/orilla': 40,
+  'home/photos': 130,
+  'default/nextcloud': 90,
+};
 
 /** Returns the mean of a value in a period of the past. */
 export type PastValue = (period: Period) => number;

@@ -1,6 +1,8 @@
+import { isStandalone } from '../rack.ts';
 import type { Scenario, ScenarioGroup } from '../scenario.ts';
 import { cephScenarios } from './ceph.ts';
 import { hardwareScenarios } from './hardware.ts';
+import { homeServerScenarios } from './home-server.ts';
 import { lxdScenarios } from './lxd.ts';
 import { memberScenarios } from './members.ts';
 import { ovnScenarios } from './ovn.ts';
@@ -8,7 +10,7 @@ import { routingScenarios } from './routing.ts';
 import { serviceScenarios } from './services.ts';
 import { switchScenarios } from './switch.ts';
 
-export const scenarioGroups: readonly ScenarioGroup[] = [
+const clusterGroups: readonly ScenarioGroup[] = [
   { title: 'Servers', scenarios: memberScenarios },
   { title: 'Hardware', scenarios: hardwareScenarios },
   { title: 'Ceph', scenarios: cephScenarios },
@@ -18,6 +20,8 @@ export const scenarioGroups: readonly ScenarioGroup[] = [
   { title: 'LXD', scenarios: lxdScenarios },
   { title: 'Services', scenarios: serviceScenarios },
 ];
+
+export const scenarioGroups = isStandalone ? [{ title: 'Server', scenarios: homeServerScenarios }] : clusterGroups;
 
 export const scenarios: readonly Scenario[] = scenarioGroups.flatMap((group) => group.scenarios);
 

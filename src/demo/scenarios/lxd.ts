@@ -3,17 +3,17 @@ import type { Scenario } from '../scenario.ts';
 import type { DemoWarning } from '../state.ts';
 import { addToSet, faultScenario, forEach, setInMap } from './fault.ts';
 
-const findInstance = (name: string): DemoInstance =>
-  instances.find((instance) => instance.name === name) as DemoInstance;
+const findInstance = (key: string): DemoInstance => instances.find((instance) => instance.key === key) as DemoInstance;
 
-const stopInstanceScenario = (name: string, help: string, instanceName: string): Scenario => {
-  const instance = findInstance(instanceName);
+export const stopInstanceScenario = (name: string, help: string, key: string): Scenario => {
+  const instance = findInstance(key);
+  const shownName = key.replace('default/', '');
   return faultScenario(
     name,
     help,
     [(state) => state.stop(instance, { hasCrashed: true }), (state) => state.start(instance)],
-    `${instance.key} stops`,
-    `${instance.key} starts`,
+    `${shownName} stops`,
+    `${shownName} starts`,
   );
 };
 
@@ -26,7 +26,7 @@ const cutLinks = (member: string, ...ports: readonly string[]) =>
 
 const HOUR_MS = 3_600_000;
 const missingSource = 'Failed start validation for device "data": Missing source path "/srv/data" for disk "data"';
-const photosInstance = findInstance('photos');
+const photosInstance = findInstance('home/photos');
 const poolWarning: DemoWarning = {
   type: 'Storage pool unavailable',
   severity: 'high',
@@ -35,8 +35,8 @@ const poolWarning: DemoWarning = {
 };
 
 export const lxdScenarios: readonly Scenario[] = [
-  stopInstanceScenario('instance-down', 'An instance that should run stops.', 'mail'),
-  stopInstanceScenario('backend-down', 'A backend of a load balancer stops.', 'cdn1'),
+  stopInstanceScenario('instance-down', 'An instance that should run stops.', 'infra/mail'),
+  stopInstanceScenario('backend-down', 'A backend of a load balancer stops.', 'web/cdn1'),
   faultScenario(
     'instance-stranded',
     'An instance has not returned after an evacuation.',
@@ -47,12 +47,12 @@ export const lxdScenarios: readonly Scenario[] = [
     'home/photos stays on another member',
     'home/photos is moved home',
   ),
-  stopInstanceScenario('instance-ends', 'An instance without autostart stops by itself.', 'minecraft'),
+  stopInstanceScenario('instance-ends', 'An instance without autostart stops by itself.', 'games/minecraft'),
   faultScenario(
     'start-fails',
     'An instance without autostart fails to start after its backup.',
     forEach(
-      [findInstance('minecraft')],
+      [findInstance('games/minecraft')],
       (state, instance) => {
         state.faults.startErrors.set(instance.key, missingSource);
         state.stop(instance);

@@ -1,0 +1,24 @@
+import { homeServer } from '../home-server.ts';
+import type { Scenario } from '../scenario.ts';
+import { addToSet, faultScenario } from './fault.ts';
+import { stopInstanceScenario } from './lxd.ts';
+
+const { name } = homeServer;
+
+export const homeServerScenarios: readonly Scenario[] = [
+  stopInstanceScenario('instance-down', 'An instance that should run crashes.', 'default/nextcloud'),
+  faultScenario(
+    'service-dies',
+    'A service crashes while its instance keeps running.',
+    addToSet((state) => state.faults.deadWebServers, 'jellyfin'),
+    'the media server in jellyfin crashes',
+    'the media server in jellyfin runs again',
+  ),
+  faultScenario(
+    'server-dies',
+    'The server loses its power. rackwatch runs on another machine.',
+    [(state) => state.kill(name), (state) => state.revive(name)],
+    `${name} loses its power`,
+    `${name} has power again`,
+  ),
+];
