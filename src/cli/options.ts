@@ -37,7 +37,7 @@ export const options = {
   all: { type: 'boolean', help: 'all missing things' },
   scenario: { type: 'string', value: 'NAME', help: 'scenario to play, such as rolling-reboot; the demo lists all' },
   speed: { type: 'string', value: 'FACTOR', help: 'how many times faster the scenario runs' },
-  members: { type: 'string', value: 'N', help: 'number of simulated servers, 3 to 200' },
+  members: { type: 'string', value: 'N', help: 'number of simulated servers: 1 for a standalone server, or 3 to 200' },
   instances: { type: 'string', value: 'N', help: 'number of instances; 21 per member by default' },
   osds: { type: 'string', value: 'N', help: 'number of OSDs; 4 per member by default' },
   peers: { type: 'string', value: 'N', help: 'number of BGP peers per router' },
