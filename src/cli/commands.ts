@@ -21,16 +21,16 @@ interface Argument {
   readonly choices?: () => readonly string[];
 }
 
-/** The help, the shell completions, the manual page and the command reference are generated from this, in order. */
+/** The help, the shell completions, the manual page and the command reference are generated from this. */
 const definitions = {
   demo: {
-    help: 'serve a simulated cluster and play scenarios on it',
+    help: 'serve a simulated cluster or server, and play scenarios on it',
     optionNames: ['listen', 'scenario', 'speed', 'server', 'members', 'instances', 'osds', 'peers'],
   },
   init: {
-    help: 'read an LXD or Incus server and write a configuration for it and for Ceph, OVN, FRR and BMCs',
+    help: 'read an LXD or Incus server and write a configuration',
     extraHelp:
-      'With a trust token, it creates its own key. It asks who gets notifications, and then runs configure. If the file exists, it uses the access in it and adds what is new. With the Debian package or the service of the tarball, root writes to /etc/rackwatch, unless the working directory has a rackwatch.yaml.',
+      'It also looks for node_exporter, Ceph, OVN, FRR and BMCs. With a trust token, it creates its own key. It asks who gets notifications, and then runs configure. If the file exists, it uses the access in it and adds what is new. With the Debian package or the service of the tarball, root writes to /etc/rackwatch, unless the working directory has a rackwatch.yaml.',
     failureCondition: 'the server cannot be read or the file cannot be written',
     optionNames: ['config', 'token', 'endpoint', 'certificate', 'key', 'bmc', 'yes'],
   },
@@ -58,7 +58,8 @@ const definitions = {
     needsConfig: true,
   },
   doctor: {
-    help: 'read every target once, and report failed connections, missing rights, unmatched names and the impact of the next failure',
+    help: 'read every target once, and report problems of the setup',
+    extraHelp: 'It reports failed connections, missing rights, unmatched names and the impact of the next failure.',
     failureCondition: 'a target is not reached, a collector fails or a name matches nothing',
     optionNames: ['config', 'source', 'json'],
     needsConfig: true,
@@ -76,15 +77,16 @@ const definitions = {
     needsConfig: true,
   },
   status: {
-    help: 'print the state of the cluster, its incidents and its servers, according to the running rackwatch',
+    help: 'print the current state, the incidents and the servers',
     extraHelp:
-      'Without --url, it uses the listen address and the login of the configuration. It exits with 0 if all is well, with 3 if the state is unknown or rackwatch does not answer, and with 4 if the cluster is degraded or in maintenance.',
+      'It asks the running rackwatch. Without --url, it uses the listen address and the login of the configuration. It exits with 0 if all is well, with 3 if the state is unknown or rackwatch does not answer, and with 4 if the cluster is degraded or in maintenance.',
     failureCondition: 'the cluster is broken',
     optionNames: ['url', 'config', 'json'],
   },
   report: {
-    help: 'print the things to do and what happened in a week, according to the running rackwatch',
-    extraHelp: 'WEEK is last, or a week such as 2026-W52. Without it, the report covers the last 7 days.',
+    help: 'print the things to do and what happened in a week',
+    extraHelp:
+      'It asks the running rackwatch. WEEK is last, or a week such as 2026-W52. Without it, the report covers the last 7 days.',
     failureCondition: 'rackwatch does not answer, or there is no such week',
     optionNames: ['url', 'config', 'json'],
     argument: { name: 'WEEK', optional: true },
@@ -100,7 +102,7 @@ const definitions = {
     needsConfig: true,
   },
   preflight: {
-    help: 'check whether a member can be rebooted now, and list the conditions that hold or the reasons against it',
+    help: 'check whether a member can be rebooted now, and explain why',
     extraHelp:
       'It asks the running rackwatch, or reads the systems itself with --config. It exits with 3 if facts are missing or rackwatch does not answer. Reboot only if it exits with 0.',
     failureCondition: 'the member cannot be rebooted now, or not before --wait ends',
@@ -141,3 +143,12 @@ const definitions = {
 export type CommandName = keyof typeof definitions;
 export const commands: Readonly<Record<CommandName, Command>> = definitions;
 export const isCommand = (name: string): name is CommandName => Object.hasOwn(definitions, name);
+
+/** Every command once, the main ones first. */
+export const commandGroups: readonly { readonly title: string; readonly names: readonly CommandName[] }[] = [
+  { title: 'Get started', names: ['demo', 'init', 'serve', 'doctor'] },
+  { title: 'Day to day', names: ['status', 'report', 'accept', 'preflight'] },
+  { title: 'Notifications and dashboards', names: ['configure', 'rehearse', 'rules'] },
+  { title: 'Maintain the setup', names: ['check', 'trust', 'upgrade-check', 'dump'] },
+  { title: 'About rackwatch', names: ['help', 'manual', 'completion', 'version'] },
+];

@@ -1,5 +1,5 @@
 import { version } from '../version.ts';
-import { type Command, type CommandName, commands, isCommand } from './commands.ts';
+import { type Command, type CommandName, commandGroups, commands, isCommand } from './commands.ts';
 import { type CliOptions, type OptionName, optionOf } from './options.ts';
 
 export const programDescription = 'Prometheus exporter for a cluster of LXD or Incus, Ceph, OVN, FRR and BMCs';
@@ -30,14 +30,17 @@ export function synopsisOf(name: string, { argument, optionNames = [] }: Command
 
 /** Printed by `rackwatch help` and after an invalid command line. */
 export function overview(): string {
-  const lines = Object.entries(commands).map(([name, command]) => `  ${name.padEnd(15)}${command.help}`);
+  const lines = commandGroups.flatMap(({ names, title }) => [
+    `${title}:`,
+    ...names.map((name) => `  ${name.padEnd(15)}${commands[name].help}`),
+    '',
+  ]);
   return [
     `rackwatch ${version}: ${programDescription}`,
     '',
     'Usage: rackwatch COMMAND [OPTION …]',
     '',
     ...lines,
-    '',
     'Run `rackwatch help COMMAND` for the options of a command. `rackwatch demo` needs no configuration.',
     '',
   ].join('\n');

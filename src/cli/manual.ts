@@ -1,5 +1,5 @@
 import { version } from '../version.ts';
-import { commands } from './commands.ts';
+import { type CommandName, commandGroups, commands } from './commands.ts';
 import { exitCodes, formatOption, programDescription, synopsisOf, toSentence } from './help.ts';
 import { optionOf } from './options.ts';
 
@@ -18,18 +18,7 @@ function manualLines(): string[] {
     '.I COMMAND',
     '[\\fIOPTION\\fR ...]',
     '.SH COMMANDS',
-    ...Object.entries(commands).flatMap(([name, command]) => [
-      '.TP',
-      `.B ${escapeRoff(synopsisOf(name, command))}`,
-      escapeRoff([toSentence(command.help), command.extraHelp].filter(Boolean).join(' ')),
-      ...(command.optionNames ?? []).flatMap((option) => [
-        '.RS',
-        '.TP',
-        `.B ${escapeRoff(formatOption(option))}`,
-        escapeRoff(toSentence(optionOf(option).help)),
-        '.RE',
-      ]),
-    ]),
+    ...commandGroups.flatMap(({ names, title }) => [`.SS ${title}`, ...names.flatMap(commandLines)]),
     '.SH EXIT STATUS',
     ...exitCodes.flatMap(([code, meaning]) => ['.TP', `.B ${code}`, escapeRoff(toSentence(meaning))]),
     '.SH FILES',
@@ -39,6 +28,22 @@ function manualLines(): string[] {
     '.SH SEE ALSO',
     '.BR prometheus (1),',
     '.BR prometheus\\-alertmanager (1)',
+  ];
+}
+
+function commandLines(name: CommandName): string[] {
+  const command = commands[name];
+  return [
+    '.TP',
+    `.B ${escapeRoff(synopsisOf(name, command))}`,
+    escapeRoff([toSentence(command.help), command.extraHelp].filter(Boolean).join(' ')),
+    ...(command.optionNames ?? []).flatMap((option) => [
+      '.RS',
+      '.TP',
+      `.B ${escapeRoff(formatOption(option))}`,
+      escapeRoff(toSentence(optionOf(option).help)),
+      '.RE',
+    ]),
   ];
 }
 

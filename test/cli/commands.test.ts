@@ -21,6 +21,16 @@ test('--version, --help and the commands of the same names print to standard out
   for (const command of names) expect(help.stdout).toMatch(new RegExp(`^  ${command} `, 'm'));
 });
 
+test('the help and the manual page list each command once, under its task', async () => {
+  const { stdout: help } = await runCommand('help');
+  const listed = help.match(/(?<=^ {2})\S+/gm);
+  expect(listed?.toSorted()).toEqual(names.toSorted());
+  expect(help).toMatch(/\]\n\nGet started:\n {2}demo .*\n {2}init /);
+  const manual = (await runCommand('manual')).stdout.replaceAll('\\-', '-');
+  expect(manual.match(/(?<=^\.TP\n\.B )[a-z]\S+/gm)).toEqual(listed);
+  expect(manual.match(/(?<=^\.SS ).+/gm)).toEqual(help.match(/^.+(?=:$)/gm));
+});
+
 test.each(names)('the help of %s lists all of its options', async (name) => {
   const { code, stdout } = await runCommand('help', name);
   expect(code).toBe(0);
