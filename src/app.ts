@@ -43,6 +43,8 @@ export interface AppOptions extends ReloadOptions {
 
 /** Controls of the simulated cluster on the status page. */
 export interface DemoControls {
+  /** The few scenarios with which the menu starts. They are also in their groups. */
+  readonly mainScenarios: readonly { readonly name: string; readonly help: string }[];
   readonly scenarioGroups: readonly {
     readonly title: string;
     readonly scenarios: readonly { readonly name: string; readonly help: string }[];

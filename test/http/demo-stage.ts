@@ -5,6 +5,7 @@ export function quietDemo(): DemoControls & { readonly asked: string[] } {
   const asked: string[] = [];
   return {
     asked,
+    mainScenarios: [],
     scenarioGroups: [{ title: 'Hardware', scenarios: [{ name: 'psu-fails', help: 'A <power> supply fails.' }] }],
     get latestRun() {
       const last = asked.at(-1);

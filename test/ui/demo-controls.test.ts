@@ -23,6 +23,21 @@ test('a button starts a scenario, and the page describes it', async () => {
   await server.close();
 });
 
+const crash = { name: 'crash', help: 'It crashes.' };
+
+test.each([
+  [[crash], 'Simulate a fault crash It crashes. Reset'],
+  [
+    [{ name: 'hang', help: 'It hangs.' }, crash],
+    'Simulate a fault crash It crashes. All 2 scenarios LXD hang crash Reset',
+  ],
+])('the menu explains the main scenarios, and then lists all if there are more: %#', async (scenarios, text) => {
+  const demo = { ...quietDemo(), mainScenarios: [crash], scenarioGroups: [{ title: 'LXD', scenarios }] };
+  const server = buildServer(appOf({ demo }));
+  expect(textOf((await server.inject('/')).body)).toContain(text);
+  await server.close();
+});
+
 test.each([
   ['an unknown scenario', '/demo/play/nonsense', {}, 404],
   ['a request from another site', '/demo/play/psu-fails', { 'sec-fetch-site': 'cross-site' }, 403],

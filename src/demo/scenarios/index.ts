@@ -25,6 +25,17 @@ export const scenarioGroups = isStandalone ? [{ title: 'Server', scenarios: home
 
 export const scenarios: readonly Scenario[] = scenarioGroups.flatMap((group) => group.scenarios);
 
+const mainNames = [
+  'member-dies',
+  'rolling-reboot',
+  'start-fails',
+  'web-lost',
+  'quorum-lost',
+  'drive-failing',
+  'large-packets-lost',
+];
+export const mainScenarios = isStandalone ? scenarios : mainNames.map(findScenario);
+
 /** @throws an error that lists all scenarios if the name is unknown */
 export function findScenario(name: string): Scenario {
   const found = scenarios.find((scenario) => scenario.name === name);

@@ -8,20 +8,36 @@ export const listScenarios = ({ scenarioGroups }: DemoControls) => scenarioGroup
 /** The menu is not updated in place, because it is larger than most pages. */
 function ScenarioMenu({ demo }: { readonly demo: DemoControls }) {
   const visit = useVisit();
+  const actionOf = (name: string) => relativeTo(visit, `demo/play/${name}`);
+  const count = listScenarios(demo).length;
   return (
     <details class="menu">
       <summary class="button">Simulate a fault</summary>
       <form class="popup scenarios" method="post" action={relativeTo(visit, 'demo/reset')} data-in-place>
-        {demo.scenarioGroups.map(({ scenarios, title }) => (
-          <fieldset>
-            <legend>{title}</legend>
-            {scenarios.map(({ help, name }) => (
-              <button type="submit" formaction={relativeTo(visit, `demo/play/${name}`)} title={help}>
-                {name}
-              </button>
-            ))}
-          </fieldset>
-        ))}
+        <div class="main-scenarios">
+          {demo.mainScenarios.map(({ help, name }) => (
+            <button type="submit" formaction={actionOf(name)}>
+              <b>{name}</b> {help}
+            </button>
+          ))}
+        </div>
+        {count > demo.mainScenarios.length && (
+          <details>
+            <summary>All {count} scenarios</summary>
+            <div class="all-scenarios">
+              {demo.scenarioGroups.map(({ scenarios, title }) => (
+                <fieldset>
+                  <legend>{title}</legend>
+                  {scenarios.map(({ help, name }) => (
+                    <button type="submit" formaction={actionOf(name)} title={help}>
+                      {name}
+                    </button>
+                  ))}
+                </fieldset>
+              ))}
+            </div>
+          </details>
+        )}
       </form>
     </details>
   );

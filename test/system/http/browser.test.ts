@@ -1,6 +1,6 @@
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { scenarios } from '../../../src/demo/scenarios/index.ts';
+import { mainScenarios, scenarios } from '../../../src/demo/scenarios/index.ts';
 import { describeLab, until } from '../../support/labs/lab.ts';
 import { findAccessibilityFaults, findOverflows, startDemoInBrowser } from './in-browser.ts';
 
@@ -137,7 +137,9 @@ describeLab('chromium', () => {
     const page = await demo.open('');
     await page.keyboard.press('Tab');
     await page.keyboard.press('Enter');
-    expect(await page.locator('.scenarios button:visible').allTextContents()).toEqual(
+    expect(await page.locator('.scenarios button:visible').count()).toBe(mainScenarios.length);
+    await page.locator('.scenarios summary').press('Enter');
+    expect(await page.locator('.all-scenarios button:visible').allTextContents()).toEqual(
       scenarios.map(({ name }) => name),
     );
     expect(await findAccessibilityFaults(page)).toEqual([]);
