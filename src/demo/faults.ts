@@ -61,6 +61,13 @@ export const noFaults = () => ({
   /** Members whose BMC does not answer. */
   silentBmcs: new Set<string>(),
 
+  // Hosts, all by member
+  /** Ratio of used space. */
+  systemDiskRatios: new Map<string, number>(),
+  readOnlySystemDisks: new Set<string>(),
+  degradedZpools: new Set<string>(),
+  degradedArrays: new Set<string>(),
+
   // Ceph
   /** OSDs whose daemon is down, by id. */
   downOsds: new Set<number>(),
@@ -133,6 +140,8 @@ export const noFaults = () => ({
   misplacedPorts: new Map<string, string>(),
 
   // LXD
+  /** Time of the last successful heartbeat of a member whose API still answers. */
+  failedHeartbeats: new Map<string, number>(),
   /** Members that have an older version than the others. */
   blockedMembers: new Set<string>(),
   /** Ratio of used memory, by member. */

@@ -5,8 +5,10 @@ import { storedSamples } from './ceph/smart.ts';
 import { startDns } from './dns/index.ts';
 import { startFrr } from './frr/index.ts';
 import { startHaproxy } from './haproxy.ts';
+import { relaysHostMetrics } from './host-metrics.ts';
 import { startLxd } from './lxd/index.ts';
 import { startNginx } from './nginx.ts';
+import { startNode } from './node.ts';
 import { startNsd } from './nsd.ts';
 import { startOvn } from './ovn/index.ts';
 import { startProbes } from './probes.ts';
@@ -16,8 +18,10 @@ import { startSwitch } from './switch/index.ts';
 import type { SimulatedSystem } from './system.ts';
 import { startUnbound } from './unbound.ts';
 
+type StartFunctions = Record<string, (state: RackState) => Promise<SimulatedSystem>>;
+
 /** The function that starts each simulated system, by source name. `lxd` can also simulate Incus. */
-const clusterSystems: Readonly<Record<string, (state: RackState) => Promise<SimulatedSystem>>> = {
+const clusterSystems: Readonly<StartFunctions> = {
   bmc: (state) =>
     startBmcs({ isPowered: (member) => state.isPowered(member), faults: state.faults, clock: state.clock }),
   ceph: startCeph,
@@ -31,7 +35,6 @@ const clusterSystems: Readonly<Record<string, (state: RackState) => Promise<Simu
   switch: startSwitch,
   unbound: startUnbound,
 };
-const startFunctions = isStandalone ? { lxd: startLxd } : clusterSystems;
 
 export interface DemoRack {
   /** The `sources:` section of a rackwatch configuration that monitors this simulated cluster. */
@@ -58,6 +61,8 @@ export async function startDemoRack(
 ): Promise<DemoRack> {
   const state = new RackState(clock, speed, server);
   const probes = await startProbes(state);
+  const startFunctions: StartFunctions = isStandalone ? { lxd: startLxd } : { ...clusterSystems };
+  if (!relaysHostMetrics(state)) startFunctions['node'] = startNode;
   const results = await Promise.allSettled(
     Object.entries(startFunctions).map(async ([name, start]) => [name, await start(state)] as const),
   );

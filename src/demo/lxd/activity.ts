@@ -18,7 +18,14 @@ export function listWarnings({ addresses, state }: Pick<ApiRequest, 'addresses' 
   const offlineWarnings = members.flatMap(({ name }) =>
     state.outagesOf(name).flatMap((outage) => describeOutage(name, outage, addresses.get(name) ?? '', state)),
   );
-  const otherWarnings = [...state.warnings].map((warning) => describeWarning(warning));
+  const heartbeatWarnings = [...state.faults.failedHeartbeats.values()].map((at) => ({
+    type: 'Offline cluster member',
+    severity: 'low' as const,
+    message: 'Heartbeat request failed with status: 500 Internal Server Error',
+    member: leaderOf(state),
+    at,
+  }));
+  const otherWarnings = [...state.warnings, ...heartbeatWarnings].map((warning) => describeWarning(warning));
   return [...cgroupWarnings, ...listStartWarnings(state), ...otherWarnings, ...offlineWarnings];
 }
 

@@ -1,10 +1,10 @@
+import { hostMetricLines, relaysHostMetrics } from '../host-metrics.ts';
 import { type InstanceLoad, loadOf } from '../load.ts';
 import { type DemoInstance, instances, isStandalone } from '../rack.ts';
 import { fractionOf } from '../wave.ts';
 import { listOperations, listWarnings } from './activity.ts';
 import { formatLabels, formatValue } from './exposition.ts';
 import { families } from './families.ts';
-import { hostMetricLines } from './host-metrics.ts';
 import { lacksAgent } from './instance-state.ts';
 import type { ApiRequest } from './request.ts';
 
@@ -38,8 +38,7 @@ export function renderMetrics(request: Omit<ApiRequest, 'path'>): string {
     const familySamples = samples.get(name) as string[];
     return familySamples.length === 0 ? [] : [`# HELP ${name} ${help}`, `# TYPE ${name} ${type}`, ...familySamples];
   });
-  // The simulated Incus runs on IncusOS, and the simulated LXD on hosts without node_exporter.
-  const hostLines = state.server === 'incus' ? hostMetricLines(member, state) : [];
+  const hostLines = relaysHostMetrics(state) ? hostMetricLines(member, state) : [];
   const text = [...lines, ...hostLines, '# EOF', ''].join('\n');
   return state.server === 'incus' ? text.replaceAll(/^(# (?:HELP|TYPE) )?lxd_/gm, '$1incus_') : text;
 }

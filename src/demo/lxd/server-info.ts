@@ -140,10 +140,12 @@ function memberStatus(name: string, { state }: ApiRequest): { status: string; me
     return { status: maintenance.kind === 'evacuate' ? 'Evacuating' : 'Restoring', message };
   if (state.isEvacuated(name)) return { status: 'Evacuated', message };
   if (state.faults.blockedMembers.has(name)) return { status: 'Blocked', message: 'Needs updating to newer version' };
-  const outage = state.outagesOf(name).at(-1);
-  const offlineMs = outage && outage.to === undefined ? (state.clock.now() - outage.from) * state.speed : 0;
-  if (!outage || offlineMs < OFFLINE_AFTER_MS) return { status: 'Online', message: 'Fully operational' };
-  const heartbeat = new Date(outage.from).toISOString().replace('T', ' ').replace('Z', ' +0000 UTC');
+  const outage = state.outagesOf(name).find(({ to }) => to === undefined);
+  const now = state.clock.now();
+  const heartbeatAt = outage?.from ?? state.faults.failedHeartbeats.get(name) ?? now;
+  const offlineMs = (now - heartbeatAt) * state.speed;
+  if (offlineMs < OFFLINE_AFTER_MS) return { status: 'Online', message: 'Fully operational' };
+  const heartbeat = new Date(heartbeatAt).toISOString().replace('T', ' ').replace('Z', ' +0000 UTC');
   return { status: 'Offline', message: `No heartbeat for ${offlineMs / 1000}s (${heartbeat})` };
 }
 

@@ -30,7 +30,9 @@ const growthDays: Readonly<Record<string, number>> = {
   'infra/mail': 75,
   'local/orilla': 40,
   'home/photos': 130,
-  'default/nextcloud': 90,
+  'default/nextcloud': 150,
+  'homelab/': 110,
+  'abydos/': 300,
 };
 
 /** Returns the mean of a value in a period of the past. */

@@ -1,6 +1,7 @@
 import { homeServer } from '../home-server.ts';
 import type { Scenario } from '../scenario.ts';
 import { addToSet, faultScenario } from './fault.ts';
+import { hostScenarios } from './hosts.ts';
 import { stopInstanceScenario } from './lxd.ts';
 
 const { name } = homeServer;
@@ -14,6 +15,7 @@ export const homeServerScenarios: readonly Scenario[] = [
     'the media server in jellyfin crashes',
     'the media server in jellyfin runs again',
   ),
+  ...hostScenarios(name),
   faultScenario(
     'server-dies',
     'The server loses its power. rackwatch runs on another machine.',

@@ -3,6 +3,7 @@ import type { Scenario, ScenarioGroup } from '../scenario.ts';
 import { cephScenarios } from './ceph.ts';
 import { hardwareScenarios } from './hardware.ts';
 import { homeServerScenarios } from './home-server.ts';
+import { clusterHostScenarios } from './hosts.ts';
 import { lxdScenarios } from './lxd.ts';
 import { memberScenarios } from './members.ts';
 import { ovnScenarios } from './ovn.ts';
@@ -12,6 +13,7 @@ import { switchScenarios } from './switch.ts';
 
 const clusterGroups: readonly ScenarioGroup[] = [
   { title: 'Servers', scenarios: memberScenarios },
+  { title: 'Hosts', scenarios: clusterHostScenarios },
   { title: 'Hardware', scenarios: hardwareScenarios },
   { title: 'Ceph', scenarios: cephScenarios },
   { title: 'OVN', scenarios: ovnScenarios },
@@ -31,6 +33,7 @@ const mainNames = [
   'start-fails',
   'web-lost',
   'quorum-lost',
+  'system-disk-full',
   'drive-failing',
   'large-packets-lost',
 ];

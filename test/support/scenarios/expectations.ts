@@ -17,6 +17,12 @@ export const expectations: Readonly<Record<string, Expectation>> = {
   'healed-alive': ['HealedMemberStillPowered', { instances: 'broken' }],
   'two-in-maintenance': ['SeveralMembersInMaintenance', { members: 'degraded' }],
   'all-dark': ['AllSourcesSilent', { members: 'unknown', storage: 'broken', instances: 'broken' }],
+  // Hosts
+  'system-disk-fills': ['HostDiskNearlyFull', { members: 'degraded' }],
+  'zfs-degrades': ['HostZfsPoolUnhealthy', { members: 'degraded' }],
+  'disk-read-only': ['HostDiskReadOnly', { members: 'degraded' }],
+  'raid-degrades': ['HostArrayDegraded', { members: 'degraded' }],
+  'system-disk-full': ['HostDiskNearlyFull', { members: 'degraded' }],
   // Hardware
   'psu-fails': ['BmcPsuFailed', { hardware: 'degraded' }],
   'psu-expects-to-fail': ['BmcPsuFailurePredicted', { hardware: 'degraded' }],

@@ -4,7 +4,7 @@ import { DAY_MS } from '../../../src/checks/units.ts';
 import { parseConfig } from '../../../src/config/problems.ts';
 import { configSchema } from '../../../src/config/schema.ts';
 import { startDemoRack } from '../../../src/demo/index.ts';
-import type { RackState } from '../../../src/demo/state.ts';
+import type { LxdFlavor, RackState } from '../../../src/demo/state.ts';
 import { insights } from '../../../src/insights/index.ts';
 import { sources, sourcesOn } from '../../../src/sources/index.ts';
 import { createLogger } from '../../../src/telemetry/logger.ts';
@@ -35,6 +35,7 @@ export interface DemoOptions {
   /** Further keys of a source. */
   keysOf?(source: string): object;
   readonly minAge?: string;
+  readonly server?: LxdFlavor;
   readonly writesStateFile?: boolean;
 }
 
@@ -42,10 +43,11 @@ export async function watchDemo({
   keysOf,
   minAge = MIN_AGE,
   only,
+  server,
   writesStateFile = false,
 }: DemoOptions = {}): Promise<WatchedDemo> {
   startSimulatedTime();
-  const rack = await startDemoRack();
+  const rack = await startDemoRack(undefined, 1, server);
   const stateFile = temporaryFile('state');
   const text = JSON.stringify({
     sources: Object.fromEntries(
