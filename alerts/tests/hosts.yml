@@ -106,3 +106,25 @@ tests:
       - expr: *HostZfsPoolUnhealthy
         eval_time: 85m # in maintenance
         exp_samples: [{ value: 1, labels: '{component="hardware", member="abydos", severity="warning", zpool="local"}' }]
+
+  - name: the findings stand in for a node_exporter that Prometheus does not scrape, and repeat no alert
+    interval: 1m
+    input_series:
+      - series: 'node_zfs_zpool_state{member="abydos",zpool="local",state="degraded"}'
+        values: '1x20'
+      - series: 'rackwatch_finding{check="HostZfsPoolUnhealthy",member="abydos",name="local of abydos",state="degraded"}'
+        values: '1x20'
+      - series: 'rackwatch_finding{check="HostZfsPoolUnhealthy",member="orilla",name="local of orilla",state="degraded"}'
+        values: '1x20'
+      - series: 'rackwatch_finding{check="HostArrayDegraded",member="orilla",name="md0 of orilla",state="degraded"}'
+        values: '1x20'
+      - series: 'rackwatch_finding{check="HostDiskNearlyFull",member="orilla",name="/var of orilla",state="degraded"}'
+        values: '1x20'
+    promql_expr_test:
+      - expr: count by (member, zpool, device, mountpoint) (ALERTS{alertstate="firing"})
+        eval_time: 10m
+        exp_samples:
+          - { value: 1, labels: '{member="abydos", zpool="local"}' }
+          - { value: 1, labels: '{member="orilla", zpool="local"}' }
+          - { value: 1, labels: '{member="orilla", device="md0"}' }
+          - { value: 1, labels: '{member="orilla", mountpoint="/var"}' }

@@ -40,6 +40,7 @@ const found: Discovery = {
   ovn: { northbound: [], southbound: [], answers: false, tls: undefined },
   bmcs: [],
   links: [],
+  nodes: [],
   missed: new Map(),
 };
 

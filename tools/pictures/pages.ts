@@ -16,18 +16,26 @@ const pictures = {
 };
 
 /** Takes the pictures of the pages from the built demo, and returns their paths. */
-export async function drawPages(): Promise<readonly string[]> {
+export const drawPages = async (): Promise<readonly string[]> => [
+  ...(await drawDemo(['--members', '1'], ({ state }) => state === 'ok', { 'one-server': '/' })),
+  ...(await drawDemo(['--scenario', 'member-dies'], hasSettled, pictures)),
+];
+
+async function drawDemo(
+  options: readonly string[],
+  isReady: (verdict: VerdictResponse) => boolean,
+  paths: Readonly<Record<string, string>>,
+): Promise<readonly string[]> {
   const executablePath = findChromium();
-  const args = ['dist/main.js', 'demo', '--listen', '127.0.0.1:0', '--scenario', 'member-dies'];
-  const demo = startProgram(process.execPath, args, root);
+  const demo = startProgram(process.execPath, ['dist/main.js', 'demo', '--listen', '127.0.0.1:0', ...options], root);
   const findUrl = () => /Status page +(\S+)\//.exec(demo.output())?.[1];
-  const isSettled = async () => hasSettled((await (await fetch(`${findUrl()}/api/verdict`)).json()) as VerdictResponse);
-  await Promise.race([waitUntil('the demo has reported the outage', 300, isSettled), demo.failed]);
+  const isSettled = async () => isReady((await (await fetch(`${findUrl()}/api/verdict`)).json()) as VerdictResponse);
+  await Promise.race([waitUntil('the demo has settled', 300, isSettled), demo.failed]);
   // Chromium's sandbox does not work as root.
   const browser = await chromium.launch({ executablePath, args: ['--no-sandbox'] });
   try {
     const files: string[] = [];
-    for (const [name, path] of Object.entries(pictures)) files.push(await draw(browser, findUrl() + path, name));
+    for (const [name, path] of Object.entries(paths)) files.push(await draw(browser, findUrl() + path, name));
     return files;
   } finally {
     await browser.close();

@@ -165,10 +165,18 @@ function headerCell<Row>(column: Column<Row>, controls: Controls | undefined) {
   );
 }
 
+/** On a phone, a table with prose has no header, so its numbers need their titles. */
+const labelOf = <Row,>({ isExtra, kind, title }: Column<Row>, columns: readonly Column<Row>[]) =>
+  !isExtra && (kind === 'number' || kind === 'graph') && columns.some((other) => other.kind === 'prose')
+    ? title
+    : undefined;
+
 const bodyRow = <Row,>(row: Row, columns: readonly Column<Row>[]) => (
   <tr>
     {columns.map((column) => (
-      <td class={classOf(column)}>{(column.cell ?? column.value)(row) ?? <Unknown />}</td>
+      <td class={classOf(column)} data-label={labelOf(column, columns)}>
+        {(column.cell ?? column.value)(row) ?? <Unknown />}
+      </td>
     ))}
   </tr>
 );

@@ -119,11 +119,13 @@ function describeTile(page: Page, { describe, summand }: Tile, value: number, is
   return `only ${plural(known.length, 'server')}`;
 }
 
+const idOf = ({ onlyServer }: Page, { idOn }: Tile) => (idOn ? onlyServer && idOn(onlyServer) : WHOLE);
+
 /** The main values of the cluster. Those that no source reports are left out. */
 export function Tiles() {
   const page = usePage();
   const shown = tiles.flatMap((tile) => {
-    const id = tile.idOn ? page.onlyServer && tile.idOn(page.onlyServer) : WHOLE;
+    const id = idOf(page, tile);
     if (id === undefined) return [];
     const { current, isPartial, traces } = readLine(page, [tile.measure, id]);
     if (!traces.some(Boolean)) return [];

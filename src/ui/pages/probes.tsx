@@ -113,7 +113,7 @@ export const probes: View = (page) => {
         </Empty>
       )}
       <Table
-        title="Probes and DNS queries"
+        title={withQueries.length > rows.length ? 'Probes and DNS queries' : 'Probes'}
         rows={withQueries}
         columns={probeColumns(page, withQueries)}
         textOf={({ name, probe, test }) => `${name} ${test} ${probe?.address ?? ''}`}

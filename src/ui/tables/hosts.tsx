@@ -98,7 +98,7 @@ export function Arrays({ member }: OfServer) {
   const page = usePage();
   const rows = listArrays(page).filter((row) => row.member === (member ?? row.member));
   return (
-    <Table
+    <Table<(typeof rows)[number]>
       id="arrays"
       title={[...new Set(rows.map(({ kind }) => kind))].join(' and ')}
       rows={rows}

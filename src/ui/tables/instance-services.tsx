@@ -58,5 +58,5 @@ export function offeredColumn(page: Page): Column<InstanceRow> {
     const more = services.length - MAX_SERVICES;
     return <span class="list offered">{joined([...links, more > 0 && `${more} more`], ' ')}</span>;
   };
-  return { title: 'Services', value: ({ id }) => offered.get(id)?.length, cell };
+  return { title: 'Services', kind: 'prose', value: ({ id }) => offered.get(id)?.length, cell };
 }

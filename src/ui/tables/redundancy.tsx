@@ -38,7 +38,6 @@ const titleOf = ({ component }: Redundancy): string => titles[component as Compo
 const columns = (states: States): readonly Column<Redundancy>[] => [
   {
     title: 'Component',
-    kind: 'prose',
     value: titleOf,
     cell: (row) => [
       titleOf(row),

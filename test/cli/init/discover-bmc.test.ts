@@ -64,6 +64,7 @@ test('writes discovered BMCs without a user', () => {
     links: [{ device: 'bond0', role: 'switch' }],
     ceph: { managers: [], monitors: [], unreachableMonitors: [], addresses: [] },
     ovn: { northbound: [], southbound: [], answers: false, tls: undefined },
+    nodes: [],
     missed: new Map(),
     bmcs: [
       { address: '192.0.2.11', member: 'abydos' },

@@ -66,6 +66,7 @@ const binaries = {
   'key tools': 'openssl ssh-keygen',
   curl: 'curl openssl',
   'loop mount': 'mkfs.ext4 mount fsfreeze',
+  hosts: 'prometheus-node-exporter mkfs.ext4 mount setpriv',
   promtool: 'promtool',
   crushtool: 'crushtool',
   prometheus: 'prometheus promtool',

@@ -1,0 +1,30 @@
+import { expect, test } from 'vitest';
+import type { FoundLxd } from '../../../src/cli/init/discover-lxd.ts';
+import { discoverNodes } from '../../../src/cli/init/discover-nodes.ts';
+import { apiHosts, members, startPlatform } from './fake-platform.ts';
+import { fakeProbes, runInit } from './run-init.ts';
+
+const INSTALL = 'apt install --no-install-recommends prometheus-node-exporter';
+
+test('prints the line that installs node_exporter, and each later run adds those that answer', async () => {
+  const endpoint = await startPlatform({});
+  const nodes = apiHosts.map((host) => `http://${host}:9100`);
+  const first = await runInit({ endpoint });
+  expect(first.config.sources.node).toBeUndefined();
+  expect(first.output).toContain(INSTALL);
+  const second = await runInit({ endpoint, config: first.file }, { nodes: nodes.slice(0, 1) });
+  expect(second.output).toContain('no node_exporter is read on m2 and m3');
+  const third = await runInit({ endpoint, config: first.file }, { nodes });
+  expect(third.config.sources.node.targets).toEqual(members.map((member, index) => ({ member, url: nodes[index] })));
+  expect(third.output).not.toContain(INSTALL);
+});
+
+test.each([
+  ['unix:///var/lib/lxd/unix.socket', 'http://127.0.0.1:9100'],
+  ['https://[2001:db8::1]:8443', 'http://[2001:db8::1]:9100'],
+])('finds that of the standalone server at %s, unless it is IncusOS', async (endpoint, url) => {
+  const lxd = { clustered: false, members: [{ name: 'home', host: '0.0.0.0' }] } as unknown as FoundLxd;
+  const probes = fakeProbes({ nodes: [url] });
+  expect(await discoverNodes(lxd, endpoint, probes)).toEqual([{ member: 'home', url }]);
+  expect(await discoverNodes({ ...lxd, platform: 'IncusOS' }, endpoint, probes)).toEqual([]);
+});
