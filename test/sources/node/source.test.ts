@@ -6,7 +6,7 @@ import { describe, expect, onTestFinished, test } from 'vitest';
 import { factsView } from '../../../src/engine/insight.ts';
 import { nodesByMember } from '../../../src/model/hosts.ts';
 import { decodeHost } from '../../../src/protocols/node-exporter/decode.ts';
-import { incus } from '../../../src/sources/lxd/index.ts';
+import { lxd } from '../../../src/sources/lxd/index.ts';
 import { node } from '../../../src/sources/node/index.ts';
 import { Usage } from '../../../src/usage/usage.ts';
 import { collectOnce } from '../lxd/collect.ts';
@@ -42,11 +42,11 @@ async function openRelay() {
   const path = '/1.0/metrics?target=m1';
   const answers = { ...cluster, [path]: '' };
   const http = await serveLxd(answers);
-  const source = openSource(incus, { endpoints: [http.endpoint] });
+  const source = openSource(lxd, { endpoints: [http.endpoint] });
   onTestFinished(() => source.close().then(http.close));
   return (text: string) => {
     answers[path] =
-      `# TYPE incus_procs_total gauge\nincus_procs_total{name="c",project="default",type="container"} 1\n${text}`;
+      `# TYPE lxd_procs_total gauge\nlxd_procs_total{name="c",project="default",type="container"} 1\n${text}`;
     return source.scrape();
   };
 }
@@ -98,7 +98,7 @@ test('exports nothing, and refuses the page of another exporter', async () => {
 
 describe.each([
   ['node_exporter', openNode],
-  ['IncusOS', openRelay],
+  ['a server that relays it', openRelay],
 ])('from %s', (_, open) => {
   const unmounted = page.replaceAll(/.*"\/var\/log".*\n/g, '');
   test.each([

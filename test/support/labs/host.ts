@@ -26,8 +26,13 @@ unused devices: <none>
 `,
   );
 
-/** Writes as root until no block is left. */
-export const fillDisk = () => run('sh', ['-c', 'cat /dev/zero >>"$0/fill"; sync -f "$0"', systemDisk]);
+/** Writes as root until no block is left. A large file leaves enough for the heartbeats of LXD. */
+export const fillDisk = () =>
+  run('sh', [
+    '-c',
+    'mkdir -p "$0/fill"; cd "$0/fill"; cat /dev/zero >>large; sync -f .; split -b 1K -a 4 /dev/zero $$-; sync -f .',
+    systemDisk,
+  ]);
 
 export const emptyDisk = () => run('sh', ['-c', 'rm -rf "$0/fill"; sync -f "$0"', systemDisk]);
 

@@ -2,15 +2,7 @@ import { dirname, join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { fillDisk, startHost, systemDisk } from '../../support/labs/host.ts';
 import { describeLab, run, until } from '../../support/labs/lab.ts';
-import {
-  clusterMembers,
-  killServer,
-  lxc,
-  lxdSource,
-  socket,
-  startCluster,
-  stopCluster,
-} from '../../support/labs/lxd.ts';
+import { clusterMembers, killServer, lxdSource, socket, startCluster, stopCluster } from '../../support/labs/lxd.ts';
 import { startRackwatch } from '../../support/labs/rackwatch.ts';
 
 describeLab(['lxd', 'hosts'], () => {
@@ -35,11 +27,9 @@ describeLab(['lxd', 'hosts'], () => {
 
     const findOffline = async () => {
       await fillDisk();
-      // Uses up the space that the database has allocated in advance.
-      await lxc('m1', 'config', 'set', 'user.ballast', String(Date.now()).repeat(9000));
       return (await readFindings()).find(({ check }) => check === 'MemberOffline');
     };
-    const offline = await until(findOffline, { what: 'm3 is offline', timeoutMs: 400_000 });
+    const offline = await until(findOffline, { what: 'm3 is offline', timeoutMs: 180_000 });
     expect(offline.cause).toEqual({ check: 'HostDiskNearlyFull', thing: 'disk.m3./var' });
     expect((await rackwatch.verdict()).sentence).toMatch(/the system disk of m3 is 100 % full/);
   });
