@@ -65,7 +65,6 @@ function memoryFamilies(member: string, state: RackState): readonly Family[] {
   return [
     field('MemAvailable_bytes', hostMemoryBytes - hostLoadOf(member, state).memoryUsedBytes),
     field('MemTotal_bytes', hostMemoryBytes),
-    ['node_zfs_arc_c_min', 'untyped', 'kstat.zfs.misc.arcstats.c_min', [[{}, hostMemoryBytes / 32]]],
     ['node_zfs_arc_size', 'untyped', 'kstat.zfs.misc.arcstats.size', [[{}, 2 * GIB]]],
   ];
 }

@@ -150,23 +150,36 @@ export const listForwards = (request: ApiRequest) =>
     ports: [{ ...describePort(port), target_port: '', target_address: instanceIpv4(backend) }],
   }));
 
+function findOvnNetwork(request: ApiRequest, feature: string): DemoNetwork {
+  const network = findNetwork(request);
+  if (isStandalone) throw new ApiError(400, `Network driver "bridge" does not support ${feature}`);
+  return network;
+}
+
 /** `GET /1.0/networks/NAME/load-balancers?recursion=1` */
 export const listLoadBalancers = (request: ApiRequest) =>
-  filterByNetwork(loadBalancers, findNetwork(request)).map(({ backends, listenAddress, port }) => ({
-    listen_address: listenAddress,
-    location: '',
-    description: '',
-    config: {},
-    backends: backends.map((name) => ({ name, description: '', target_port: '', target_address: instanceIpv4(name) })),
-    ports: [{ ...describePort(port), target_backend: backends }],
-  }));
+  filterByNetwork(loadBalancers, findOvnNetwork(request, 'load balancers')).map(
+    ({ backends, listenAddress, port }) => ({
+      listen_address: listenAddress,
+      location: '',
+      description: '',
+      config: {},
+      backends: backends.map((name) => ({
+        name,
+        description: '',
+        target_port: '',
+        target_address: instanceIpv4(name),
+      })),
+      ports: [{ ...describePort(port), target_backend: backends }],
+    }),
+  );
 
 /** Networks that are peered with each other. Each peering is named after its target network. */
 const peeredNetworks = ['home', 'chat'];
 
 /** `GET /1.0/networks/NAME/peers?recursion=1` */
 export function listPeers(request: ApiRequest) {
-  const { name, project } = findNetwork(request);
+  const { name, project } = findOvnNetwork(request, 'peering');
   if (!peeredNetworks.includes(name)) return [];
   const peers = networks.filter((network) => peeredNetworks.includes(network.name) && network.name !== name);
   const isDeleted = request.state.faults.deletedPeers.has(`${project}/${name}`);

@@ -110,7 +110,7 @@ export const showCluster = ({ member }: ApiRequest) => ({
 
 /** `GET /1.0/cluster/members?recursion=1` */
 export const listClusterMembers = (request: ApiRequest) => {
-  if (isStandalone) throw new ApiError(400, 'This server is not clustered');
+  if (isStandalone) throw new ApiError(500, 'Server is not clustered');
   const leader = voters.find(({ name }) => request.state.isReachable(name))?.name;
   return members.map((member) => {
     const { failureDomain, name } = member;

@@ -20,7 +20,7 @@ export const memberScenarios: readonly Scenario[] = [
   },
   faultScenario(
     'member-dies',
-    'langara loses its power.',
+    'The server langara loses its power.',
     [(state) => state.kill('langara'), (state) => state.revive('langara')],
     'langara loses its power',
     'langara has power again',
