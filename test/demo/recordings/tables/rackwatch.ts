@@ -7,6 +7,7 @@ export const rackwatchFaults: FaultTable = {
   recorded: [],
   unrecorded: {
     ProbeFailing: 'no daemon reports it; test/system/probes/outages.test.ts causes it in a real cluster',
+    HostDiskReadOnly: 'test/labs/hosts/node-exporter.test.ts causes it with the real node_exporter',
     ServedCertificateInvalid: 'rests on the date in a certificate',
     RackwatchDown: aboutMonitoring,
     AlertmanagerNotificationsFailing: aboutMonitoring,
