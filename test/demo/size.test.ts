@@ -6,7 +6,11 @@ import { scrapeWithoutFailures, watch } from './watch.ts';
 test('other sizes grow with the number of members, and impossible ones are rejected', () => {
   chooseRackSize({ members: 40 });
   expect(rackSize()).toEqual({ members: 40, instances: 840, osds: 160, peers: 46 });
-  expect(() => chooseRackSize({ members: 2 })).toThrow('--members: use a whole number from 3 to 200');
+  expect(() => chooseRackSize({ members: 2 })).toThrow(
+    '--members: use a whole number from 3 to 200 for a cluster, or 1 for a single server',
+  );
+  for (const name of ['instances', 'osds', 'peers'])
+    expect(() => chooseRackSize({ members: 1, [name]: 100 })).toThrow(`--${name} only applies to a cluster`);
   expect(() => chooseRackSize({ members: 40, osds: 41 })).toThrow('--osds: use a whole number from 80 to 4000');
   expect(() => chooseRackSize({ instances: Number.NaN })).toThrow('--instances');
   chooseRackSize({});
