@@ -54,13 +54,13 @@ function listHomeFaults(state: RackState): readonly PastIncident[] {
   return [
     crashOf('default/gitea', ago(1730.6, 52)),
     crashOf('default/nextcloud', ago(591.4, 38)),
+    crashOf('default/minecraft', ago(103.2, 18)),
     {
       check: 'ClusterSilent',
       cause: `${name} does not answer`,
       ...periodBefore(state.bootedAt(name))(0.1, 7),
       ...withoutServer(name, running),
     },
-    crashOf('default/minecraft', ago(7.2, 18)),
   ];
 }
 
