@@ -86,7 +86,7 @@ test('a healthy cluster', async () => {
   }
   expect(text).toMatch(/^lxd +abydos +yes +5\.21\.4 /m);
   expect(text).toMatch(
-    /^OK: every configured target was reached and read; 5 items are not verified\. Not configured: probes\.\n/,
+    /^OK: every configured target was reached and read; 4 items are not verified\. Not configured: probes\.\n/,
   );
   expect(report.not_configured).toMatchObject([{ source: 'probes' }]);
   // The simulated rack has one switch, no RPKI, and boards that report little.
@@ -127,7 +127,7 @@ test('lists each address that does not respond', async () => {
   ]);
   expect(code).toBe(1);
   expect(text).toMatch(/^ovn: no answer from southbound 127\.0\.0\.1:\d+ \(connect\)$/m);
-  expect(text).toMatch(/^NOT OK: 4 addresses not reached\. Not configured: frr, bmc, .*\n/);
+  expect(text).toMatch(/^NOT OK: 4 addresses not reached\. Not configured: node, frr, bmc, .*\n/);
 });
 
 test('lists a dead target with the reason', async () => {
@@ -136,7 +136,7 @@ test('lists a dead target with the reason', async () => {
   expect([code, report.ok]).toEqual([1, false]);
   expect(report.targets).toMatchObject([{ source: 'ceph', target: 'cluster', reached: false, code: 'unavailable' }]);
   expect(text).toMatch(/^ceph +cluster +NO .* \(unavailable\)$/m);
-  expect(text).toMatch(/^NOT OK: 1 of 1 targets not reached\. Not configured: lxd, ovn, frr, bmc, .*\n/);
+  expect(text).toMatch(/^NOT OK: 1 of 1 targets not reached\. Not configured: lxd, node, ovn, frr, bmc, .*\n/);
 });
 
 test('reports a wrong password without printing it', async () => {

@@ -91,7 +91,7 @@ test('omits the faults that one server without ZFS and Ceph cannot have', () => 
     instances: [],
   };
   const text = JSON.stringify(list({ names: ['lxd'], isScraped: false, facts }));
-  expect(text).toMatch(/saturated links.*system disks.*RAID/);
+  expect(text).toMatch(/saturated links.*RAID.*system disks/);
   expect(text).not.toMatch(/zfs|ceph|osd|ovn|bgp|maintenance|VersionsDiffer|MemberLoss|AgentGone/i);
 });
 
