@@ -4,11 +4,14 @@ export const MAX_TEXT_LENGTH = 500;
 /** Whitespace, control and formatting characters, such as U+202E, which reverses the following text. */
 const unprintable = /[\s\p{C}]+/gu;
 
+/** These formatting characters are spelling: the joiners in emoji and in Persian, and the tags of a regional flag. */
+const spelling = /^(?:\u200c|\u200d|[\u{e0030}-\u{e007a}]{3,7}\u{e007f})\s*$/u;
+
 /** Returns one line of at most `max` characters, without control characters. */
 export function plainText(text: string, max = MAX_TEXT_LENGTH): string {
   // Truncate first, so that a very long text does not slow down the replacement.
   const head = text.length > 4 * max ? text.slice(0, 4 * max) : text;
-  const cleanText = head.replaceAll(unprintable, ' ').trim();
+  const cleanText = head.replaceAll(unprintable, (run) => (spelling.test(run) ? run.replace(/\s+/, ' ') : ' ')).trim();
   if (cleanText.length <= max && head.length === text.length) return cleanText;
   return `${cleanText.slice(0, max - 1).replace(/[\ud800-\udbff]$/, '')}…`;
 }

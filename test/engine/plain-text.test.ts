@@ -11,6 +11,13 @@ test('a text becomes one line of at most 500 visible characters', () => {
   expect(plainText('')).toBe('');
 });
 
+test.each(['👩\u200d💻 desk', 'نامه\u200cها', '🏴\u{e0067}\u{e0062}\u{e0073}\u{e0063}\u{e0074}\u{e007f} shop'])(
+  '%s keeps its spelling',
+  (text) => {
+    expect(plainText(text)).toBe(text);
+  },
+);
+
 /** Texts that need quadratic time in a regular expression with two ways to match the same characters. */
 const shapes: readonly ((n: number) => string)[] = [
   (n) => `a${' '.repeat(n)}b`,

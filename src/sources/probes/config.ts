@@ -3,6 +3,7 @@ import { domainToASCII } from 'node:url';
 import * as z from 'zod';
 import { checkAccess, passwordKeys, serverNameKey, serverTrustKeys, tokenKeys } from '../../config/http-access.ts';
 import { secretFile } from '../../config/secret.ts';
+import { plainText } from '../../engine/plain-text.ts';
 import { normalizeHost } from '../../protocols/address.ts';
 import { describeInvalidUrl, WebUrl } from '../../protocols/http/web-url.ts';
 import { MAX_PROBES, type Protocol } from './facts.ts';
@@ -46,7 +47,8 @@ const probe = z.strictObject({
   name: z
     .string()
     .trim()
-    .regex(/^\P{C}{1,100}$/u, 'expected one line of at most 100 characters')
+    .regex(/^.{1,100}$/u, { error: 'expected one line of at most 100 characters', abort: true })
+    .refine((name) => plainText(name) === name.replaceAll(/\p{Zs}+/gu, ' '), 'has a control or invisible character')
     .optional()
     .describe('Value of the label `probe`. Default: from the URL.'),
   address: z
