@@ -13,6 +13,7 @@ import { inspectFiles, inspectHosts } from './inspect.ts';
 import { migrateKeys } from './old-keys.ts';
 import { ConfigError, formatProblems, type Problem, readYaml, validate } from './problems.ts';
 import { type Config, configSchema } from './schema.ts';
+import { expandShortForms } from './short-forms.ts';
 
 /** Reads and validates a configuration file. @param warn called for each warning. @throws ConfigError */
 export function loadConfig(
@@ -31,8 +32,9 @@ function readConfigFile(file: string, sources: readonly AnySource[], insights: r
   if (fault !== undefined) throw new ConfigError([`${file} ${fault}`]);
   const yaml = readYaml(text, file);
   const migrated = migrateKeys(yaml.value);
-  const { value, warnings } = resolvePaths(migrated.value, dirname(file));
-  const config = validate(configSchema(sources, insights), yaml, value);
+  const schema = configSchema(sources, insights);
+  const { value, warnings } = resolvePaths(expandShortForms(schema, migrated.value), dirname(file));
+  const config = validate(schema, yaml, value);
   return { config, value, warnings: [...migrated.warnings, ...warnings], yaml };
 }
 

@@ -1,5 +1,6 @@
 import type { z } from 'zod';
 import { closestMatch, describeIssue } from './messages.ts';
+import { keysAt } from './schema-paths.ts';
 import { firstLine, parseYaml, type YamlFile } from './yaml-file.ts';
 
 /** An invalid configuration. The message has one line per problem: `FILE:line:column: path: message`. */
@@ -79,30 +80,6 @@ function unknownKeyProblem(path: readonly string[], key: string, known: readonly
   const suggestion = closestMatch(key, known);
   const message = suggestion === undefined ? 'unknown key' : `unknown key: did you mean ${suggestion}?`;
   return { path: [...path, key], message, atKey: true, suggestion };
-}
-
-/** The keys that a schema allows at a path of the file. Empty if it allows any key or expects no mapping. */
-function keysAt(schema: unknown, path: readonly string[]): readonly string[] {
-  let schemas = unwrap(schema as z.core.$ZodTypes);
-  for (const step of path) schemas = schemas.flatMap((parent) => stepInto(parent, step));
-  return schemas.flatMap(({ _zod: { def } }) => (def.type === 'object' ? Object.keys(def.shape) : []));
-}
-
-/** Removes wrappers such as `optional` and `default`, and splits a union into its options. */
-function unwrap(schema: z.core.$ZodTypes): readonly z.core.$ZodTypes[] {
-  const { def } = schema._zod;
-  if ('innerType' in def) return unwrap(def.innerType as z.core.$ZodTypes);
-  if (def.type === 'pipe') return unwrap(def.in as z.core.$ZodTypes);
-  if (def.type === 'union') return def.options.flatMap((option) => unwrap(option as z.core.$ZodTypes));
-  return [schema];
-}
-
-function stepInto(schema: z.core.$ZodTypes, step: string): readonly z.core.$ZodTypes[] {
-  const { def } = schema._zod;
-  if (def.type === 'array') return unwrap(def.element as z.core.$ZodTypes);
-  if (def.type === 'record') return unwrap(def.valueType as z.core.$ZodTypes);
-  if (def.type !== 'object' || !Object.hasOwn(def.shape, step)) return [];
-  return unwrap(def.shape[step] as z.core.$ZodTypes);
 }
 
 /** If a key is misspelt, removes the errors that this causes, such as "missing" for the correct key. */

@@ -36,6 +36,7 @@ export function describeConfig(): string {
     '[The example](../../rackwatch.example.yaml) shows the usual keys together, and [Sources](../../docs/sources.md) the setup of each system.',
     '',
     'Durations are a whole number and a unit: `500ms`, `30s`, `5m`, `1h`, `7d`. Unknown keys are errors.',
+    'A boolean can also be `yes`, `no`, `on` or `off`. A list of one text or number needs no brackets.',
     'Secrets are read from files (`*_file`) or from the environment (`{ env: NAME }`), never written here.',
     '',
     '| key | value | default | meaning |',

@@ -4,6 +4,7 @@ import { tryReadText } from '../../config/configured-file.ts';
 import { migrateKeys } from '../../config/old-keys.ts';
 import { readYaml, validate } from '../../config/problems.ts';
 import { configSchema } from '../../config/schema.ts';
+import { expandShortForms } from '../../config/short-forms.ts';
 import { insights } from '../../insights/index.ts';
 import { readText } from '../../protocols/text-file.ts';
 import { sources } from '../../sources/index.ts';
@@ -15,8 +16,9 @@ import type { Discovery } from './render.ts';
 /** @throws ConfigError if the text is not a valid configuration */
 export function saveConfig(file: string, text: string): void {
   const yaml = readYaml(text, file);
+  const schema = configSchema(sources, insights);
   // The file may use the keys of earlier releases.
-  validate(configSchema(sources, insights), yaml, migrateKeys(yaml.value).value);
+  validate(schema, yaml, expandShortForms(schema, migrateKeys(yaml.value).value));
   replaceFile(file, text);
 }
 

@@ -15,7 +15,7 @@ export interface Pin {
 
 const pinKeys = ['server_fingerprint', 'server_certificate'];
 
-type Access = AccessConfig & { readonly endpoints?: readonly string[] };
+type Access = AccessConfig & { readonly endpoints?: string | readonly string[] };
 
 /** Other sources, such as `frr` and `dns`, have their own access to the cluster. */
 export function listPins(document: Document, folder: string): readonly Pin[] {
@@ -28,7 +28,10 @@ export function listPins(document: Document, folder: string): readonly Pin[] {
       pins.push({
         mapping,
         fingerprint: normalizeFingerprint(loadTrustOptions(access).pin ?? ''),
-        endpoints: (access.endpoints ?? []).filter((url) => url.startsWith('https:')).map((url) => new URL(url).origin),
+        endpoints: [access.endpoints ?? []]
+          .flat()
+          .filter((url) => url.startsWith('https:'))
+          .map((url) => new URL(url).origin),
         serverName: access.server_name,
       });
     },
