@@ -1,4 +1,5 @@
 import { insights } from '../insights/index.ts';
+import { isSingleServer } from '../model/extent.ts';
 import { sources } from '../sources/index.ts';
 import { createLogger } from '../telemetry/logger.ts';
 import { checkConfigFiles } from './check.ts';
@@ -33,9 +34,13 @@ export async function doctor({
     const ofSelected = fullReport.not_verified.filter(({ source }) => sourceNames.includes(source));
     const report =
       sourceNames.length > 0 ? { ...fullReport, not_configured: [], not_verified: ofSelected } : fullReport;
+    const input = app.assessment.records.latest?.input;
     const text = json
       ? `${JSON.stringify(report, null, 2)}\n`
-      : renderReport(report, { colour: shouldUseColour(process.stdout, process.env) });
+      : renderReport(report, {
+          colour: shouldUseColour(process.stdout, process.env),
+          isSingleServer: input !== undefined && isSingleServer(input),
+        });
     await new Promise((resolve) => process.stdout.write(text, resolve));
     return isOk(report) && problems.length === 0 ? 0 : 1;
   } finally {

@@ -79,5 +79,6 @@ export function describeSeries({ families, sources, total }: SeriesReport): read
     const names = unused.map(({ family }) => family).join(', ');
     return [line, `  ${sumSeries(unused)} unused by alerts and panels: drop_families: [${names}]`];
   });
+  if (families.length === 0) return sourceLines;
   return [...sourceLines, `largest: ${families.map(({ family, series }) => `${family} ${series}`).join(', ')}`];
 }

@@ -18,10 +18,19 @@ import type {
 } from './report.ts';
 import { isMismatch } from './report.ts';
 import { describeSeries } from './series.ts';
+import { forSingleServer } from './single-server.ts';
 import { describeUnmatched, type UnmatchedLine } from './unmatched/line.ts';
 import type { WithoutInput } from './without-input.ts';
 
-export function renderReport(report: Report, { colour: hasColour }: { readonly colour: boolean }): string {
+interface Options {
+  readonly colour: boolean;
+  /** Omits what cannot apply to one server, and the sections without a result. */
+  readonly isSingleServer?: boolean;
+}
+
+export function renderReport(full: Report, { colour: hasColour, isSingleServer = false }: Options): string {
+  const report = isSingleServer ? forSingleServer(full) : full;
+  const ifEmpty = (text: string) => (isSingleServer ? undefined : text);
   const { joins, next_failure: nextFailure, series } = report;
   // The section "Missing data" has the others.
   const notVerified = report.not_verified.filter((item) => !report.untold.some(({ remedy }) => remedy === item.remedy));
@@ -39,17 +48,21 @@ export function renderReport(report: Report, { colour: hasColour }: { readonly c
     section(
       'Missing data',
       [...report.missing.flatMap(describeMissing), ...report.untold.flatMap(describeUnreported)],
-      'None: every collector of every reachable target succeeded.',
+      ifEmpty('None: every collector of every reachable target succeeded.'),
     ),
     section('Not verified', notVerified.flatMap(describeNotVerified)),
     section('Alerts that cannot fire', report.idle_alerts.flatMap(describeCannotFire)),
     section('Alerts and panels without data in this cluster', describeWithoutInput(report.without_input)),
     section('Health checks of Ceph', report.health_checks.flatMap(describeHealthCheck)),
-    section('Names matched between systems', describeJoins(joins), 'None: this needs LXD or Incus and another source.'),
+    section(
+      'Names matched between systems',
+      describeJoins(joins),
+      ifEmpty('None: this needs LXD or Incus and another source.'),
+    ),
     section(
       'Impact of the next failure',
       describeNextFailure(nextFailure),
-      nextFailure.known ? 'None found.' : 'Unknown: no source provides redundancy data.',
+      ifEmpty(nextFailure.known ? 'None found.' : 'Unknown: no source provides redundancy data.'),
     ),
     section(
       `Series for Prometheus: ${series.total}`,
@@ -97,7 +110,7 @@ const countPhrase = (number: number, singular: string, plural = singular): strin
 
 const describeVerdict = ({ verdict: { sentence, state } }: Report): Line => ({
   colour: state === 'ok' ? 'green' : 'red',
-  text: `The cluster: ${sentence}`,
+  text: `State: ${sentence}`,
 });
 
 function describeLayer({ coverage, evidence, layer, source, title }: Report['layers'][number]): readonly Line[] {

@@ -24,7 +24,7 @@ test('doctor lists the probes, what has none, and exclusions without a match', a
   onTestFinished(() => app.close());
   const report = renderReport(await examine(app, sources, []), { colour: false }).replaceAll(/ +/g, ' ');
   for (const line of [
-    'The cluster: Broken: blog.example.net returns 503.',
+    'State: Broken: blog.example.net returns 503.',
     '203.0.113.65:25565 passes ',
     '203.0.113.66:6697 not probed it is excluded\n',
     '203.0.113.123 not probed its ports are unknown; add to targets: - tcp://203.0.113.123:PORT',

@@ -90,7 +90,7 @@ const show = (report: Report): string => renderReport(report, { colour: false })
 test('a healthy cluster', () => {
   expect(show(healthy).split('\n')).toEqual([
     'OK: every configured target was reached and read.',
-    'The cluster: All is well.',
+    'State: All is well.',
     '',
     'SOURCE  TARGET  REACHED  VERSION  CLOCK OFFSET  TOOK',
     'lxd     abydos  yes      5.0.2    0 s           0.21 s',
@@ -156,7 +156,7 @@ test('alerts without input are listed, and are problems if that is not intention
 test('a cluster with all sources', () => {
   expect(show(ill).split('\n')).toEqual([
     'NOT OK: 1 of 3 targets not reached, 1 address not reached, 2 collectors without data, 5 names without a match.',
-    'The cluster: All is well.',
+    'State: All is well.',
     '',
     'SOURCE  TARGET   REACHED  VERSION  CLOCK OFFSET  TOOK',
     'lxd     abydos   yes      5.0.2    0 s           0.21 s',
@@ -282,4 +282,22 @@ test.each([
   ['osd_member', false],
 ] as const)('with a name of %s without a match, ok is %s', (join, ok) => {
   expect(isOk({ ...healthy, joins: [{ join, total: 2, missed: 1, names: ['x'] }] })).toBe(ok);
+});
+
+test('one server gets no lines about absent systems, but all problems', () => {
+  const showSingle = (report: Report) => renderReport(report, { colour: false, isSingleServer: true });
+  const text = showSingle({
+    ...healthy,
+    targets: [{ ...well, target: 'cluster' }],
+    not_configured: [{ source: 'ceph', alerts: ['CephOsdDown'], panels: {} }],
+    without_input: { alerts: ['VrrpMasterCount'], panels: {} },
+    next_failure: { ...healthy.next_failure, member_loss: ill.next_failure.member_loss },
+  });
+  expect(text).toBe(`OK: every configured target was reached and read.
+State: All is well.
+
+SOURCE  TARGET  REACHED  VERSION  CLOCK OFFSET  TOOK
+lxd     API     yes      5.0.2    0 s           0.21 s
+`);
+  expect(showSingle(ill)).toMatch(/^NOT OK.*permission denied.*no match: osd\.1.*psu abydos: 1 of 2/s);
 });
