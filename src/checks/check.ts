@@ -158,6 +158,10 @@ export const runCheck = (check: Check, context: CheckContext): readonly Finding[
     check: context.check,
   }));
 
+/** `LXD abydos`, or `LXD` for a target that stands for the whole system. */
+export const systemOf = ({ profile, source, target }: Pick<WatchedTarget, 'profile' | 'source' | 'target'>): string =>
+  ['cluster', 'instances', source].includes(target) ? profile.title : `${profile.title} ${target}`;
+
 /** One finding for each required collector that has failed on a target that is up. */
 function findFailedCollectors({ needs }: Check, targets: readonly WatchedTarget[]): Fault[] {
   if (!needs || targets.every(({ denied, failed }) => failed.length + denied.length === 0)) return [];
@@ -169,13 +173,12 @@ function findFailedCollectors({ needs }: Check, targets: readonly WatchedTarget[
         .filter((collector) => needs.collectors.includes(collector))
         .map((collector) => {
           const thing = thingOf('collector', source, target, collector);
-          const system = ['cluster', 'instances', source].includes(target)
-            ? profile.title
-            : `${profile.title} ${target}`;
+          const system = systemOf({ profile, source, target });
           return {
             state: 'unknown',
             thing,
             name: `${source} ${target} ${collector}`,
+            title: `${collector} of ${system}`,
             dependsOn: [thing.id],
             text: `${needs.subject} is unknown: ${system} ${denied.includes(collector) ? 'does not allow reading' : 'did not return'} ${collector.replaceAll('-', ' ')}`,
           };

@@ -74,6 +74,8 @@ function mayWait(finding: Finding, past: Past): boolean {
   );
 }
 
+export const UNCONFIRMED = ' (not confirmed yet)';
+
 function lower({ affectsAll, brief, ...finding }: Finding, wait: Wait): Finding {
   const { state, text } = finding;
   if (wait.state === 'degraded') return { ...finding, wait, state: wait.state };
@@ -83,7 +85,7 @@ function lower({ affectsAll, brief, ...finding }: Finding, wait: Wait): Finding 
     isUnconfirmed: true,
     ifConfirmed: { state, text, ...(affectsAll && { affectsAll }), ...(brief !== undefined && { brief }) },
     state: wait.state,
-    text: wait.isForChange ? `${text}, during a change` : `${text} (not confirmed yet)`,
+    text: wait.isForChange ? `${text}, during a change` : text + UNCONFIRMED,
   };
 }
 

@@ -1,3 +1,4 @@
+import { UNCONFIRMED } from '../checks/confirmation.ts';
 import { enumerate, type Finding, titleOf } from '../checks/finding.ts';
 import { groupBy } from '../engine/list-at.ts';
 
@@ -52,11 +53,15 @@ const MAX_SINGLE_TEXTS = 2;
 export function describeGroup(findings: Findings, hasNames: boolean): string {
   const [first] = findings as readonly [Finding];
   if (first.brief !== undefined || findings.length === 1) return first.brief ?? first.text;
+  if (findings.every(({ text }) => text.endsWith(UNCONFIRMED))) {
+    const plain = findings.map((one) => ({ ...one, text: one.text.slice(0, -UNCONFIRMED.length) }));
+    return `${describeGroup(plain, hasNames)}, which is not confirmed yet`;
+  }
   const names = (list: Findings) => enumerate(list.map(titleOf));
   if (first.plural !== undefined)
     return `${findings.length} ${first.plural}${hasNames || findings.length <= 3 ? ` (${names(findings)})` : ''}`;
   const texts = [...new Set(findings.map(({ text }) => text))];
   return texts.length <= MAX_SINGLE_TEXTS
     ? texts.join(' and ')
-    : `${first.text} (likewise ${names(findings.slice(1))})`;
+    : `${first.text}, and likewise ${names(findings.slice(1))}`;
 }

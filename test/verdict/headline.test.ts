@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { listLayers } from '../../src/model/layers.ts';
 import { findingsOf } from '../../src/verdict/verdict.ts';
-import { verdictOf } from '../checks/judging.ts';
+import { targetsOf, verdictOf } from '../checks/judging.ts';
 import { viewOf } from '../insights/targets.ts';
 import { watch } from './assessing.ts';
 import { ceph, instance, lxd, router } from './small-cluster.ts';
@@ -141,4 +141,12 @@ describe('a layer without a source', () => {
     const { sentence, verified } = verdictOf(observed, { layers });
     expect([sentence, verified]).toEqual(['All is well.', ['3 of 3 servers are online']]);
   });
+});
+
+test('several collectors that time out take one clause', () => {
+  const failed = ['images', 'buckets', 'certificates'];
+  const targets = targetsOf(lxd()).map((target) => ({ ...target, failed, timedOut: failed }));
+  expect(verdictOf(lxd(), { targets, nowMs: 60_000, previous: verdictOf(lxd()) }).headline).toBe(
+    '3 collectors failed (images of LXD, buckets of LXD and certificates of LXD), which is not confirmed yet.',
+  );
 });

@@ -1,6 +1,6 @@
 import { thingOf } from '../../model/things.ts';
 import { bmcFacts } from '../../sources/bmc/facts.ts';
-import type { WatchedTarget } from '../check.ts';
+import { systemOf, type WatchedTarget } from '../check.ts';
 import { defineFault, type FaultDefinition, mutedInMaintenance } from '../definition.ts';
 import type { Fault } from '../finding.ts';
 import { ratioLimit } from '../limit.ts';
@@ -29,7 +29,9 @@ const describeFailedCollectors = ({
     thing: thingOf('collector', source, target, collector),
     name: `${source} ${target} ${collector}`,
     labels: { source, target, collector },
-    text: `${profile.title} ${target}: the collector "${collector}" failed`,
+    title: `${collector} of ${systemOf({ profile, source, target })}`,
+    text: `${systemOf({ profile, source, target })}: the collector "${collector}" failed`,
+    plural: 'collectors failed',
     ...describeKept(keptAgesMs?.get(collector)),
     ...(timedOut.includes(collector) && { timeout: { ageSeconds } }),
   }));
@@ -63,7 +65,8 @@ const rackwatchCollectorFailing = defineFault({
     for: ['10m', 'LXD and Ceph are "busy" for minutes while a member leaves or returns'],
     labels: mutedInMaintenance,
     thingLabels: ['source', 'target', 'collector'],
-    summary: 'Collector {{ $labels.source }}/{{ $labels.collector }} fails on {{ $labels.target }}',
+    summary:
+      'Collector {{ $labels.source }}/{{ $labels.collector }} fails{{ if ne $labels.target "cluster" }} on {{ $labels.target }}{{ end }}',
     description: template`
       The target responds, but this collector has failed for ${delay}. Its metrics are missing, and alerts that use them
       cannot fire. The page Monitoring of rackwatch and rackwatch_collector_errors_total show the reason.
@@ -80,10 +83,11 @@ const rackwatchSeriesRepeated = defineFault({
     severity: 'info',
     expr: promql`${held('rackwatch_collector_repeated_series')} > 0`,
     for: ['15m', 'two things may temporarily have the same name during a replacement'],
-    summary: 'Collector {{ $labels.source }}/{{ $labels.collector }} has duplicate series for {{ $labels.target }}',
+    summary:
+      'Collector {{ $labels.source }}/{{ $labels.collector }} has duplicate series{{ if ne $labels.target "cluster" }} for {{ $labels.target }}{{ end }}',
     description: template`
       {{ $value }} series of this collector have the same labels as others and are not exposed, so faults in them are
-      not detected. This is a bug of rackwatch, or {{ $labels.target }} has two things with the same name.
+      not detected. This is a bug of rackwatch, or the target has two things with the same name.
     `,
     dashboard: ['rackwatch-self', 'Duplicate series'],
   },
@@ -158,8 +162,8 @@ const joinIncomplete = defineFault({
     labels: mutedInMaintenance,
     summary: 'rackwatch cannot match all names for {{ $labels.join }} ({{ $value | humanizePercentage }})',
     description: template`
-      Only {{ $value | humanizePercentage }} of {{ $labels.join }} can be matched, because LXD or Incus, Ceph, OVN and
-      the BMCs use different names. Add the names under members in the configuration of rackwatch.
+      Only {{ $value | humanizePercentage }} of {{ $labels.join }} can be matched, because the monitored systems
+      use different names. Add the names under members in the configuration of rackwatch.
     `,
     dashboard: ['rackwatch-self', 'Names matched between sources'],
   },
