@@ -58,6 +58,13 @@ describe.each(releases)('%s', (release) => {
     expect(serve.read(listed(after)).verdict.sentence).toBe(WELL);
   });
 
+  test.each(['stop', 'forced-stop'])('%s is no outage if its events are lost during a reconnect', (name) => {
+    const { after, before, events } = cases[name] as RecordedCase;
+    const serve = replay(events.at(-1) as RecordedEvent);
+    serve.read(listed(before), 0);
+    expect(serve.read(listed(after)).verdict.sentence).toBe(WELL);
+  });
+
   test.each(['evacuate', 'restore-member'])(
     'if %s ends after the stop, the instance is down, but has not crashed',
     async (name) => {
