@@ -47,8 +47,8 @@ const hostClockFree = defineFault({
     summary: 'The clock of {{ or $labels.member $labels.instance }} is not synchronised',
     description: template`
       The kernel of {{ or $labels.member $labels.instance }} has reported for ${delay} that its clock is not
-      synchronised. It drifts by up to some seconds a day, and Ceph's monitors tolerate 0.05 s. chronyc sources on the
-      member shows which time servers respond.
+      synchronised. It drifts by up to some seconds a day. chronyc sources on that server
+      shows which time servers respond.
     `,
     dashboard: ['rackwatch-server', 'NTP sync', 92003],
   },

@@ -61,7 +61,7 @@ const allSourcesSilent = defineFault({
     keepFiringFor: ['14m', 'longer than the alerts of single sources, which it mutes'],
     thingLabels: [],
     reports: findingsOfChecks('ClusterSilent', 'CephSilent', 'OvnSilent', 'OvnVswitchSilent', 'FrrRouterSilent'),
-    summary: namingServers('Nothing in the cluster responds'),
+    summary: namingServers('No monitored system responds'),
     description: template`
       No source has responded to rackwatch for ${delay}. Ping a server from another host. If it does not answer,
       check its power, its cables and the switch. Otherwise check the connection of rackwatch.
@@ -104,7 +104,7 @@ const targetSilent = defineFault({
 
 const clusterSilent = defineFault({
   name: 'ClusterSilent',
-  action: 'Check the servers and their network',
+  action: 'Check LXD or Incus, its host and its network',
   settles: [ifItRepeats],
   mutes: [
     { faults: ['TargetSilent'], equal: ['source'] },

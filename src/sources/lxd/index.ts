@@ -61,7 +61,7 @@ async function adviseOnPermissions(
 }
 
 const profile: Omit<SourceProfile, 'title'> = {
-  healthyTexts: { members: 'All members are online.', instances: 'All expected instances are running.' },
+  healthyTexts: { members: 'Every server is online.', instances: 'All expected instances are running.' },
   // Member targets affect no part of the verdict, because the target `cluster` reports the state of the members.
   partsOf: (target) => (target === 'cluster' ? ['members', 'instances'] : target === 'instances' ? ['instances'] : []),
   unreachableAlert: (target) => (target === 'cluster' || target === 'instances' ? 'ClusterSilent' : 'MemberSilent'),
