@@ -116,5 +116,13 @@ export const mutedWithMember = { absent: '{{ $labels.member }}', scope: 'member'
 /** Labels that mute an alert while the member in `absent` is offline or in maintenance; without `absent`, any member. */
 export const mutedInMaintenance = { maintenance: 'expected' } as const;
 
+const unlessDefaultProject = (text: string): string =>
+  `{{ with $labels.project }}{{ if ne . "default" }}${text}{{ end }}{{ end }}`;
+
+/** For texts: the label `project` after a space. Like the client of LXD, they omit the project `default`. */
+export const projectSuffix = unlessDefaultProject(' ({{ . }})');
+export const inProject = unlessDefaultProject(' in project {{ . }}');
+export const projectOption = unlessDefaultProject(' --project {{ . }}');
+
 /** For texts: the name in LXD or Incus of the OVN network in the label `network`. */
-export const networkName = template`{{ range printf "topk(1, ovn_network_info{${cluster}=%q, network=%q, project!=''})" $labels.${cluster} $labels.network | query }}{{ .Labels.project }}/{{ .Labels.lxd_network }}{{ else }}{{ $labels.network }}{{ end }}`;
+export const networkName = template`{{ range printf "topk(1, ovn_network_info{${cluster}=%q, network=%q, project!=''})" $labels.${cluster} $labels.network | query }}{{ if ne .Labels.project "default" }}{{ .Labels.project }}/{{ end }}{{ .Labels.lxd_network }}{{ else }}{{ $labels.network }}{{ end }}`;

@@ -17,6 +17,7 @@ import { memoryFaults } from './instances/memory.ts';
 import { processFaultsOfInstances } from './instances/processes.ts';
 import { resourceFaults } from './instances/resources.ts';
 import { stateFaults } from './instances/state.ts';
+import { hasLoneProject, withShortNames } from './lone-project.ts';
 import { absenceFaults } from './members/absence.ts';
 import { certificateFaults } from './members/certificates.ts';
 import { lxdDaemonFaults } from './members/daemon.ts';
@@ -178,12 +179,14 @@ const worseFaults = new Map(
 export function findFaults(input: CheckInput, evidence?: Evidence): readonly Finding[] {
   const findings: Finding[] = [];
   const past = pastOf(input);
+  const isProjectOmitted = hasLoneProject(input);
   const context = merge(input, { check: '', findings });
   const previousByCheck = groupBy(input.previousFindings ?? [], ({ check }) => check);
   for (const { check, name, settles } of faults) {
     const supersededBy = worseFaults.get(name);
     const found = (check ? runCheck(check, { ...context, check: name }) : []).map((fault) => {
-      const finding = supersededBy ? { ...fault, supersededBy } : fault;
+      const named = isProjectOmitted ? withShortNames(fault) : fault;
+      const finding = supersededBy ? { ...named, supersededBy } : named;
       const oldEvidence = needsEvidence(finding) && !finding.oldEvidence ? evidence?.ofFound(finding) : undefined;
       return beginWait(oldEvidence ? { ...finding, oldEvidence } : finding, past, settles, oldEvidence?.readAtMs);
     });

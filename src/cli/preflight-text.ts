@@ -1,4 +1,5 @@
 import { enumerate, plural } from '../checks/finding.ts';
+import { withoutDefaultProject } from '../checks/lone-project.ts';
 import { plainText } from '../engine/plain-text.ts';
 import type { PreflightResponse, ReasonResponse } from '../http/responses/preflight.ts';
 
@@ -36,6 +37,12 @@ const describeReason = ({ isUnknown, remedy, text, when }: ReasonResponse): read
 
 function describeImpact({ moves, stops }: PreflightResponse): readonly string[] {
   if (moves.length + stops.length === 0) return [];
-  const counts = `${plural(moves.length, 'instance')} can move, ${stops.length} would stop until it is back`;
-  return [line(0, stops.length > 0 ? `${counts}: ${enumerate(stops, MAX_STOPS)}` : counts)];
+  const subject =
+    moves.length > 0
+      ? `${plural(moves.length, 'instance')} can move, ${stops.length}`
+      : plural(stops.length, 'instance');
+  const counts = `${subject} would stop until it is back`;
+  const isLoneProject = moves.length === 0 && stops.every((name) => name.startsWith('default/'));
+  const names = isLoneProject ? stops.map(withoutDefaultProject) : stops;
+  return [line(0, stops.length > 0 ? `${counts}: ${enumerate(names, MAX_STOPS)}` : counts)];
 }

@@ -22,11 +22,13 @@ export function renderStatus(status: Status, nowMs: number): string {
     ...(unread.length > 0 ? [`Not read: ${plainText(unread.join(', '))}`] : []),
     ...(accepted > 0 ? [`Accepted: ${plural(accepted, 'fault')}`] : []),
   ];
+  // A running rackwatch before 0.6.0 has no groups.
+  const groups = status.groups ?? status.incidents;
+  const only = status.servers.length === 1 ? status.servers[0] : undefined;
   const sections = [
     [`${stateWord(status)}: ${plainText(status.headline)}`, ...(notes.length > 0 ? [notes.join('. ')] : [])],
-    // A running rackwatch before 0.6.0 has no groups.
-    renderIncidents(status.groups ?? status.incidents, nowMs),
-    renderServers(status.servers),
+    renderIncidents(only ? groups.map((group) => ({ ...group, where: undefined })) : groups, nowMs),
+    only ? [describeOnlyServer(only)] : renderServers(status.servers),
   ];
   return sections
     .filter((lines) => lines.length > 0)
@@ -66,6 +68,15 @@ function namesForAccept({ cause, causes = [cause] }: Status['incidents'][number]
   return causes.length > MAX_NAMES ? [...names, `and ${causes.length - MAX_NAMES} more`] : names;
 }
 
+const statusOf = ({ answers, status }: ServerResponse): string =>
+  answers || status === 'offline' ? plainText(status) : `${plainText(status)}, no answer`;
+
+const instancesOf = ({ instances }: ServerResponse): string => (instances ? describeCounts(instances) : 'unknown');
+
+/** The status of a single server is its own word, so it means nothing without an answer. */
+const describeOnlyServer = (server: ServerResponse): string =>
+  `${plainText(server.name)}: ${server.answers ? statusOf(server) : 'no answer'}. Instances: ${instancesOf(server)}.`;
+
 /** A large cluster shows the servers with problems first. */
 function renderServers(servers: Status['servers']): readonly string[] {
   if (servers.length === 0) return [];
@@ -74,12 +85,7 @@ function renderServers(servers: Status['servers']): readonly string[] {
     servers.length > MAX_SERVERS ? [...servers.filter((one) => !isOk(one)), ...servers.filter(isOk)] : servers;
   const rows = ordered
     .slice(0, MAX_SERVERS)
-    .map(({ answers, instances, name, status, ...server }) => [
-      plainText(name),
-      stateWord(server),
-      answers || status === 'offline' ? plainText(status) : `${plainText(status)}, no answer`,
-      instances ? describeCounts(instances) : 'unknown',
-    ]);
+    .map((server) => [plainText(server.name), stateWord(server), statusOf(server), instancesOf(server)]);
   const rest = ordered.slice(MAX_SERVERS);
   return [
     ...alignColumns([['SERVER', 'STATE', 'STATUS', 'INSTANCES'], ...rows]),

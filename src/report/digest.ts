@@ -17,6 +17,7 @@ import {
   formatMoment,
   formatTimeLeft,
   formatUptime,
+  inWordsOf,
 } from './words.ts';
 
 /** One line of a report. All of it is plain text, which can contain words of the monitored systems. */
@@ -59,7 +60,7 @@ export function digestOf(report: Report): Digest {
     period: `${week ? `Week ${week.number}` : 'The last 7 days'}, ${formatDays(report)}`,
     coverage: describeCoverage(report),
     todo: todo.map(({ detail, dueMs, text, when }) => ({
-      text,
+      text: inWordsOf(report, text),
       value: dueMs ? `by ${formatDate(dueMs)}` : when,
       detail,
     })),
@@ -90,17 +91,17 @@ export function weeklyDigest(records: Records, week: Week): Digest | undefined {
 }
 
 /** An outage has its own start and duration, which can be a part of those of its incident. */
-export function lineOfIncident(
-  incident: ReportedIncident,
-  { atMs, probeTitles }: Pick<Report, 'atMs' | 'probeTitles'>,
-): Line {
+export function lineOfIncident(incident: ReportedIncident, report: Report): Line {
+  const { atMs, probeTitles } = report;
   const { cause, outageMs, outages, toMs = atMs, worstEffect } = incident;
   const { fromMs } = (outageMs !== undefined && outages?.[0]) || incident;
   const isOpen = incident.toMs === undefined && (outages?.at(-1)?.toMs ?? atMs) >= atMs;
   return {
     text: cause,
     value: formatDuration(outageMs ?? toMs - fromMs) + (isOpen ? ' so far' : ''),
-    detail: [formatMoment(fromMs), describeAffected(incident, probeTitles) || worstEffect].filter(Boolean).join(' · '),
+    detail: [formatMoment(fromMs), inWordsOf(report, describeAffected(incident, probeTitles)) || worstEffect]
+      .filter(Boolean)
+      .join(' · '),
   };
 }
 
@@ -158,7 +159,7 @@ function listFigures(report: Report, outagesMs: readonly number[]): readonly Lin
     first?.forecast && {
       text: 'First to be full',
       value: formatTimeLeft(first.forecast.fullAtMs - atMs),
-      detail: describeSpace(first),
+      detail: inWordsOf(report, describeSpace(first)),
     },
     diskCount > 0 && {
       text: 'Healthy disks',

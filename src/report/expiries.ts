@@ -8,6 +8,8 @@ export interface Expiry {
   /** The id of the certificate. */
   readonly thing: string;
   readonly name: string;
+  /** Replaces `name` in texts. */
+  readonly title?: string | undefined;
   readonly expiresAtMs: number;
   readonly look: Look;
 }
@@ -20,9 +22,10 @@ export const listExpiries = ({ input, states }: LatestResult): readonly Expiry[]
       name: certificate.subject,
       expiresAtMs: 1000 * certificate.expiresAt,
     })),
-    ...describeCertificates(input).map(({ daysLeft, fault: { name, thing } }) => ({
+    ...describeCertificates(input).map(({ daysLeft, fault: { name, thing, title } }) => ({
       thing,
       name,
+      title,
       expiresAtMs: Math.round(input.nowMs + daysLeft * DAY_MS),
     })),
   ]

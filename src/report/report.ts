@@ -1,5 +1,6 @@
 import { addDays, coveredMs, lastDays, type Period } from '../archive/calendar.ts';
 import { keyOfSubject, MONITORING, type Subject, sumTimes, type Times, UptimeByDay } from '../archive/uptime.ts';
+import { hasLoneProject } from '../checks/lone-project.ts';
 import { listProbeTitles } from '../checks/probes/titles.ts';
 import { DAY_MS } from '../checks/units.ts';
 import { groupBy } from '../engine/list-at.ts';
@@ -18,7 +19,7 @@ import { type Expiry, listExpiries } from './expiries.ts';
 import { addGrowth, listOutlooks, listSpaces, type Outlook, type Space, type WithGrowth } from './spaces.ts';
 import { listTasks, type Task } from './todo.ts';
 import type { Week } from './weeks.ts';
-import { titleOfSubject } from './words.ts';
+import { inWordsOf, titleOfSubject } from './words.ts';
 
 export interface ReportedIncident extends Omit<LogEntry, 'causeKeys' | 'size'> {
   /** How long it was an outage within the period. Absent if it was none. */
@@ -45,6 +46,8 @@ export interface Report extends Period {
   readonly atMs: number;
   readonly hasArchive: boolean;
   readonly probeTitles: ReadonlyMap<string, string>;
+  /** Whether its words omit the project `default`. */
+  readonly hasLoneProject: boolean;
   readonly monitored: readonly Period[];
   readonly monitoredMs: number;
   /** Time with at least one outage. */
@@ -124,6 +127,7 @@ function readPresent({ archive, usage }: Sources, result: LatestResult) {
     atMs: nowMs,
     hasArchive: archive !== undefined,
     probeTitles: listProbeTitles(result.input),
+    hasLoneProject: hasLoneProject(result.input),
     todo: listTasks(result, { outlooks, certificates }),
     mayHaveMoreTodo: result.findings.some(({ isPending, isUnconfirmed }) => isPending || isUnconfirmed),
     unreadLayers: describeUnreadLayers(result.input.layers),
@@ -177,7 +181,7 @@ function readPast(records: Sources, period: Period, present: Present) {
 function listUptime(
   uptime: UptimeByDay,
   entries: readonly ReportedIncident[],
-  { atMs, probeTitles }: Present,
+  present: Present,
 ): readonly ReportedUptime[] {
   const losses = entries.flatMap(({ affected = [], outages }) =>
     affected.filter((loss) => downtimeOf(loss, outages).length > 0),
@@ -190,8 +194,8 @@ function listUptime(
     .map((subject) => ({
       ...subject,
       times: uptime.of(subject),
-      noDataMs: uptime.noDataMs(subject, atMs),
-      title: titleOfSubject(subject, probeTitles),
+      noDataMs: uptime.noDataMs(subject, present.atMs),
+      title: inWordsOf(present, titleOfSubject(subject, present.probeTitles)),
       outageCount: outages.get(keyOfSubject(subject))?.length ?? 0,
     }))
     .filter(({ kind, times }) => (kind === 'instance' || kind === 'probe') && times.up + times.down > 0)

@@ -16,6 +16,7 @@ import {
   formatGrowth,
   formatUptime,
   formatUse,
+  inWordsOf,
 } from './words.ts';
 
 export interface Section {
@@ -48,12 +49,12 @@ export const sectionsOf = (report: Report) => ({
     },
   ),
   filling: section('What fills up', report.filling, describeOtherSpaces(report), (outlook) => ({
-    text: capitalized(describeSpace(outlook)),
+    text: capitalized(inWordsOf(report, describeSpace(outlook))),
     value: formatUse(outlook),
     detail: describeOutlook(outlook, report.atMs),
   })),
   volumes: section('Largest volumes', report.largestVolumes, '', (volume) => ({
-    text: capitalized(describeSpace(volume)),
+    text: capitalized(inWordsOf(report, describeSpace(volume))),
     value: formatUse(volume),
     detail: volume.growthBytes === undefined ? '' : `${formatGrowth(volume.growthBytes)} in 7 days`,
   })),
@@ -87,7 +88,8 @@ function uptimeSection({ hasArchive, outageMs, uptime }: Report) {
   }));
 }
 
-function copiesSection({ atMs, copies }: Report) {
+function copiesSection(report: Report) {
+  const { atMs, copies } = report;
   const rows = copies.filter((one) => !hasRecentSnapshot(one, atMs));
   const count = copies.length - rows.length;
   const note =
@@ -97,7 +99,7 @@ function copiesSection({ atMs, copies }: Report) {
     rows,
     note,
     ({ id, lastBackupMs, lastSnapshotMs }) => ({
-      text: id,
+      text: inWordsOf(report, id),
       value: lastSnapshotMs === undefined ? 'none' : formatAgo(lastSnapshotMs, atMs),
       detail: lastBackupMs === undefined ? '' : `last backup ${formatAgo(lastBackupMs, atMs)}`,
     }),
@@ -112,8 +114,8 @@ function certificateSection({ atMs, certificates }: Report) {
   const note =
     count > 0 &&
     `${countOthers(count, rows, 'certificate')} ${count === 1 ? 'has' : 'have'} more than ${CERTIFICATE_DAYS} days left.`;
-  return section('Certificates', rows, note, ({ expiresAtMs, name }) => ({
-    text: name,
+  return section('Certificates', rows, note, ({ expiresAtMs, name, title }) => ({
+    text: title ?? name,
     value: formatExpiry(expiresAtMs, atMs),
     detail: '',
   }));

@@ -1,6 +1,7 @@
 import { localOffset, type Period } from '../archive/calendar.ts';
 import type { Subject } from '../archive/uptime.ts';
 import { enumerate, plural } from '../checks/finding.ts';
+import { withoutDefaultProject } from '../checks/lone-project.ts';
 import { DAY_MS, MINUTE_MS } from '../checks/units.ts';
 import { formatDuration, formatTime, formatValue } from '../ui/format.ts';
 import type { Affected } from '../verdict/affected.ts';
@@ -65,6 +66,10 @@ export function describeOutlook({ forecast, hasEnoughHistory }: Outlook, nowMs: 
 
 export const titleOfSubject = ({ kind, name }: Subject, probeTitles: ReadonlyMap<string, string>): string =>
   kind === 'probe' ? (probeTitles.get(name) ?? name) : name;
+
+/** The names in the archive have their project. */
+export const inWordsOf = ({ hasLoneProject }: { readonly hasLoneProject: boolean }, text: string): string =>
+  hasLoneProject ? withoutDefaultProject(text) : text;
 
 const lossWords = { down: '', planned: 'stopped as planned: ', unknown: 'state unknown: ' };
 

@@ -19,8 +19,8 @@ export function renderAnnotations(
   const [uid, title, id] = alert.dashboard;
   const panel = title === undefined ? undefined : String(id ?? panelId(title));
   return {
-    summary: render(alert.summary, context),
-    description: renderDiagnosis(alert, context) + render(alert.description, context),
+    summary: renderText(alert, 'summary', context),
+    description: renderDiagnosis(alert, context) + renderText(alert, 'description', context),
     runbook_url: `${withoutTrailingSlash(runbooks)}/runbooks/${name}.md`,
     dashboard_url: dashboards
       ? `${withoutTrailingSlash(dashboards)}/d/${uid}?${dashboardQuery(panel, context.clusterLabel)}`
@@ -30,15 +30,25 @@ export function renderAnnotations(
   };
 }
 
+/** The name of a finding has its project. Like `projectSuffix`, the texts omit the project `default`. */
+function renderText(alert: AlertDefinition, field: 'summary' | 'description', context: RenderContext): string {
+  const text = render(alert[field], context);
+  if (alert.expr !== fromFindings) return text;
+  return text.replaceAll('{{ $labels.name }}', () => '{{ reReplaceAll "(^| )default/" "$1" $labels.name }}');
+}
+
 /** `Cause: langara is powered off. Affected: web/www1 and web/www2. `, or nothing if rackwatch has no finding. */
-function renderDiagnosis(definition: AlertDefinition, { alert, clusterLabel }: RenderContext): string {
+function renderDiagnosis(definition: AlertDefinition, context: RenderContext): string {
+  const { alert, clusterLabel } = context;
   const identity = identityOf(definition);
   if (!identity) return '';
   const labels = [clusterLabel, ...identity];
   const selector = `rackwatch_alert_diagnosis_info{alert='${alert}'${labels.map((name) => `, ${name}=%q`).join('')}}`;
+  const isCauseInSummary = render(definition.summary, context).includes('.Labels.cause');
+  const cause = isCauseInSummary ? '' : '{{ with .Labels.cause }}Cause: {{ . }}. {{ end }}';
   return [
     `{{ range printf "topk(1, ${selector})" ${labels.map((name) => `$labels.${name}`).join(' ')} | query -}}`,
-    '{{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}',
+    `${cause}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}`,
     '',
   ].join('\n');
 }
@@ -96,12 +106,12 @@ function renderTimes(fault: FaultDefinition, context: RenderContext): Readonly<R
 /** The labels by which rackwatch's metrics name a series of the alert. */
 const identityOf = ({ expr, thingLabels }: AlertDefinition) => (expr === fromFindings ? ['thing'] : thingLabels);
 
-/** One sentence: `The cluster is broken, with 19 instances down, mainly because of langara.` */
+/** One sentence: `The overall state is broken, with 19 instances down, mainly because of langara.` */
 const verdict = template`
   {{ $cluster := $labels.${cluster} }}{{ range printf "topk(1, rackwatch_verdict{${cluster}=%q, part='cluster'} == 1)" $cluster | query -}}
-  {{ if eq .Labels.state "ok" }}rackwatch finds no outage in the cluster{{ else if eq .Labels.state "unknown" }}The state of the cluster is unknown{{ else }}The cluster is {{ .Labels.state }}
+  {{ if eq .Labels.state "ok" }}rackwatch finds no outage{{ else if eq .Labels.state "unknown" }}The overall state is unknown{{ else }}The overall state is {{ .Labels.state }}
   {{- range printf "max(rackwatch_verdict_instances_down{${cluster}=%q}) > 0" $cluster | query }}, with {{ .Value }} instance{{ if ne .Value 1.0 }}s{{ end }} down{{ end }}
   {{- range printf "topk(1, count by (cause_thing) (rackwatch_finding_cause_info{${cluster}=%q, cause_thing=~'(server|instance|osd|link|supply)[.].+'} and on (${cluster}, check, thing) rackwatch_finding{state=%q}))" $cluster .Labels.state | query }}
-  {{- range printf "topk(1, rackwatch_finding{${cluster}=%q, thing=%q})" $cluster .Labels.cause_thing | query }}, mainly because of {{ if match "Maintenance|Evacuated" .Labels.check }}the maintenance of {{ end }}{{ .Labels.name }}{{ end }}{{ end }}{{ end }}.
+  {{- range printf "topk(1, rackwatch_finding{${cluster}=%q, thing=%q})" $cluster .Labels.cause_thing | query }}, mainly because of {{ if match "Maintenance|Evacuated" .Labels.check }}the maintenance of {{ end }}{{ reReplaceAll "^default/" "" .Labels.name }}{{ end }}{{ end }}{{ end }}.
   {{- end }}
 `;

@@ -1,5 +1,6 @@
 import { type DatedFinding, enumerate, lacksCollector, plural, titleOf } from '../checks/finding.ts';
 import { fillIn } from '../checks/index.ts';
+import { withoutDefaultProject } from '../checks/lone-project.ts';
 import type { StepKind } from '../model/paths/path.ts';
 import { describeGroup, groupEffects, isOutage } from './clauses.ts';
 import { SAME_EVENT_MS } from './start-times.ts';
@@ -101,7 +102,7 @@ const stepsToDisks: readonly StepKind[] = ['pool', 'monitors', 'cephPool', 'osds
 /** `61 instances hang`, `web/www is cut off`. */
 export function describeLostInstances(lost: readonly Availability[]): string {
   const only = lost.length === 1 ? lost[0] : undefined;
-  const subject = only?.name ?? plural(lost.length, 'instance');
+  const subject = only ? titleOf(only) : plural(lost.length, 'instance');
   const lacksDisk = ({ cuts = [] }: Availability) => cuts.some(({ kind }) => stepsToDisks.includes(kind));
   if (lost.every(lacksDisk)) return `${subject} ${only ? 'hangs' : 'hang'}`;
   if (lost.every(({ cuts }) => cuts?.length)) return `${subject} ${only ? 'is' : 'are'} cut off`;
@@ -113,15 +114,24 @@ function describeAffected({ causes, effects, losses }: Story): string {
   const things = new Set(causes.map(({ thing }) => thing));
   const services = effects.filter(({ subject, thing }) => subject.kind === 'probe' && !things.has(thing));
   const isPlanned = ({ condition, kind }: Availability) => kind === 'instance' && condition === 'planned';
-  const instances = losses.filter(losses.some(isLostInstance) ? isLostInstance : isPlanned).map(({ name }) => name);
+  const instances = losses.filter(losses.some(isLostInstance) ? isLostInstance : isPlanned);
   const known = new Set([...causes, ...services.slice(0, 3)].flatMap(instancesInTitle));
   const clients = services.length > 0 && `clients of ${enumerate(services.map(titleOf))}`;
-  return [clients, instances.some((name) => !known.has(name)) && enumerate(instances)].filter(Boolean).join('; ');
+  return [clients, instances.some(({ name }) => !known.has(name)) && enumerate(instances.map(titleOf))]
+    .filter(Boolean)
+    .join('; ');
 }
 
-function instancesInTitle({ affects = [], subject: { keys, kind }, title }: DatedFinding): readonly string[] {
+function instancesInTitle({
+  affects = [],
+  name: ownName,
+  subject: { keys, kind },
+  title,
+}: DatedFinding): readonly string[] {
   if (kind === 'instance' || kind === 'nic') return [`${keys[0]}/${keys[1]}`];
-  return kind === 'probe' && title ? affects.map(({ name }) => name).filter((name) => title.includes(name)) : [];
+  if (kind !== 'probe' || !title) return [];
+  const words = withoutDefaultProject(title.slice(ownName.length)).split(/,? /);
+  return affects.map(({ name }) => name).filter((name) => words.includes(withoutDefaultProject(name)));
 }
 
 /**

@@ -104,8 +104,8 @@ const basicSources = [
   { source: 'lxd', subject: 'the servers and their instances', remedy: 'configure `sources.lxd` or `sources.incus`' },
   {
     source: 'bmc',
-    subject: 'the hardware of the servers: power supplies, fans and temperatures',
-    remedy: 'configure `sources.bmc`, if the servers have a BMC',
+    subject: 'the hardware: power supplies, fans and temperatures',
+    remedy: 'configure `sources.bmc`, if there is a BMC',
   },
   {
     source: 'probes',

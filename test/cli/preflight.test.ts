@@ -78,7 +78,7 @@ test('a yes prints its conditions, its notes as plain text, and the instances th
     'yes: a can be rebooted',
     '  holds: Ceph keeps 2 of 3 monitors, and needs 2',
     '  note: PWS Rev 1 [31m has failed',
-    '0 instances can move, 1 would stop until it is back: p/frr1',
+    '1 instance would stop until it is back: p/frr1',
     '',
   ]);
 });

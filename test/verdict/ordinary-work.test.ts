@@ -129,7 +129,7 @@ test('deleted pools and managed bridges are forgotten, and other links are missi
     host(['br0', 'br1'], [], []),
     host([], [], []),
   ];
-  expect(missingAfter(...states)).toEqual(['the link br1 of cluster is gone']);
+  expect(missingAfter(...states)).toEqual(['the link br1 is gone']);
 });
 
 test('the service of an instance is only missing if the instance should run', () => {

@@ -56,8 +56,8 @@ const bmcPartUnhealthy = defineFault({
       '{{ or $labels.module $labels.processor $labels.controller $labels.volume $labels.battery $labels.manager $labels.device $labels.adapter $labels.nic $labels.redundancy }} of {{ $labels.member }} is not healthy',
     description: template`
       The BMC of {{ $labels.member }} reports this part as worn or failed. If several parts have the same name, the
-      label id identifies it. The BMC's web page and ipmitool sel elist show the reason and the time. Evacuate the
-      member before you open it.
+      label id identifies it. The BMC's web page and ipmitool sel elist show the reason and the time. Plan a
+      maintenance to replace it.
     `,
     dashboard: ['rackwatch-hardware', 'Unhealthy parts'],
   },

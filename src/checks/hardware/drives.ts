@@ -91,8 +91,8 @@ const bmcDriveUnhealthy = defineFault({
     thingLabels: ['member', 'id'],
     summary: template`Drive ${eachDrive('member=%q, id=%q', '$labels.member $labels.id')}${driveInFull('$labels.drive')}{{ else }}{{ $labels.drive }} of {{ $labels.member }}{{ end }} is not healthy`,
     description: template`
-      The BMC of {{ $labels.member }} reports drive {{ $labels.drive }} as worn or failing. Find its OSD with ceph
-      device ls-by-host {{ $labels.member }}, and remove it from the cluster before it fails.
+      The BMC of {{ $labels.member }} reports drive {{ $labels.drive }} as worn or failing. The page Disks shows
+      what uses it. Move its data away, and replace it before it fails.
     `,
     dashboard: ['rackwatch-hardware', 'Drives'],
   },
@@ -182,8 +182,8 @@ const driveFailing = defineFault({
     keepFiringFor: ['7m', 'longer than DriveWornOut and DriveTooHot, which it mutes'],
     summary: template`${driveOfAlert} is failing`,
     description: template`
-      The SMART data of {{ $labels.name }} shows unreadable sectors, new errors or a failed test or attribute, or Ceph predicts
-      its failure. The page Disks has the details. Move its data away, and replace it.
+      The SMART data of {{ $labels.name }} shows unreadable sectors, new errors or a failed test or attribute, or its
+      failure is predicted. The page Disks has the details. Move its data away, and replace it.
     `,
   },
 });

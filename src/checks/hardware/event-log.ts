@@ -154,8 +154,8 @@ const bmcMemoryErrors = defineFault({
     summary: '{{ $labels.member }} logged memory errors',
     description: template`
       The event log of {{ $labels.member }} has {{ $value | printf "%.0f" }} new memory events within an hour. Corrected
-      errors are often followed by uncorrected ones. ipmitool sel elist names the module. Evacuate the member and
-      replace the module.
+      errors are often followed by uncorrected ones. ipmitool sel elist names the module. Replace it in the next
+      maintenance.
     `,
     dashboard: ['rackwatch-hardware', 'New entries by kind'],
   },

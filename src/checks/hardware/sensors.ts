@@ -139,7 +139,7 @@ const bmcSensorWarning = defineFault({
     summary: '{{ $labels.sensor }} of {{ $labels.member }} is out of its range',
     description: template`
       {{ $labels.sensor }} of {{ $labels.member }} has exceeded its first threshold for ${delay}. ipmitool sensor get
-      '{{ $labels.sensor }}' shows the reading and its thresholds. Compare it with the other servers.
+      '{{ $labels.sensor }}' shows the reading and its thresholds. Compare it with its earlier readings.
     `,
     dashboard: ['rackwatch-hardware', 'Sensors beyond their limits'],
   },

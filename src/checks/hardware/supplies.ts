@@ -116,7 +116,7 @@ const bmcPsuInputLost = defineFault({
     reports: findingsOfChecks('BmcPsuFailed'),
     summary: 'Power supply {{ $labels.psu }} of {{ $labels.member }} has no input power',
     description: template`
-      The input voltage of {{ $labels.psu }} of {{ $labels.member }} is missing or out of range. If other servers report
+      The input voltage of {{ $labels.psu }} of {{ $labels.member }} is missing or out of range. If other devices report
       the same, the cause is a PDU, a fuse or the UPS. Check the PDU first, then the cable.
     `,
     dashboard: ['rackwatch-hardware', 'Power supplies'],

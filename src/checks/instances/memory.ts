@@ -5,7 +5,7 @@ import { instanceThing } from '../../model/things-of-facts.ts';
 import { lxdFacts, type MemoryFacts } from '../../sources/lxd/facts.ts';
 import { type CheckInput, forEachTarget } from '../check.ts';
 import { type Counter, countsOf, totalOf } from '../counts.ts';
-import { defineFault, type FaultDefinition } from '../definition.ts';
+import { defineFault, type FaultDefinition, inProject, projectOption, projectSuffix } from '../definition.ts';
 import type { Fault } from '../finding.ts';
 import { ratioLimit } from '../limit.ts';
 import { fromFindings, heldAs, lxdOrIncus } from '../recordings.ts';
@@ -94,11 +94,11 @@ const instanceOutOfMemory = defineFault({
     expr: promql`sum without (member) (${oomKills}) > 0`,
     keepFiringFor: ['30m', 'a job that fails every few minutes is one fault'],
     thingLabels: ['project', 'name'],
-    summary: '{{ $labels.name }} ({{ $labels.project }}) ran out of memory',
+    summary: template`{{ $labels.name }}${projectSuffix} ran out of memory`,
     description: template`
-      The kernel has killed processes in {{ $labels.name }} of project {{ $labels.project }} within the last 15 minutes,
+      The kernel has killed processes in {{ $labels.name }}${inProject} within the last 15 minutes,
       because the instance reached its memory limit. Check which services are missing there, then lxc (or incus) config
-      get {{ $labels.name }} limits.memory --project {{ $labels.project }}.
+      get {{ $labels.name }} limits.memory${projectOption}.
     `,
     dashboard: ['rackwatch-instance', 'OOM kills and crashes', 54048],
   },

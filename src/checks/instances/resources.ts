@@ -7,7 +7,7 @@ import { instanceThing } from '../../model/things-of-facts.ts';
 import { overdueSnapshots } from '../../model/upkeep.ts';
 import { lxdFacts } from '../../sources/lxd/facts.ts';
 import { type CheckInput, forEachTarget } from '../check.ts';
-import { defineFault, type FaultDefinition } from '../definition.ts';
+import { defineFault, type FaultDefinition, inProject, projectOption, projectSuffix } from '../definition.ts';
 import { type Fault, ofMember } from '../finding.ts';
 import { amountLimit, ratioLimit } from '../limit.ts';
 import { heldAs, heldLxd, lxdOrIncus } from '../recordings.ts';
@@ -47,7 +47,7 @@ const imagesNotUpdated = defineFault({
     ],
     expr: promql`time() - ${heldLxd('project_images_auto_updated_timestamp_seconds')} > ${maxImageDays} * 86400`,
     thingLabels: ['project'],
-    summary: 'Images of project {{ $labels.project }} have not been updated for {{ $value | humanizeDuration }}',
+    summary: template`Images${inProject} have not been updated for {{ $value | humanizeDuration }}`,
     description: template`
       The server searches for new images every few hours, but has stored none for {{ $value | humanizeDuration }}. New
       instances start with old packages and their vulnerabilities. Check in the log whether the server reaches the image
@@ -134,10 +134,10 @@ const snapshotOverdue = defineFault({
     expr: promql`time() - ${snapshotDeadline} > 0`,
     for: ['1h', 'the server creates its snapshots one after the other'],
     thingLabels: ['project', 'name', 'pool', 'volume'],
-    summary: 'Snapshots of {{ $labels.name }}{{ $labels.volume }} ({{ $labels.project }}) are overdue',
+    summary: template`Snapshots of {{ $labels.name }}{{ $labels.volume }}${projectSuffix} are overdue`,
     description: template`
       According to the schedule, {{ with $labels.name }}instance {{ . }}{{ end }}{{ with $labels.volume }}volume
-      {{ . }}{{ end }} of project {{ $labels.project }} has missed two snapshots. Changes since the last snapshot are
+      {{ . }}{{ end }}${inProject} has missed two snapshots. Changes since the last snapshot are
       not protected. The log of the server shows the reason.
     `,
     dashboard: ['rackwatch-instances', 'Snapshots by schedule'],
@@ -178,12 +178,11 @@ const instanceDiskNearlyFull = defineFault({
     `,
     for: ['30m', 'a build or a database dump temporarily needs space'],
     thingLabels: ['project', 'name'],
-    summary: '{{ $labels.name }} ({{ $labels.project }}) uses {{ $value | humanizePercentage }} of a disk',
+    summary: template`{{ $labels.name }}${projectSuffix} uses {{ $value | humanizePercentage }} of a disk`,
     description: template`
-      {{ with $labels.mountpoint }}{{ . }}{{ else }}Disk {{ $labels.device }}{{ end }} of {{ $labels.name }} in project
-      {{ $labels.project }} is {{ $value | humanizePercentage }} full. When it is full, programs in the instance fail at
-      their next write. Run df there, then lxc (or incus) config device show {{ $labels.name }} --project
-      {{ $labels.project }}.
+      {{ with $labels.mountpoint }}{{ . }}{{ else }}Disk {{ $labels.device }}{{ end }} of {{ $labels.name }}${inProject}
+      is {{ $value | humanizePercentage }} full. When it is full, programs in the instance fail at
+      their next write. Run df there, then lxc (or incus) config device show {{ $labels.name }}${projectOption}.
     `,
     dashboard: ['rackwatch-instance', 'File systems'],
   },

@@ -4,8 +4,15 @@ import { displacedInstances, selfStoppedInstances } from '../../model/instances.
 import { instancesWithoutDestination, isPinnedToMember } from '../../model/survival/destinations.ts';
 import { instanceThing } from '../../model/things-of-facts.ts';
 import { lxdFacts } from '../../sources/lxd/facts.ts';
-import { withVirtualMachines } from '../applies.ts';
-import { defineFault, type FaultDefinition, mutedWithMember } from '../definition.ts';
+import { withSeveralServers, withVirtualMachines } from '../applies.ts';
+import {
+  defineFault,
+  type FaultDefinition,
+  inProject,
+  mutedWithMember,
+  projectOption,
+  projectSuffix,
+} from '../definition.ts';
 import { ofMember } from '../finding.ts';
 import { fromFindings, held, heldAs, heldLxd, readTwice } from '../recordings.ts';
 import { afterAChange } from '../settling.ts';
@@ -53,10 +60,10 @@ const instanceDown = defineFault({
     for: ['1m', 'an instance that restarts itself stops first'],
     labels: mutedWithMember,
     thingLabels: ['project', 'name'],
-    summary: '{{ $labels.name }} ({{ $labels.project }}) is down',
+    summary: template`{{ $labels.name }}${projectSuffix} is down`,
     description: template`
-      {{ $labels.name }} of project {{ $labels.project }} on {{ $labels.member }} should run, but does not.
-      Run lxc (or incus) info --show-log {{ $labels.name }} --project {{ $labels.project }}.
+      {{ $labels.name }}${inProject} on {{ $labels.member }} should run, but does not.
+      Run lxc (or incus) info --show-log {{ $labels.name }}${projectOption}.
     `,
     dashboard: ['rackwatch-instance', 'Expected state', 57250],
   },
@@ -64,6 +71,7 @@ const instanceDown = defineFault({
 
 const instanceDisplaced = defineFault({
   name: 'InstanceDisplaced',
+  applies: withSeveralServers,
   action: 'Move NAME back',
   check: {
     part: 'instances',
@@ -83,11 +91,10 @@ const instanceDisplaced = defineFault({
     for: ['2h', 'time to move the instance back manually'],
     labels: { absent: '{{ $labels.origin }}', maintenance: 'expected' },
     thingLabels: ['project', 'name'],
-    summary: '{{ $labels.name }} ({{ $labels.project }}) has not returned to its member',
+    summary: template`{{ $labels.name }}${projectSuffix} has not returned to its member`,
     description: template`
       {{ $labels.name }} is still on {{ $labels.member }}, although {{ $labels.origin }}, from which it was evacuated,
-      returned ${delay} ago. To move it back, run lxc (or incus) move {{ $labels.name }} --target {{ $labels.origin }}
-      --project {{ $labels.project }}.
+      returned ${delay} ago. To move it back, run lxc (or incus) move {{ $labels.name }} --target {{ $labels.origin }}${projectOption}.
     `,
     dashboard: ['rackwatch-instances', 'Displaced instances'],
   },
@@ -95,6 +102,7 @@ const instanceDisplaced = defineFault({
 
 const instanceWithoutDestination = defineFault({
   name: 'InstanceWithoutDestination',
+  applies: withSeveralServers,
   action: 'Allow NAME to run on another server',
   check: {
     part: 'instances',
@@ -158,11 +166,11 @@ const instanceEndedByItself = defineFault({
     for: ['1m', 'an instance that restarts itself stops first'],
     labels: mutedWithMember,
     thingLabels: ['project', 'name'],
-    summary: '{{ $labels.name }} ({{ $labels.project }}) has stopped by itself',
+    summary: template`{{ $labels.name }}${projectSuffix} has stopped by itself`,
     description: template`
-      {{ $labels.name }} of project {{ $labels.project }} on {{ $labels.member }} has stopped without a request: it was
+      {{ $labels.name }}${inProject} on {{ $labels.member }} has stopped without a request: it was
       shut down from inside, or its first process ended. The server does not start it again. Run lxc (or incus) start
-      {{ $labels.name }} --project {{ $labels.project }}.
+      {{ $labels.name }}${projectOption}.
     `,
     dashboard: ['rackwatch-instance', 'OOM kills and crashes', 54048],
   },
@@ -188,9 +196,9 @@ const instanceAgentGone = defineFault({
     ],
     expr: promql`${heldLxd('instance_agent_up')} == 0 and ${instanceAgentSeen}`,
     for: ['30m', 'the agent of a virtual machine starts last, also during upgrades'],
-    summary: 'The agent in {{ $labels.name }} ({{ $labels.project }}) does not respond any more',
+    summary: template`The agent in {{ $labels.name }}${projectSuffix} does not respond any more`,
     description: template`
-      The agent of the virtual machine {{ $labels.name }} in project {{ $labels.project }} responded within the last
+      The agent of the virtual machine {{ $labels.name }}${inProject} responded within the last
       day, but not for ${delay}. The virtual machine runs, but its memory, file systems and addresses are unknown, and
       alerts about them cannot fire. Start the agent in it with systemctl start lxd-agent (or incus-agent).
     `,

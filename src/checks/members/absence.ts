@@ -1,6 +1,7 @@
 import { viewCluster } from '../../model/cluster-view.ts';
 import { thingOf } from '../../model/things.ts';
 import { lxdFacts } from '../../sources/lxd/facts.ts';
+import { withSeveralServers } from '../applies.ts';
 import { allOf } from '../check.ts';
 import { defineFault, type FaultDefinition, findingsOfChecks, mutedWithMember } from '../definition.ts';
 import { forEachServer, needsBmc } from '../hardware/servers.ts';
@@ -18,12 +19,13 @@ export const offlineMembers = recorded(
 
 const memberOffline = defineFault({
   name: 'MemberOffline',
+  applies: withSeveralServers,
   action: 'Check the power and the console of NAME',
   // After a fault of the network, Incus can list members that answer as offline for a minute.
   settles: [ifItLasts(90, 'degraded')],
   check: {
     part: 'members',
-    needs: { source: lxdFacts, collectors: ['members'], subject: 'the state of the members' },
+    needs: { source: lxdFacts, collectors: ['members'], subject: 'the state of the servers' },
     find: findMemberFaults,
   },
   alert: {
@@ -93,6 +95,7 @@ const bmcPoweredOff = defineFault({
 
 const healedMemberStillPowered = defineFault({
   name: 'HealedMemberStillPowered',
+  applies: withSeveralServers,
   action: 'Power off NAME',
   mutes: [{ faults: ['MemberHealedAway'], equal: ['member'] }],
   check: {
@@ -119,6 +122,7 @@ const healedMemberStillPowered = defineFault({
 
 const memberHealedAway = defineFault({
   name: 'MemberHealedAway',
+  applies: withSeveralServers,
   action: 'Repair and restore NAME',
   check: {
     part: 'members',
@@ -148,6 +152,7 @@ const memberHealedAway = defineFault({
 
 const memberBlocked = defineFault({
   name: 'MemberBlocked',
+  applies: withSeveralServers,
   action: 'Upgrade all servers to the same release',
   check: {
     part: 'members',

@@ -51,13 +51,16 @@ export const describeCertificates = (input: CheckInput) =>
       const isUrgent = criticalKinds.matches(kind) && daysLeft < limits.of(urgentDaysLeft);
       const isAcme = kind === 'cluster' && name === 'acme';
       const isAutoRenewed = isAcme ? daysLeft > limits.of(minAcmeDaysLeft) : nowMs < renewalDueAt * 1000;
-      const title = name ? `${kind} ${name}` : kind;
+      const fullName = name ? `${kind} ${name}` : kind;
+      // A standalone server has this kind too.
+      const title = fullName.replace(/^cluster/, 'API');
       const expiry = daysLeft < 0 ? 'has expired' : `expires in ${plural(Math.floor(daysLeft), 'day')}`;
       const fault: Fault = {
         part,
         state: isUrgent && daysLeft < 0 ? 'broken' : 'degraded',
         thing: thingOf('certificate', kind, name, fingerprint),
-        name: title,
+        name: fullName,
+        title,
         labels: { kind, name, fingerprint },
         text: `the certificate ${title} ${expiry}`,
       };
@@ -99,9 +102,9 @@ const certificateExpiring = defineFault({
     for: ['1h', 'not urgent after years of validity'],
     thingLabels: ['kind', 'name', 'fingerprint'],
     summary:
-      'Certificate {{ $labels.kind }} {{ with $labels.name }}{{ . }} {{ end }}({{ $labels.fingerprint }}) expires in {{ $value | humanizeDuration }}',
+      'Certificate {{ if eq $labels.kind "cluster" }}API{{ else }}{{ $labels.kind }}{{ end }} {{ with $labels.name }}{{ . }} {{ end }}({{ $labels.fingerprint }}) expires in {{ $value | humanizeDuration }}',
     description: template`
-      When a certificate of the kind cluster expires, neither members nor clients can connect to any member. Other kinds
+      When the certificate of the API expires, nothing can connect to LXD or Incus over the network. Other kinds
       affect only the user of the certificate. Renew it before it expires; the runbook has the commands.
     `,
     dashboard: ['rackwatch-maintenance', 'Certificates'],
@@ -130,10 +133,11 @@ const certificateExpiresSoon = defineFault({
     expr: promql`${memberCertificateExpiry}{kind=~"${criticalKinds}"} - time() < ${urgentDaysLeft} * 86400`,
     for: ['10m', 'time to correct a wrong clock on the host of Prometheus'],
     thingLabels: ['kind', 'name', 'fingerprint'],
-    summary: 'Certificate {{ $labels.kind }} ({{ $labels.fingerprint }}) expires in {{ $value | humanizeDuration }}',
+    summary:
+      'Certificate {{ if eq $labels.kind "cluster" }}API{{ else }}{{ $labels.kind }}{{ end }} ({{ $labels.fingerprint }}) expires in {{ $value | humanizeDuration }}',
     description: template`
-      The certificate expires within ${inWords(urgentDaysLeft, 'day')}, or has expired. When a certificate of the kind cluster or server expires,
-      the cluster stops working at once. With the kind own, rackwatch loses its access. Renew it today; the runbook has
+      The certificate expires within ${inWords(urgentDaysLeft, 'day')}, or has expired. When that of the API or of a server expires,
+      connections to LXD or Incus fail at once. With the kind own, rackwatch loses its access. Renew it today; the runbook has
       the commands.
     `,
     dashboard: ['rackwatch-maintenance', 'Certificates'],

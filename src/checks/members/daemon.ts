@@ -58,8 +58,8 @@ const operationHangs = defineFault({
     summary: 'An operation on {{ $labels.member }} has not ended: {{ $labels.description }}',
     description: template`
       The operation "{{ $labels.description }}" on {{ $labels.member }} has been running for
-      {{ $value | humanizeDuration }}. It blocks other operations on the same instance or volume, such as a stop, a move
-      or an evacuation. lxc (or incus) operation list shows it.
+      {{ $value | humanizeDuration }}. It blocks other operations on the same instance or volume, such as a stop or a
+      snapshot. lxc (or incus) operation list shows it.
     `,
     dashboard: ['rackwatch-cluster', 'Operations in progress'],
   },

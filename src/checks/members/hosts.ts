@@ -47,8 +47,8 @@ const memberMemoryFull = defineFault({
     thingLabels: ['member'],
     summary: '{{ $labels.member }} has {{ $value | humanizePercentage }} of its memory in use',
     description: template`
-      At {{ $value | humanizePercentage }}, the kernel of {{ $labels.member }} will soon kill processes, including OSDs.
-      Move an instance to another member with lxc (or incus) move NAME --target MEMBER.
+      At {{ $value | humanizePercentage }}, the kernel of {{ $labels.member }} will soon kill processes.
+      Free memory there: lxc (or incus) list --all-projects -c nm shows how much each instance uses.
     `,
     dashboard: ['rackwatch-cluster', 'Memory by member'],
   },

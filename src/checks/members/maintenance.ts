@@ -18,6 +18,7 @@ const memberMaintenance = held('rackwatch_member_maintenance');
 
 const evacuatedMemberUnreachable = defineFault({
   name: 'EvacuatedMemberUnreachable',
+  applies: withSeveralServers,
   action: 'Check the console of NAME',
   mutes: [{ faults: ['MaintenanceOverrun'], equal: ['member'] }],
   check: {
@@ -124,6 +125,7 @@ const spareNeeded = heldAs(
 
 const severalMembersInMaintenance = defineFault({
   name: 'SeveralMembersInMaintenance',
+  applies: withSeveralServers,
   action: 'Restore all evacuated servers but one',
   limit: tooManyInMaintenance,
   check: {

@@ -104,7 +104,7 @@ const storagePoolNearlyFull = defineFault({
     description: template`
       Pool {{ $labels.pool }} ({{ $labels.driver }}) on {{ $labels.member }} uses {{ $value | humanizePercentage }} of
       its space or inodes. When it is full, its instances hang at their next write. Run lxc (or incus) storage info
-      {{ $labels.pool }} --target {{ $labels.member }}.
+      {{ $labels.pool }} on that server.
     `,
     dashboard: ['rackwatch-storage', 'Storage pools over time'],
   },
@@ -181,8 +181,8 @@ const storagePoolFull = defineFault({
     summary: 'Storage pool {{ $labels.pool }} on {{ $labels.member }} is full ({{ $value | humanizePercentage }})',
     description: template`
       Pool {{ $labels.pool }} ({{ $labels.driver }}) on {{ $labels.member }} uses {{ $value | humanizePercentage }} of
-      its space or inodes. Its instances hang, or will at their next write. Delete snapshots or move an instance now,
-      and check lxc (or incus) storage info {{ $labels.pool }} --target {{ $labels.member }}.
+      its space or inodes. Its instances hang, or will at their next write. Delete snapshots or enlarge the pool now,
+      and check lxc (or incus) storage info {{ $labels.pool }} on that server.
     `,
     dashboard: ['rackwatch-storage', 'Storage pools over time'],
   },

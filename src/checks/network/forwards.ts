@@ -30,7 +30,7 @@ const forwardTargetMissing = defineFault({
     for: ['7m', 'the addresses of an instance are read every five minutes'],
     summary: 'The {{ $labels.name }} has a target that no instance has',
     description: template`
-      Connections to this target fail. Its instance has got another address, has left the member of a bridge, or was
+      Connections to this target fail. Its instance has got another address, has left the bridge, or was
       deleted. Compare lxc (or incus) list with the forward or load balancer, correct the target, and give the instance a
       fixed address.
     `,

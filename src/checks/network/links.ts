@@ -111,7 +111,7 @@ const linkDown = defineFault({
     summary: '{{ $labels.device }} ({{ $labels.role }}) on {{ $labels.member }} is down',
     description: template`
       The {{ $labels.role }} link {{ $labels.device }} of {{ $labels.member }} has had no carrier for ${delay}. Run ip
-      -br link on the member, then check the port of the switch and the cable.
+      -br link there, then check the port of the switch and the cable.
     `,
     dashboard: ['rackwatch-network', 'Links by member'],
   },

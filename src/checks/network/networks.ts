@@ -5,7 +5,15 @@ import { thingOf } from '../../model/things.ts';
 import { lxdFacts } from '../../sources/lxd/facts.ts';
 import { ovnFacts } from '../../sources/ovn/facts.ts';
 import { allOf, type CheckInput, forEachTarget } from '../check.ts';
-import { defineFault, type FaultDefinition, mutedInMaintenance, networkName } from '../definition.ts';
+import {
+  defineFault,
+  type FaultDefinition,
+  inProject,
+  mutedInMaintenance,
+  networkName,
+  projectOption,
+  projectSuffix,
+} from '../definition.ts';
 import { type Fault, ofMember } from '../finding.ts';
 import { ratioLimit } from '../limit.ts';
 import { heldAs, heldLxd } from '../recordings.ts';
@@ -30,7 +38,7 @@ const networkUnavailable = defineFault({
             thing: thingOf('network', project, name),
             labels: { project, network: name },
             name: `${project}/${name}`,
-            text: `the network ${project}/${name} is ${isIncomplete ? 'not created on all members' : 'not started'}`,
+            text: `the network ${project}/${name} is ${isIncomplete ? 'not completely created' : 'not started'}`,
             plural: 'networks are not started',
           })),
       forEachTarget(lxdFacts, ({ failedNetworks = [] }) =>
@@ -54,13 +62,11 @@ const networkUnavailable = defineFault({
     for: ['10m', 'the server tries again every minute, and OVN may need to elect a leader first'],
     labels: mutedInMaintenance,
     thingLabels: ['project', 'network', 'member'],
-    summary:
-      'Network {{ $labels.network }} ({{ $labels.project }}) is not started{{ with $labels.member }} on {{ . }}{{ end }}',
+    summary: template`Network {{ $labels.network }}${projectSuffix} is not started{{ with $labels.member }} on {{ . }}{{ end }}`,
     description: template`
-      The server has not been able to start network {{ $labels.network }} of project {{ $labels.project }} for ${delay},
-      or has not created it on every member. Its instances start without a network, or not at all. lxc (or incus)
-      network show {{ $labels.network }} --project {{ $labels.project }}{{ with $labels.member }} --target
-      {{ . }}{{ end }} shows its status.
+      The server has not been able to start network {{ $labels.network }}${inProject} for ${delay},
+      or its creation is incomplete. Its instances start without a network, or not at all. Run lxc (or incus) network
+      show {{ $labels.network }}${projectOption}, and read the log of the server.
     `,
     dashboard: ['rackwatch-network', 'Path to the internet'],
   },
@@ -155,12 +161,11 @@ const networkPeerDown = defineFault({
     expr: promql`${heldLxd('network_peer_state')}{state=~"pending|errored"} == 1`,
     for: ['1h', 'both peers are created manually, possibly by different people'],
     thingLabels: ['project', 'network', 'peer'],
-    summary: 'Peer {{ $labels.peer }} of network {{ $labels.network }} ({{ $labels.project }}) is not connected',
+    summary: template`Peer {{ $labels.peer }} of network {{ $labels.network }}${projectSuffix} is not connected`,
     description: template`
-      The peer {{ $labels.peer }} of network {{ $labels.network }} in project {{ $labels.project }} has been
+      The peer {{ $labels.peer }} of network {{ $labels.network }}${inProject} has been
       {{ $labels.state }} for ${delay}. The other network lacks the corresponding peer, so instances of the two networks
-      cannot reach each other. Run lxc (or incus) network peer list {{ $labels.network }} --project
-      {{ $labels.project }}.
+      cannot reach each other. Run lxc (or incus) network peer list {{ $labels.network }}${projectOption}.
     `,
     dashboard: ['rackwatch-network', 'Path to the internet'],
   },

@@ -8,7 +8,7 @@ import { missingThing } from '../../model/things-of-facts.ts';
 import { lxdFacts } from '../../sources/lxd/facts.ts';
 import { isMisplaced, type OvnFacts, ovnFacts, type PortFacts } from '../../sources/ovn/facts.ts';
 import { type CheckInput, forEachTarget } from '../check.ts';
-import { defineFault, type FaultDefinition, mutedWithMember } from '../definition.ts';
+import { defineFault, type FaultDefinition, mutedWithMember, projectSuffix } from '../definition.ts';
 import type { Fault } from '../finding.ts';
 import { fromFindings, held, heldAs } from '../recordings.ts';
 import { dependenciesOf } from '../services/programs.ts';
@@ -39,7 +39,7 @@ const ovnPortMisplaced = defineFault({
     expr: promql`${held('ovn_port_location_mismatch')} == 1`,
     for: ['5m', 'a live migration temporarily binds the port on both members'],
     thingLabels: ['project', 'name', 'device'],
-    summary: 'The port of {{ $labels.name }} ({{ $labels.project }}) is bound on the wrong member',
+    summary: template`The port of {{ $labels.name }}${projectSuffix} is bound on the wrong member`,
     description: template`
       OVN has bound {{ $labels.device }} of {{ $labels.name }} on {{ $labels.member }}, but the instance runs on another
       member, so it gets no traffic. Search for a leftover interface on {{ $labels.member }} with ovs-vsctl find
@@ -111,7 +111,7 @@ const ovnPortDown = defineFault({
     for: ['5m', 'a port is up within seconds after an instance has started or moved'],
     labels: mutedWithMember,
     thingLabels: ['project', 'name', 'device'],
-    summary: '{{ $labels.name }} ({{ $labels.project }}) has no network on {{ $labels.device }}',
+    summary: template`{{ $labels.name }}${projectSuffix} has no network on {{ $labels.device }}`,
     description: template`
       {{ $labels.name }} runs, but its port {{ $labels.device }} on network {{ $labels.network }} has been down for
       ${delay}. Run systemctl status ovn-controller and ovs-vsctl show on {{ $labels.member }}.

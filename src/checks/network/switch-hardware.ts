@@ -152,7 +152,7 @@ const switchTooWarm = defineFault({
     summary: '{{ $labels.switch }} is too warm',
     description: template`
       {{ or $labels.ciscoEnvMonTemperatureStatusDescr $labels.part }} has exceeded its limit. If the temperature
-      increases further, the switch switches itself off and disconnects the cluster. Check the inlet temperatures of the
+      increases further, the switch switches itself off and disconnects all ports. Check the inlet temperatures of the
       servers: if they are high as well, the room is too warm.
     `,
     dashboard: ['rackwatch-switch', 'Parts'],

@@ -1,3 +1,4 @@
+import { isSingleServer } from '../../model/extent.ts';
 import { instanceName, knownInstances } from '../../model/index-of-instances.ts';
 import { knowsNetworks } from '../../model/index-of-networks.ts';
 import type { PlacedProbe } from '../../model/probes/probes.ts';
@@ -58,7 +59,10 @@ export const findProbeFaults: Find = (context) => {
   const unexplained = faulty.filter((probe) => causes.get(probe)?.length === 0);
   const faults: readonly NamedFault[] = [
     ...[...causes].flatMap(([probe, own]) => (own.length > 0 ? describeEffect(probe, own, context) : [])),
-    ...describeOutages(unexplained.filter((probe) => probe.failure && !mayHaveUnreadCause(probe, context))),
+    ...describeOutages(
+      unexplained.filter((probe) => probe.failure && !mayHaveUnreadCause(probe, context)),
+      context,
+    ),
     ...unexplained.filter(isLossy).map((probe) => ({
       check: 'ProbeLosingRequests' as const,
       ...describeLosses(probe),
@@ -114,8 +118,8 @@ function describeEffect(probe: PlacedProbe, causes: readonly Finding[], { findin
   };
 }
 
-function describeOutages(probes: readonly PlacedProbe[]): readonly NamedFault[] {
-  const place = describePlace(probes);
+function describeOutages(probes: readonly PlacedProbe[], context: CheckContext): readonly NamedFault[] {
+  const place = isSingleServer(context) ? '' : describePlace(probes);
   const isOfSize = probes.every(({ onlyLargeFail }) => onlyLargeFail);
   return probes.map((probe) => ({
     check: 'ProbeFailing',

@@ -34,10 +34,10 @@ const redundancyBelowMinimum = defineFault({
     expr: promql`${redundancyFaultsTolerated}{part=~"ceph_mgr|ceph_mds|ceph_osd_host|ovn_northd|lxd_voter|anycast_origin"} < 0`,
     for: ['3m', 'failovers take at most a minute'],
     thingLabels: ['part', 'member', 'name'],
-    summary: 'There are fewer {{ $labels.part }}{{ with $labels.name }} {{ . }}{{ end }} than the cluster needs',
+    summary: 'There are fewer {{ $labels.part }}{{ with $labels.name }} {{ . }}{{ end }} than needed',
     description: template`
-      The component {{ $labels.part }}{{ with $labels.name }} {{ . }}{{ end }} has fewer working units than the cluster
-      needs. Something does not work for users, or cannot be changed. The dashboard about redundancy shows the missing
+      The component {{ $labels.part }}{{ with $labels.name }} {{ . }}{{ end }} has fewer working units than
+      needed. Something does not work for users, or cannot be changed. The dashboard about redundancy shows the missing
       ones.
     `,
     dashboard: ['rackwatch-cluster', 'Redundancy'],

@@ -7,6 +7,7 @@ import {
   findingsOfChecks,
   mutedInMaintenance,
   mutedWithMember,
+  projectSuffix,
 } from '../definition.ts';
 import { enumerate, type Fault } from '../finding.ts';
 import { countLimit, inPercent, ratioLimit } from '../limit.ts';
@@ -50,7 +51,7 @@ const haproxyNoServers = defineFault({
     for: ['2m', 'ignores a restart of the only server, or its move to another member'],
     keepFiringFor: ['12m', 'longer than the alerts that it mutes, which would otherwise be sent after the repair'],
     thingLabels: ['project', 'proxy'],
-    summary: 'No server of {{ $labels.proxy }} is available{{ with $labels.project }} ({{ . }}){{ end }}',
+    summary: template`No server of {{ $labels.proxy }} is available${projectSuffix}`,
     description: template`
       No load balancer reaches any server of the backend {{ $labels.proxy }}, so its users get errors. Check the servers
       first, then the network between them and the load balancer. show stat at the socket of HAProxy shows the result of
@@ -141,8 +142,7 @@ const haproxyServerDown = defineFault({
     labels: mutedInMaintenance,
     thingLabels: ['project', 'proxy'],
     reports: findingsOfChecks('HaproxyNoServers'),
-    summary:
-      '{{ $value }} of the servers of {{ $labels.proxy }} down{{ with $labels.member }} on {{ . }}{{ end }}{{ with $labels.project }} ({{ . }}){{ end }}',
+    summary: template`{{ $value }} of the servers of {{ $labels.proxy }} down{{ with $labels.member }} on {{ . }}{{ end }}${projectSuffix}`,
     description: template`
       Load balancers do not reach {{ $value }} of the servers of the backend {{ $labels.proxy }}, and use the others. A
       load balancer that reaches none returns errors. The overview, and show stat at the socket of HAProxy, name the
@@ -211,8 +211,7 @@ const haproxyErrors = defineFault({
     for: ['5m', 'ignores the deployment of a new version'],
     thingLabels: ['project', 'proxy'],
     reports: findingsOfChecks('HaproxyNoServers'),
-    summary:
-      '{{ $value | humanizePercentage }} of the responses of {{ $labels.proxy }} are errors{{ with $labels.project }} ({{ . }}){{ end }}',
+    summary: template`{{ $value | humanizePercentage }} of the responses of {{ $labels.proxy }} are errors${projectSuffix}`,
     description: template`
       More than ${inPercent(maxErrors)} of the responses of the frontend {{ $labels.proxy }} have a 5xx status. HAProxy itself returns 503
       if no server is available, and 504 after a timeout. Other errors come from the servers; see their logs.
@@ -233,7 +232,7 @@ const haproxyQueue = defineFault({
     comment: ['Aggregated over load balancers, which have the same servers.'],
     expr: promql`max without (name, member) (${held('haproxy_backend_current_queue')}) > ${maxQueued}`,
     for: ['5m', 'ignores a short peak of requests'],
-    summary: 'Requests to {{ $labels.proxy }} wait for a server{{ with $labels.project }} ({{ . }}){{ end }}',
+    summary: template`Requests to {{ $labels.proxy }} wait for a server${projectSuffix}`,
     description: template`
       All servers of the backend {{ $labels.proxy }} have reached maxconn, so {{ $value }} more requests wait at the
       load balancer. Users notice the delay. The usual cause is slow or missing servers, not more users.

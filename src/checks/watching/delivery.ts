@@ -73,7 +73,7 @@ export const alertmanagerNotificationsFailing = defineFault({
     summary: 'Notifications by {{ or $labels.receiver_name $labels.integration }} fail',
     description: template`
       Alertmanager's notifications through {{ or $labels.receiver_name $labels.integration }} keep failing, so you may
-      have missed alerts. Read the log of Alertmanager, then test the receiver with rackwatch rehearse MemberOffline.
+      have missed alerts. Read the log of Alertmanager, then test the receiver with rackwatch rehearse InstanceDown.
     `,
     dashboard: ['rackwatch-self', 'Failed notifications'],
   },

@@ -52,12 +52,12 @@ const expectedMissing = defineFault({
     for: ['15m', 'longer than any restart'],
     labels: mutedWithMember,
     thingLabels: ['source', 'target', 'kind', 'name'],
-    summary: template`${eachDrive('target=%q, name=%q', '$labels.target $labels.name', { metric: 'rackwatch_expected_missing_drive_info' })}Drive ${driveInFull('$labels.name')}{{ else }}{{ $labels.source }}{{ with $labels.target }} {{ . }}{{ end }}: the {{ $labels.kind }} {{ $labels.name }}{{ end }} is missing`,
+    summary: template`${eachDrive('target=%q, name=%q', '$labels.target $labels.name', { metric: 'rackwatch_expected_missing_drive_info' })}Drive ${driveInFull('$labels.name')}{{ else }}{{ $labels.source }}{{ with $labels.target }}{{ if ne . "cluster" }} {{ . }}{{ end }}{{ end }}: the {{ $labels.kind }} {{ $labels.name }}{{ end }} is missing`,
     description: template`
       The {{ $labels.kind }} {{ $labels.name }} existed before, or is expected by the configuration, but
-      {{ with $labels.target }}{{ . }} ({{ $labels.source }}){{ else }}{{ $labels.source }}{{ end }} has not reported it
+      {{ if and $labels.target (ne $labels.target "cluster") }}{{ $labels.target }} ({{ $labels.source }}){{ else }}{{ $labels.source }}{{ end }} has not reported it
       for ${delay}. If this is intended, run rackwatch accept --config FILE --name '{{ $labels.name }}'. Otherwise check
-      {{ or $labels.target $labels.name }}.
+      {{ if eq $labels.target "" "cluster" }}{{ $labels.name }}{{ else }}{{ $labels.target }}{{ end }}.
     `,
     dashboard: ['rackwatch-self', 'Expected but missing', 85681],
   },
@@ -71,13 +71,15 @@ function describeMissing(missing: KnownThing, part: ClusterPart | undefined): Fa
   const { kind, member, name, target } = missing;
   const network = kind === 'gateway' ? missing.of?.name : undefined;
   const fullName = network ?? (target === '' ? name : `${name} of ${target}`);
+  const title = target === 'cluster' ? (network ?? name) : fullName;
   const noun = nounOf(kind);
   return {
     state: 'degraded',
     thing: missingThing(missing),
     labels: { source: missing.source, target, kind, name },
     name: fullName,
-    text: `the ${noun} ${network ? 'of ' : ''}${fullName} is gone`,
+    title,
+    text: `the ${noun} ${network ? 'of ' : ''}${title} is gone`,
     plural: `${pluralOf(noun)} are gone`,
     ...ofMember(member),
     ...(part && { part }),

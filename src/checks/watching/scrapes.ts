@@ -43,7 +43,7 @@ const rackwatchDown = defineFault({
     summary: 'No scrape of rackwatch succeeds',
     description: template`
       For every rackwatch process, less than ${inPercent(minSuccess)} of the scrapes in the last three minutes have succeeded (at most
-      {{ $value | humanizePercentage }}). Other alerts of this cluster may neither fire nor end. Start with systemctl
+      {{ $value | humanizePercentage }}). Its other alerts may neither fire nor end. Start with systemctl
       status rackwatch, and the page of targets in Prometheus.
     `,
     dashboard: ['rackwatch-self', 'Successful scrapes'],

@@ -50,7 +50,7 @@ const switchDown = defineFault({
     thingLabels: ['switch'],
     summary: 'Switch {{ $labels.switch }} does not respond',
     description: template`
-      {{ $labels.switch }} has not responded for ${delay}. If members do not respond either, the switch has failed.
+      {{ $labels.switch }} has not responded for ${delay}. If nothing behind it responds, the switch has failed.
       Otherwise the cause is its management port, its SNMP agent or the login. Check its lights, then run rackwatch
       doctor.
     `,

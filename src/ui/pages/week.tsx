@@ -18,6 +18,7 @@ import { stateBar } from '../components/state-bar.tsx';
 import { type Column, Table } from '../components/table.tsx';
 import { uptimeFigure } from '../components/uptime.tsx';
 import type { Page, View } from '../context.ts';
+import { projectNote } from '../context.ts';
 import { formatDuration, formatTime } from '../format.ts';
 import { copyColumns } from '../tables/copies.tsx';
 import { entryColumns } from '../tables/entries.tsx';
@@ -49,12 +50,12 @@ const taskList = ({ facts }: Page, { todo, week }: Report, lines: readonly Line[
   todo.length > 0 && (
     <Card title="What to do" id="todo" aside={`${week ? 'as of today, ' : ''}the most urgent first`}>
       <ul class="rows todo">
-        {todo.map(({ about, check, detail, look, text }, index) => (
+        {todo.map(({ about, check, detail, look }, index) => (
           <li>
             <State look={look}>{lines[index]?.value}</State>
             <div class="text">
               <Link to={urlOfThing(facts, about)}>
-                <b>{text}</b>
+                <b>{lines[index]?.text}</b>
               </Link>{' '}
               <span class="soft">{detail}</span>
             </div>
@@ -109,15 +110,15 @@ function timeline(report: Report) {
   );
 }
 
-const nameOfInstance = (id: string): Named => {
+const nameOfInstance = (page: Page, id: string): Named => {
   const [project = '', name = ''] = id.split('/');
-  return { name, note: project, url: instanceUrl({ project, name }) };
+  return { name, note: projectNote(page, project), url: instanceUrl({ project, name }) };
 };
 
-const downtimeColumns: readonly Column<ReportedUptime>[] = [
+const downtimeColumns = (page: Page): readonly Column<ReportedUptime>[] => [
   {
     ...nameColumn<ReportedUptime>(({ kind, name, title }) =>
-      kind === 'instance' ? nameOfInstance(name) : { name: title, note: kind, url: probeUrl(name) },
+      kind === 'instance' ? nameOfInstance(page, name) : { name: title, note: kind, url: probeUrl(name) },
     ),
     kind: 'prose',
   },
@@ -139,13 +140,13 @@ const downtimeColumns: readonly Column<ReportedUptime>[] = [
 ];
 
 const snapshotColumns = (page: Page): readonly Column<InstanceCopies>[] => [
-  nameColumn(({ id }) => nameOfInstance(id)),
+  nameColumn(({ id }) => nameOfInstance(page, id)),
   { title: 'Schedule', kind: 'text', isExtra: true, value: ({ schedule }) => schedule ?? 'none' },
   ...Object.values(copyColumns<InstanceCopies>(page, (copies) => copies)),
 ];
 
 const expiryColumns = ({ atMs }: Page): readonly Column<Expiry>[] => [
-  { title: 'Name', value: ({ name }) => name },
+  { title: 'Name', value: ({ name, title }) => title ?? name },
   stateColumn(({ expiresAtMs, look }) => ({ look, word: formatExpiry(expiresAtMs, atMs) })),
   {
     title: 'Expires',
@@ -196,7 +197,7 @@ function tables(page: Page, report: Report) {
           columns={[name, pool, used, growth]}
           aside={<More to="storage#volumes">Storage</More>}
         />
-        <Table id="uptime" {...uptime} columns={downtimeColumns} pageSize={ROWS} />
+        <Table id="uptime" {...uptime} columns={downtimeColumns(page)} pageSize={ROWS} />
         <div class="stack even">
           <Table id="snapshots" {...copies} columns={snapshotColumns(page)} pageSize={ROWS} />
           <Table id="certificates" {...certificates} columns={expiryColumns(page)} pageSize={ROWS} />

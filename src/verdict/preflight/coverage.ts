@@ -59,8 +59,8 @@ export function prepareCoverage(cluster: Cluster): Judge {
 const unknownMembers = unknown({
   check: 'TargetSilent',
   thing: 'cluster',
-  text: 'the members of the cluster are unknown',
-  remedy: 'configure the source lxd or incus, with the right to list the members',
+  text: 'the servers are unknown',
+  remedy: 'make sure that the source lxd or incus is configured, answers, and may list the servers',
 });
 
 function judgeLists({ facts }: Cluster): readonly Outcome[] {
@@ -68,7 +68,7 @@ function judgeLists({ facts }: Cluster): readonly Outcome[] {
   const unread = (['instances', 'pools', 'networks'] as const).filter((key) => !knownList(facts, lxdFacts, key));
   if (unread.length > 0) {
     const remedy = 'enable or repair the collectors instances, shared-storage and networks';
-    return [unknown({ ...common, text: `the ${enumerate(unread)} of the cluster are unknown`, remedy })];
+    return [unknown({ ...common, text: `the ${enumerate(unread)} are unknown`, remedy })];
   }
   if (facts.of(lxdFacts).some((target) => target.up && target.shortLists?.includes('instances')))
     return [unknown({ ...common, text: 'some instances are unreadable', remedy: 'see rackwatch doctor' })];
@@ -137,7 +137,7 @@ function listUnread({ failed, keptAgesMs, partial, refused, shortLists, source }
 
 function judgeTarget(watched: WatchedTarget): readonly Outcome[] {
   const { isPending, source, target, up } = watched;
-  const name = source === target ? source : `${source} ${target}`;
+  const name = target === source || target === 'cluster' ? source : `${source} ${target}`;
   const remedy = 'wait until rackwatch reads it; rackwatch doctor shows the error';
   if (!up || isPending) {
     const text = `${name} ${isPending ? 'has not been read yet' : 'does not answer'}`;

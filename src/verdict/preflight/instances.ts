@@ -1,4 +1,5 @@
 import { enumerate, plural } from '../../checks/finding.ts';
+import { hasLoneProject } from '../../checks/lone-project.ts';
 import { instanceName, instancesByName } from '../../model/index-of-instances.ts';
 import { currentList } from '../../model/known-list.ts';
 import { oncePerView } from '../../model/once-per-view.ts';
@@ -29,8 +30,11 @@ export const refuseEphemeral: Judge = ({ ephemeral }) =>
     }),
   );
 
-export const warnOfEphemeral: Judge = ({ ephemeral }) =>
-  ephemeral.map((instance) => note(`the reboot deletes the ephemeral instance ${instanceName(instance)}`));
+export const warnOfEphemeral: Judge = ({ ephemeral, facts }) =>
+  ephemeral.map((instance) => {
+    const name = hasLoneProject({ facts }) ? instance.name : instanceName(instance);
+    return note(`the reboot deletes the ephemeral instance ${name}`);
+  });
 
 type OvnJudge = (candidates: ReadonlySet<string>) => readonly Outcome[];
 

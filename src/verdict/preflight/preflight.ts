@@ -90,7 +90,7 @@ function prepareConditions(cluster: Cluster): Judge {
   const isCephShared = new Set(services.osds.map(({ host }) => host.member ?? host.name)).size > 1;
   return all(
     ({ member }) => [
-      holds('instances', `${member} is the only member, so all its instances and services stop until it is back`),
+      holds('instances', `${member} is the only server, so all its instances and services stop until it is back`),
     ],
     warnOfEphemeral,
     ...general,

@@ -1,6 +1,7 @@
 import { type Condition, MONITORING, type Subject } from '../../archive/uptime.ts';
 import type { CheckInput } from '../../checks/check.ts';
 import type { DatedFinding } from '../../checks/finding.ts';
+import { hasLoneProject, withoutDefaultProject } from '../../checks/lone-project.ts';
 import { faultsOfCuts } from '../../checks/path-faults.ts';
 import { hasKnownState, isRunning, viewCluster } from '../../model/cluster-view.ts';
 import { instanceName } from '../../model/index-of-instances.ts';
@@ -16,6 +17,8 @@ import type { States } from './states.ts';
 
 /** Whether clients can use an instance or a service. */
 export interface Availability extends Subject {
+  /** Replaces `name` in texts. */
+  readonly title?: string;
   /** `unconfirmed`: down, if its fault is confirmed. */
   readonly condition: Condition | 'unknown' | 'unconfirmed';
   /** The findings because of which it is not up. */
@@ -116,7 +119,9 @@ export function listAvailability(judged: Judged, earlier: readonly Availability[
       : targets.some(({ up }) => up) && !judged.findings.some(hidesInstances);
   return [
     { ...MONITORING, condition: isRead ? 'up' : 'unknown' },
-    ...instances,
+    ...(hasLoneProject(input)
+      ? instances.map((one) => ({ ...one, title: withoutDefaultProject(one.name) }))
+      : instances),
     ...listProbes(input).map((one): Availability => ({ kind: 'probe', name: one.name, ...judgeProbe(one, states) })),
     ...facts.of(dnsFacts).flatMap(({ facts: { server }, target: name, up }): Availability | [] => {
       if (!server || !up) return [];

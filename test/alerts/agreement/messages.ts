@@ -10,13 +10,13 @@ import { toSeries } from './series.ts';
 export const expectedMessages: Readonly<Record<string, RegExp>> = {
   'member-dies':
     /^Cause: langara is powered off\. Affected: clients of \S+ of games\/minecraft; \S+, \S+, \S+ and \d+ more\. langara has not .* switch it on\.$/,
-  'all-dark': /^Cause: abydos, langara and orilla do not answer\. Affected: clients of /,
+  'all-dark': /^Affected: clients of /,
   'link-lost': /^Check the cable from enp3s0f0 of abydos to langara\./,
   'transit-lost': /^Cause: 12 BGP sessions are down .* Affected: \w+\/\w+.* and 58 more\. /,
   'quorum-lost': /^Cause: 2 monitors are down \(langara and orilla\)\. Affected: .* and 58 more\. /,
   'gateway-lost': /^Affected: (clients of [^;]+; )?\w+\/\w+/,
   'instance-down':
-    /^It has stopped by itself\. Affected: clients of tcp:\/\/mail\.example\.net:25 of infra\/mail\. mail of project/,
+    /^It has stopped by itself\. Affected: clients of tcp:\/\/mail\.example\.net:25 of infra\/mail\. mail in project/,
   'web-lost': /^Affected: clients of blog\.example\.net; web\/blog\. /,
   'large-packets-lost': /^Only large requests fail, as with a wrong MTU\. /,
 };

@@ -1,7 +1,7 @@
 import { beforeAll, expect, test } from 'vitest';
 import { stringify } from 'yaml';
 import { type RenderedAlert, renderAlerts } from '../../alerts/alert-texts.ts';
-import { alerts, listShipped, readTestFile, withoutDiagnosis } from '../../alerts/shipped.ts';
+import { alerts, listShipped, readTestFile, type TestFile, withoutDiagnosis } from '../../alerts/shipped.ts';
 import { describeLab } from '../../support/labs/lab.ts';
 import { runLast } from '../../support/labs/priority.ts';
 
@@ -87,6 +87,22 @@ describeLab('promtool', () => {
       .flat()
       .map(({ annotations }) => annotations['summary']);
     expect(summaries).toContain(summary);
+  });
+
+  test.each([
+    ['InstanceDown', /"infra"/g, '"default"', /^dns1 is down: dns1 on abydos should run.* --show-log dns1\.$/],
+    ['InstanceOutsideBridge', /\bname="[^"]*"/g, 'name="default/web eth0"', /its bridge: web eth0: /],
+  ])('%s omits the project default', async (name, from, to, text) => {
+    const files = listShipped('tests', '.yml').map((path) => readTestFile(path));
+    const file = files.find(({ tests }) => tests.some((one) => one.name === name)) as TestFile;
+    const tests = file.tests
+      .filter((one) => one.name === name)
+      .map((one) => ({
+        ...one,
+        input_series: one.input_series.map(({ series, values }) => ({ series: series.replace(from, to), values })),
+      }));
+    const [first] = await renderAlerts({ ...file, tests });
+    expect(`${first?.annotations['summary']}: ${first?.annotations['description']}`).toMatch(text);
   });
 
   test('texts with branches and values are as reviewed', async () => {

@@ -156,14 +156,11 @@ describe('instances', () => {
 
 describe('what is not read', () => {
   test('the members of the cluster', () => {
-    expect(texts(ask({ ceph: ceph() }))).toEqual(['unknown', 'the members of the cluster are unknown']);
+    expect(texts(ask({ ceph: ceph() }))).toEqual(['unknown', 'the servers are unknown']);
   });
 
   test('the networks, which show the layers', () => {
-    expect(texts(ask({ lxd: lxd({ networks: undefined }) }))).toEqual([
-      'unknown',
-      'the networks of the cluster are unknown',
-    ]);
+    expect(texts(ask({ lxd: lxd({ networks: undefined }) }))).toEqual(['unknown', 'the networks are unknown']);
   });
 
   test.each(['ceph', 'linstor'] as const)('the layer %s, unless it is declared', (layer) => {

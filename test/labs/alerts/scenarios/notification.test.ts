@@ -29,7 +29,7 @@ describeLab('alertmanager', () => {
     expect(text.split('\n').filter(Boolean)).toEqual([
       'WARNING: Power supply PS2 of abydos has failed',
       expect.stringMatching(/^abydos only has its other power supply\. ipmitool/),
-      'The cluster is degraded.',
+      'The overall state is degraded.',
       expect.stringMatching(/^since \d{4}-\d\d-\d\d \d\d:\d\d (UTC|[+-]\d{4})$/),
       'runbook: https://git.example.net/rackwatch/alerts/runbooks/BmcPsuFailed.md',
       expect.stringMatching(

@@ -1,0 +1,129 @@
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { faults as definitions } from '../../src/checks/index.ts';
+import { renderPreflight } from '../../src/cli/preflight-text.ts';
+import { renderReport } from '../../src/cli/report.ts';
+import { renderStatus } from '../../src/cli/status-text.ts';
+import { toPreflightResponse } from '../../src/http/responses/preflight.ts';
+import { toReportResponse } from '../../src/http/responses/report.ts';
+import { toServerResponse } from '../../src/http/responses/servers.ts';
+import { toVerdictResponse } from '../../src/http/responses/verdict.ts';
+import { listDiagnoses } from '../../src/verdict/diagnoses.ts';
+import { sourcesOfFault } from '../../src/verdict/fault-index.ts';
+import { preparePreflight } from '../../src/verdict/preflight/preflight.ts';
+import type { LatestResult } from '../../src/verdict/records.ts';
+import { summariseServers } from '../../src/verdict/servers.ts';
+import { alerts } from '../alerts/shipped.ts';
+import { Serving } from '../archive/serving.ts';
+import type { ObservedCluster } from '../insights/targets.ts';
+import { instance, lxd } from '../verdict/small-cluster.ts';
+import { type Cluster, createCluster, faults, observe } from './clusters/cluster.ts';
+import { createDice } from './clusters/dice.ts';
+import { powerFaults, serverFaults } from './clusters/hardware.ts';
+import { limitFaults } from './clusters/limits.ts';
+import { memberFaults, NOW_SECONDS } from './clusters/members.ts';
+import { findingsOf, inputOf } from './judging.ts';
+
+const misplaced = /\b(members?|clusters?|rack|(an)?other servers?|ceph|osds?|ovn|vrrp)\b|--target|\bdefault\//i;
+
+/** A command for an evacuated cluster of one, and names for `rackwatch accept` and of configuration keys. */
+const released = /cluster restore|\b[A-Z]\w+ '?\w+\.\S+$|under members/gm;
+
+const misplacedIn = (texts: readonly string[]) =>
+  texts.flatMap((text) => text.split('\n')).filter((line) => misplaced.test(line.replaceAll(released, '')));
+
+const members = [{ name: 'a', url: '', status: 'online', roles: [] }];
+const web = (more: object = {}) => instance('web', 'a', { project: 'default', ...more });
+const server = (...instances: object[]) => lxd({ members, instances, pools: [], networks: [] });
+
+/** All that the owner reads after a change, except for the pages. */
+function wordsAfter(healthy: ObservedCluster, faulty: ObservedCluster, member: string): readonly string[] {
+  const serving = new Serving('UTC', new Date(1000 * NOW_SECONDS).toISOString()).pass(1, healthy).pass(3, faulty);
+  const result = serving.records.latest as LatestResult;
+  const { findings, input, verdict } = result;
+  return [
+    renderStatus(
+      { ...toVerdictResponse(verdict), servers: summariseServers(input.facts, verdict).map(toServerResponse) },
+      serving.nowMs,
+    ),
+    renderPreflight(toPreflightResponse(preparePreflight(input, { verdict })(member))),
+    renderReport(toReportResponse(serving.report())),
+    ...findings.map(({ text }) => text),
+    ...verdict.parts.map(({ sentence }) => sentence),
+    ...listDiagnoses(result).flatMap(({ affected, cause, hint }) => [cause, hint, affected]),
+  ];
+}
+
+/** Only LXD and the BMC, without the pool on Ceph. */
+function observeServer(cluster: Cluster): ObservedCluster {
+  const { bmc = [], lxd = [] } = observe({ ...cluster, ovn: undefined });
+  const [whole] = lxd;
+  Object.assign(whole?.facts ?? {}, { pools: [{ name: 'local', driver: 'zfs', shared: false }], poolUse: [] });
+  return structuredClone({ bmc, lxd });
+}
+
+const faultNames = Object.keys({ ...memberFaults, ...limitFaults, ...powerFaults, ...serverFaults });
+
+test.each(faultNames)('the commands speak of one server: %s', (name) => {
+  const property = fc.property(fc.gen(), (value) => {
+    const dice = createDice(value, (kind) => kind === 'copies on one host');
+    const cluster = createCluster(dice);
+    for (const one of cluster.members.instances) Object.assign(one, { project: 'default', pools: ['local'] });
+    const healthy = observeServer(cluster);
+    // A fault that needs several servers leaves this one healthy.
+    faults[name]?.(cluster, dice);
+    expect(misplacedIn(wordsAfter(healthy, observeServer(cluster), 'amber'))).toEqual([]);
+  });
+  fc.assert(property, { numRuns: 2, endOnFailure: true });
+});
+
+test('the commands speak of one server while it is silent', () => {
+  const silent = { lxd: ['cluster', 'instances', 'a'].map((target) => ({ target, up: false, facts: {} })) };
+  const words = wordsAfter(server(web()), silent, 'a');
+  expect(words).toContain('LXD on a does not answer');
+  expect(misplacedIn(words)).toEqual([]);
+});
+
+test('`status` has no table of servers, and does not say where a fault is', () => {
+  const [status] = wordsAfter(server(web()), server(web({ state: 'stopped' })), 'a');
+  expect(status).toMatchInlineSnapshot(`
+    "Broken: web is down.
+
+    INCIDENT  FOR    CAUSE, and its name for: rackwatch accept NAME --until DATE
+    Broken    2 min  web is down
+                     InstanceDown instance.default.web
+
+    a: online. Instances: 0 of 1 running.
+    "
+  `);
+});
+
+test.each([
+  ['web is down', []],
+  ['default/web is down', [instance('web', 'a')]],
+])('the name of a finding keeps its project: %s', (text, others) => {
+  expect(findingsOf(server(web({ state: 'stopped' }), ...others))).toMatchObject([{ name: 'default/web', text }]);
+});
+
+test('the alerts that can fire on one server are right for it', () => {
+  const input = inputOf(server(web({ kind: 'virtual-machine' })));
+  const absent = ['ceph', 'ovn', 'frr', 'dns', 'nsd', 'unbound', 'haproxy'];
+  const possible = definitions
+    .filter((fault) => (fault.applies?.(input) ?? true) && sourcesOfFault(fault).some((one) => !absent.includes(one)))
+    // Its members are Alertmanagers.
+    .filter(({ name }) => name !== 'AlertmanagerMeshBroken');
+  const texts = possible.map(({ action = '', name }) => {
+    const { description, summary, verdict } = alerts.find(({ alert }) => alert === name)?.annotations ?? {};
+    const template = [name, action, summary, description, verdict].join(' | ');
+    const inDefaultProject = template.replaceAll(/(\(|(?:of |in |--)project )\{\{ \$labels.project \}\}/g, ' default/');
+    return inDefaultProject.replaceAll(/\{\{.*?\}\}/gs, 'X');
+  });
+  expect(texts.length).toBeGreaterThan(80);
+  expect(misplacedIn(texts)).toEqual([]);
+});
+
+test('no message has its cause in the summary and in the description', () => {
+  const naming = (field: string) => alerts.filter(({ annotations }) => annotations[field]?.includes('.Labels.cause'));
+  expect(naming('summary').map(({ alert }) => alert)).toContain('ClusterSilent');
+  expect(naming('description').filter((alert) => naming('summary').includes(alert))).toEqual([]);
+});
