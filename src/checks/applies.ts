@@ -6,7 +6,8 @@ import type { CheckInput } from './check.ts';
 /** False only on evidence that a fault cannot occur in this cluster. A list that was not read is no evidence. */
 export type Applies = (input: CheckInput) => boolean;
 
-export const withSeveralServers: Applies = ({ facts }) => completeList(facts, lxdFacts, 'members')?.length !== 1;
+export const withSeveralServers: Applies = ({ facts, remembered }) =>
+  (completeList(facts, lxdFacts, 'members')?.length ?? new Set(remembered?.('member')).size) !== 1;
 
 export const withZfs: Applies = ({ facts }) =>
   completeList(facts, lxdFacts, 'pools')?.some(({ driver }) => driver === 'zfs') ?? true;

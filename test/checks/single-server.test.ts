@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { withSeveralServers } from '../../src/checks/applies.ts';
 import { faults as definitions } from '../../src/checks/index.ts';
 import { renderPreflight } from '../../src/cli/preflight-text.ts';
 import { renderReport } from '../../src/cli/report.ts';
@@ -82,6 +83,11 @@ test('the commands speak of one server while it is silent', () => {
   const words = wordsAfter(server(web()), silent, 'a');
   expect(words).toContain('LXD on a does not answer');
   expect(misplacedIn(words)).toEqual([]);
+});
+
+test('the faults of a cluster do not apply while the only server is silent', () => {
+  const remembering = (...names: string[]) => withSeveralServers(inputOf({}, { remembered: () => names }));
+  expect([remembering(), remembering('a'), remembering('a', 'b')]).toEqual([true, false, true]);
 });
 
 test('`status` has no table of servers, and does not say where a fault is', () => {

@@ -87,7 +87,7 @@ const linkUp = heldAs('link_up', '{__name__=~"(lxd|incus|rackwatch)_link_up"}');
 const linkDown = defineFault({
   name: 'LinkDown',
   action: 'Check the cable and the switch port of NAME',
-  subject: 'failed network links of the servers',
+  subject: 'failed network links',
   inputs: ['port-carrier', 'virtual-carrier'],
   settles: [afterAChange],
   mutes: [{ faults: ['BondLegLost', 'MeshBondLegLost'], equal: ['member', 'device'] }],
@@ -153,7 +153,7 @@ const absentMeshPeer = heldAs(
 const meshLinkDown = defineFault({
   name: 'MeshLinkDown',
   action: 'Check the cable of NAME',
-  subject: 'failed network links of the servers',
+  subject: 'failed network links',
   applies: withSeveralServers,
   inputs: ['port-carrier', 'virtual-carrier'],
   mutes: [{ faults: ['BondLegLost', 'MeshBondLegLost'], equal: ['member', 'device'] }],
@@ -198,7 +198,7 @@ const linkBondLegsLost = heldMerged(
 const bondLegLost = defineFault({
   name: 'BondLegLost',
   action: 'Check the cables of NAME',
-  subject: 'failed network links of the servers',
+  subject: 'failed network links',
   inputs: ['port-carrier'],
   check: {
     part: 'network',
@@ -225,7 +225,7 @@ const bondLegLost = defineFault({
 const meshBondLegLost = defineFault({
   name: 'MeshBondLegLost',
   action: 'Check the cables of NAME',
-  subject: 'failed network links of the servers',
+  subject: 'failed network links',
   applies: withSeveralServers,
   inputs: ['port-carrier'],
   check: {
