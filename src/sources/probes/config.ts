@@ -47,8 +47,11 @@ const probe = z.strictObject({
   name: z
     .string()
     .trim()
-    .regex(/^.{1,100}$/u, { error: 'expected one line of at most 100 characters', abort: true })
-    .refine((name) => plainText(name) === name.replaceAll(/\p{Zs}+/gu, ' '), 'has a control or invisible character')
+    .refine((name) => /^[^\r\n]{1,100}$/u.test(name), {
+      error: 'expected one line of at most 100 characters',
+      abort: true,
+    })
+    .refine((name) => plainText(name) === name.replaceAll(/\p{Z}+/gu, ' '), 'has a control or invisible character')
     .optional()
     .describe('Value of the label `probe`. Default: from the URL.'),
   address: z
