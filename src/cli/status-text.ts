@@ -73,9 +73,11 @@ const statusOf = ({ answers, status }: ServerResponse): string =>
 
 const instancesOf = ({ instances }: ServerResponse): string => (instances ? describeCounts(instances) : 'unknown');
 
-/** The status of a single server is its own word, so it means nothing without an answer. */
+/** No other server can report the status and the instances of a silent one. */
 const describeOnlyServer = (server: ServerResponse): string =>
-  `${plainText(server.name)}: ${server.answers ? statusOf(server) : 'no answer'}. Instances: ${instancesOf(server)}.`;
+  server.answers
+    ? `${plainText(server.name)}: ${statusOf(server)}. Instances: ${instancesOf(server)}.`
+    : `${plainText(server.name)}: no answer.`;
 
 /** A large cluster shows the servers with problems first. */
 function renderServers(servers: Status['servers']): readonly string[] {

@@ -69,6 +69,10 @@ m2      Broken  offline  0 of 2 running
 `);
 });
 
+test('does not count the instances of a single server that is silent', () => {
+  expect(renderStatus(statusOf({ servers: [server('a', { answers: false })] }), NOW_MS)).toMatch(/\na: no answer\.\n$/);
+});
+
 test('equal faults share an entry, which has the name of each for accept', () => {
   const causes = ['m2', 'm3'].map((name) => ({ check: 'MemberOffline', thing: `server.${name}` }));
   const text = renderStatus(statusOf({ groups: [incident('m2', { causes })] }), NOW_MS);
