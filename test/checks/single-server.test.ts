@@ -17,6 +17,7 @@ import { summariseServers } from '../../src/verdict/servers.ts';
 import { alerts } from '../alerts/shipped.ts';
 import { Serving } from '../archive/serving.ts';
 import type { ObservedCluster } from '../insights/targets.ts';
+import { textOf } from '../ui/render.ts';
 import { instance, lxd } from '../verdict/small-cluster.ts';
 import { type Cluster, createCluster, faults, observe } from './clusters/cluster.ts';
 import { createDice } from './clusters/dice.ts';
@@ -88,6 +89,11 @@ test('the commands speak of one server while it is silent', () => {
 test('the faults of a cluster do not apply while the only server is silent', () => {
   const remembering = (...names: string[]) => withSeveralServers(inputOf({}, { remembered: () => names }));
   expect([remembering(), remembering('a'), remembering('a', 'b')]).toEqual([true, false, true]);
+});
+
+test('the page Week names the affected instance without its project', () => {
+  const serving = new Serving().pass(1, server(web())).pass(3, server(web({ state: 'stopped' })));
+  expect(textOf(serving.page('/week'))).toContain('web is down web ');
 });
 
 test('`status` has no table of servers, and does not say where a fault is', () => {

@@ -1,7 +1,8 @@
 import type { Subject } from '../../archive/uptime.ts';
+import { hasLoneProject } from '../../checks/lone-project.ts';
 import { listProbeTitles } from '../../checks/probes/titles.ts';
 import { MINUTE_MS } from '../../checks/units.ts';
-import { describeAffected } from '../../report/words.ts';
+import { describeAffected, inWordsOf } from '../../report/words.ts';
 import type { LogEntry } from '../../verdict/log-entry.ts';
 import { lookOf } from '../../verdict/states/looks.ts';
 import { Link, Time } from '../components/basics.tsx';
@@ -26,6 +27,7 @@ function showDuration({ fromMs, outages = [], toMs }: Entry, atMs: number) {
 
 /** @param isSought selects the affected names that come first */
 export function entryColumns({ atMs, result }: Page, isSought?: (subject: Subject) => boolean) {
+  const wording = { hasLoneProject: hasLoneProject(result.input) };
   const titles = listProbeTitles(result.input);
   return {
     start: { title: 'Start', value: ({ fromMs }) => fromMs, cell: ({ fromMs }) => <Time atMs={fromMs} /> },
@@ -45,7 +47,7 @@ export function entryColumns({ atMs, result }: Page, isSought?: (subject: Subjec
       title: 'Affected',
       kind: 'prose',
       value: ({ affected }) => affected?.reduce((count, { names }) => count + names.length, 0) || undefined,
-      cell: (entry) => <span class="soft">{describeAffected(entry, titles, isSought)}</span>,
+      cell: (entry) => <span class="soft">{inWordsOf(wording, describeAffected(entry, titles, isSought))}</span>,
     },
     runbook: {
       title: 'Runbook',
