@@ -4,9 +4,9 @@ AlertmanagerMeshBroken:
   - value=1
 AlertmanagerNotificationsFailing:
   - summary=Notifications by email fail
-  - description=Alertmanager's notifications through email keep failing, so you may have missed alerts. Read the log of Alertmanager, then test the receiver with rackwatch rehearse MemberOffline.
+  - description=Alertmanager's notifications through email keep failing, so you may have missed alerts. Read the log of Alertmanager, then test the receiver with rackwatch rehearse InstanceDown.
 AllSourcesSilent:
-  - summary=Nothing in the cluster responds
+  - summary=No monitored system responds
 BgpSessionFlapping:
   - value=10
 BmcDriveUnhealthy:
@@ -75,11 +75,11 @@ CephWritesRefused:
   - "summary=Ceph refuses writes: a pool has reached its quota"
   - "summary=Ceph refuses writes: a pool is full"
 CertificateExpiresSoon:
-  - value=6d 23h 10m 0s
+  - summary=Certificate API (0a1b2c3d4e5f) expires in 6d 23h 10m 0s
 CertificateExpiring:
   - summary=Certificate client deploy (0a1b2c3d4e5f) expires in 29d 22h 20m 0s
   - summary=Certificate own sources.ovn.tls (2c3d4e5f6a7b) expires in 13d 22h 20m 0s
-  - summary=Certificate cluster acme (9f8e7d6c5b4a) expires in 13d 22h 20m 0s
+  - summary=Certificate API acme (9f8e7d6c5b4a) expires in 13d 22h 20m 0s
 ClusterSilent:
   - summary=LXD or Incus responds on no server
 ConnectionsNearlyFull:
@@ -129,22 +129,36 @@ HaproxySessionsNearLimit:
   - description=When HAProxy reaches its limit, it accepts no more connections, and clients hang. Increase maxconn if there is enough memory, or find the clients with many sessions.
 HostArrayDegraded:
   - summary=md0 of abydos lacks 1 of its disks
-  - description=The array md0 on abydos lacks 1 of its disks, and may not survive the loss of another one. /proc/mdstat shows the missing disk, and whether the array is being rebuilt.
 HostClockFree:
   - summary=The clock of abydos is not synchronised
-  - description=The kernel of abydos has reported for 15 minutes that its clock is not synchronised. It drifts by up to some seconds a day, and Ceph's monitors tolerate 0.05 s. chronyc sources on the member shows which time servers respond.
+  - description=The kernel of abydos has reported for 15 minutes that its clock is not synchronised. It drifts by up to some seconds a day. chronyc sources on that server shows which time servers respond.
 HostDiskNearlyFull:
   - summary=/ of abydos is 95% full
-  - description=/ on abydos is 95% full. When it is full, the log, the database of LXD and upgrades stop. Ceph's monitor stops at 95 %. du -xh -d2 / shows the large directories.
 HostZfsPoolUnhealthy:
   - summary=The ZFS pool local of abydos is not online
 ImagesNotUpdated:
+  - summary=Images have not been updated for 46d 7h 20m 40s
   - value=46d 7h 20m 40s
+InstanceAgentGone:
+  - summary=The agent in vm1 (lab) does not respond any more
+  - description=The agent of the virtual machine vm1 in project lab responded within the last day, but not for half an hour. The virtual machine runs, but its memory, file systems and addresses are unknown, and alerts about them cannot fire. Start the agent in it with systemctl start lxd-agent (or incus-agent).
 InstanceDiskNearlyFull:
+  - summary=dns1 (infra) uses 92% of a disk
   - description=/ of dns1 in project infra is 92% full. When it is full, programs in the instance fail at their next write. Run df there, then lxc (or incus) config device show dns1 --project infra.
-  - value=92%
+  - summary=files (infra) uses 95% of a disk
   - description=Disk root of files in project infra is 95% full. When it is full, programs in the instance fail at their next write. Run df there, then lxc (or incus) config device show files --project infra.
-  - value=95%
+InstanceDisplaced:
+  - summary=dns1 (infra) has not returned to its member
+  - description=dns1 is still on langara, although abydos, from which it was evacuated, returned two hours ago. To move it back, run lxc (or incus) move dns1 --target abydos --project infra.
+InstanceDown:
+  - summary=dns1 (infra) is down
+  - description=dns1 in project infra on abydos should run, but does not. Run lxc (or incus) info --show-log dns1 --project infra.
+InstanceEndedByItself:
+  - summary=minecraft (games) has stopped by itself
+  - "description=minecraft in project games on abydos has stopped without a request: it was shut down from inside, or its first process ended. The server does not start it again. Run lxc (or incus) start minecraft --project games."
+InstanceOutOfMemory:
+  - summary=dns1 (infra) ran out of memory
+  - description=The kernel has killed processes in dns1 in project infra within the last 15 minutes, because the instance reached its memory limit. Check which services are missing there, then lxc (or incus) config get dns1 limits.memory --project infra.
 JoinIncomplete:
   - value=98%
 LinkBusy:
@@ -158,7 +172,7 @@ MemberMemoryFull:
   - value=95.32%
 MemberOffline:
   - description=abydos has not responded to the other members for over a minute, and was not evacuated. Its instances are down or disconnected, and the cluster has less redundancy. Check ipmitool chassis status first, then the console of the server.
-  - verdict=The cluster is broken, with 1 instance down, mainly because of abydos.
+  - verdict=The overall state is broken, with 1 instance down, mainly because of abydos.
 MemberVersionsDiffer:
   - value=2
 MeshBondLegLost:
@@ -169,9 +183,12 @@ NatPortsExhausted:
 NetworkAddressesFew:
   - summary=lxdbr0 on abydos has 2% of its addresses left
   - description=2% of the IPv4 addresses of network lxdbr0 are free. When none is left, new instances start without an address and without an error. Check for reserved ranges and for leases of deleted instances, then extend the range or the subnet.
+NetworkPeerDown:
+  - summary=Peer chat of network home (home) is not connected
+  - description=The peer chat of network home in project home has been errored for an hour. The other network lacks the corresponding peer, so instances of the two networks cannot reach each other. Run lxc (or incus) network peer list home --project home.
 NetworkUnavailable:
   - summary=Network cdn (web) is not started
-  - description=The server has not been able to start network cdn of project web for ten minutes, or has not created it on every member. Its instances start without a network, or not at all. lxc (or incus) network show cdn --project web shows its status.
+  - description=The server has not been able to start network cdn in project web for ten minutes, or its creation is incomplete. Its instances start without a network, or not at all. Run lxc (or incus) network show cdn --project web, and read the log of the server.
 NsdDown:
   - description=dns1 on abydos runs, but NSD in it has stopped, or its process for zone transfers hangs. In the latter case it still answers with its current zones, but gets no updates. Run nsd-control status in the instance to see which.
 OperationHangs:
@@ -206,6 +223,10 @@ OvnNorthdCrashing:
   - value=7
 OvnNorthdStuck:
   - value=3
+OvnPortDown:
+  - summary=dns1 (infra) has no network on eth0
+OvnPortMisplaced:
+  - summary=The port of dns1 (infra) is bound on the wrong member
 PrefixUnreachable:
   - description=203.0.113.53/32 should be announced, but no responding router has a route to it. Its service is not reachable from the internet. Run vtysh -c 'show bgp ipv4 unicast 203.0.113.53/32' on a router, then check the instance or network of this prefix.
 ProbeFailing:
@@ -216,6 +237,8 @@ ProbePathCut:
   - summary=Another fault affects THING
 ProjectQuotaNear:
   - value=97.92%
+RackwatchCollectorFailing:
+  - summary=Collector ceph/pools fails
 RackwatchDown:
   - value=0%
 RackwatchSamplesRefused:
@@ -225,10 +248,11 @@ RackwatchScrapesFailing:
 RackwatchSeriesLeftOut:
   - value=120
 RackwatchSeriesRepeated:
+  - summary=Collector bmc/sensors has duplicate series for abydos
   - value=2
 RedundancyBelowMinimum:
-  - summary=There are fewer ceph_osd_host hdd than the cluster needs
-  - description=The component ceph_osd_host hdd has fewer working units than the cluster needs. Something does not work for users, or cannot be changed. The dashboard about redundancy shows the missing ones.
+  - summary=There are fewer ceph_osd_host hdd than needed
+  - description=The component ceph_osd_host hdd has fewer working units than needed. Something does not work for users, or cannot be changed. The dashboard about redundancy shows the missing ones.
 RedundancyExhausted:
   - summary=The next failure of ceph_mon is an outage
   - description=The component ceph_mon has only the minimum number of working units left. Users notice nothing yet. The dashboard about redundancy shows the missing ones. Repair them before any maintenance.
@@ -241,7 +265,8 @@ ServerWarningActive:
 SeveralMembersInMaintenance:
   - value=2
 SnapshotOverdue:
-  - description=According to the schedule, instance pg1 of project db has missed two snapshots. Changes since the last snapshot are not protected. The log of the server shows the reason.
+  - summary=Snapshots of pg1 (db) are overdue
+  - description=According to the schedule, instance pg1 in project db has missed two snapshots. Changes since the last snapshot are not protected. The log of the server shows the reason.
 StoragePoolFull:
   - value=99%
 StoragePoolNearlyFull:
@@ -266,7 +291,7 @@ SwitchSupplyFailed:
   - summary=Power supply Sw1, PS1 of sw01 has failed
   - summary=Power supply PowerSupply-2 of sw02 has failed
 SwitchTooWarm:
-  - "description=SW#1, Sensor#1 has exceeded its limit. If the temperature increases further, the switch switches itself off and disconnects the cluster. Check the inlet temperatures of the servers: if they are high as well, the room is too warm."
+  - "description=SW#1, Sensor#1 has exceeded its limit. If the temperature increases further, the switch switches itself off and disconnects all ports. Check the inlet temperatures of the servers: if they are high as well, the room is too warm."
 UnboundDown:
   - description=dns1 on abydos runs, but unbound in it has stopped or hangs. If its control channel hangs, it does not answer DNS queries either. unbound-control status in the instance shows whether it has stopped or hangs.
 UnboundServfail:
