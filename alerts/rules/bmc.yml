@@ -89,10 +89,10 @@ groups:
           # The causes of faults and the state of the alert's cluster, as on the overview. Notifications start with this text.
           verdict: &verdict >-
             {{ $cluster := $labels.cluster }}{{ range printf "topk(1, rackwatch_verdict{cluster=%q, part='cluster'} == 1)" $cluster | query -}}
-            {{ if eq .Labels.state "ok" }}rackwatch finds no outage in the cluster{{ else if eq .Labels.state "unknown" }}The state of the cluster is unknown{{ else }}The cluster is {{ .Labels.state }}
+            {{ if eq .Labels.state "ok" }}rackwatch finds no outage{{ else if eq .Labels.state "unknown" }}The overall state is unknown{{ else }}The overall state is {{ .Labels.state }}
             {{- range printf "max(rackwatch_verdict_instances_down{cluster=%q}) > 0" $cluster | query }}, with {{ .Value }} instance{{ if ne .Value 1.0 }}s{{ end }} down{{ end }}
             {{- range printf "topk(1, count by (cause_thing) (rackwatch_finding_cause_info{cluster=%q, cause_thing=~'(server|instance|osd|link|supply)[.].+'} and on (cluster, check, thing) rackwatch_finding{state=%q}))" $cluster .Labels.state | query }}
-            {{- range printf "topk(1, rackwatch_finding{cluster=%q, thing=%q})" $cluster .Labels.cause_thing | query }}, mainly because of {{ if match "Maintenance|Evacuated" .Labels.check }}the maintenance of {{ end }}{{ .Labels.name }}{{ end }}{{ end }}{{ end }}.
+            {{- range printf "topk(1, rackwatch_finding{cluster=%q, thing=%q})" $cluster .Labels.cause_thing | query }}, mainly because of {{ if match "Maintenance|Evacuated" .Labels.check }}the maintenance of {{ end }}{{ reReplaceAll "^default/" "" .Labels.name }}{{ end }}{{ end }}{{ end }}.
             {{- end }}
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
           last_seen_local: '{{ range printf "time() + bmc:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
@@ -136,7 +136,7 @@ groups:
           description: >-
             {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='BmcPsuInputLost', cluster=%q, member=%q, psu=%q, id=%q})" $labels.cluster $labels.member $labels.psu $labels.id | query -}}
             {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
-            The input voltage of {{ $labels.psu }} of {{ $labels.member }} is missing or out of range. If other servers report
+            The input voltage of {{ $labels.psu }} of {{ $labels.member }} is missing or out of range. If other devices report
             the same, the cause is a PDU, a fuse or the UPS. Check the PDU first, then the cable.
           runbook_url: /runbooks/BmcPsuInputLost.md
           dashboard_url: /d/rackwatch-hardware
@@ -214,8 +214,8 @@ groups:
           description: >-
             {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='BmcDriveUnhealthy', cluster=%q, member=%q, id=%q})" $labels.cluster $labels.member $labels.id | query -}}
             {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
-            The BMC of {{ $labels.member }} reports drive {{ $labels.drive }} as worn or failing. Find its OSD with ceph
-            device ls-by-host {{ $labels.member }}, and remove it from the cluster before it fails.
+            The BMC of {{ $labels.member }} reports drive {{ $labels.drive }} as worn or failing. The page Disks shows
+            what uses it. Move its data away, and replace it before it fails.
           runbook_url: /runbooks/BmcDriveUnhealthy.md
           dashboard_url: /d/rackwatch-hardware
           dashboard_panel: "63641" # Drives
@@ -240,8 +240,8 @@ groups:
             {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='BmcPartUnhealthy', cluster=%q, member=%q, id=%q, module=%q, processor=%q, controller=%q, volume=%q, battery=%q, manager=%q, device=%q, adapter=%q, nic=%q, redundancy=%q})" $labels.cluster $labels.member $labels.id $labels.module $labels.processor $labels.controller $labels.volume $labels.battery $labels.manager $labels.device $labels.adapter $labels.nic $labels.redundancy | query -}}
             {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             The BMC of {{ $labels.member }} reports this part as worn or failed. If several parts have the same name, the
-            label id identifies it. The BMC's web page and ipmitool sel elist show the reason and the time. Evacuate the
-            member before you open it.
+            label id identifies it. The BMC's web page and ipmitool sel elist show the reason and the time. Plan a
+            maintenance to replace it.
           runbook_url: /runbooks/BmcPartUnhealthy.md
           dashboard_url: /d/rackwatch-hardware
           dashboard_panel: "69712" # Unhealthy parts
@@ -373,7 +373,7 @@ groups:
             {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='BmcSensorWarning', cluster=%q, member=%q, sensor=%q, number=%q})" $labels.cluster $labels.member $labels.sensor $labels.number | query -}}
             {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             {{ $labels.sensor }} of {{ $labels.member }} has exceeded its first threshold for 15 minutes. ipmitool sensor get
-            '{{ $labels.sensor }}' shows the reading and its thresholds. Compare it with the other servers.
+            '{{ $labels.sensor }}' shows the reading and its thresholds. Compare it with its earlier readings.
           runbook_url: /runbooks/BmcSensorWarning.md
           dashboard_url: /d/rackwatch-hardware
           dashboard_panel: "97201" # Sensors beyond their limits
@@ -469,8 +469,8 @@ groups:
             {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='BmcMemoryErrors', cluster=%q, member=%q})" $labels.cluster $labels.member | query -}}
             {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             The event log of {{ $labels.member }} has {{ $value | printf "%.0f" }} new memory events within an hour. Corrected
-            errors are often followed by uncorrected ones. ipmitool sel elist names the module. Evacuate the member and
-            replace the module.
+            errors are often followed by uncorrected ones. ipmitool sel elist names the module. Replace it in the next
+            maintenance.
           runbook_url: /runbooks/BmcMemoryErrors.md
           dashboard_url: /d/rackwatch-hardware
           dashboard_panel: "45680" # New entries by kind

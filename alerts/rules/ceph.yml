@@ -154,10 +154,10 @@ groups:
           # The causes of faults and the state of the alert's cluster, as on the overview. Notifications start with this text.
           verdict: &verdict >-
             {{ $cluster := $labels.cluster }}{{ range printf "topk(1, rackwatch_verdict{cluster=%q, part='cluster'} == 1)" $cluster | query -}}
-            {{ if eq .Labels.state "ok" }}rackwatch finds no outage in the cluster{{ else if eq .Labels.state "unknown" }}The state of the cluster is unknown{{ else }}The cluster is {{ .Labels.state }}
+            {{ if eq .Labels.state "ok" }}rackwatch finds no outage{{ else if eq .Labels.state "unknown" }}The overall state is unknown{{ else }}The overall state is {{ .Labels.state }}
             {{- range printf "max(rackwatch_verdict_instances_down{cluster=%q}) > 0" $cluster | query }}, with {{ .Value }} instance{{ if ne .Value 1.0 }}s{{ end }} down{{ end }}
             {{- range printf "topk(1, count by (cause_thing) (rackwatch_finding_cause_info{cluster=%q, cause_thing=~'(server|instance|osd|link|supply)[.].+'} and on (cluster, check, thing) rackwatch_finding{state=%q}))" $cluster .Labels.state | query }}
-            {{- range printf "topk(1, rackwatch_finding{cluster=%q, thing=%q})" $cluster .Labels.cause_thing | query }}, mainly because of {{ if match "Maintenance|Evacuated" .Labels.check }}the maintenance of {{ end }}{{ .Labels.name }}{{ end }}{{ end }}{{ end }}.
+            {{- range printf "topk(1, rackwatch_finding{cluster=%q, thing=%q})" $cluster .Labels.cause_thing | query }}, mainly because of {{ if match "Maintenance|Evacuated" .Labels.check }}the maintenance of {{ end }}{{ reReplaceAll "^default/" "" .Labels.name }}{{ end }}{{ end }}{{ end }}.
             {{- end }}
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
           last_seen_local: '{{ range printf "time() + ceph:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
@@ -247,7 +247,7 @@ groups:
         keep_firing_for: 5m
         labels: { severity: warning, component: ceph, absent: "{{ $labels.member }}", scope: member }
         annotations:
-          summary: "{{ $labels.name }}: managers and monitors report different states"
+          summary: '{{ reReplaceAll "(^| )default/" "$1" $labels.name }}: managers and monitors report different states'
           description: >-
             {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='CephManagersConflict', cluster=%q, thing=%q})" $labels.cluster $labels.thing | query -}}
             {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
@@ -677,11 +677,11 @@ groups:
         keep_firing_for: 5m
         labels: { severity: warning, component: ceph, absent: "{{ $labels.member }}", scope: member }
         annotations:
-          summary: Ceph has evicted a CephFS client on {{ $labels.name }}
+          summary: Ceph has evicted a CephFS client on {{ reReplaceAll "(^| )default/" "$1" $labels.name }}
           description: >-
             {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='CephClientEvicted', cluster=%q, thing=%q})" $labels.cluster $labels.thing | query -}}
             {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
-            A mount of CephFS on {{ $labels.name }} fails until it is mounted again, although Ceph is healthy. Restart the
+            A mount of CephFS on {{ reReplaceAll "(^| )default/" "$1" $labels.name }} fails until it is mounted again, although Ceph is healthy. Restart the
             instances that use it there.
           runbook_url: /runbooks/CephClientEvicted.md
           dashboard_url: /d/rackwatch-storage

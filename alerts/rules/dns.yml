@@ -68,10 +68,10 @@ groups:
           # The causes of faults and the state of the alert's cluster, as on the overview. Notifications start with this text.
           verdict: &verdict >-
             {{ $cluster := $labels.cluster }}{{ range printf "topk(1, rackwatch_verdict{cluster=%q, part='cluster'} == 1)" $cluster | query -}}
-            {{ if eq .Labels.state "ok" }}rackwatch finds no outage in the cluster{{ else if eq .Labels.state "unknown" }}The state of the cluster is unknown{{ else }}The cluster is {{ .Labels.state }}
+            {{ if eq .Labels.state "ok" }}rackwatch finds no outage{{ else if eq .Labels.state "unknown" }}The overall state is unknown{{ else }}The overall state is {{ .Labels.state }}
             {{- range printf "max(rackwatch_verdict_instances_down{cluster=%q}) > 0" $cluster | query }}, with {{ .Value }} instance{{ if ne .Value 1.0 }}s{{ end }} down{{ end }}
             {{- range printf "topk(1, count by (cause_thing) (rackwatch_finding_cause_info{cluster=%q, cause_thing=~'(server|instance|osd|link|supply)[.].+'} and on (cluster, check, thing) rackwatch_finding{state=%q}))" $cluster .Labels.state | query }}
-            {{- range printf "topk(1, rackwatch_finding{cluster=%q, thing=%q})" $cluster .Labels.cause_thing | query }}, mainly because of {{ if match "Maintenance|Evacuated" .Labels.check }}the maintenance of {{ end }}{{ .Labels.name }}{{ end }}{{ end }}{{ end }}.
+            {{- range printf "topk(1, rackwatch_finding{cluster=%q, thing=%q})" $cluster .Labels.cause_thing | query }}, mainly because of {{ if match "Maintenance|Evacuated" .Labels.check }}the maintenance of {{ end }}{{ reReplaceAll "^default/" "" .Labels.name }}{{ end }}{{ end }}{{ end }}.
             {{- end }}
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
           last_seen_local: '{{ range printf "time() + dns:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
@@ -135,7 +135,7 @@ groups:
         keep_firing_for: 5m
         labels: { severity: warning, component: services, absent: "{{ $labels.member }}", scope: member }
         annotations:
-          summary: "{{ $labels.name }} does not answer DNS by TCP"
+          summary: '{{ reReplaceAll "(^| )default/" "$1" $labels.name }} does not answer DNS by TCP'
           description: >-
             {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='DnsTcpFailing', cluster=%q, thing=%q})" $labels.cluster $labels.thing | query -}}
             {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
@@ -157,7 +157,7 @@ groups:
         keep_firing_for: 5m
         labels: { severity: warning, component: services, absent: "{{ $labels.member }}", scope: member }
         annotations:
-          summary: "{{ $labels.name }} resolves only names from its cache"
+          summary: '{{ reReplaceAll "(^| )default/" "$1" $labels.name }} resolves only names from its cache'
           description: >-
             {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='DnsRecursionFailing', cluster=%q, thing=%q})" $labels.cluster $labels.thing | query -}}
             {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
@@ -233,7 +233,7 @@ groups:
         keep_firing_for: 5m
         labels: { severity: warning, component: services, absent: "{{ $labels.member }}", scope: member }
         annotations:
-          summary: "A zone has a lower serial than before: {{ $labels.name }}"
+          summary: 'A zone has a lower serial than before: {{ reReplaceAll "(^| )default/" "$1" $labels.name }}'
           description: >-
             {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='DnsSerialWentBack', cluster=%q, thing=%q})" $labels.cluster $labels.thing | query -}}
             {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
@@ -255,7 +255,7 @@ groups:
         keep_firing_for: 5m
         labels: { severity: warning, component: services, absent: "{{ $labels.member }}", scope: member }
         annotations:
-          summary: The DNSSEC signatures of {{ $labels.name }} expire soon, or have expired
+          summary: The DNSSEC signatures of {{ reReplaceAll "(^| )default/" "$1" $labels.name }} expire soon, or have expired
           description: >-
             {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='DnsSignatureExpiring', cluster=%q, thing=%q})" $labels.cluster $labels.thing | query -}}
             {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
@@ -277,7 +277,7 @@ groups:
         keep_firing_for: 5m
         labels: { severity: warning, component: services, absent: "{{ $labels.member }}", scope: member }
         annotations:
-          summary: The DS records of {{ $labels.name }} match none of its keys
+          summary: The DS records of {{ reReplaceAll "(^| )default/" "$1" $labels.name }} match none of its keys
           description: >-
             {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='DnsDelegationBroken', cluster=%q, thing=%q})" $labels.cluster $labels.thing | query -}}
             {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}

@@ -97,10 +97,10 @@ groups:
           # The causes of faults and the state of the alert's cluster, as on the overview. Notifications start with this text.
           verdict: &verdict >-
             {{ $cluster := $labels.cluster }}{{ range printf "topk(1, rackwatch_verdict{cluster=%q, part='cluster'} == 1)" $cluster | query -}}
-            {{ if eq .Labels.state "ok" }}rackwatch finds no outage in the cluster{{ else if eq .Labels.state "unknown" }}The state of the cluster is unknown{{ else }}The cluster is {{ .Labels.state }}
+            {{ if eq .Labels.state "ok" }}rackwatch finds no outage{{ else if eq .Labels.state "unknown" }}The overall state is unknown{{ else }}The overall state is {{ .Labels.state }}
             {{- range printf "max(rackwatch_verdict_instances_down{cluster=%q}) > 0" $cluster | query }}, with {{ .Value }} instance{{ if ne .Value 1.0 }}s{{ end }} down{{ end }}
             {{- range printf "topk(1, count by (cause_thing) (rackwatch_finding_cause_info{cluster=%q, cause_thing=~'(server|instance|osd|link|supply)[.].+'} and on (cluster, check, thing) rackwatch_finding{state=%q}))" $cluster .Labels.state | query }}
-            {{- range printf "topk(1, rackwatch_finding{cluster=%q, thing=%q})" $cluster .Labels.cause_thing | query }}, mainly because of {{ if match "Maintenance|Evacuated" .Labels.check }}the maintenance of {{ end }}{{ .Labels.name }}{{ end }}{{ end }}{{ end }}.
+            {{- range printf "topk(1, rackwatch_finding{cluster=%q, thing=%q})" $cluster .Labels.cause_thing | query }}, mainly because of {{ if match "Maintenance|Evacuated" .Labels.check }}the maintenance of {{ end }}{{ reReplaceAll "^default/" "" .Labels.name }}{{ end }}{{ end }}{{ end }}.
             {{- end }}
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
           last_seen_local: '{{ range printf "time() + frr:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
@@ -317,7 +317,7 @@ groups:
         keep_firing_for: 5m
         labels: { severity: warning, component: frr, absent: "{{ $labels.member }}", scope: member }
         annotations:
-          summary: "{{ $labels.name }}: the session has no routing policy, so it exchanges no routes"
+          summary: '{{ reReplaceAll "(^| )default/" "$1" $labels.name }}: the session has no routing policy, so it exchanges no routes'
           description: >-
             {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='BgpPolicyMissing', cluster=%q, thing=%q})" $labels.cluster $labels.thing | query -}}
             {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
@@ -381,7 +381,7 @@ groups:
         keep_firing_for: 5m
         labels: { severity: critical, component: frr }
         annotations:
-          summary: Sessions with providers are up, but no {{ $labels.name }}
+          summary: Sessions with providers are up, but no {{ reReplaceAll "(^| )default/" "$1" $labels.name }}
           description: >-
             {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='BgpTransitWithoutRoutes', cluster=%q, thing=%q})" $labels.cluster $labels.thing | query -}}
             {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
@@ -403,7 +403,7 @@ groups:
         keep_firing_for: 5m
         labels: { severity: warning, component: frr }
         annotations:
-          summary: There are no more {{ $labels.name }}
+          summary: There are no more {{ reReplaceAll "(^| )default/" "$1" $labels.name }}
           description: >-
             {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='BgpRoutesGone', cluster=%q, thing=%q})" $labels.cluster $labels.thing | query -}}
             {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
@@ -425,7 +425,7 @@ groups:
         keep_firing_for: 5m
         labels: { severity: critical, component: frr }
         annotations:
-          summary: The {{ $labels.name }} are not installed
+          summary: The {{ reReplaceAll "(^| )default/" "$1" $labels.name }} are not installed
           description: >-
             {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='BgpRoutesNotInstalled', cluster=%q, thing=%q})" $labels.cluster $labels.thing | query -}}
             {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
@@ -447,7 +447,7 @@ groups:
         keep_firing_for: 5m
         labels: { severity: critical, component: frr }
         annotations:
-          summary: Forwarding is off for {{ $labels.name }}
+          summary: Forwarding is off for {{ reReplaceAll "(^| )default/" "$1" $labels.name }}
           description: >-
             {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='RouterNotForwarding', cluster=%q, thing=%q})" $labels.cluster $labels.thing | query -}}
             {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}

@@ -70,10 +70,10 @@ groups:
           # The causes of faults and the state of the alert's cluster, as on the overview. Notifications start with this text.
           verdict: &verdict >-
             {{ $cluster := $labels.cluster }}{{ range printf "topk(1, rackwatch_verdict{cluster=%q, part='cluster'} == 1)" $cluster | query -}}
-            {{ if eq .Labels.state "ok" }}rackwatch finds no outage in the cluster{{ else if eq .Labels.state "unknown" }}The state of the cluster is unknown{{ else }}The cluster is {{ .Labels.state }}
+            {{ if eq .Labels.state "ok" }}rackwatch finds no outage{{ else if eq .Labels.state "unknown" }}The overall state is unknown{{ else }}The overall state is {{ .Labels.state }}
             {{- range printf "max(rackwatch_verdict_instances_down{cluster=%q}) > 0" $cluster | query }}, with {{ .Value }} instance{{ if ne .Value 1.0 }}s{{ end }} down{{ end }}
             {{- range printf "topk(1, count by (cause_thing) (rackwatch_finding_cause_info{cluster=%q, cause_thing=~'(server|instance|osd|link|supply)[.].+'} and on (cluster, check, thing) rackwatch_finding{state=%q}))" $cluster .Labels.state | query }}
-            {{- range printf "topk(1, rackwatch_finding{cluster=%q, thing=%q})" $cluster .Labels.cause_thing | query }}, mainly because of {{ if match "Maintenance|Evacuated" .Labels.check }}the maintenance of {{ end }}{{ .Labels.name }}{{ end }}{{ end }}{{ end }}.
+            {{- range printf "topk(1, rackwatch_finding{cluster=%q, thing=%q})" $cluster .Labels.cause_thing | query }}, mainly because of {{ if match "Maintenance|Evacuated" .Labels.check }}the maintenance of {{ end }}{{ reReplaceAll "^default/" "" .Labels.name }}{{ end }}{{ end }}{{ end }}.
             {{- end }}
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
           last_seen_local: '{{ range printf "time() + haproxy:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
@@ -87,7 +87,7 @@ groups:
         keep_firing_for: 5m
         labels: { severity: warning, component: services, absent: "{{ $labels.member }}", scope: member }
         annotations:
-          summary: "A frontend is stopped: {{ $labels.name }}"
+          summary: 'A frontend is stopped: {{ reReplaceAll "(^| )default/" "$1" $labels.name }}'
           description: >-
             {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='HaproxyFrontendStopped', cluster=%q, thing=%q})" $labels.cluster $labels.thing | query -}}
             {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
@@ -158,7 +158,7 @@ groups:
         keep_firing_for: 5m
         labels: { severity: info, component: services, absent: "{{ $labels.member }}", scope: member }
         annotations:
-          summary: "HAProxy has many old workers: {{ $labels.name }}"
+          summary: 'HAProxy has many old workers: {{ reReplaceAll "(^| )default/" "$1" $labels.name }}'
           description: >-
             {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='HaproxyOldWorkers', cluster=%q, thing=%q})" $labels.cluster $labels.thing | query -}}
             {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
@@ -186,7 +186,7 @@ groups:
         keep_firing_for: 12m # longer than the alerts that it mutes, which would otherwise be sent after the repair
         labels: { severity: critical, component: services }
         annotations:
-          summary: No server of {{ $labels.proxy }} is available{{ with $labels.project }} ({{ . }}){{ end }}
+          summary: No server of {{ $labels.proxy }} is available{{ with $labels.project }}{{ if ne . "default" }} ({{ . }}){{ end }}{{ end }}
           description: >-
             {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='HaproxyNoServers', cluster=%q, project=%q, proxy=%q})" $labels.cluster $labels.project $labels.proxy | query -}}
             {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
@@ -215,7 +215,7 @@ groups:
         keep_firing_for: 5m
         labels: { severity: warning, component: services, maintenance: expected }
         annotations:
-          summary: "{{ $value }} of the servers of {{ $labels.proxy }} down{{ with $labels.member }} on {{ . }}{{ end }}{{ with $labels.project }} ({{ . }}){{ end }}"
+          summary: '{{ $value }} of the servers of {{ $labels.proxy }} down{{ with $labels.member }} on {{ . }}{{ end }}{{ with $labels.project }}{{ if ne . "default" }} ({{ . }}){{ end }}{{ end }}'
           description: >-
             {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='HaproxyServerDown', cluster=%q, project=%q, proxy=%q})" $labels.cluster $labels.project $labels.proxy | query -}}
             {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
@@ -238,7 +238,7 @@ groups:
         keep_firing_for: 5m
         labels: { severity: warning, component: services, absent: "{{ $labels.member }}", scope: member }
         annotations:
-          summary: "HAProxy cannot reach agents of its servers: {{ $labels.name }}"
+          summary: 'HAProxy cannot reach agents of its servers: {{ reReplaceAll "(^| )default/" "$1" $labels.name }}'
           description: >-
             {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='HaproxyAgentSilent', cluster=%q, thing=%q})" $labels.cluster $labels.thing | query -}}
             {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
@@ -265,7 +265,7 @@ groups:
         keep_firing_for: 5m
         labels: { severity: warning, component: services }
         annotations:
-          summary: "{{ $value | humanizePercentage }} of the responses of {{ $labels.proxy }} are errors{{ with $labels.project }} ({{ . }}){{ end }}"
+          summary: '{{ $value | humanizePercentage }} of the responses of {{ $labels.proxy }} are errors{{ with $labels.project }}{{ if ne . "default" }} ({{ . }}){{ end }}{{ end }}'
           description: >-
             {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='HaproxyErrors', cluster=%q, project=%q, proxy=%q})" $labels.cluster $labels.project $labels.proxy | query -}}
             {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
@@ -285,7 +285,7 @@ groups:
         keep_firing_for: 5m
         labels: { severity: warning, component: services }
         annotations:
-          summary: Requests to {{ $labels.proxy }} wait for a server{{ with $labels.project }} ({{ . }}){{ end }}
+          summary: Requests to {{ $labels.proxy }} wait for a server{{ with $labels.project }}{{ if ne . "default" }} ({{ . }}){{ end }}{{ end }}
           description: >-
             All servers of the backend {{ $labels.proxy }} have reached maxconn, so {{ $value }} more requests wait at the
             load balancer. Users notice the delay. The usual cause is slow or missing servers, not more users.

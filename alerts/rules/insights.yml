@@ -50,18 +50,18 @@ groups:
         annotations:
           summary: rackwatch cannot match all names for {{ $labels.join }} ({{ $value | humanizePercentage }})
           description: >-
-            Only {{ $value | humanizePercentage }} of {{ $labels.join }} can be matched, because LXD or Incus, Ceph, OVN and
-            the BMCs use different names. Add the names under members in the configuration of rackwatch.
+            Only {{ $value | humanizePercentage }} of {{ $labels.join }} can be matched, because the monitored systems
+            use different names. Add the names under members in the configuration of rackwatch.
           runbook_url: /runbooks/JoinIncomplete.md
           dashboard_url: /d/rackwatch-self
           dashboard_panel: "61108" # Names matched between sources
           # The causes of faults and the state of the alert's cluster, as on the overview. Notifications start with this text.
           verdict: &verdict >-
             {{ $cluster := $labels.cluster }}{{ range printf "topk(1, rackwatch_verdict{cluster=%q, part='cluster'} == 1)" $cluster | query -}}
-            {{ if eq .Labels.state "ok" }}rackwatch finds no outage in the cluster{{ else if eq .Labels.state "unknown" }}The state of the cluster is unknown{{ else }}The cluster is {{ .Labels.state }}
+            {{ if eq .Labels.state "ok" }}rackwatch finds no outage{{ else if eq .Labels.state "unknown" }}The overall state is unknown{{ else }}The overall state is {{ .Labels.state }}
             {{- range printf "max(rackwatch_verdict_instances_down{cluster=%q}) > 0" $cluster | query }}, with {{ .Value }} instance{{ if ne .Value 1.0 }}s{{ end }} down{{ end }}
             {{- range printf "topk(1, count by (cause_thing) (rackwatch_finding_cause_info{cluster=%q, cause_thing=~'(server|instance|osd|link|supply)[.].+'} and on (cluster, check, thing) rackwatch_finding{state=%q}))" $cluster .Labels.state | query }}
-            {{- range printf "topk(1, rackwatch_finding{cluster=%q, thing=%q})" $cluster .Labels.cause_thing | query }}, mainly because of {{ if match "Maintenance|Evacuated" .Labels.check }}the maintenance of {{ end }}{{ .Labels.name }}{{ end }}{{ end }}{{ end }}.
+            {{- range printf "topk(1, rackwatch_finding{cluster=%q, thing=%q})" $cluster .Labels.cause_thing | query }}, mainly because of {{ if match "Maintenance|Evacuated" .Labels.check }}the maintenance of {{ end }}{{ reReplaceAll "^default/" "" .Labels.name }}{{ end }}{{ end }}{{ end }}.
             {{- end }}
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
           last_seen_local: '{{ range printf "time() + insights:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
@@ -72,12 +72,12 @@ groups:
         keep_firing_for: 7m # longer than DriveWornOut and DriveTooHot, which it mutes
         labels: { severity: warning, component: hardware }
         annotations:
-          summary: Drive {{ range printf "topk(1, group by (member, drive, serial, bay, daemons) (rackwatch_drive_info{cluster=%q, thing=%q}))" $labels.cluster $labels.thing | query }}{{ or .Labels.serial .Labels.drive }}{{ with .Labels.bay }} in {{ if not (match "(?i)bay|slot" .) }}bay {{ end }}{{ . }}{{ end }}{{ with .Labels.member }} of {{ . }}{{ end }}{{ with .Labels.daemons }} ({{ . }}){{ end }}{{ else }}{{ $labels.name }}{{ end }} is failing
+          summary: Drive {{ range printf "topk(1, group by (member, drive, serial, bay, daemons) (rackwatch_drive_info{cluster=%q, thing=%q}))" $labels.cluster $labels.thing | query }}{{ or .Labels.serial .Labels.drive }}{{ with .Labels.bay }} in {{ if not (match "(?i)bay|slot" .) }}bay {{ end }}{{ . }}{{ end }}{{ with .Labels.member }} of {{ . }}{{ end }}{{ with .Labels.daemons }} ({{ . }}){{ end }}{{ else }}{{ reReplaceAll "(^| )default/" "$1" $labels.name }}{{ end }} is failing
           description: >-
             {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='DriveFailing', cluster=%q, thing=%q})" $labels.cluster $labels.thing | query -}}
             {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
-            The SMART data of {{ $labels.name }} shows unreadable sectors, new errors or a failed test or attribute, or Ceph predicts
-            its failure. The page Disks has the details. Move its data away, and replace it.
+            The SMART data of {{ reReplaceAll "(^| )default/" "$1" $labels.name }} shows unreadable sectors, new errors or a failed test or attribute, or its
+            failure is predicted. The page Disks has the details. Move its data away, and replace it.
           runbook_url: /runbooks/DriveFailing.md
           dashboard_url: /d/rackwatch-hardware
           dashboard_panel: "59633" # Faults
@@ -94,11 +94,11 @@ groups:
         keep_firing_for: 5m
         labels: { severity: warning, component: hardware }
         annotations:
-          summary: Drive {{ range printf "topk(1, group by (member, drive, serial, bay, daemons) (rackwatch_drive_info{cluster=%q, thing=%q}))" $labels.cluster $labels.thing | query }}{{ or .Labels.serial .Labels.drive }}{{ with .Labels.bay }} in {{ if not (match "(?i)bay|slot" .) }}bay {{ end }}{{ . }}{{ end }}{{ with .Labels.member }} of {{ . }}{{ end }}{{ with .Labels.daemons }} ({{ . }}){{ end }}{{ else }}{{ $labels.name }}{{ end }} is wearing out
+          summary: Drive {{ range printf "topk(1, group by (member, drive, serial, bay, daemons) (rackwatch_drive_info{cluster=%q, thing=%q}))" $labels.cluster $labels.thing | query }}{{ or .Labels.serial .Labels.drive }}{{ with .Labels.bay }} in {{ if not (match "(?i)bay|slot" .) }}bay {{ end }}{{ . }}{{ end }}{{ with .Labels.member }} of {{ . }}{{ end }}{{ with .Labels.daemons }} ({{ . }}){{ end }}{{ else }}{{ reReplaceAll "(^| )default/" "$1" $labels.name }}{{ end }} is wearing out
           description: >-
             {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='DriveWornOut', cluster=%q, thing=%q})" $labels.cluster $labels.thing | query -}}
             {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
-            {{ $labels.name }} has used more than 90 % of its rated writes, or reports their end, and may
+            {{ reReplaceAll "(^| )default/" "$1" $labels.name }} has used more than 90 % of its rated writes, or reports their end, and may
             become read-only. Order a replacement, and check the other drives of the same age on the page Disks.
           runbook_url: /runbooks/DriveWornOut.md
           dashboard_url: /d/rackwatch-hardware
@@ -116,11 +116,11 @@ groups:
         keep_firing_for: 5m
         labels: { severity: warning, component: hardware }
         annotations:
-          summary: Drive {{ range printf "topk(1, group by (member, drive, serial, bay, daemons) (rackwatch_drive_info{cluster=%q, thing=%q}))" $labels.cluster $labels.thing | query }}{{ or .Labels.serial .Labels.drive }}{{ with .Labels.bay }} in {{ if not (match "(?i)bay|slot" .) }}bay {{ end }}{{ . }}{{ end }}{{ with .Labels.member }} of {{ . }}{{ end }}{{ with .Labels.daemons }} ({{ . }}){{ end }}{{ else }}{{ $labels.name }}{{ end }} is too hot
+          summary: Drive {{ range printf "topk(1, group by (member, drive, serial, bay, daemons) (rackwatch_drive_info{cluster=%q, thing=%q}))" $labels.cluster $labels.thing | query }}{{ or .Labels.serial .Labels.drive }}{{ with .Labels.bay }} in {{ if not (match "(?i)bay|slot" .) }}bay {{ end }}{{ . }}{{ end }}{{ with .Labels.member }} of {{ . }}{{ end }}{{ with .Labels.daemons }} ({{ . }}){{ end }}{{ else }}{{ reReplaceAll "(^| )default/" "$1" $labels.name }}{{ end }} is too hot
           description: >-
             {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='DriveTooHot', cluster=%q, thing=%q})" $labels.cluster $labels.thing | query -}}
             {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
-            The last SMART sample of {{ $labels.name }} shows a temperature beyond the limit of the drive. Check the fans and
+            The last SMART sample of {{ reReplaceAll "(^| )default/" "$1" $labels.name }} shows a temperature beyond the limit of the drive. Check the fans and
             the airflow of its server.
           runbook_url: /runbooks/DriveTooHot.md
           dashboard_url: /d/rackwatch-hardware
@@ -218,7 +218,7 @@ groups:
         keep_firing_for: 5m
         labels: { severity: warning, component: services }
         annotations:
-          summary: "A certificate expires soon: {{ $labels.name }}"
+          summary: 'A certificate expires soon: {{ reReplaceAll "(^| )default/" "$1" $labels.name }}'
           description: >-
             {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='ServedCertificateExpiring', cluster=%q, thing=%q})" $labels.cluster $labels.thing | query -}}
             {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
@@ -240,7 +240,7 @@ groups:
         keep_firing_for: 5m
         labels: { severity: critical, component: services }
         annotations:
-          summary: "A certificate has expired or is not yet valid: {{ $labels.name }}"
+          summary: 'A certificate has expired or is not yet valid: {{ reReplaceAll "(^| )default/" "$1" $labels.name }}'
           description: >-
             {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='ServedCertificateInvalid', cluster=%q, thing=%q})" $labels.cluster $labels.thing | query -}}
             {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
@@ -262,7 +262,7 @@ groups:
         keep_firing_for: 5m
         labels: { severity: warning, component: redundancy }
         annotations:
-          summary: There are constant elections in {{ $labels.name }}
+          summary: There are constant elections in {{ reReplaceAll "(^| )default/" "$1" $labels.name }}
           description: >-
             {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='LeaderUnstable', cluster=%q, thing=%q})" $labels.cluster $labels.thing | query -}}
             {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
@@ -331,12 +331,12 @@ groups:
         keep_firing_for: 5m
         labels: { severity: critical, component: redundancy }
         annotations:
-          summary: There are fewer {{ $labels.part }}{{ with $labels.name }} {{ . }}{{ end }} than the cluster needs
+          summary: There are fewer {{ $labels.part }}{{ with $labels.name }} {{ . }}{{ end }} than needed
           description: >-
             {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='RedundancyBelowMinimum', cluster=%q, part=%q, member=%q, name=%q})" $labels.cluster $labels.part $labels.member $labels.name | query -}}
             {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
-            The component {{ $labels.part }}{{ with $labels.name }} {{ . }}{{ end }} has fewer working units than the cluster
-            needs. Something does not work for users, or cannot be changed. The dashboard about redundancy shows the missing
+            The component {{ $labels.part }}{{ with $labels.name }} {{ . }}{{ end }} has fewer working units than
+            needed. Something does not work for users, or cannot be changed. The dashboard about redundancy shows the missing
             ones.
           runbook_url: /runbooks/RedundancyBelowMinimum.md
           dashboard_url: /d/rackwatch-cluster
@@ -383,7 +383,7 @@ groups:
         keep_firing_for: 7m # longer than ProbeLosingRequests, which it mutes
         labels: { severity: critical, component: services }
         annotations:
-          summary: Clients cannot use {{ range printf "topk(1, last_over_time(rackwatch_alert_diagnosis_info{cluster=%q, thing=%q, title!=''}[5m]))" $labels.cluster $labels.thing | query }}{{ .Labels.title }}{{ else }}{{ $labels.name }}{{ end }}
+          summary: Clients cannot use {{ range printf "topk(1, last_over_time(rackwatch_alert_diagnosis_info{cluster=%q, thing=%q, title!=''}[5m]))" $labels.cluster $labels.thing | query }}{{ .Labels.title }}{{ else }}{{ reReplaceAll "(^| )default/" "$1" $labels.name }}{{ end }}
           description: >-
             {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='ProbeFailing', cluster=%q, thing=%q})" $labels.cluster $labels.thing | query -}}
             {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
@@ -406,11 +406,11 @@ groups:
         keep_firing_for: 5m
         labels: { severity: none, component: services }
         annotations:
-          summary: Another fault affects {{ range printf "topk(1, last_over_time(rackwatch_alert_diagnosis_info{cluster=%q, thing=%q, title!=''}[5m]))" $labels.cluster $labels.thing | query }}{{ .Labels.title }}{{ else }}{{ $labels.name }}{{ end }}
+          summary: Another fault affects {{ range printf "topk(1, last_over_time(rackwatch_alert_diagnosis_info{cluster=%q, thing=%q, title!=''}[5m]))" $labels.cluster $labels.thing | query }}{{ .Labels.title }}{{ else }}{{ reReplaceAll "(^| )default/" "$1" $labels.name }}{{ end }}
           description: >-
             {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='ProbePathCut', cluster=%q, thing=%q})" $labels.cluster $labels.thing | query -}}
             {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
-            The probe of {{ $labels.name }} fails because of a fault on its path, which has an alert of its own. Repair that
+            The probe of {{ reReplaceAll "(^| )default/" "$1" $labels.name }} fails because of a fault on its path, which has an alert of its own. Repair that
             fault. The page Probes shows the path.
           runbook_url: /runbooks/ProbePathCut.md
           dashboard_url: /d/rackwatch-probes
@@ -428,11 +428,11 @@ groups:
         keep_firing_for: 5m
         labels: { severity: warning, component: services, maintenance: expected }
         annotations:
-          summary: "{{ range printf \"topk(1, last_over_time(rackwatch_alert_diagnosis_info{cluster=%q, thing=%q, title!=''}[5m]))\" $labels.cluster $labels.thing | query }}{{ .Labels.title }}{{ else }}{{ $labels.name }}{{ end }} keeps losing requests"
+          summary: "{{ range printf \"topk(1, last_over_time(rackwatch_alert_diagnosis_info{cluster=%q, thing=%q, title!=''}[5m]))\" $labels.cluster $labels.thing | query }}{{ .Labels.title }}{{ else }}{{ reReplaceAll \"(^| )default/\" \"$1\" $labels.name }}{{ end }} keeps losing requests"
           description: >-
             {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='ProbeLosingRequests', cluster=%q, thing=%q})" $labels.cluster $labels.thing | query -}}
             {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
-            A part of the requests to {{ $labels.name }} has failed for ten minutes. Clients have to wait or to try again. Look for
+            A part of the requests to {{ reReplaceAll "(^| )default/" "$1" $labels.name }} has failed for ten minutes. Clients have to wait or to try again. Look for
             a backend that is down without a health check, a link with errors, or an overloaded service.
           runbook_url: /runbooks/ProbeLosingRequests.md
           dashboard_url: /d/rackwatch-probes

@@ -157,10 +157,10 @@ groups:
           # The causes of faults and the state of the alert's cluster, as on the overview. Notifications start with this text.
           verdict: &verdict >-
             {{ $cluster := $labels.cluster }}{{ range printf "topk(1, rackwatch_verdict{cluster=%q, part='cluster'} == 1)" $cluster | query -}}
-            {{ if eq .Labels.state "ok" }}rackwatch finds no outage in the cluster{{ else if eq .Labels.state "unknown" }}The state of the cluster is unknown{{ else }}The cluster is {{ .Labels.state }}
+            {{ if eq .Labels.state "ok" }}rackwatch finds no outage{{ else if eq .Labels.state "unknown" }}The overall state is unknown{{ else }}The overall state is {{ .Labels.state }}
             {{- range printf "max(rackwatch_verdict_instances_down{cluster=%q}) > 0" $cluster | query }}, with {{ .Value }} instance{{ if ne .Value 1.0 }}s{{ end }} down{{ end }}
             {{- range printf "topk(1, count by (cause_thing) (rackwatch_finding_cause_info{cluster=%q, cause_thing=~'(server|instance|osd|link|supply)[.].+'} and on (cluster, check, thing) rackwatch_finding{state=%q}))" $cluster .Labels.state | query }}
-            {{- range printf "topk(1, rackwatch_finding{cluster=%q, thing=%q})" $cluster .Labels.cause_thing | query }}, mainly because of {{ if match "Maintenance|Evacuated" .Labels.check }}the maintenance of {{ end }}{{ .Labels.name }}{{ end }}{{ end }}{{ end }}.
+            {{- range printf "topk(1, rackwatch_finding{cluster=%q, thing=%q})" $cluster .Labels.cause_thing | query }}, mainly because of {{ if match "Maintenance|Evacuated" .Labels.check }}the maintenance of {{ end }}{{ reReplaceAll "^default/" "" .Labels.name }}{{ end }}{{ end }}{{ end }}.
             {{- end }}
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
           last_seen_local: '{{ range printf "time() + lxd:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
@@ -387,7 +387,7 @@ groups:
             {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             Pool {{ $labels.pool }} ({{ $labels.driver }}) on {{ $labels.member }} uses {{ $value | humanizePercentage }} of
             its space or inodes. When it is full, its instances hang at their next write. Run lxc (or incus) storage info
-            {{ $labels.pool }} --target {{ $labels.member }}.
+            {{ $labels.pool }} on that server.
           runbook_url: /runbooks/StoragePoolNearlyFull.md
           dashboard_url: /d/rackwatch-storage
           dashboard_panel: "99688" # Storage pools over time
@@ -413,8 +413,8 @@ groups:
             {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='StoragePoolFull', cluster=%q, member=%q, pool=%q})" $labels.cluster $labels.member $labels.pool | query -}}
             {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             Pool {{ $labels.pool }} ({{ $labels.driver }}) on {{ $labels.member }} uses {{ $value | humanizePercentage }} of
-            its space or inodes. Its instances hang, or will at their next write. Delete snapshots or move an instance now,
-            and check lxc (or incus) storage info {{ $labels.pool }} --target {{ $labels.member }}.
+            its space or inodes. Its instances hang, or will at their next write. Delete snapshots or enlarge the pool now,
+            and check lxc (or incus) storage info {{ $labels.pool }} on that server.
           runbook_url: /runbooks/StoragePoolFull.md
           dashboard_url: /d/rackwatch-storage
           dashboard_panel: "99688" # Storage pools over time
@@ -437,12 +437,12 @@ groups:
         keep_firing_for: 5m
         labels: { severity: warning, component: instances, absent: "{{ $labels.member }}", scope: member }
         annotations:
-          summary: "{{ $labels.name }} ({{ $labels.project }}) is down"
+          summary: '{{ $labels.name }}{{ with $labels.project }}{{ if ne . "default" }} ({{ . }}){{ end }}{{ end }} is down'
           description: >-
             {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='InstanceDown', cluster=%q, project=%q, name=%q})" $labels.cluster $labels.project $labels.name | query -}}
             {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
-            {{ $labels.name }} of project {{ $labels.project }} on {{ $labels.member }} should run, but does not.
-            Run lxc (or incus) info --show-log {{ $labels.name }} --project {{ $labels.project }}.
+            {{ $labels.name }}{{ with $labels.project }}{{ if ne . "default" }} in project {{ . }}{{ end }}{{ end }} on {{ $labels.member }} should run, but does not.
+            Run lxc (or incus) info --show-log {{ $labels.name }}{{ with $labels.project }}{{ if ne . "default" }} --project {{ . }}{{ end }}{{ end }}.
           runbook_url: /runbooks/InstanceDown.md
           dashboard_url: /d/rackwatch-instance
           dashboard_panel: "57250" # Expected state
@@ -461,13 +461,12 @@ groups:
         keep_firing_for: 5m
         labels: { severity: info, component: instances, absent: "{{ $labels.origin }}", maintenance: expected }
         annotations:
-          summary: "{{ $labels.name }} ({{ $labels.project }}) has not returned to its member"
+          summary: '{{ $labels.name }}{{ with $labels.project }}{{ if ne . "default" }} ({{ . }}){{ end }}{{ end }} has not returned to its member'
           description: >-
             {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='InstanceDisplaced', cluster=%q, project=%q, name=%q})" $labels.cluster $labels.project $labels.name | query -}}
             {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             {{ $labels.name }} is still on {{ $labels.member }}, although {{ $labels.origin }}, from which it was evacuated,
-            returned two hours ago. To move it back, run lxc (or incus) move {{ $labels.name }} --target {{ $labels.origin }}
-            --project {{ $labels.project }}.
+            returned two hours ago. To move it back, run lxc (or incus) move {{ $labels.name }} --target {{ $labels.origin }}{{ with $labels.project }}{{ if ne . "default" }} --project {{ . }}{{ end }}{{ end }}.
           runbook_url: /runbooks/InstanceDisplaced.md
           dashboard_url: /d/rackwatch-instances
           dashboard_panel: "16763" # Displaced instances
@@ -484,11 +483,11 @@ groups:
         keep_firing_for: 5m
         labels: { severity: info, component: instances, absent: "{{ $labels.member }}", scope: member }
         annotations:
-          summary: "{{ $labels.name }} can only run on {{ $labels.member }}"
+          summary: '{{ reReplaceAll "(^| )default/" "$1" $labels.name }} can only run on {{ $labels.member }}'
           description: >-
             {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='InstanceWithoutDestination', cluster=%q, thing=%q})" $labels.cluster $labels.thing | query -}}
             {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
-            If {{ $labels.member }} fails or is evacuated, {{ $labels.name }} stays down, even if other members have enough
+            If {{ $labels.member }} fails or is evacuated, {{ reReplaceAll "(^| )default/" "$1" $labels.name }} stays down, even if other members have enough
             memory. Compare its architecture, cluster group and project with lxc (or incus) cluster list.
           runbook_url: /runbooks/InstanceWithoutDestination.md
           dashboard_url: /d/rackwatch-instances
@@ -510,13 +509,13 @@ groups:
         keep_firing_for: 5m
         labels: { severity: warning, component: instances, absent: "{{ $labels.member }}", scope: member }
         annotations:
-          summary: "{{ $labels.name }} ({{ $labels.project }}) has stopped by itself"
+          summary: '{{ $labels.name }}{{ with $labels.project }}{{ if ne . "default" }} ({{ . }}){{ end }}{{ end }} has stopped by itself'
           description: >-
             {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='InstanceEndedByItself', cluster=%q, project=%q, name=%q})" $labels.cluster $labels.project $labels.name | query -}}
             {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
-            {{ $labels.name }} of project {{ $labels.project }} on {{ $labels.member }} has stopped without a request: it was
+            {{ $labels.name }}{{ with $labels.project }}{{ if ne . "default" }} in project {{ . }}{{ end }}{{ end }} on {{ $labels.member }} has stopped without a request: it was
             shut down from inside, or its first process ended. The server does not start it again. Run lxc (or incus) start
-            {{ $labels.name }} --project {{ $labels.project }}.
+            {{ $labels.name }}{{ with $labels.project }}{{ if ne . "default" }} --project {{ . }}{{ end }}{{ end }}.
           runbook_url: /runbooks/InstanceEndedByItself.md
           dashboard_url: /d/rackwatch-instance
           dashboard_panel: "54048" # OOM kills and crashes
@@ -537,9 +536,9 @@ groups:
         keep_firing_for: 5m
         labels: { severity: info, component: instances }
         annotations:
-          summary: The agent in {{ $labels.name }} ({{ $labels.project }}) does not respond any more
+          summary: The agent in {{ $labels.name }}{{ with $labels.project }}{{ if ne . "default" }} ({{ . }}){{ end }}{{ end }} does not respond any more
           description: >-
-            The agent of the virtual machine {{ $labels.name }} in project {{ $labels.project }} responded within the last
+            The agent of the virtual machine {{ $labels.name }}{{ with $labels.project }}{{ if ne . "default" }} in project {{ . }}{{ end }}{{ end }} responded within the last
             day, but not for half an hour. The virtual machine runs, but its memory, file systems and addresses are unknown, and
             alerts about them cannot fire. Start the agent in it with systemctl start lxd-agent (or incus-agent).
           runbook_url: /runbooks/InstanceAgentGone.md
@@ -555,7 +554,7 @@ groups:
         keep_firing_for: 5m
         labels: { severity: warning, component: instances, absent: "{{ $labels.member }}", scope: member }
         annotations:
-          summary: "A running instance has no address: {{ $labels.name }}"
+          summary: 'A running instance has no address: {{ reReplaceAll "(^| )default/" "$1" $labels.name }}'
           description: >-
             {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='InstanceAddressLost', cluster=%q, thing=%q})" $labels.cluster $labels.thing | query -}}
             {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
@@ -577,7 +576,7 @@ groups:
         keep_firing_for: 5m
         labels: { severity: warning, component: instances, absent: "{{ $labels.member }}", scope: member }
         annotations:
-          summary: The address of {{ $labels.name }} is in use twice
+          summary: The address of {{ reReplaceAll "(^| )default/" "$1" $labels.name }} is in use twice
           description: >-
             {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='InstanceAddressDuplicate', cluster=%q, thing=%q})" $labels.cluster $labels.thing | query -}}
             {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
@@ -599,7 +598,7 @@ groups:
         keep_firing_for: 5m
         labels: { severity: warning, component: instances, absent: "{{ $labels.member }}", scope: member }
         annotations:
-          summary: "A running instance is cut off from its bridge: {{ $labels.name }}"
+          summary: 'A running instance is cut off from its bridge: {{ reReplaceAll "(^| )default/" "$1" $labels.name }}'
           description: >-
             {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='InstanceOutsideBridge', cluster=%q, thing=%q})" $labels.cluster $labels.thing | query -}}
             {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
@@ -621,7 +620,7 @@ groups:
         keep_firing_for: 5m
         labels: { severity: warning, component: instances }
         annotations:
-          summary: "{{ $labels.name }} is at its memory limit"
+          summary: '{{ reReplaceAll "(^| )default/" "$1" $labels.name }} is at its memory limit'
           description: >-
             {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='InstanceMemoryExhausted', cluster=%q, thing=%q})" $labels.cluster $labels.thing | query -}}
             {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
@@ -645,13 +644,13 @@ groups:
         keep_firing_for: 30m # a job that fails every few minutes is one fault
         labels: { severity: warning, component: instances }
         annotations:
-          summary: "{{ $labels.name }} ({{ $labels.project }}) ran out of memory"
+          summary: '{{ $labels.name }}{{ with $labels.project }}{{ if ne . "default" }} ({{ . }}){{ end }}{{ end }} ran out of memory'
           description: >-
             {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='InstanceOutOfMemory', cluster=%q, project=%q, name=%q})" $labels.cluster $labels.project $labels.name | query -}}
             {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
-            The kernel has killed processes in {{ $labels.name }} of project {{ $labels.project }} within the last 15 minutes,
+            The kernel has killed processes in {{ $labels.name }}{{ with $labels.project }}{{ if ne . "default" }} in project {{ . }}{{ end }}{{ end }} within the last 15 minutes,
             because the instance reached its memory limit. Check which services are missing there, then lxc (or incus) config
-            get {{ $labels.name }} limits.memory --project {{ $labels.project }}.
+            get {{ $labels.name }} limits.memory{{ with $labels.project }}{{ if ne . "default" }} --project {{ . }}{{ end }}{{ end }}.
           runbook_url: /runbooks/InstanceOutOfMemory.md
           dashboard_url: /d/rackwatch-instance
           dashboard_panel: "54048" # OOM kills and crashes
@@ -668,7 +667,7 @@ groups:
         keep_firing_for: 5m
         labels: { severity: warning, component: instances, absent: "{{ $labels.member }}", scope: member }
         annotations:
-          summary: "{{ $labels.name }} restarts again and again"
+          summary: '{{ reReplaceAll "(^| )default/" "$1" $labels.name }} restarts again and again'
           description: >-
             {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='InstanceRestartLoop', cluster=%q, thing=%q})" $labels.cluster $labels.thing | query -}}
             {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
@@ -690,7 +689,7 @@ groups:
         keep_firing_for: 5m
         labels: { severity: warning, component: instances, absent: "{{ $labels.member }}", scope: member }
         annotations:
-          summary: "{{ $labels.name }} is at its limit of processes"
+          summary: '{{ reReplaceAll "(^| )default/" "$1" $labels.name }} is at its limit of processes'
           description: >-
             {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='InstanceProcessesExhausted', cluster=%q, thing=%q})" $labels.cluster $labels.thing | query -}}
             {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
@@ -719,8 +718,8 @@ groups:
           description: >-
             {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='MemberMemoryFull', cluster=%q, member=%q})" $labels.cluster $labels.member | query -}}
             {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
-            At {{ $value | humanizePercentage }}, the kernel of {{ $labels.member }} will soon kill processes, including OSDs.
-            Move an instance to another member with lxc (or incus) move NAME --target MEMBER.
+            At {{ $value | humanizePercentage }}, the kernel of {{ $labels.member }} will soon kill processes.
+            Free memory there: lxc (or incus) list --all-projects -c nm shows how much each instance uses.
           runbook_url: /runbooks/MemberMemoryFull.md
           dashboard_url: /d/rackwatch-cluster
           dashboard_panel: "22308" # Memory by member
@@ -798,11 +797,11 @@ groups:
         keep_firing_for: 5m
         labels: { severity: warning, component: lxd }
         annotations:
-          summary: Certificate {{ $labels.kind }} {{ with $labels.name }}{{ . }} {{ end }}({{ $labels.fingerprint }}) expires in {{ $value | humanizeDuration }}
+          summary: Certificate {{ if eq $labels.kind "cluster" }}API{{ else }}{{ $labels.kind }}{{ end }} {{ with $labels.name }}{{ . }} {{ end }}({{ $labels.fingerprint }}) expires in {{ $value | humanizeDuration }}
           description: >-
             {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='CertificateExpiring', cluster=%q, kind=%q, name=%q, fingerprint=%q})" $labels.cluster $labels.kind $labels.name $labels.fingerprint | query -}}
             {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
-            When a certificate of the kind cluster expires, neither members nor clients can connect to any member. Other kinds
+            When the certificate of the API expires, nothing can connect to LXD or Incus over the network. Other kinds
             affect only the user of the certificate. Renew it before it expires; the runbook has the commands.
           runbook_url: /runbooks/CertificateExpiring.md
           dashboard_url: /d/rackwatch-maintenance
@@ -822,12 +821,12 @@ groups:
         keep_firing_for: 5m
         labels: { severity: critical, component: lxd }
         annotations:
-          summary: Certificate {{ $labels.kind }} ({{ $labels.fingerprint }}) expires in {{ $value | humanizeDuration }}
+          summary: Certificate {{ if eq $labels.kind "cluster" }}API{{ else }}{{ $labels.kind }}{{ end }} ({{ $labels.fingerprint }}) expires in {{ $value | humanizeDuration }}
           description: >-
             {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='CertificateExpiresSoon', cluster=%q, kind=%q, name=%q, fingerprint=%q})" $labels.cluster $labels.kind $labels.name $labels.fingerprint | query -}}
             {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
-            The certificate expires within seven days, or has expired. When a certificate of the kind cluster or server expires,
-            the cluster stops working at once. With the kind own, rackwatch loses its access. Renew it today; the runbook has
+            The certificate expires within seven days, or has expired. When that of the API or of a server expires,
+            connections to LXD or Incus fail at once. With the kind own, rackwatch loses its access. Renew it today; the runbook has
             the commands.
           runbook_url: /runbooks/CertificateExpiresSoon.md
           dashboard_url: /d/rackwatch-maintenance
@@ -853,8 +852,8 @@ groups:
             {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='OperationHangs', cluster=%q, member=%q, description=%q})" $labels.cluster $labels.member $labels.description | query -}}
             {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             The operation "{{ $labels.description }}" on {{ $labels.member }} has been running for
-            {{ $value | humanizeDuration }}. It blocks other operations on the same instance or volume, such as a stop, a move
-            or an evacuation. lxc (or incus) operation list shows it.
+            {{ $value | humanizeDuration }}. It blocks other operations on the same instance or volume, such as a stop or a
+            snapshot. lxc (or incus) operation list shows it.
           runbook_url: /runbooks/OperationHangs.md
           dashboard_url: /d/rackwatch-cluster
           dashboard_panel: "13108" # Operations in progress
@@ -902,7 +901,7 @@ groups:
         keep_firing_for: 5m
         labels: { severity: info, component: lxd }
         annotations:
-          summary: Images of project {{ $labels.project }} have not been updated for {{ $value | humanizeDuration }}
+          summary: Images{{ with $labels.project }}{{ if ne . "default" }} in project {{ . }}{{ end }}{{ end }} have not been updated for {{ $value | humanizeDuration }}
           description: >-
             {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='ImagesNotUpdated', cluster=%q, project=%q})" $labels.cluster $labels.project | query -}}
             {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
@@ -954,12 +953,12 @@ groups:
         keep_firing_for: 5m
         labels: { severity: warning, component: instances }
         annotations:
-          summary: Snapshots of {{ $labels.name }}{{ $labels.volume }} ({{ $labels.project }}) are overdue
+          summary: Snapshots of {{ $labels.name }}{{ $labels.volume }}{{ with $labels.project }}{{ if ne . "default" }} ({{ . }}){{ end }}{{ end }} are overdue
           description: >-
             {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='SnapshotOverdue', cluster=%q, project=%q, name=%q, pool=%q, volume=%q})" $labels.cluster $labels.project $labels.name $labels.pool $labels.volume | query -}}
             {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             According to the schedule, {{ with $labels.name }}instance {{ . }}{{ end }}{{ with $labels.volume }}volume
-            {{ . }}{{ end }} of project {{ $labels.project }} has missed two snapshots. Changes since the last snapshot are
+            {{ . }}{{ end }}{{ with $labels.project }}{{ if ne . "default" }} in project {{ . }}{{ end }}{{ end }} has missed two snapshots. Changes since the last snapshot are
             not protected. The log of the server shows the reason.
           runbook_url: /runbooks/SnapshotOverdue.md
           dashboard_url: /d/rackwatch-instances
@@ -987,14 +986,13 @@ groups:
         keep_firing_for: 5m
         labels: { severity: warning, component: instances }
         annotations:
-          summary: "{{ $labels.name }} ({{ $labels.project }}) uses {{ $value | humanizePercentage }} of a disk"
+          summary: '{{ $labels.name }}{{ with $labels.project }}{{ if ne . "default" }} ({{ . }}){{ end }}{{ end }} uses {{ $value | humanizePercentage }} of a disk'
           description: >-
             {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='InstanceDiskNearlyFull', cluster=%q, project=%q, name=%q})" $labels.cluster $labels.project $labels.name | query -}}
             {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
-            {{ with $labels.mountpoint }}{{ . }}{{ else }}Disk {{ $labels.device }}{{ end }} of {{ $labels.name }} in project
-            {{ $labels.project }} is {{ $value | humanizePercentage }} full. When it is full, programs in the instance fail at
-            their next write. Run df there, then lxc (or incus) config device show {{ $labels.name }} --project
-            {{ $labels.project }}.
+            {{ with $labels.mountpoint }}{{ . }}{{ else }}Disk {{ $labels.device }}{{ end }} of {{ $labels.name }}{{ with $labels.project }}{{ if ne . "default" }} in project {{ . }}{{ end }}{{ end }}
+            is {{ $value | humanizePercentage }} full. When it is full, programs in the instance fail at
+            their next write. Run df there, then lxc (or incus) config device show {{ $labels.name }}{{ with $labels.project }}{{ if ne . "default" }} --project {{ . }}{{ end }}{{ end }}.
           runbook_url: /runbooks/InstanceDiskNearlyFull.md
           dashboard_url: /d/rackwatch-instance
           dashboard_panel: "66429" # File systems
@@ -1013,14 +1011,13 @@ groups:
         keep_firing_for: 5m
         labels: { severity: warning, component: network, maintenance: expected }
         annotations:
-          summary: Network {{ $labels.network }} ({{ $labels.project }}) is not started{{ with $labels.member }} on {{ . }}{{ end }}
+          summary: Network {{ $labels.network }}{{ with $labels.project }}{{ if ne . "default" }} ({{ . }}){{ end }}{{ end }} is not started{{ with $labels.member }} on {{ . }}{{ end }}
           description: >-
             {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='NetworkUnavailable', cluster=%q, project=%q, network=%q, member=%q})" $labels.cluster $labels.project $labels.network $labels.member | query -}}
             {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
-            The server has not been able to start network {{ $labels.network }} of project {{ $labels.project }} for ten minutes,
-            or has not created it on every member. Its instances start without a network, or not at all. lxc (or incus)
-            network show {{ $labels.network }} --project {{ $labels.project }}{{ with $labels.member }} --target
-            {{ . }}{{ end }} shows its status.
+            The server has not been able to start network {{ $labels.network }}{{ with $labels.project }}{{ if ne . "default" }} in project {{ . }}{{ end }}{{ end }} for ten minutes,
+            or its creation is incomplete. Its instances start without a network, or not at all. Run lxc (or incus) network
+            show {{ $labels.network }}{{ with $labels.project }}{{ if ne . "default" }} --project {{ . }}{{ end }}{{ end }}, and read the log of the server.
           runbook_url: /runbooks/NetworkUnavailable.md
           dashboard_url: /d/rackwatch-network
           dashboard_panel: "19541" # Path to the internet
@@ -1041,11 +1038,11 @@ groups:
         keep_firing_for: 5m
         labels: { severity: warning, component: network }
         annotations:
-          summary: "{{ range printf \"topk(1, ovn_network_info{cluster=%q, network=%q, project!=''})\" $labels.cluster $labels.network | query }}{{ .Labels.project }}/{{ .Labels.lxd_network }}{{ else }}{{ $labels.network }}{{ end }}{{ with $labels.member }} on {{ . }}{{ end }} has {{ $value | humanizePercentage }} of its addresses left"
+          summary: "{{ range printf \"topk(1, ovn_network_info{cluster=%q, network=%q, project!=''})\" $labels.cluster $labels.network | query }}{{ if ne .Labels.project \"default\" }}{{ .Labels.project }}/{{ end }}{{ .Labels.lxd_network }}{{ else }}{{ $labels.network }}{{ end }}{{ with $labels.member }} on {{ . }}{{ end }} has {{ $value | humanizePercentage }} of its addresses left"
           description: >-
             {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='NetworkAddressesFew', cluster=%q, project=%q, network=%q, member=%q})" $labels.cluster $labels.project $labels.network $labels.member | query -}}
             {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
-            {{ $value | humanizePercentage }} of the IPv4 addresses of network {{ range printf "topk(1, ovn_network_info{cluster=%q, network=%q, project!=''})" $labels.cluster $labels.network | query }}{{ .Labels.project }}/{{ .Labels.lxd_network }}{{ else }}{{ $labels.network }}{{ end }} are free. When none is left, new
+            {{ $value | humanizePercentage }} of the IPv4 addresses of network {{ range printf "topk(1, ovn_network_info{cluster=%q, network=%q, project!=''})" $labels.cluster $labels.network | query }}{{ if ne .Labels.project "default" }}{{ .Labels.project }}/{{ end }}{{ .Labels.lxd_network }}{{ else }}{{ $labels.network }}{{ end }} are free. When none is left, new
             instances start without an address and without an error. Check for reserved ranges and for leases of deleted
             instances, then extend the range or the subnet.
           runbook_url: /runbooks/NetworkAddressesFew.md
@@ -1066,14 +1063,13 @@ groups:
         keep_firing_for: 5m
         labels: { severity: warning, component: network }
         annotations:
-          summary: Peer {{ $labels.peer }} of network {{ $labels.network }} ({{ $labels.project }}) is not connected
+          summary: Peer {{ $labels.peer }} of network {{ $labels.network }}{{ with $labels.project }}{{ if ne . "default" }} ({{ . }}){{ end }}{{ end }} is not connected
           description: >-
             {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='NetworkPeerDown', cluster=%q, project=%q, network=%q, peer=%q})" $labels.cluster $labels.project $labels.network $labels.peer | query -}}
             {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
-            The peer {{ $labels.peer }} of network {{ $labels.network }} in project {{ $labels.project }} has been
+            The peer {{ $labels.peer }} of network {{ $labels.network }}{{ with $labels.project }}{{ if ne . "default" }} in project {{ . }}{{ end }}{{ end }} has been
             {{ $labels.state }} for an hour. The other network lacks the corresponding peer, so instances of the two networks
-            cannot reach each other. Run lxc (or incus) network peer list {{ $labels.network }} --project
-            {{ $labels.project }}.
+            cannot reach each other. Run lxc (or incus) network peer list {{ $labels.network }}{{ with $labels.project }}{{ if ne . "default" }} --project {{ . }}{{ end }}{{ end }}.
           runbook_url: /runbooks/NetworkPeerDown.md
           dashboard_url: /d/rackwatch-network
           dashboard_panel: "19541" # Path to the internet
@@ -1098,7 +1094,7 @@ groups:
             {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='LinkDown', cluster=%q, member=%q, device=%q})" $labels.cluster $labels.member $labels.device | query -}}
             {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             The {{ $labels.role }} link {{ $labels.device }} of {{ $labels.member }} has had no carrier for two minutes. Run ip
-            -br link on the member, then check the port of the switch and the cable.
+            -br link there, then check the port of the switch and the cable.
           runbook_url: /runbooks/LinkDown.md
           dashboard_url: /d/rackwatch-network
           dashboard_panel: "40867" # Links by member
@@ -1207,11 +1203,11 @@ groups:
         keep_firing_for: 5m
         labels: { severity: warning, component: network }
         annotations:
-          summary: The {{ $labels.name }} has a target that no instance has
+          summary: The {{ reReplaceAll "(^| )default/" "$1" $labels.name }} has a target that no instance has
           description: >-
             {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='ForwardTargetMissing', cluster=%q, thing=%q})" $labels.cluster $labels.thing | query -}}
             {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
-            Connections to this target fail. Its instance has got another address, has left the member of a bridge, or was
+            Connections to this target fail. Its instance has got another address, has left the bridge, or was
             deleted. Compare lxc (or incus) list with the forward or load balancer, correct the target, and give the instance a
             fixed address.
           runbook_url: /runbooks/ForwardTargetMissing.md

@@ -119,11 +119,11 @@ groups:
         keep_firing_for: 5m
         labels: { severity: critical, component: ovn }
         annotations:
-          summary: Network {{ range printf "topk(1, ovn_network_info{cluster=%q, network=%q, project!=''})" $labels.cluster $labels.network | query }}{{ .Labels.project }}/{{ .Labels.lxd_network }}{{ else }}{{ $labels.network }}{{ end }} has no gateway
+          summary: Network {{ range printf "topk(1, ovn_network_info{cluster=%q, network=%q, project!=''})" $labels.cluster $labels.network | query }}{{ if ne .Labels.project "default" }}{{ .Labels.project }}/{{ end }}{{ .Labels.lxd_network }}{{ else }}{{ $labels.network }}{{ end }} has no gateway
           description: >-
             {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='OvnGatewayUnbound', cluster=%q, network=%q})" $labels.cluster $labels.network | query -}}
             {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
-            The gateway of {{ range printf "topk(1, ovn_network_info{cluster=%q, network=%q, project!=''})" $labels.cluster $labels.network | query }}{{ .Labels.project }}/{{ .Labels.lxd_network }}{{ else }}{{ $labels.network }}{{ end }} has had no chassis for two minutes. Its instances have no external connection in either
+            The gateway of {{ range printf "topk(1, ovn_network_info{cluster=%q, network=%q, project!=''})" $labels.cluster $labels.network | query }}{{ if ne .Labels.project "default" }}{{ .Labels.project }}/{{ end }}{{ .Labels.lxd_network }}{{ else }}{{ $labels.network }}{{ end }} has had no chassis for two minutes. Its instances have no external connection in either
             direction. Run ovn-sbctl show, then systemctl status ovn-controller on the members that can have the gateway.
           runbook_url: /runbooks/OvnGatewayUnbound.md
           dashboard_url: /d/rackwatch-network
@@ -131,10 +131,10 @@ groups:
           # The causes of faults and the state of the alert's cluster, as on the overview. Notifications start with this text.
           verdict: &verdict >-
             {{ $cluster := $labels.cluster }}{{ range printf "topk(1, rackwatch_verdict{cluster=%q, part='cluster'} == 1)" $cluster | query -}}
-            {{ if eq .Labels.state "ok" }}rackwatch finds no outage in the cluster{{ else if eq .Labels.state "unknown" }}The state of the cluster is unknown{{ else }}The cluster is {{ .Labels.state }}
+            {{ if eq .Labels.state "ok" }}rackwatch finds no outage{{ else if eq .Labels.state "unknown" }}The overall state is unknown{{ else }}The overall state is {{ .Labels.state }}
             {{- range printf "max(rackwatch_verdict_instances_down{cluster=%q}) > 0" $cluster | query }}, with {{ .Value }} instance{{ if ne .Value 1.0 }}s{{ end }} down{{ end }}
             {{- range printf "topk(1, count by (cause_thing) (rackwatch_finding_cause_info{cluster=%q, cause_thing=~'(server|instance|osd|link|supply)[.].+'} and on (cluster, check, thing) rackwatch_finding{state=%q}))" $cluster .Labels.state | query }}
-            {{- range printf "topk(1, rackwatch_finding{cluster=%q, thing=%q})" $cluster .Labels.cause_thing | query }}, mainly because of {{ if match "Maintenance|Evacuated" .Labels.check }}the maintenance of {{ end }}{{ .Labels.name }}{{ end }}{{ end }}{{ end }}.
+            {{- range printf "topk(1, rackwatch_finding{cluster=%q, thing=%q})" $cluster .Labels.cause_thing | query }}, mainly because of {{ if match "Maintenance|Evacuated" .Labels.check }}the maintenance of {{ end }}{{ reReplaceAll "^default/" "" .Labels.name }}{{ end }}{{ end }}{{ end }}.
             {{- end }}
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
           last_seen_local: '{{ range printf "time() + ovn:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
@@ -150,9 +150,9 @@ groups:
         keep_firing_for: 5m
         labels: { severity: info, component: ovn, maintenance: expected }
         annotations:
-          summary: The gateway of {{ range printf "topk(1, ovn_network_info{cluster=%q, network=%q, project!=''})" $labels.cluster $labels.network | query }}{{ .Labels.project }}/{{ .Labels.lxd_network }}{{ else }}{{ $labels.network }}{{ end }} is not on its preferred chassis
+          summary: The gateway of {{ range printf "topk(1, ovn_network_info{cluster=%q, network=%q, project!=''})" $labels.cluster $labels.network | query }}{{ if ne .Labels.project "default" }}{{ .Labels.project }}/{{ end }}{{ .Labels.lxd_network }}{{ else }}{{ $labels.network }}{{ end }} is not on its preferred chassis
           description: >-
-            The gateway of {{ range printf "topk(1, ovn_network_info{cluster=%q, network=%q, project!=''})" $labels.cluster $labels.network | query }}{{ .Labels.project }}/{{ .Labels.lxd_network }}{{ else }}{{ $labels.network }}{{ end }} has been on a chassis with a lower priority for an hour. The gateway works, but its
+            The gateway of {{ range printf "topk(1, ovn_network_info{cluster=%q, network=%q, project!=''})" $labels.cluster $labels.network | query }}{{ if ne .Labels.project "default" }}{{ .Labels.project }}/{{ end }}{{ .Labels.lxd_network }}{{ else }}{{ $labels.network }}{{ end }} has been on a chassis with a lower priority for an hour. The gateway works, but its
             preferred chassis does not. Compare ovn-sbctl show with ovn-nbctl list ha_chassis.
           runbook_url: /runbooks/OvnGatewayNotPreferred.md
           dashboard_url: /d/rackwatch-network
@@ -168,9 +168,9 @@ groups:
         keep_firing_for: 5m
         labels: { severity: warning, component: ovn }
         annotations:
-          summary: The gateway of {{ range printf "topk(1, ovn_network_info{cluster=%q, network=%q, project!=''})" $labels.cluster $labels.network | query }}{{ .Labels.project }}/{{ .Labels.lxd_network }}{{ else }}{{ $labels.network }}{{ end }} moves repeatedly
+          summary: The gateway of {{ range printf "topk(1, ovn_network_info{cluster=%q, network=%q, project!=''})" $labels.cluster $labels.network | query }}{{ if ne .Labels.project "default" }}{{ .Labels.project }}/{{ end }}{{ .Labels.lxd_network }}{{ else }}{{ $labels.network }}{{ end }} moves repeatedly
           description: >-
-            The gateway of {{ range printf "topk(1, ovn_network_info{cluster=%q, network=%q, project!=''})" $labels.cluster $labels.network | query }}{{ .Labels.project }}/{{ .Labels.lxd_network }}{{ else }}{{ $labels.network }}{{ end }} has moved to another chassis more than six times within half an hour. Each time,
+            The gateway of {{ range printf "topk(1, ovn_network_info{cluster=%q, network=%q, project!=''})" $labels.cluster $labels.network | query }}{{ if ne .Labels.project "default" }}{{ .Labels.project }}/{{ end }}{{ .Labels.lxd_network }}{{ else }}{{ $labels.network }}{{ end }} has moved to another chassis more than six times within half an hour. Each time,
             external connections are interrupted. Possible causes are two hosts with the same system-id, or flapping tunnels.
           runbook_url: /runbooks/OvnGatewayMoving.md
           dashboard_url: /d/rackwatch-network
@@ -185,7 +185,7 @@ groups:
         keep_firing_for: 5m
         labels: { severity: warning, component: ovn, absent: "{{ $labels.member }}", scope: member }
         annotations:
-          summary: "A logical router cannot reach its next hop: {{ $labels.name }}"
+          summary: 'A logical router cannot reach its next hop: {{ reReplaceAll "(^| )default/" "$1" $labels.name }}'
           description: >-
             {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='OvnNextHopDown', cluster=%q, thing=%q})" $labels.cluster $labels.thing | query -}}
             {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
@@ -207,7 +207,7 @@ groups:
         keep_firing_for: 5m
         labels: { severity: critical, component: ovn, absent: "{{ $labels.member }}", scope: member }
         annotations:
-          summary: "{{ $labels.name }} has no external access through {{ $labels.member }}"
+          summary: '{{ reReplaceAll "(^| )default/" "$1" $labels.name }} has no external access through {{ $labels.member }}'
           description: >-
             {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='OvnUplinkDown', cluster=%q, thing=%q})" $labels.cluster $labels.thing | query -}}
             {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
@@ -231,7 +231,7 @@ groups:
         keep_firing_for: 5m
         labels: { severity: warning, component: ovn }
         annotations:
-          summary: The port of {{ $labels.name }} ({{ $labels.project }}) is bound on the wrong member
+          summary: The port of {{ $labels.name }}{{ with $labels.project }}{{ if ne . "default" }} ({{ . }}){{ end }}{{ end }} is bound on the wrong member
           description: >-
             {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='OvnPortMisplaced', cluster=%q, project=%q, name=%q, device=%q})" $labels.cluster $labels.project $labels.name $labels.device | query -}}
             {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
@@ -256,7 +256,7 @@ groups:
         keep_firing_for: 5m
         labels: { severity: warning, component: ovn, absent: "{{ $labels.member }}", scope: member }
         annotations:
-          summary: "{{ $labels.name }} ({{ $labels.project }}) has no network on {{ $labels.device }}"
+          summary: '{{ $labels.name }}{{ with $labels.project }}{{ if ne . "default" }} ({{ . }}){{ end }}{{ end }} has no network on {{ $labels.device }}'
           description: >-
             {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='OvnPortDown', cluster=%q, project=%q, name=%q, device=%q})" $labels.cluster $labels.project $labels.name $labels.device | query -}}
             {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
@@ -278,7 +278,7 @@ groups:
         keep_firing_for: 5m
         labels: { severity: warning, component: ovn, absent: "{{ $labels.member }}", scope: member }
         annotations:
-          summary: OVN has no port for {{ $labels.name }}
+          summary: OVN has no port for {{ reReplaceAll "(^| )default/" "$1" $labels.name }}
           description: >-
             {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='OvnPortMissing', cluster=%q, thing=%q})" $labels.cluster $labels.thing | query -}}
             {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
@@ -350,7 +350,7 @@ groups:
         keep_firing_for: 5m
         labels: { severity: warning, component: ovn, absent: "{{ $labels.member }}", scope: member }
         annotations:
-          summary: "A dead server counts in the majority of an OVN database: {{ $labels.name }}"
+          summary: 'A dead server counts in the majority of an OVN database: {{ reReplaceAll "(^| )default/" "$1" $labels.name }}'
           description: >-
             {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='OvnDatabaseMemberDead', cluster=%q, thing=%q})" $labels.cluster $labels.thing | query -}}
             {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
@@ -606,7 +606,7 @@ groups:
         keep_firing_for: 5m
         labels: { severity: info, component: ovn, absent: "{{ $labels.member }}", scope: member }
         annotations:
-          summary: The chassis {{ $labels.name }} is a leftover
+          summary: The chassis {{ reReplaceAll "(^| )default/" "$1" $labels.name }} is a leftover
           description: >-
             {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='OvnChassisStale', cluster=%q, thing=%q})" $labels.cluster $labels.thing | query -}}
             {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
@@ -628,7 +628,7 @@ groups:
         keep_firing_for: 5m
         labels: { severity: warning, component: ovn, absent: "{{ $labels.member }}", scope: member }
         annotations:
-          summary: "{{ $labels.name }} have the same system-id in Open vSwitch"
+          summary: '{{ reReplaceAll "(^| )default/" "$1" $labels.name }} have the same system-id in Open vSwitch'
           description: >-
             {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='OvnSystemIdShared', cluster=%q, thing=%q})" $labels.cluster $labels.thing | query -}}
             {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
@@ -715,7 +715,7 @@ groups:
         keep_firing_for: 5m
         labels: { severity: warning, component: ovn, absent: "{{ $labels.member }}", scope: member }
         annotations:
-          summary: Open vSwitch cannot open the port {{ $labels.name }}
+          summary: Open vSwitch cannot open the port {{ reReplaceAll "(^| )default/" "$1" $labels.name }}
           description: >-
             {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='OvnVswitchPortFailed', cluster=%q, thing=%q})" $labels.cluster $labels.thing | query -}}
             {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
@@ -815,7 +815,7 @@ groups:
             {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='OvnLoadBalancerDown', cluster=%q, vip=%q, protocol=%q})" $labels.cluster $labels.vip $labels.protocol | query -}}
             {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             The health checks of all backends of the load balancer at {{ $labels.vip }}/{{ $labels.protocol }} on
-            {{ range printf "topk(1, ovn_network_info{cluster=%q, network=%q, project!=''})" $labels.cluster $labels.network | query }}{{ .Labels.project }}/{{ .Labels.lxd_network }}{{ else }}{{ $labels.network }}{{ end }} have failed for three minutes, and clients cannot connect. Check the service in one of its instances,
+            {{ range printf "topk(1, ovn_network_info{cluster=%q, network=%q, project!=''})" $labels.cluster $labels.network | query }}{{ if ne .Labels.project "default" }}{{ .Labels.project }}/{{ end }}{{ .Labels.lxd_network }}{{ else }}{{ $labels.network }}{{ end }} have failed for three minutes, and clients cannot connect. Check the service in one of its instances,
             then the health check itself.
           runbook_url: /runbooks/OvnLoadBalancerDown.md
           dashboard_url: /d/rackwatch-network
@@ -839,11 +839,11 @@ groups:
         keep_firing_for: 5m
         labels: { severity: warning, component: ovn, maintenance: expected }
         annotations:
-          summary: Backend {{ $labels.backend }} on {{ range printf "topk(1, ovn_network_info{cluster=%q, network=%q, project!=''})" $labels.cluster $labels.network | query }}{{ .Labels.project }}/{{ .Labels.lxd_network }}{{ else }}{{ $labels.network }}{{ end }} is {{ $labels.state }}
+          summary: Backend {{ $labels.backend }} on {{ range printf "topk(1, ovn_network_info{cluster=%q, network=%q, project!=''})" $labels.cluster $labels.network | query }}{{ if ne .Labels.project "default" }}{{ .Labels.project }}/{{ end }}{{ .Labels.lxd_network }}{{ else }}{{ $labels.network }}{{ end }} is {{ $labels.state }}
           description: >-
             {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='OvnBackendDown', cluster=%q, network=%q, backend=%q, protocol=%q})" $labels.cluster $labels.network $labels.backend $labels.protocol | query -}}
             {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
-            The health check of the load balancer has reported {{ $labels.backend }}/{{ $labels.protocol }} on {{ range printf "topk(1, ovn_network_info{cluster=%q, network=%q, project!=''})" $labels.cluster $labels.network | query }}{{ .Labels.project }}/{{ .Labels.lxd_network }}{{ else }}{{ $labels.network }}{{ end }}
+            The health check of the load balancer has reported {{ $labels.backend }}/{{ $labels.protocol }} on {{ range printf "topk(1, ovn_network_info{cluster=%q, network=%q, project!=''})" $labels.cluster $labels.network | query }}{{ if ne .Labels.project "default" }}{{ .Labels.project }}/{{ end }}{{ .Labels.lxd_network }}{{ else }}{{ $labels.network }}{{ end }}
             as {{ $labels.state }} for five minutes. The other backends take over its requests. Check the service in this
             instance.
           runbook_url: /runbooks/OvnBackendDown.md

@@ -106,10 +106,10 @@ groups:
         keep_firing_for: 14m # longer than the alerts of single sources, which it mutes
         labels: { severity: critical, component: rackwatch }
         annotations:
-          summary: "{{ range printf \"topk(1, rackwatch_alert_diagnosis_info{alert='ClusterSilent', cluster=%q, cause!=''})\" $labels.cluster | query }}{{ .Labels.cause }}{{ else }}Nothing in the cluster responds{{ end }}"
+          summary: "{{ range printf \"topk(1, rackwatch_alert_diagnosis_info{alert='ClusterSilent', cluster=%q, cause!=''})\" $labels.cluster | query }}{{ .Labels.cause }}{{ else }}No monitored system responds{{ end }}"
           description: >-
             {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='AllSourcesSilent', cluster=%q})" $labels.cluster | query -}}
-            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
+            {{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             No source has responded to rackwatch for two minutes. Ping a server from another host. If it does not answer,
             check its power, its cables and the switch. Otherwise check the connection of rackwatch.
           runbook_url: /runbooks/AllSourcesSilent.md
@@ -118,10 +118,10 @@ groups:
           # The causes of faults and the state of the alert's cluster, as on the overview. Notifications start with this text.
           verdict: &verdict >-
             {{ $cluster := $labels.cluster }}{{ range printf "topk(1, rackwatch_verdict{cluster=%q, part='cluster'} == 1)" $cluster | query -}}
-            {{ if eq .Labels.state "ok" }}rackwatch finds no outage in the cluster{{ else if eq .Labels.state "unknown" }}The state of the cluster is unknown{{ else }}The cluster is {{ .Labels.state }}
+            {{ if eq .Labels.state "ok" }}rackwatch finds no outage{{ else if eq .Labels.state "unknown" }}The overall state is unknown{{ else }}The overall state is {{ .Labels.state }}
             {{- range printf "max(rackwatch_verdict_instances_down{cluster=%q}) > 0" $cluster | query }}, with {{ .Value }} instance{{ if ne .Value 1.0 }}s{{ end }} down{{ end }}
             {{- range printf "topk(1, count by (cause_thing) (rackwatch_finding_cause_info{cluster=%q, cause_thing=~'(server|instance|osd|link|supply)[.].+'} and on (cluster, check, thing) rackwatch_finding{state=%q}))" $cluster .Labels.state | query }}
-            {{- range printf "topk(1, rackwatch_finding{cluster=%q, thing=%q})" $cluster .Labels.cause_thing | query }}, mainly because of {{ if match "Maintenance|Evacuated" .Labels.check }}the maintenance of {{ end }}{{ .Labels.name }}{{ end }}{{ end }}{{ end }}.
+            {{- range printf "topk(1, rackwatch_finding{cluster=%q, thing=%q})" $cluster .Labels.cause_thing | query }}, mainly because of {{ if match "Maintenance|Evacuated" .Labels.check }}the maintenance of {{ end }}{{ reReplaceAll "^default/" "" .Labels.name }}{{ end }}{{ end }}{{ end }}.
             {{- end }}
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
           last_seen_local: '{{ range printf "time() + rackwatch:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
@@ -168,7 +168,7 @@ groups:
           summary: "{{ range printf \"topk(1, rackwatch_alert_diagnosis_info{alert='ClusterSilent', cluster=%q, cause!=''})\" $labels.cluster | query }}{{ .Labels.cause }}{{ else }}LXD or Incus responds on no server{{ end }}"
           description: >-
             {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='ClusterSilent', cluster=%q})" $labels.cluster | query -}}
-            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
+            {{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             LXD or Incus has responded on no server for three minutes. Ping the server from another host. If it does not answer,
             check its power, its cable and the switch. Otherwise run systemctl status snap.lxd.daemon, or incus, there.
           runbook_url: /runbooks/ClusterSilent.md
@@ -368,7 +368,7 @@ groups:
         keep_firing_for: 5m
         labels: { severity: warning, component: rackwatch, maintenance: expected }
         annotations:
-          summary: Collector {{ $labels.source }}/{{ $labels.collector }} fails on {{ $labels.target }}
+          summary: Collector {{ $labels.source }}/{{ $labels.collector }} fails{{ if ne $labels.target "cluster" }} on {{ $labels.target }}{{ end }}
           description: >-
             {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='RackwatchCollectorFailing', cluster=%q, source=%q, target=%q, collector=%q})" $labels.cluster $labels.source $labels.target $labels.collector | query -}}
             {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
@@ -390,10 +390,10 @@ groups:
         keep_firing_for: 5m
         labels: { severity: info, component: rackwatch }
         annotations:
-          summary: Collector {{ $labels.source }}/{{ $labels.collector }} has duplicate series for {{ $labels.target }}
+          summary: Collector {{ $labels.source }}/{{ $labels.collector }} has duplicate series{{ if ne $labels.target "cluster" }} for {{ $labels.target }}{{ end }}
           description: >-
             {{ $value }} series of this collector have the same labels as others and are not exposed, so faults in them are
-            not detected. This is a bug of rackwatch, or {{ $labels.target }} has two things with the same name.
+            not detected. This is a bug of rackwatch, or the target has two things with the same name.
           runbook_url: /runbooks/RackwatchSeriesRepeated.md
           dashboard_url: /d/rackwatch-self
           dashboard_panel: "72549" # Duplicate series
@@ -463,14 +463,14 @@ groups:
         keep_firing_for: 5m
         labels: { severity: warning, component: rackwatch, absent: "{{ $labels.member }}", scope: member }
         annotations:
-          summary: '{{ range printf "topk(1, group by (member, drive, serial, bay, daemons) (rackwatch_expected_missing_drive_info{cluster=%q, target=%q, name=%q}))" $labels.cluster $labels.target $labels.name | query }}Drive {{ or .Labels.serial $labels.name }}{{ with .Labels.bay }} in {{ if not (match "(?i)bay|slot" .) }}bay {{ end }}{{ . }}{{ end }}{{ with .Labels.member }} of {{ . }}{{ end }}{{ with .Labels.daemons }} ({{ . }}){{ end }}{{ else }}{{ $labels.source }}{{ with $labels.target }} {{ . }}{{ end }}: the {{ $labels.kind }} {{ $labels.name }}{{ end }} is missing'
+          summary: '{{ range printf "topk(1, group by (member, drive, serial, bay, daemons) (rackwatch_expected_missing_drive_info{cluster=%q, target=%q, name=%q}))" $labels.cluster $labels.target $labels.name | query }}Drive {{ or .Labels.serial $labels.name }}{{ with .Labels.bay }} in {{ if not (match "(?i)bay|slot" .) }}bay {{ end }}{{ . }}{{ end }}{{ with .Labels.member }} of {{ . }}{{ end }}{{ with .Labels.daemons }} ({{ . }}){{ end }}{{ else }}{{ $labels.source }}{{ with $labels.target }}{{ if ne . "cluster" }} {{ . }}{{ end }}{{ end }}: the {{ $labels.kind }} {{ $labels.name }}{{ end }} is missing'
           description: >-
             {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='ExpectedMissing', cluster=%q, source=%q, target=%q, kind=%q, name=%q})" $labels.cluster $labels.source $labels.target $labels.kind $labels.name | query -}}
             {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             The {{ $labels.kind }} {{ $labels.name }} existed before, or is expected by the configuration, but
-            {{ with $labels.target }}{{ . }} ({{ $labels.source }}){{ else }}{{ $labels.source }}{{ end }} has not reported it
+            {{ if and $labels.target (ne $labels.target "cluster") }}{{ $labels.target }} ({{ $labels.source }}){{ else }}{{ $labels.source }}{{ end }} has not reported it
             for 15 minutes. If this is intended, run rackwatch accept --config FILE --name '{{ $labels.name }}'. Otherwise check
-            {{ or $labels.target $labels.name }}.
+            {{ if eq $labels.target "" "cluster" }}{{ $labels.name }}{{ else }}{{ $labels.target }}{{ end }}.
           runbook_url: /runbooks/ExpectedMissing.md
           dashboard_url: /d/rackwatch-self
           dashboard_panel: "85681" # Expected but missing
@@ -492,7 +492,7 @@ groups:
           summary: No scrape of rackwatch succeeds
           description: >-
             For every rackwatch process, less than 25 % of the scrapes in the last three minutes have succeeded (at most
-            {{ $value | humanizePercentage }}). Other alerts of this cluster may neither fire nor end. Start with systemctl
+            {{ $value | humanizePercentage }}). Its other alerts may neither fire nor end. Start with systemctl
             status rackwatch, and the page of targets in Prometheus.
           runbook_url: /runbooks/RackwatchDown.md
           dashboard_url: /d/rackwatch-self
@@ -688,7 +688,7 @@ groups:
           summary: Notifications by {{ or $labels.receiver_name $labels.integration }} fail
           description: >-
             Alertmanager's notifications through {{ or $labels.receiver_name $labels.integration }} keep failing, so you may
-            have missed alerts. Read the log of Alertmanager, then test the receiver with rackwatch rehearse MemberOffline.
+            have missed alerts. Read the log of Alertmanager, then test the receiver with rackwatch rehearse InstanceDown.
           runbook_url: /runbooks/AlertmanagerNotificationsFailing.md
           dashboard_url: /d/rackwatch-self
           dashboard_panel: "91344" # Failed notifications

@@ -71,7 +71,7 @@ groups:
           description: >-
             {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='SwitchDown', cluster=%q, switch=%q})" $labels.cluster $labels.switch | query -}}
             {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
-            {{ $labels.switch }} has not responded for two minutes. If members do not respond either, the switch has failed.
+            {{ $labels.switch }} has not responded for two minutes. If nothing behind it responds, the switch has failed.
             Otherwise the cause is its management port, its SNMP agent or the login. Check its lights, then run rackwatch
             doctor.
           runbook_url: /runbooks/SwitchDown.md
@@ -80,10 +80,10 @@ groups:
           # The causes of faults and the state of the alert's cluster, as on the overview. Notifications start with this text.
           verdict: &verdict >-
             {{ $cluster := $labels.cluster }}{{ range printf "topk(1, rackwatch_verdict{cluster=%q, part='cluster'} == 1)" $cluster | query -}}
-            {{ if eq .Labels.state "ok" }}rackwatch finds no outage in the cluster{{ else if eq .Labels.state "unknown" }}The state of the cluster is unknown{{ else }}The cluster is {{ .Labels.state }}
+            {{ if eq .Labels.state "ok" }}rackwatch finds no outage{{ else if eq .Labels.state "unknown" }}The overall state is unknown{{ else }}The overall state is {{ .Labels.state }}
             {{- range printf "max(rackwatch_verdict_instances_down{cluster=%q}) > 0" $cluster | query }}, with {{ .Value }} instance{{ if ne .Value 1.0 }}s{{ end }} down{{ end }}
             {{- range printf "topk(1, count by (cause_thing) (rackwatch_finding_cause_info{cluster=%q, cause_thing=~'(server|instance|osd|link|supply)[.].+'} and on (cluster, check, thing) rackwatch_finding{state=%q}))" $cluster .Labels.state | query }}
-            {{- range printf "topk(1, rackwatch_finding{cluster=%q, thing=%q})" $cluster .Labels.cause_thing | query }}, mainly because of {{ if match "Maintenance|Evacuated" .Labels.check }}the maintenance of {{ end }}{{ .Labels.name }}{{ end }}{{ end }}{{ end }}.
+            {{- range printf "topk(1, rackwatch_finding{cluster=%q, thing=%q})" $cluster .Labels.cause_thing | query }}, mainly because of {{ if match "Maintenance|Evacuated" .Labels.check }}the maintenance of {{ end }}{{ reReplaceAll "^default/" "" .Labels.name }}{{ end }}{{ end }}{{ end }}.
             {{- end }}
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
           last_seen_local: '{{ range printf "time() + switch:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
@@ -160,7 +160,7 @@ groups:
             {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='SwitchTooWarm', cluster=%q, switch=%q, part=%q, ciscoEnvMonTemperatureStatusDescr=%q})" $labels.cluster $labels.switch $labels.part $labels.ciscoEnvMonTemperatureStatusDescr | query -}}
             {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             {{ or $labels.ciscoEnvMonTemperatureStatusDescr $labels.part }} has exceeded its limit. If the temperature
-            increases further, the switch switches itself off and disconnects the cluster. Check the inlet temperatures of the
+            increases further, the switch switches itself off and disconnects all ports. Check the inlet temperatures of the
             servers: if they are high as well, the room is too warm.
           runbook_url: /runbooks/SwitchTooWarm.md
           dashboard_url: /d/rackwatch-switch
@@ -391,7 +391,7 @@ groups:
         keep_firing_for: 5m
         labels: { severity: warning, component: switch, absent: "{{ $labels.member }}", scope: member }
         annotations:
-          summary: The received light of {{ $labels.name }} is outside of the limits of its transceiver
+          summary: The received light of {{ reReplaceAll "(^| )default/" "$1" $labels.name }} is outside of the limits of its transceiver
           description: >-
             {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='SwitchLightOutOfRange', cluster=%q, thing=%q})" $labels.cluster $labels.thing | query -}}
             {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
@@ -413,7 +413,7 @@ groups:
         keep_firing_for: 5m
         labels: { severity: warning, component: switch, absent: "{{ $labels.member }}", scope: member }
         annotations:
-          summary: The transceiver in {{ $labels.name }} works outside of its limits
+          summary: The transceiver in {{ reReplaceAll "(^| )default/" "$1" $labels.name }} works outside of its limits
           description: >-
             {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='SwitchTransceiverFailing', cluster=%q, thing=%q})" $labels.cluster $labels.thing | query -}}
             {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}

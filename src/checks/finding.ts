@@ -55,6 +55,8 @@ export interface Fault {
   readonly labels?: Labels | readonly Labels[];
   /** A sentence without a full stop, which notifications show too. It becomes a label: only names and fixed words. */
   readonly hint?: string;
+  /** Replaces `hint` in notifications, which lack `text`. */
+  readonly alertHint?: string;
   /** Messages of the monitored system, one line each. */
   readonly details?: readonly string[];
   /** The faults that this finding bundles, such as full file systems. An acceptance covers no later ones. */

@@ -5,7 +5,7 @@ import type { Remembered } from './inventories/things.ts';
 import { knownList } from './known-list.ts';
 import { oncePerView } from './once-per-view.ts';
 
-/* These choose words and layouts, so they do not change while the server is silent. No check may depend on them. */
+/* These choose words and layouts, so they do not change while the server is silent. No state may depend on them. */
 
 /** A standalone server, or a cluster of one. */
 export function isSingleServer({ facts, remembered }: { facts: FactsView; remembered?: Remembered }): boolean {
@@ -16,3 +16,7 @@ export function isSingleServer({ facts, remembered }: { facts: FactsView; rememb
 export const hasOnlyDefaultProject = oncePerView((facts): boolean =>
   (knownInstances(facts) ?? []).every(({ project }) => project === 'default'),
 );
+
+/** LXD and Incus have the target `cluster` on a standalone server too. */
+export const titleOnSingleServer = (source: string, target: string): string =>
+  target === 'cluster' && ['lxd', 'incus'].includes(source) ? 'API' : target;

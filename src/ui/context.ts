@@ -2,9 +2,10 @@ import { type ComponentChildren, createContext } from 'preact';
 import { useContext } from 'preact/hooks';
 import type { App } from '../app.ts';
 import type { DatedFinding } from '../checks/finding.ts';
+import { hasLoneProject } from '../checks/lone-project.ts';
 import type { FactsView } from '../engine/insight.ts';
 import type { SystemEvent } from '../model/events/event.ts';
-import { hasOnlyDefaultProject, isSingleServer } from '../model/extent.ts';
+import { isSingleServer } from '../model/extent.ts';
 import { hostSizes } from '../model/hosts.ts';
 import { membersByName } from '../model/index-of-members.ts';
 import type { FiringAlert } from '../protocols/prometheus/api.ts';
@@ -57,6 +58,8 @@ export interface Cluster {
   readonly atMs: number;
   /** Its name, if there is only one server. The pages then omit what only tells servers apart. */
   readonly onlyServer: string | undefined;
+  /** For `inWordsOf`. */
+  readonly hasLoneProject: boolean;
 }
 
 export interface Page extends Visit, Cluster {
@@ -104,6 +107,7 @@ export function clusterOf({ app }: Pick<Visit, 'app'>): Cluster | undefined {
     records,
     atMs: input.nowMs,
     onlyServer,
+    hasLoneProject: hasLoneProject(input),
   };
 }
 
@@ -115,8 +119,8 @@ export function serverNames({ facts, records }: Pick<Cluster, 'facts' | 'records
 }
 
 /** A project, unless it is the only one. */
-export const projectNote = ({ facts }: Pick<Cluster, 'facts'>, project: string | undefined): string | undefined =>
-  project === 'default' && hasOnlyDefaultProject(facts) ? undefined : project;
+export const projectNote = (cluster: Cluster, project: string | undefined): string | undefined =>
+  project === 'default' && cluster.hasLoneProject ? undefined : project;
 
 /** A server, unless it is the only one. */
 export const serverNote = ({ onlyServer }: Cluster, member: string | undefined): string | undefined =>

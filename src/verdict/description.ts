@@ -143,7 +143,7 @@ export function hintOf(story: Story, finding?: DatedFinding): string | undefined
   const [cause] = causes;
   const shared = causes.every(({ hint }) => hint === cause.hint) ? cause.hint : undefined;
   const ofServer = effects.find(({ check }) => check === 'BmcLogCritical')?.hint;
-  const hint = cause.subject.kind === 'server' ? (ofServer ?? shared) : (finding?.hint ?? shared);
+  const hint = cause.subject.kind === 'server' ? (ofServer ?? shared) : (finding?.alertHint ?? finding?.hint ?? shared);
   return [describeVoters(story), hint].filter(Boolean).join('. ') || undefined;
 }
 

@@ -110,7 +110,7 @@ const basicSources = [
   {
     source: 'probes',
     subject: 'whether clients can use the services',
-    remedy: 'configure `sources.probes`, as the page Probes shows',
+    remedy: 'configure `sources.probes`, such as `{ derived: true, targets: [URL] }`',
   },
 ];
 

@@ -118,6 +118,17 @@ function describeEffect(probe: PlacedProbe, causes: readonly Finding[], { findin
   };
 }
 
+/** The text of one outage has its reason. That of a group does not, and neither does the summary of the alert. */
+function describeHints(probe: PlacedProbe, place: string, isInGroup: boolean): Pick<Fault, 'hint' | 'alertHint'> {
+  const reason = probe.onlyLargeFail
+    ? 'Only large requests fail, as with a wrong MTU'
+    : `The service ${reasonOf(probe)}`;
+  const where = place && `${isInGroup ? 'All that fail are' : 'It is'} ${place}`;
+  const alertHint = where ? `${reason}. ${where}` : reason;
+  if (isInGroup || probe.onlyLargeFail) return { hint: alertHint };
+  return where ? { hint: where, alertHint } : { alertHint };
+}
+
 function describeOutages(probes: readonly PlacedProbe[], context: CheckContext): readonly NamedFault[] {
   const place = isSingleServer(context) ? '' : describePlace(probes);
   const isOfSize = probes.every(({ onlyLargeFail }) => onlyLargeFail);
@@ -129,10 +140,7 @@ function describeOutages(probes: readonly PlacedProbe[], context: CheckContext):
     plural: isOfSize
       ? 'services answer small requests, but no large ones'
       : `services${place && ` ${place}`} fail their probes`,
-    hint: [
-      probe.onlyLargeFail ? 'Only large requests fail, as with a wrong MTU' : `The service ${reasonOf(probe)}`,
-      ...(place ? [probes.length > 1 ? `All that fail are ${place}` : `It is ${place}`] : []),
-    ].join('. '),
+    ...describeHints(probe, place, probes.length > 1),
   }));
 }
 

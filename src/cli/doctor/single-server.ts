@@ -1,15 +1,15 @@
+import { titleOnSingleServer } from '../../model/extent.ts';
 import { isMismatch, type Report } from './report.ts';
-
-/** LXD and Incus have the target `cluster` on a standalone server too. */
-const titleOf = (source: string, target: string): string =>
-  target === 'cluster' && ['lxd', 'incus'].includes(source) ? 'API' : target;
 
 /** The part of the report that the text shows for one server. It keeps all problems, and all that is not verified. */
 export const forSingleServer = (report: Report): Report => ({
   ...report,
-  targets: report.targets.map((one) => ({ ...one, target: titleOf(one.source, one.target) })),
-  missing: report.missing.map((one) => ({ ...one, targets: one.targets.map((name) => titleOf(one.source, name)) })),
-  untold: report.untold.map((one) => ({ ...one, target: titleOf(one.source, one.target) })),
+  targets: report.targets.map((one) => ({ ...one, target: titleOnSingleServer(one.source, one.target) })),
+  missing: report.missing.map((one) => ({
+    ...one,
+    targets: one.targets.map((name) => titleOnSingleServer(one.source, name)),
+  })),
+  untold: report.untold.map((one) => ({ ...one, target: titleOnSingleServer(one.source, one.target) })),
   // `layers` and `not_verified` name the sources that this server lacks.
   not_configured: [],
   without_input: { alerts: [], panels: {} },

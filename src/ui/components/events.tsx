@@ -3,6 +3,7 @@ import type { SystemEvent } from '../../model/events/event.ts';
 import { eventLevels } from '../../model/events/event.ts';
 import { instancesByName } from '../../model/index-of-instances.ts';
 import type { Thing } from '../../model/things.ts';
+import { inWordsOf } from '../../report/words.ts';
 import { unexplainedErrors } from '../../verdict/events/relations.ts';
 import { partsOfThing } from '../../verdict/states/parts.ts';
 import type { Page } from '../context.ts';
@@ -15,9 +16,11 @@ import { Table } from './table.tsx';
 
 const looks = { error: 'broken', warning: 'degraded', info: 'info' } as const;
 
-const ThingLink = ({ event }: { readonly event: SystemEvent }) => (
-  <Link to={urlOfEvent(usePage(), event)}>{event.name}</Link>
-);
+function ThingLink({ event }: { readonly event: SystemEvent }) {
+  const page = usePage();
+  const name = event.name === 'cluster' ? (page.onlyServer ?? event.name) : inWordsOf(page, event.name);
+  return <Link to={urlOfEvent(page, event)}>{name}</Link>;
+}
 
 /** An event outlasts its thing. */
 function urlOfEvent({ facts }: Page, { member, name, part, thing }: SystemEvent): string {

@@ -1,5 +1,5 @@
 import { gridUntil } from '../../archive/means.ts';
-import { type Outlook, seriesOfSpace } from '../../report/spaces.ts';
+import { describeSpace, type Outlook, seriesOfSpace } from '../../report/spaces.ts';
 import { formatDate } from '../../report/words.ts';
 import { ranges } from '../../usage/ring.ts';
 import { usePage } from '../context.ts';
@@ -9,13 +9,13 @@ import { HEIGHT, shapesOf } from './sparkline.tsx';
 /** The recent use of a pool or a volume, continued until it is full. */
 export function ForecastChart({ of: outlook }: { readonly of: Outlook }) {
   const { atMs, records } = usePage();
-  const { forecast, name, sizeBytes, usedBytes } = outlook;
+  const { forecast, kind, name, sizeBytes, usedBytes } = outlook;
   const trace = records.trace(...seriesOfSpace(outlook), 'month', atMs);
   if (!forecast || !sizeBytes || !trace) return null;
   const { fromMs, stepMs, steps } = gridUntil(ranges.month, atMs);
   const width = Math.max(steps, Math.round((forecast.fullAtMs - fromMs) / stepMs));
   const { area, line } = shapesOf(trace, sizeBytes);
-  const label = `${name} is full about ${formatDate(forecast.fullAtMs)}`;
+  const label = `${kind === 'filesystem' ? describeSpace(outlook) : name} is full about ${formatDate(forecast.fullAtMs)}`;
   return (
     <svg class="chart forecast" role="img" aria-label={label}>
       {valueAxis('ratio', 1)}

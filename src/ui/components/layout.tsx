@@ -1,3 +1,4 @@
+import { inWordsOf } from '../../report/words.ts';
 import type { Look } from '../../verdict/states/looks.ts';
 import { isFine, lookOf } from '../../verdict/states/looks.ts';
 import { version } from '../../version.ts';
@@ -23,7 +24,12 @@ function Head({ content, page }: LayoutProps) {
   const visit = useVisit();
   const look = lookOfCluster(page);
   const asset = (name: string) => relativeTo(visit, `assets/${name}`);
-  const names = [wordOf(look), content.title, visit.app.config.links.cluster, 'rackwatch'];
+  const names = [
+    wordOf(look),
+    page ? inWordsOf(page, content.title) : content.title,
+    visit.app.config.links.cluster,
+    'rackwatch',
+  ];
   return (
     <head>
       <meta charset="utf-8" />

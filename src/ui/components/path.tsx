@@ -1,5 +1,6 @@
 import { cutOf, type Path, type Step, type StepKind, type StepState } from '../../model/paths/path.ts';
 import { thingOf } from '../../model/things.ts';
+import { inWordsOf } from '../../report/words.ts';
 import type { Look } from '../../verdict/states/looks.ts';
 import { usePage } from '../context.ts';
 import { urlOf } from '../urls.ts';
@@ -42,19 +43,19 @@ function StepBox({
   readonly isCut: boolean;
   readonly isBeyondCut: boolean;
 }) {
-  const { states } = usePage();
+  const page = usePage();
   const [title, pageOf] = kinds[step.kind];
   const url = pageOf(step.keys ?? []);
   const isPlanned =
     (step.kind === 'server' || step.kind === 'instance') &&
-    states.of(thingOf(step.kind, ...(step.keys ?? []))) === 'maintenance';
+    page.states.of(thingOf(step.kind, ...(step.keys ?? []))) === 'maintenance';
   const look = isPlanned ? 'maintenance' : stepLooks[step.state];
   const content = (
     <>
       <small>{title}</small>
       <b>
         <Mark look={look} />
-        {step.name}
+        {inWordsOf(page, step.name)}
       </b>
       <small>{step.status}</small>
     </>

@@ -8,6 +8,7 @@ import type { PlacedProbe } from '../../model/probes/probes.ts';
 import { reasonOf } from '../../model/probes/probes.ts';
 import { thingOf } from '../../model/things.ts';
 import { instanceThing } from '../../model/things-of-facts.ts';
+import { inWordsOf } from '../../report/words.ts';
 import { caveatOf, type Phase, phases } from '../../sources/probes/facts.ts';
 import type { Look } from '../../verdict/states/looks.ts';
 import { rankOfLook } from '../../verdict/states/looks.ts';
@@ -105,7 +106,7 @@ export function ProbeCard({ row: { probe, status } }: { readonly row: ProbeRow }
       <div class="summary">
         <div class="text">
           <h2>
-            {probeTitle(probe)}{' '}
+            {inWordsOf(page, probeTitle(probe))}{' '}
             {probe.failure ? reasonOf(probe) : finding ? 'keeps losing requests' : (caveatOf(probe) ?? 'answers')}
             {root && [', because ', <Link to={urlOfThing(page.facts, root)}>{root.text}</Link>]}
           </h2>

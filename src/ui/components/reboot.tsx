@@ -1,7 +1,8 @@
 import { capitalized, enumerate, plural } from '../../checks/finding.ts';
 import { membersByName } from '../../model/index-of-members.ts';
+import { inWordsOf } from '../../report/words.ts';
 import type { Preflight } from '../../verdict/preflight/preflight.ts';
-import { usePage } from '../context.ts';
+import { type Page, usePage } from '../context.ts';
 import { rebootLooks } from '../tables/servers.tsx';
 import { urlOf } from '../urls.ts';
 import { Card, joined, Link, markedLine, State } from './basics.tsx';
@@ -17,10 +18,10 @@ const kindNames: Readonly<Record<Preflight['conditions'][number]['kind'], string
 const MAX_LINES = 12;
 const MAX_NAMES = 30;
 
-function listStops({ stops }: Preflight) {
+function listStops(page: Page, { stops }: Preflight) {
   const links = stops
     .slice(0, MAX_NAMES)
-    .map((name) => <Link to={urlOf('instances', ...name.split('/'))}>{name}</Link>);
+    .map((name) => <Link to={urlOf('instances', ...name.split('/'))}>{inWordsOf(page, name)}</Link>);
   const names = joined([...links, stops.length > MAX_NAMES && `${stops.length - MAX_NAMES} more`], ', ');
   return (
     stops.length > 0 && markedLine('info', `${plural(stops.length, 'instance')} would stop until it is back`, names)
@@ -29,7 +30,8 @@ function listStops({ stops }: Preflight) {
 
 /** Whether a member can be rebooted now, and why. */
 export function Reboot({ member }: { readonly member: string }) {
-  const { facts, reboots } = usePage();
+  const page = usePage();
+  const { facts, onlyServer, reboots } = page;
   if (!membersByName(facts).has(member)) return null;
   const preflight = reboots?.get(member);
   if (!preflight) return <Card title="Reboot" id="reboot" aside="The answer is being computed." />;
@@ -45,10 +47,10 @@ export function Reboot({ member }: { readonly member: string }) {
           )}
         {reasons.length > MAX_LINES && markedLine('broken', plural(reasons.length - MAX_LINES, 'more reason'))}
         {moves.length > 0 && markedLine('ok', `${plural(moves.length, 'instance')} can move`)}
-        {listStops(preflight)}
+        {listStops(page, preflight)}
         {notes.slice(0, MAX_LINES).map(({ text }) => markedLine('info', text))}
       </ul>
-      {conditions.length > 0 && (
+      {conditions.length > 0 && !onlyServer && (
         <details class="more" id="conditions">
           <summary>
             {plural(conditions.length, 'condition')} verified for the time without it:{' '}

@@ -2,6 +2,7 @@ import { KEPT_MS } from '../../archive/journal.ts';
 import type { Subject } from '../../archive/uptime.ts';
 import { capitalized } from '../../checks/finding.ts';
 import { knownList } from '../../model/known-list.ts';
+import { inWordsOf } from '../../report/words.ts';
 import { lxdFacts } from '../../sources/lxd/facts.ts';
 import { HISTORY_MS, type HistoryScope, type Span } from '../../verdict/history.ts';
 import { MAX_LISTED } from '../../verdict/incident-archive.ts';
@@ -93,7 +94,7 @@ export const history: View = (page) => {
         textOf={({ action, subject }) => `${subject} ${action}`}
         columns={[
           { title: 'Time', value: ({ at }) => at, cell: ({ at }) => <Time atMs={at} /> },
-          { title: 'Name', value: ({ subject }) => subject },
+          { title: 'Name', value: ({ subject }) => inWordsOf(page, subject) },
           { title: 'Change', kind: 'prose', value: ({ action }) => action.replaceAll('-', ' ') },
         ]}
       />

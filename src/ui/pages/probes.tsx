@@ -5,6 +5,7 @@ import { probeTitle } from '../../checks/probes/titles.ts';
 import type { SourceSettings } from '../../engine/source.ts';
 import { listUnprobed, type ProbeCondition } from '../../model/probes/probes.ts';
 import { servedCertificateThing } from '../../model/served-certificates.ts';
+import { inWordsOf } from '../../report/words.ts';
 import { describeLostInstances } from '../../verdict/description.ts';
 import type { LogEntry } from '../../verdict/log-entry.ts';
 import { isFine, rankOfLook, worstLook } from '../../verdict/states/looks.ts';
@@ -38,7 +39,7 @@ function summarize(page: Page, rows: readonly ProbeRow[]) {
   const [counted, unreached] = [withCondition('passes', 'fails', 'cutOff'), withCondition('unreached')];
   const lost = rows
     .filter(({ status }) => status.look === 'broken')
-    .map(({ name, probe }) => (probe ? probeTitle(probe) : name));
+    .map(({ name, probe }) => (probe ? inWordsOf(page, probeTitle(probe)) : name));
   const judged = [...counted, ...queries];
   const settings = page.app.config.sources['probes'] as SourceSettings | undefined;
   return {
@@ -124,7 +125,7 @@ export const probes: View = (page) => {
         id="unprobed"
         title="Published without a probe"
         rows={listUnprobed(page.result.input)}
-        columns={unprobedColumns}
+        columns={unprobedColumns(page)}
         textOf={(row) => `${row.name} ${describePublication(row)}`}
         pageSize={15}
         aside={

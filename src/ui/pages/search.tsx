@@ -3,6 +3,7 @@ import { faults } from '../../checks/index.ts';
 import { instanceName } from '../../model/index-of-instances.ts';
 import { thingOf } from '../../model/things.ts';
 import { sessionThing } from '../../model/things-of-facts.ts';
+import { inWordsOf } from '../../report/words.ts';
 import type { InstanceFacts } from '../../sources/lxd/facts.ts';
 import { isFine } from '../../verdict/states/looks.ts';
 import { Empty, Link, State } from '../components/basics.tsx';
@@ -201,7 +202,7 @@ export const search: View = (page) => {
             {matches.slice(0, MAX_MATCHES).map(({ aliases = [], kind, name, status, url }) => (
               <li>
                 <Link to={url}>
-                  <b>{name}</b>
+                  <b>{inWordsOf(page, name)}</b>
                   <span class="soft">
                     {kind}{' '}
                     {aliases.find(

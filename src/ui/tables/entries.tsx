@@ -1,5 +1,4 @@
 import type { Subject } from '../../archive/uptime.ts';
-import { hasLoneProject } from '../../checks/lone-project.ts';
 import { listProbeTitles } from '../../checks/probes/titles.ts';
 import { MINUTE_MS } from '../../checks/units.ts';
 import { describeAffected, inWordsOf } from '../../report/words.ts';
@@ -26,8 +25,8 @@ function showDuration({ fromMs, outages = [], toMs }: Entry, atMs: number) {
 }
 
 /** @param isSought selects the affected names that come first */
-export function entryColumns({ atMs, result }: Page, isSought?: (subject: Subject) => boolean) {
-  const wording = { hasLoneProject: hasLoneProject(result.input) };
+export function entryColumns(page: Page, isSought?: (subject: Subject) => boolean) {
+  const { atMs, result } = page;
   const titles = listProbeTitles(result.input);
   return {
     start: { title: 'Start', value: ({ fromMs }) => fromMs, cell: ({ fromMs }) => <Time atMs={fromMs} /> },
@@ -47,7 +46,7 @@ export function entryColumns({ atMs, result }: Page, isSought?: (subject: Subjec
       title: 'Affected',
       kind: 'prose',
       value: ({ affected }) => affected?.reduce((count, { names }) => count + names.length, 0) || undefined,
-      cell: (entry) => <span class="soft">{inWordsOf(wording, describeAffected(entry, titles, isSought))}</span>,
+      cell: (entry) => <span class="soft">{inWordsOf(page, describeAffected(entry, titles, isSought))}</span>,
     },
     runbook: {
       title: 'Runbook',

@@ -10,6 +10,7 @@ import {
 } from '../../model/probes/probes.ts';
 import { mappingsOf } from '../../model/probes/published.ts';
 import { servedCertificateThing } from '../../model/served-certificates.ts';
+import { inWordsOf } from '../../report/words.ts';
 import { caveatOf } from '../../sources/probes/facts.ts';
 import { isFine, type Look } from '../../verdict/states/looks.ts';
 import { Name, State } from '../components/basics.tsx';
@@ -46,16 +47,16 @@ function wordOfProbe(probe: PlacedProbe, look: Look): string {
 
 const namesOf = (instances: PlacedProbe['instances']): string => enumerate([...new Set(instances)].map(instanceName));
 
-export const probeRows = ({ result, states }: Page): readonly ProbeRow[] =>
-  listProbes(result.input).map((probe) => {
+export const probeRows = (page: Page): readonly ProbeRow[] =>
+  listProbes(page.result.input).map((probe) => {
     const { instances, name, protocol, thing } = probe;
-    const look = states.of(thing);
+    const look = page.states.of(thing);
     return {
       id: `probes/${name}`,
       name,
       subject: { kind: 'probe', name },
       url: probeUrl(name),
-      test: [protocol.toUpperCase(), namesOf(instances)].filter(Boolean).join(' · '),
+      test: [protocol.toUpperCase(), inWordsOf(page, namesOf(instances))].filter(Boolean).join(' · '),
       status: { look, word: wordOfProbe(probe, look) },
       probe,
     };
@@ -102,9 +103,9 @@ export function describePublication({ publication, target }: Unprobed): string {
   return names === '' ? publication.kind : `${publication.kind} to ${names}`;
 }
 
-export const unprobedColumns: readonly Column<Unprobed>[] = [
+export const unprobedColumns = (page: Page): readonly Column<Unprobed>[] => [
   { title: 'Address', value: ({ name }) => name },
-  { title: 'Published by', isExtra: true, value: describePublication },
+  { title: 'Published by', isExtra: true, value: (row) => inWordsOf(page, describePublication(row)) },
   { title: 'Reason', kind: 'prose', value: ({ obstacle }) => obstacle },
   { title: 'Line to add', value: ({ line }) => line, cell: ({ line }) => (line ? <code>{line}</code> : '') },
 ];

@@ -2,10 +2,12 @@ import { plural } from '../../checks/finding.ts';
 import { groupBy } from '../../engine/list-at.ts';
 import { countSeries } from '../../engine/snapshot.ts';
 import type { TargetView } from '../../engine/target.ts';
+import { titleOnSingleServer } from '../../model/extent.ts';
 import { rankOfLook } from '../../verdict/states/looks.ts';
 import { showValue } from '../components/basics.tsx';
 import { type Status, stateColumn } from '../components/columns.tsx';
 import { type Column, Table } from '../components/table.tsx';
+import { usePage } from '../context.ts';
 import { formatCount, formatDuration } from '../format.ts';
 
 function statusOf({ isOutdated, lastCycle, up }: TargetView): Status {
@@ -27,11 +29,15 @@ function listFailures({ lastCycle }: TargetView) {
   ));
 }
 
+const TargetName = ({ source, target }: Pick<TargetView, 'source' | 'target'>) => (
+  <>{usePage().onlyServer ? titleOnSingleServer(source, target) : target}</>
+);
+
 const columns: readonly Column<TargetView>[] = [
   {
     title: 'Target',
     value: ({ source, target }) => `${source} ${target}`,
-    cell: ({ source, target }) => [target, <span class="soft"> {source}</span>],
+    cell: ({ source, target }) => [<TargetName source={source} target={target} />, <span class="soft"> {source}</span>],
   },
   stateColumn(statusOf),
   {
