@@ -154,7 +154,7 @@ groups:
             be written, and the server may not boot again. Read dmesg on {{ $labels.member }} before you reboot it.
           runbook_url: /runbooks/HostDiskReadOnly.md
           dashboard_url: /d/rackwatch-server
-          dashboard_panel: "66429" # File systems
+          dashboard_panel: "59633" # Faults
           verdict: *verdict
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
           last_seen_local: '{{ range printf "time() + hosts:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'

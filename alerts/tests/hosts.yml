@@ -14,6 +14,9 @@ tests:
         values: '0x90'
       - series: 'node_filesystem_size_bytes{member="abydos",device="tmpfs",fstype="tmpfs",mountpoint="/var"}'
         values: '100x90'
+      # The finding of the same fault adds no second alert.
+      - series: 'rackwatch_finding{check="HostDiskNearlyFull",member="abydos",name="/ of abydos",thing="disk.abydos./",state="degraded"}'
+        values: '_x10 1x20 stale _x29 1x30'
       - series: 'rackwatch_member_maintenance{member="abydos"}'
         values: '0x59 1x31'
     promql_expr_test:
@@ -106,25 +109,3 @@ tests:
       - expr: *HostZfsPoolUnhealthy
         eval_time: 85m # in maintenance
         exp_samples: [{ value: 1, labels: '{component="hardware", member="abydos", severity="warning", zpool="local"}' }]
-
-  - name: the findings stand in for a node_exporter that Prometheus does not scrape, and repeat no alert
-    interval: 1m
-    input_series:
-      - series: 'node_zfs_zpool_state{member="abydos",zpool="local",state="degraded"}'
-        values: '1x20'
-      - series: 'rackwatch_finding{check="HostZfsPoolUnhealthy",member="abydos",name="local of abydos",state="degraded"}'
-        values: '1x20'
-      - series: 'rackwatch_finding{check="HostZfsPoolUnhealthy",member="orilla",name="local of orilla",state="degraded"}'
-        values: '1x20'
-      - series: 'rackwatch_finding{check="HostArrayDegraded",member="orilla",name="md0 of orilla",state="degraded"}'
-        values: '1x20'
-      - series: 'rackwatch_finding{check="HostDiskNearlyFull",member="orilla",name="/var of orilla",state="degraded"}'
-        values: '1x20'
-    promql_expr_test:
-      - expr: count by (member, zpool, device, mountpoint) (ALERTS{alertstate="firing"})
-        eval_time: 10m
-        exp_samples:
-          - { value: 1, labels: '{member="abydos", zpool="local"}' }
-          - { value: 1, labels: '{member="orilla", zpool="local"}' }
-          - { value: 1, labels: '{member="orilla", device="md0"}' }
-          - { value: 1, labels: '{member="orilla", mountpoint="/var"}' }

@@ -55,7 +55,7 @@ test('a probe is down from its first failed round, and a single one counts as no
     .pass(1, cluster());
   expect(serving.minutesOf(`${PUBLIC}:80`, 'probe')).toEqual({ up: 11, down: 4 });
   const html = serving.page('/probes');
-  expect(rowsOf(html, 'Probes and DNS queries')[0]).toContain('73.333 % no data for 1 min');
+  expect(rowsOf(html, 'Probes')[0]).toContain('73.333 % no data for 1 min');
   expect(rowsOf(html, 'Earlier failures')).toEqual([
     ['00:12 UTC', '4 min', `${PUBLIC}:80 of p/web refuses connections`, `${PUBLIC}:80 of p/web`],
   ]);

@@ -127,7 +127,7 @@ test('lists each address that does not respond', async () => {
   ]);
   expect(code).toBe(1);
   expect(text).toMatch(/^ovn: no answer from southbound 127\.0\.0\.1:\d+ \(connect\)$/m);
-  expect(text).toMatch(/^NOT OK: 4 addresses not reached\. Not configured: node, frr, bmc, .*\n/);
+  expect(text).toMatch(/^NOT OK: 4 addresses not reached\. Not configured: frr, bmc, .*\n/);
 });
 
 test('lists a dead target with the reason', async () => {
@@ -136,7 +136,7 @@ test('lists a dead target with the reason', async () => {
   expect([code, report.ok]).toEqual([1, false]);
   expect(report.targets).toMatchObject([{ source: 'ceph', target: 'cluster', reached: false, code: 'unavailable' }]);
   expect(text).toMatch(/^ceph +cluster +NO .* \(unavailable\)$/m);
-  expect(text).toMatch(/^NOT OK: 1 of 1 targets not reached\. Not configured: lxd, node, ovn, frr, bmc, .*\n/);
+  expect(text).toMatch(/^NOT OK: 1 of 1 targets not reached\. Not configured: lxd, ovn, frr, bmc, .*\n/);
 });
 
 test('reports a wrong password without printing it', async () => {

@@ -15,9 +15,10 @@ const { findRoute, linksOf, rowsOf, textOf } = await import('./render.ts');
 async function openPages(scenario: string, only?: readonly string[]) {
   const demo = await watchDemo({ only, minAge: '10s', writesStateFile: true });
   onTestFinished(() => demo.close());
-  for (let step = 0; step < 12; step++) {
-    if (step === 2) new ScenarioRunner(demo.state).play(scenario);
-    await passTimeTo(Date.now() + 30_000);
+  await demo.render();
+  for (let step = 0; step < 60; step++) {
+    if (step === 6) new ScenarioRunner(demo.state).play(scenario);
+    await passTimeTo(Date.now() + 5000);
     await demo.render();
   }
   return (path: string): string => {

@@ -63,10 +63,8 @@ test('the links of a table keep its filter', () => {
   expect(links).toEqual(expect.arrayContaining(['./instances?q=web&sort=name&page=3', './instances?q=web&sort=-name']));
 });
 
-test('a column without any value is left out', () => {
-  expect(rowsOf(renderAt('/instances', clusterOf([instance('web')])), 'Instances')).toEqual([
-    ['web p', 'running', 'a'],
-  ]);
+test('a column without any value, or with the only server, is left out', () => {
+  expect(rowsOf(renderAt('/instances', clusterOf([instance('web')])), 'Instances')).toEqual([['web p', 'running']]);
 });
 
 test('the rack draws some of many instances, and among them the faulty and the selected one', () => {
@@ -157,6 +155,6 @@ test.each([
   [{}, 'CPU of instances'],
   [host(), 'CPU'],
 ])('the CPU time of a server with %j is called %s', (more, title) => {
-  const { facts } = inputOf(clusterOf([], 'a', more));
+  const { facts } = inputOf({ lxd: [{ target: 'a', facts: more }] });
   expect(cpuTitle({ facts }, ['a'])).toBe(title);
 });

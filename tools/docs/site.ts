@@ -55,6 +55,7 @@ function renderPage(file: string, text: string, linkedFiles: string[]): string {
 function summarizeSource(name: string): string {
   const collectors = sources.find((source) => source.name === name)?.collectors ?? [];
   const metrics = new Set(collectors.flatMap((collector) => collector.metrics.map((metric) => metric.name)));
+  if (metrics.size === 0) return '';
   const usesSource = (reader: { readonly metrics: MetricNames }) =>
     [...metrics].some((metric) => reader.metrics.has(metric));
   const alerts = readShippedAlerts().filter(usesSource);

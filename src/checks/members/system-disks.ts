@@ -102,7 +102,7 @@ const hostDiskReadOnly = defineFault({
       The kernel does this after an error of the file system or its disk. Logs and the database of LXD or Incus cannot
       be written, and the server may not boot again. Read dmesg on {{ $labels.member }} before you reboot it.
     `,
-    dashboard: ['rackwatch-server', 'File systems'],
+    dashboard: ['rackwatch-server', 'Faults'],
   },
 });
 

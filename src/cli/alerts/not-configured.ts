@@ -21,7 +21,10 @@ export function listUnconfiguredSources(
 ): readonly UnconfiguredSource[] {
   const isConfigured = (name: string | undefined) => name !== undefined && settings[name] !== undefined;
   const availableMetrics = sources.filter(({ name }) => isConfigured(name)).flatMap(metricNames);
-  const missing = sources.filter(({ name, conflictsWith }) => !isConfigured(name) && !isConfigured(conflictsWith));
+  // No alert or panel depends on a source that exports nothing.
+  const missing = sources
+    .filter((source) => metricNames(source).length > 0)
+    .filter(({ name, conflictsWith }) => !isConfigured(name) && !isConfigured(conflictsWith));
   // If both alternatives are missing, only the first is listed.
   const listedSources = missing.filter(
     ({ conflictsWith }, index) => !missing.slice(0, index).some(({ name }) => name === conflictsWith),

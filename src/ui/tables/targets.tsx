@@ -19,12 +19,13 @@ function statusOf({ isOutdated, lastCycle, up }: TargetView): Status {
     : { look: 'ok', word: 'up' };
 }
 
-/** Groups the failed collectors by error, because they often all fail with the same one. */
-function listFailures({ lastCycle }: TargetView) {
+/** Groups the failed collectors by error, and names none if one error has made the whole target fail. */
+function listFailures({ lastCycle, up }: TargetView) {
   const failed = (lastCycle?.outcomes ?? []).filter(({ failure }) => failure);
   return [...groupBy(failed, ({ failure }) => `${failure?.message} (${failure?.code})`)].map(([reason, outcomes]) => (
     <p>
-      <b>{outcomes.map(({ collector }) => collector).join(', ')}</b> {reason}
+      {(up || outcomes.length < failed.length) && <b>{outcomes.map(({ collector }) => collector).join(', ')} </b>}
+      {reason}
     </p>
   ));
 }

@@ -72,7 +72,7 @@ test('lists missing sources with their alerts and panels, but not the alternativ
     'sources: { incus: { endpoints: ["unix:///x"] }, frr: { routers: [{ name: a, sockets: /x }] } }',
   );
   expect(found.map(({ source }) => source)).toEqual(
-    sources.map(({ name }) => name).filter((name) => !['lxd', 'incus', 'frr'].includes(name)),
+    sources.map(({ name }) => name).filter((name) => !['lxd', 'incus', 'frr', 'node'].includes(name)),
   );
   const [ceph, , bmc] = found;
   expect(ceph?.alerts).toEqual(expect.arrayContaining(['CephOsdDown', 'CephPoolFillingUp']));

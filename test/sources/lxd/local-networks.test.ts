@@ -75,7 +75,7 @@ test('a network that one member could not start is found, although the list has 
   expect((await host.read()).values('network_member_up')).toEqual({ UPLINK: 1, core: 1 });
   host.change({ [UPLINK]: { ...uplink, status: 'Unavailable' } });
   const { findings, values } = await host.read();
-  expect(findings).toMatchObject([{ member: 'orilla', text: 'the network default/UPLINK is not started on orilla' }]);
+  expect(findings).toMatchObject([{ member: 'orilla', text: 'the network UPLINK is not started on orilla' }]);
   expect([values('network_member_up'), values('network_up')]).toEqual([
     { UPLINK: 0, core: 1 },
     { UPLINK: 1, core: 1 },
