@@ -77,6 +77,8 @@ export interface Fault {
   readonly silence?: 'api' | 'total';
   /** The thing may still work. To accept this fault does not accept that something goes out of service. */
   readonly isEarlyWarning?: boolean;
+  /** LXD or Incus cannot write its database on this disk. */
+  readonly blocksDatabase?: boolean;
   /** Planned work has taken the thing away. With `running`, a server still runs, and only its instances are gone. */
   readonly planned?: 'running' | 'absent';
   /** Until when the work is taken to go on without a further sign of it, in milliseconds since the epoch. */

@@ -1,7 +1,7 @@
 import { completeFacts, type FactsView, type TargetFacts } from '../engine/insight.ts';
 import { type HostFacts, lxdFacts } from '../sources/lxd/facts.ts';
 import { type FilesystemFacts, type NodeFacts, nodeFacts } from '../sources/node/facts.ts';
-import { hostsByMember } from './index-of-members.ts';
+import { hostsByMember, membersByName } from './index-of-members.ts';
 import { oncePerView } from './once-per-view.ts';
 import { type Thing, thingOf } from './things.ts';
 
@@ -24,12 +24,17 @@ export function currentNodeFacts(facts: FactsView, member: string): Partial<Node
   return node ? completeFacts(node) : {};
 }
 
+/** A target whose `member` is misspelled must not count as another server. */
+export const isStranger = (facts: FactsView, name: string): boolean =>
+  membersByName(facts).size > 0 && !membersByName(facts).has(name);
+
 export type HostSize = Pick<HostFacts, 'member' | 'cpus' | 'memoryTotalBytes'>;
 
 /** The totals to which the usage of each host refers, by member. */
 export const hostSizes = oncePerView((facts): ReadonlyMap<string, HostSize> => {
   const sizes = new Map<string, HostSize>(hostsByMember(facts));
   for (const [member, node] of nodesByMember(facts)) {
+    if (isStranger(facts, member)) continue;
     const cpus = node.facts.hostCpu?.cpus ?? sizes.get(member)?.cpus;
     const memoryTotalBytes = node.facts.hostMemory?.totalBytes ?? sizes.get(member)?.memoryTotalBytes;
     if (cpus && memoryTotalBytes) sizes.set(member, { member, cpus, memoryTotalBytes });

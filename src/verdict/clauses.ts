@@ -26,12 +26,14 @@ export function groupEffects(causes: Findings, effects: Findings): readonly Find
     state === 'degraded' &&
     part !== 'watching' &&
     check !== 'CephHealthWarning';
+  // The silence of the whole API stands for that of each target.
+  const silent = effects.find(({ silence }) => silence);
   const noticed = effects.filter(
     (effect) =>
       (isOutage(effect) ||
         isOfInstance(effect) ||
         isLostWithServer(effect) ||
-        (causes[0]?.isEarlyWarning && effect.isOutOfService)) &&
+        (causes[0]?.isEarlyWarning && effect.isOutOfService && effect === (silent ?? effect))) &&
       !repeatsCause(effect),
   );
   return [

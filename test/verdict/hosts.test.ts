@@ -1,9 +1,11 @@
 import { expect, test } from 'vitest';
 import type { FilesystemFacts } from '../../src/sources/node/facts.ts';
+import { preparePreflight } from '../../src/verdict/preflight/preflight.ts';
+import type { LatestResult } from '../../src/verdict/records.ts';
 import { findingsOf, type Verdict } from '../../src/verdict/verdict.ts';
 import { disk, host } from '../sources/node/hosts.ts';
-import { renderAt, rowsOf } from '../ui/render.ts';
-import { watch } from './assessing.ts';
+import { renderAt, rowsOf, textOf } from '../ui/render.ts';
+import { start, watch } from './assessing.ts';
 import { lxd } from './small-cluster.ts';
 
 const withDisks = (...hostFilesystems: FilesystemFacts[]) => ({
@@ -41,13 +43,16 @@ test('a full disk does not explain a server that has died, and stays a fault whe
 });
 
 test.each([
-  ['has a full disk', withDisks(full()), /the system disk of c is 100 % full/, 'disk.c./'],
+  ['has a full disk', withDisks(full()), /100 % full \(\/\), and LXD on c does not answer\.$/, 'disk.c./'],
   ['answers', withDisks(disk()), /LXD on c does not answer/, 'none'],
   ['is silent too', { node: [{ target: 'c', facts: {}, up: false }] }, /: c does not answer/, 'none'],
 ])('the only LXD is silent, and its host %s', (_, node, sentence, cause) => {
   const read = watch();
   read({ ...lxd({ members: [{ name: 'c', url: '', status: 'online', roles: [] }] }), ...withDisks(disk()) });
-  const verdict = read({ lxd: [{ target: 'cluster', facts: {}, up: false }], ...node }, 5);
+  const verdict = read(
+    { lxd: ['instances', 'cluster', 'c'].map((target) => ({ target, facts: {}, up: false })), ...node },
+    5,
+  );
   expect(verdict.sentence).toMatch(sentence);
   expect(causeOf(verdict, 'ClusterSilent')).toBe(cause);
   expect(verdict.incidents).toHaveLength(1);
@@ -74,4 +79,31 @@ test('a storage pool has the state of its ZFS pool', () => {
   const node = [{ target: 'c', facts: host({ zpools: [{ name: 'tank', state: 'degraded' }] }) }];
   const rows = rowsOf(renderAt('/storage', { ...lxd({ pools }), node }), 'Storage pools');
   expect(rows.map(([, state]) => state === 'degraded')).toEqual([true, false]);
+});
+
+test.each([
+  ['a full database disk', [full()], ['a', 'b', 'c']],
+  ['a read-only log', [disk(), disk({ mountpoint: '/var/log', isReadOnly: true })], ['c']],
+  ['a disk that still has space', [disk({ availableBytes: 2e9 })], []],
+])('the reboots that %s prevents, also after node_exporter has stopped', (_, disks, prevented) => {
+  const assessment = start();
+  const read = watch(assessment);
+  read({ ...lxd(), ...withDisks(disk(), disk({ mountpoint: '/var/log' })) });
+  for (const node of [withDisks(...disks).node, [{ target: 'c', facts: {}, up: false }]]) {
+    const verdict = read({ ...lxd(), node }, 5);
+    const ask = preparePreflight((assessment.records.latest as LatestResult).input, { verdict });
+    expect(
+      ['a', 'b', 'c'].filter((member) => ask(member).reasons.some(({ check }) => check.startsWith('HostDisk'))),
+    ).toEqual(prevented);
+  }
+});
+
+test('a misspelled member is named, and is no further server', () => {
+  const facts = host({
+    hostCpu: { cpus: 2, busySeconds: 1, totalSeconds: 2 },
+    hostMemory: { totalBytes: 2, usedBytes: 1, zfsCacheBytes: 0 },
+  });
+  const observed = { lxd: [...(lxd()['lxd'] ?? []), { target: 'c', facts: {} }], node: [{ target: 'c.lan', facts }] };
+  expect(rowsOf(renderAt('/servers', observed), 'Servers').map(([name]) => name)).toEqual(['a', 'b', 'c']);
+  expect(textOf(renderAt('/monitoring', observed))).toContain('correct member: c.lan in sources.node');
 });

@@ -1,4 +1,10 @@
-import { answeringNodes, filesystemThing, isSystemDisk, SYSTEM_MOUNTPOINTS } from '../../model/hosts.ts';
+import {
+  answeringNodes,
+  blockedDatabaseDisks,
+  filesystemThing,
+  isSystemDisk,
+  SYSTEM_MOUNTPOINTS,
+} from '../../model/hosts.ts';
 import { WRITABLE_DISK } from '../../model/inventories/host-things.ts';
 import { type FilesystemFacts, nodeFacts } from '../../sources/node/facts.ts';
 import type { CheckInput, Find } from '../check.ts';
@@ -23,15 +29,17 @@ const forEachSystemDisk =
         const wasWritable = input.hasSeen({ source, target: member, kind: WRITABLE_DISK, name: mountpoint });
         const predicate = describe(disk, input, wasWritable);
         if (!predicate) continue;
+        const thing = filesystemThing(member, mountpoint);
         faults.push({
           state: 'degraded',
-          thing: filesystemThing(member, mountpoint),
+          thing,
           name: `${mountpoint} of ${member}`,
-          title: `the system disk of ${member} (${mountpoint})`,
+          title: `the system disk ${mountpoint} of ${member}`,
           member,
           labels: { mountpoint },
           text: `the system disk of ${member} ${predicate} (${mountpoint})`,
           isEarlyWarning: true,
+          blocksDatabase: blockedDatabaseDisks(input.facts, member).includes(thing.id),
         });
       }
     return faults;
@@ -55,7 +63,7 @@ const hostDiskNearlyFull = defineFault({
     part: 'members',
     find: forEachSystemDisk(({ availableBytes, freeInodes, inodes, sizeBytes }, { limits }) => {
       const usedRatio = 1 - availableBytes / sizeBytes;
-      if (usedRatio > limits.of(maxDiskUsed)) return `is ${percent(usedRatio)} full`;
+      if (usedRatio > limits.of(maxDiskUsed)) return `is ${Math.round(100 * usedRatio)} % full`;
       const inodeRatio = inodes === 0 ? 0 : 1 - freeInodes / inodes;
       return inodeRatio > limits.of(maxDiskUsed) ? `has used ${percent(inodeRatio)} of its inodes` : undefined;
     }),

@@ -49,6 +49,10 @@ function listAdditions(oldText: string, { ceph, links, lxd, nodes, ovn }: Discov
     compare(lxd.server, 'links', links),
     ...ofServers(compare('ceph', 'managers', ceph.managers), compare('ceph', 'monitors', monitors)),
     ...ofServers(compare('ovn', 'northbound', ovn.northbound), compare('ovn', 'southbound', ovn.southbound)),
-    compare('node', 'targets', nodes),
+    compare(
+      'node',
+      'targets',
+      nodes.filter(({ url }) => !oldText.includes(url)),
+    ),
   ].filter(({ entries }) => entries.length > 0);
 }

@@ -29,7 +29,7 @@ export interface Search {
 }
 
 export async function discover({ access, bmcAddresses, folder, probes }: Search): Promise<Discovery> {
-  process.stdout.write(`Reading the cluster at ${access.endpoint}.\n`);
+  process.stdout.write(`Reading ${access.endpoint}.\n`);
   const progress = new Progress();
   const lxd = await discoverLxd(access, progress, bmcAddresses.length > 0).catch((error: unknown) => {
     const reason = describeError(error);

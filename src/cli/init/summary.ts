@@ -45,7 +45,10 @@ export function describeDiscovery(discovery: Discovery, config: Config, file: st
       steps: describeTrust(discovery, config),
     },
     describeNodes(input, config),
-    ...[describeCeph, describeOvn, describeFrr, describeBmc].map((describe) => describe(input)),
+    ...[describeCeph(input), describeOvn(input), describeFrr(input)].filter(
+      ({ mark }) => lxd.clustered || mark !== '–',
+    ),
+    describeBmc(input),
     ...layers.filter(({ coverage, source }) => coverage === 'unread' && !source).map(describeUnsupported),
   ];
   const unread = layers.filter(({ coverage }) => coverage === 'unread').map(({ layer }) => layer);
@@ -89,8 +92,7 @@ function describeUnread(
   steps: readonly string[],
 ): Row {
   const layer = layers.find(({ source }) => source === name);
-  const whole = lxd.clustered ? 'the cluster' : 'the server';
-  const scope = lxd.rights?.scope === 'projects' ? 'what the certificate can see' : whole;
+  const scope = lxd.rights?.scope === 'projects' ? 'what the certificate can see' : 'the cluster';
   if (!layer && missed.has(name === 'ceph' ? 'storage pools' : 'networks')) return notKnown(name);
   if (!layer) return { mark: '–', name, text: `not used by ${scope}` };
   if (layer.coverage === 'declared') return { mark: '–', name, text: 'listed in not_monitored' };
@@ -113,6 +115,7 @@ function describeNodes({ file, lxd }: Input, { sources }: Config): Row {
     steps: [
       INSTALL_NODE_EXPORTER,
       `It listens on port ${NODE_PORT} of all addresses. Then run: ${suggestCommand('init', file)}`,
+      'One with TLS, a password or another port is not found: add it to sources.node.',
     ],
   };
 }

@@ -1,7 +1,7 @@
 import type { FactsView } from '../../engine/insight.ts';
 import { lxdFacts } from '../../sources/lxd/facts.ts';
 import { INSTALL_NODE_EXPORTER, nodeFacts } from '../../sources/node/facts.ts';
-import { answeringNodes, hasNodeExporter, isSystemDisk } from '../hosts.ts';
+import { answeringNodes, hasNodeExporter, isStranger, isSystemDisk } from '../hosts.ts';
 import type { NotVerified } from './item.ts';
 
 /** Without a subject, the faults that need the input supply it. */
@@ -30,17 +30,22 @@ export function listMissingHostValues(facts: FactsView): readonly MissingValue[]
     .of(lxdFacts)
     .map(({ target }) => target)
     .filter((target) => target !== 'cluster' && target !== 'instances' && !hasNodeExporter(facts, target));
+  const stranger = facts.reachability(nodeFacts).find(({ target }) => isStranger(facts, target));
   const missing = new Set<MissingValue>();
   if (unread.length > 0)
     missing.add({
       source: nodeFacts.source,
       input: 'node-exporter',
       reason: `rackwatch reads no node_exporter on ${unread.length > MAX_NAMES ? `${unread.length} servers` : unread.join(', ')}`,
-      remedy: `install node_exporter (\`${INSTALL_NODE_EXPORTER}\`), and run \`rackwatch init\` again`,
+      remedy: stranger
+        ? `correct \`member: ${stranger.target}\` in \`sources.node\`: no server has this name`
+        : `install node_exporter (\`${INSTALL_NODE_EXPORTER}\`), and run \`rackwatch init\` again`,
     });
   const hosts = answeringNodes(facts).map((node) => node.facts);
   if (hosts.some(({ hostFilesystems }) => !hostFilesystems?.some(isSystemDisk))) missing.add(lacking('filesystem'));
-  if (hosts.some(({ zpools }) => !zpools?.length)) missing.add(lacking('zfs'));
+  // Only the server knows whether it should have a ZFS pool.
+  if (facts.of(lxdFacts).some(({ up }) => up) && hosts.some(({ zpools }) => !zpools?.length))
+    missing.add(lacking('zfs'));
   for (const { hostFilesystems = [], missesExt4Errors } of hosts)
     if (missesExt4Errors && hostFilesystems.some((disk) => isSystemDisk(disk) && disk.fstype === 'ext4'))
       missing.add(ext4Errors);

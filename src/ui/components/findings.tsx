@@ -114,7 +114,10 @@ function FindingRow({ finding }: OfFinding) {
 /** One line for a fault that several checks report, such as a disk that is nearly full and full. */
 function withoutRepetitions(findings: readonly DatedFinding[]): readonly DatedFinding[] {
   const shown = new Set(findings.flatMap(({ cause, key }) => (cause ? [key, findingKey(cause)] : key)));
-  const worst = findings.filter(({ supersededBy: check, thing }) => !check || !shown.has(findingKey({ check, thing })));
+  const isAllSilent = findings.some(({ silence }) => silence);
+  const worst = findings
+    .filter(({ check }) => !(isAllSilent && check === 'MemberSilent'))
+    .filter(({ supersededBy: check, thing }) => !check || !shown.has(findingKey({ check, thing })));
   return [...groupBy(worst, ({ text, thing }) => `${thing} ${text}`).values()].flatMap((same) => same.slice(0, 1));
 }
 

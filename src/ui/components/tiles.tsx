@@ -1,5 +1,5 @@
 import { plural } from '../../checks/finding.ts';
-import { hostSizes } from '../../model/hosts.ts';
+import { distinctFilesystems, hostSizes, isSystemDisk, nodesByMember } from '../../model/hosts.ts';
 import { type Measure, units, WHOLE } from '../../usage/measures.ts';
 import { type Page, usePage } from '../context.ts';
 import { formatCount, formatValue, splitValue } from '../format.ts';
@@ -11,8 +11,8 @@ import { sparkline } from './sparkline.tsx';
 interface Tile {
   readonly title: string | ((page: Page) => string);
   readonly measure: Measure;
-  /** For a value of the only server: its id. */
-  readonly idOn?: (server: string) => string;
+  /** `WHOLE` by default. */
+  readonly id?: string;
   readonly url: string;
   /** Follows the unit. */
   readonly suffix?: string;
@@ -37,8 +37,6 @@ function describeOther(page: Page, measure: Measure, describe: (text: string, va
 
 const memoryOf = (page: Page): number => sumOf(hostsWith(page, 'serverMemory').map((host) => host.memoryTotalBytes));
 
-const systemDiskOf = ({ onlyServer, usage }: Page) => usage.now('filesystemSize', `${onlyServer}/`);
-
 const tiles: readonly Tile[] = [
   {
     title: cpuTitle,
@@ -60,21 +58,6 @@ const tiles: readonly Tile[] = [
     url: 'servers',
     describe: (page) => `of ${formatValue('bytes', memoryOf(page))}`,
     limit: memoryOf,
-  },
-  {
-    title: 'Load',
-    measure: 'serverLoad',
-    idOn: (server) => server,
-    url: 'servers',
-    describe: () => 'average of one minute',
-  },
-  {
-    title: 'System disk',
-    measure: 'filesystemUsed',
-    idOn: (server) => `${server}/`,
-    url: 'servers#filesystems',
-    describe: (page) => `of ${formatValue('bytes', systemDiskOf(page) ?? 0)}`,
-    limit: systemDiskOf,
   },
   {
     title: 'WAN',
@@ -119,15 +102,37 @@ function describeTile(page: Page, { describe, summand }: Tile, value: number, is
   return `only ${plural(known.length, 'server')}`;
 }
 
-const idOf = ({ onlyServer }: Page, { idOn }: Tile) => (idOn ? onlyServer && idOn(onlyServer) : WHOLE);
+/** The load and the fullest system disk of the only server. */
+function tilesOfServer({ facts, onlyServer: id, usage }: Page): readonly Tile[] {
+  if (id === undefined) return [];
+  const load: Tile = {
+    title: 'Load',
+    measure: 'serverLoad',
+    id,
+    url: 'servers',
+    describe: () => 'average of one minute',
+  };
+  const disks = distinctFilesystems(nodesByMember(facts).get(id)?.facts.hostFilesystems)
+    .filter(isSystemDisk)
+    .sort((a, b) => a.availableBytes / a.sizeBytes - b.availableBytes / b.sizeBytes)
+    .map(
+      ({ mountpoint, sizeBytes }): Tile => ({
+        title: mountpoint === '/' ? 'System disk' : mountpoint,
+        measure: 'filesystemUsed',
+        id: id + mountpoint,
+        url: 'servers#filesystems',
+        describe: () => `of ${formatValue('bytes', sizeBytes)}`,
+        limit: () => sizeBytes,
+      }),
+    );
+  return [load, ...disks.slice(0, 1)].filter((tile) => usage.now(tile.measure, tile.id ?? WHOLE) !== undefined);
+}
 
 /** The main values of the cluster. Those that no source reports are left out. */
 export function Tiles() {
   const page = usePage();
-  const shown = tiles.flatMap((tile) => {
-    const id = idOf(page, tile);
-    if (id === undefined) return [];
-    const { current, isPartial, traces } = readLine(page, [tile.measure, id]);
+  const shown = [...tiles, ...tilesOfServer(page)].flatMap((tile) => {
+    const { current, isPartial, traces } = readLine(page, [tile.measure, tile.id ?? WHOLE]);
     if (!traces.some(Boolean)) return [];
     const [number, symbol] = current === undefined ? [] : splitValue(units[tile.measure], current);
     return (

@@ -77,7 +77,7 @@ function poolTable(page: Page) {
     <Table
       title="Storage pools"
       rows={poolRows(page)}
-      columns={[pools.name, pools.used, pools.free, pools.spare]}
+      columns={[pools.name, ...(page.onlyServer ? [pools.state] : []), pools.used, pools.free, pools.spare]}
       limit={MAX_ROWS}
       aside={
         <More to="storage">

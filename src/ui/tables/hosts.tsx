@@ -1,5 +1,4 @@
 import { answeringNodes, arrayThing, zpoolThing } from '../../model/hosts.ts';
-import type { Thing } from '../../model/things.ts';
 import {
   addGrowth,
   listFilesystemSpaces,
@@ -18,15 +17,22 @@ import { bytesColumn, warningOf } from './storage.tsx';
 
 type FilesystemRow = WithGrowth<Outlook> & { readonly status: Status; readonly reason?: undefined };
 
+const RESERVE = 'Unlike in df, the reserve of root counts as used.';
+
 interface OfServer {
   /** By default, all servers. */
   readonly member?: string;
 }
 
-function statusOf({ states }: Page, thing: Thing): Status {
+/** Shown as 100 %. */
+const FULL = 0.995;
+
+function statusOf({ states }: Page, space: Outlook): Status {
+  const thing = thingOfSpace(space);
   const look = states.of(thing);
-  const isReadOnly = states.findingsOf(thing).some(({ check }) => check === 'HostDiskReadOnly');
-  return { look, word: look === 'unknown' ? 'unknown' : isReadOnly ? 'read-only' : 'nearly full' };
+  if (look === 'unknown') return { look, word: look };
+  if (states.findingsOf(thing).some(({ check }) => check === 'HostDiskReadOnly')) return { look, word: 'read-only' };
+  return { look, word: space.usedBytes >= FULL * (space.sizeBytes ?? 0) ? 'full' : 'nearly full' };
 }
 
 /** Those with a fault first, then the first to be full. */
@@ -34,7 +40,7 @@ export function filesystemRows(page: Page, member?: string): readonly Filesystem
   const { atMs, facts, records } = page;
   const spaces = listFilesystemSpaces(facts).filter((space) => space.member === (member ?? space.member));
   return addGrowth(records.archive, listOutlooks(records.archive, spaces, atMs), { toMs: atMs })
-    .map((row) => ({ ...row, status: statusOf(page, thingOfSpace(row)) }))
+    .map((row) => ({ ...row, status: statusOf(page, row) }))
     .sort((a, b) => rankOfLook(a.status.look) - rankOfLook(b.status.look));
 }
 
@@ -49,7 +55,7 @@ export const filesystemColumns = (page: Page) => ({
   used: shareColumn<FilesystemRow>(
     'Used',
     ({ sizeBytes, status, usedBytes }) => ({ used: usedBytes, size: sizeBytes, look: warningOf(status) }),
-    { help: 'The reserve of root counts as used' },
+    { help: RESERVE },
   ),
   free: bytesColumn<FilesystemRow>('Free', ({ sizeBytes = 0, usedBytes }) => sizeBytes - usedBytes, false),
   size: bytesColumn<FilesystemRow>('Size', ({ sizeBytes }) => sizeBytes),
@@ -68,6 +74,7 @@ export function Filesystems({ member }: OfServer) {
       title="File systems"
       rows={rows}
       columns={Object.values(filesystemColumns(page))}
+      note={rows.length > 0 ? RESERVE : undefined}
       aside={lacksHistory ? `a forecast needs ${needed}` : describeBases(rows)}
       textOf={(row) => `${row.name} ${row.member}`}
       pageSize={8}

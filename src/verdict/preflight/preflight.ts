@@ -14,7 +14,7 @@ import { judgeFreshness, prepareCoverage } from './coverage.ts';
 import { identify } from './identity.ts';
 import { prepareInstances, refuseEphemeral, warnOfEphemeral } from './instances.ts';
 import { prepareServices } from './judge-services.ts';
-import { judgeMembers, listOperations } from './members.ts';
+import { judgeDisks, judgeMembers, listOperations } from './members.ts';
 import { judgePaths } from './network.ts';
 import { judgePools } from './pools.ts';
 import { judgeOvnMembers } from './quorums.ts';
@@ -25,7 +25,7 @@ import { holds, type Note, type Preflight, type Reason } from './result.ts';
 export type { Preflight } from './result.ts';
 
 interface PreflightOptions {
-  /** Its findings become notes. They never change the answer. */
+  /** Its findings become notes. Only those of system disks can change the answer. */
   readonly verdict?: Verdict;
   /** Why a source has not returned new data after the question, by source name. */
   readonly freshnessFailures?: ReadonlyMap<string, string> | undefined;
@@ -43,9 +43,14 @@ export function preparePreflight(input: CheckInput, options: PreflightOptions = 
   const unrequestedStops = (knownInstances(input.facts) ?? [])
     .filter((instance) => hasFailed(instance) || instance.stopReason === 'maintenance')
     .map((instance) => instanceThing(instance).id);
+  const ofDisks = options.verdict ? findingsOf(options.verdict).filter(({ subject }) => subject.kind === 'disk') : [];
   return (member) => {
     const reboot = planReboot(input, member);
-    const outcomes = [...judgeReboot(reboot), ...judgeFreshness(options.freshnessFailures ?? new Map())];
+    const outcomes = [
+      ...judgeReboot(reboot),
+      ...judgeDisks(reboot, ofDisks),
+      ...judgeFreshness(options.freshnessFailures ?? new Map()),
+    ];
     const reasons = outcomes
       .flatMap((outcome) => ('reason' in outcome ? [outcome.reason] : []))
       .toSorted((a, b) => rankOf(a) - rankOf(b));
