@@ -26,7 +26,7 @@ import { emitTarget, emitTimeZone, type ProcessErrors, renderSelfMetrics } from 
 import { Assessment, type AssessmentSettings } from './verdict/assessment.ts';
 import { listDiagnoses } from './verdict/diagnoses.ts';
 import { AlertSamples } from './verdict/evidence/alert-samples.ts';
-import { neededSources } from './verdict/preflight/coverage.ts';
+import { freshSources } from './verdict/preflight/coverage.ts';
 import type { Preflight } from './verdict/preflight/preflight.ts';
 import { UpdateSchedule } from './verdict/update-schedule.ts';
 import { findingsOf, type Verdict } from './verdict/verdict.ts';
@@ -224,7 +224,7 @@ export class App {
 
   /** Reads the sources that a preflight needs, regardless of `min_age`. */
   readForPreflight(): Promise<FreshRead> {
-    return this.#pool.readAfresh(neededSources);
+    return this.#pool.readAfresh(freshSources);
   }
 
   /** Dashboard UIDs by kind of thing, as declared by the sources. */

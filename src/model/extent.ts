@@ -12,9 +12,11 @@ export function isSingleServer({ facts, remembered }: { facts: FactsView; rememb
   return (knownList(facts, lxdFacts, 'members')?.length ?? new Set(remembered?.('member')).size) === 1;
 }
 
-/** Whether the name of the project `default` distinguishes no instances. */
+/** Whether the name of the project `default` distinguishes no instances and no networks. */
 export const hasOnlyDefaultProject = oncePerView((facts): boolean =>
-  (knownInstances(facts) ?? []).every(({ project }) => project === 'default'),
+  [...(knownInstances(facts) ?? []), ...(knownList(facts, lxdFacts, 'networks') ?? [])].every(
+    ({ project }) => project === 'default',
+  ),
 );
 
 /** LXD and Incus have the target `cluster` on a standalone server too. */

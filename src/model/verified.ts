@@ -8,8 +8,9 @@ import { backendsOf } from './backends.ts';
 import { isFresh, isOsdUp } from './ceph-layout.ts';
 import { isRunning } from './cluster-view.ts';
 import { dnsServers } from './dns.ts';
-import { answeringNodes, distinctFilesystems, hasSpace, isSystemDisk } from './hosts.ts';
+import { answeringNodes, distinctFilesystems, hasSpace, isSystemDisk, nodesByMember } from './hosts.ts';
 import { instancesByUuid } from './index-of-instances.ts';
+import { membersByName } from './index-of-members.ts';
 import { currentList } from './known-list.ts';
 import { listProbes } from './probes/probes.ts';
 
@@ -27,13 +28,20 @@ function count<T>(
 
 function verifyHosts(facts: FactsView): readonly string[] {
   const hosts = answeringNodes(facts).map((node) => node.facts);
+  const unread = [...membersByName(facts).keys()].filter((member) => !nodesByMember(facts).get(member)?.up);
+  const suffix = unread.length > 0 ? `, without those of ${unread.join(', ')}` : '';
   const disks = hosts.flatMap(({ hostFilesystems }) => distinctFilesystems(hostFilesystems).filter(isSystemDisk));
   const zpools = hosts.flatMap((host) => host.zpools ?? []);
   const arrays = hosts.flatMap((host) => host.arrays ?? []);
   return [
-    ...count(disks, hasSpace, ['system disks have space', 'system disk has space']),
-    ...count(zpools, ({ state }) => state === 'online', ['ZFS pools are online', 'ZFS pool is online']),
-    ...count(arrays, (one) => one.active >= one.required, ['RAID arrays are complete', 'RAID array is complete']),
+    ...count(disks, hasSpace, ['system disks have space', 'system disk has space'], suffix),
+    ...count(zpools, ({ state }) => state === 'online', ['ZFS pools are online', 'ZFS pool is online'], suffix),
+    ...count(
+      arrays,
+      (one) => one.active >= one.required,
+      ['RAID arrays are complete', 'RAID array is complete'],
+      suffix,
+    ),
   ];
 }
 

@@ -33,7 +33,9 @@ test.each([
 
 test('a full disk does not explain a server that has died, and stays a fault when the member is back', () => {
   const read = watch();
-  read({ ...lxd(), ...withDisks(full()) });
+  expect(read({ ...lxd(), ...withDisks(full()) }).verified).toContain(
+    '0 of 1 system disk has space, without those of a, b',
+  );
   const dead = read({ ...lxd({}, { c: 'offline' }), node: [{ target: 'c', facts: {}, up: false }] });
   expect(causeOf(dead, 'MemberOffline')).toBe('none');
   expect(causeOf(dead, 'TargetSilent')).toBe('server.c');

@@ -54,7 +54,7 @@ export const node = defineSource<typeof nodeConfig, NodeClient, NodeFacts>({
   name: nodeFacts.source,
   profile: {
     title: 'node_exporter',
-    healthyTexts: { members: 'node_exporter reports no fault.' },
+    healthyTexts: { members: 'Every server is online.' },
     unreachableAlert: () => 'TargetSilent',
     dashboards: {},
   },

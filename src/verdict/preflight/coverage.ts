@@ -43,7 +43,10 @@ const neededIfAllowed: readonly string[] = ['local-storage', 'local-networks'];
 const unusedCollectors: readonly string[] = ['images', 'certificates', 'buckets', 'volumes', 'software', 'truths'];
 
 /** The sources that a yes depends on. */
-export const neededSources: readonly string[] = Object.keys(neededCollectors);
+const neededSources: readonly string[] = Object.keys(neededCollectors);
+
+/** The sources that are read again before a yes. node_exporter can prevent one, but need not answer. */
+export const freshSources: readonly string[] = [...neededSources, 'node'];
 
 /** Returns a test of whether rackwatch has read everything that the conditions need. */
 export function prepareCoverage(cluster: Cluster): Judge {
