@@ -14,9 +14,6 @@ tests:
         values: '0x90'
       - series: 'node_filesystem_size_bytes{member="abydos",device="tmpfs",fstype="tmpfs",mountpoint="/var"}'
         values: '100x90'
-      # The finding of the same fault adds no second alert.
-      - series: 'rackwatch_finding{check="HostDiskNearlyFull",member="abydos",name="/ of abydos",thing="disk.abydos./",state="degraded"}'
-        values: '_x10 1x20 stale _x29 1x30'
       - series: 'rackwatch_member_maintenance{member="abydos"}'
         values: '0x59 1x31'
     promql_expr_test:
@@ -30,6 +27,32 @@ tests:
         eval_time: 58m # recovers
         exp_samples: []
       - expr: *HostDiskNearlyFull
+        eval_time: 85m # in maintenance
+        exp_samples: [{ value: 1, labels: '{component="lxd", device="/dev/sda2", fstype="ext4", member="abydos", mountpoint="/", severity="warning"}' }]
+
+  - name: HostDiskNearlyFull
+    interval: 1m
+    input_series:
+      - series: 'node_filesystem_avail_bytes{member="abydos",device="/dev/sda2",fstype="ext4",mountpoint="/"}'
+        values: '40x9 5x20 40x29 5x30'
+      - series: 'node_filesystem_size_bytes{member="abydos",device="/dev/sda2",fstype="ext4",mountpoint="/"}'
+        values: '100x90'
+      # The finding of the same fault adds no second alert.
+      - series: 'rackwatch_finding{check="HostDiskNearlyFull",member="abydos",name="/ of abydos",thing="disk.abydos./",state="degraded"}'
+        values: '_x10 1x20 stale _x29 1x30'
+      - series: 'rackwatch_member_maintenance{member="abydos"}'
+        values: '0x59 1x31'
+    promql_expr_test:
+      - expr: &withFinding sum without (alertname, alertstate) (ALERTS{alertname="HostDiskNearlyFull", alertstate="firing"})
+        eval_time: 9m # silent
+        exp_samples: []
+      - expr: *withFinding
+        eval_time: 17m # fires
+        exp_samples: [{ value: 1, labels: '{component="lxd", device="/dev/sda2", fstype="ext4", member="abydos", mountpoint="/", severity="warning"}' }]
+      - expr: *withFinding
+        eval_time: 58m # recovers
+        exp_samples: []
+      - expr: *withFinding
         eval_time: 85m # in maintenance
         exp_samples: [{ value: 1, labels: '{component="lxd", device="/dev/sda2", fstype="ext4", member="abydos", mountpoint="/", severity="warning"}' }]
 
