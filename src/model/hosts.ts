@@ -70,6 +70,9 @@ export function distinctFilesystems(all: readonly FilesystemFacts[] = []): reado
   return [...byDevice.values()];
 }
 
+export const systemDisksOf = (facts: FactsView, member: string): readonly FilesystemFacts[] =>
+  distinctFilesystems(nodesByMember(facts).get(member)?.facts.hostFilesystems).filter(isSystemDisk);
+
 const databaseFolders = {
   lxd: ['/var/lib/lxd/database/', '/var/snap/lxd/common/lxd/database/'],
   incus: ['/var/lib/incus/database/'],

@@ -8,7 +8,7 @@ import { backendsOf } from './backends.ts';
 import { isFresh, isOsdUp } from './ceph-layout.ts';
 import { isRunning } from './cluster-view.ts';
 import { dnsServers } from './dns.ts';
-import { answeringNodes, distinctFilesystems, hasSpace, isSystemDisk, nodesByMember } from './hosts.ts';
+import { answeringNodes, hasSpace, nodesByMember, systemDisksOf } from './hosts.ts';
 import { instancesByUuid } from './index-of-instances.ts';
 import { membersByName } from './index-of-members.ts';
 import { currentList } from './known-list.ts';
@@ -30,7 +30,7 @@ function verifyHosts(facts: FactsView): readonly string[] {
   const hosts = answeringNodes(facts).map((node) => node.facts);
   const unread = [...membersByName(facts).keys()].filter((member) => !nodesByMember(facts).get(member)?.up);
   const suffix = unread.length > 0 ? `, without those of ${unread.join(', ')}` : '';
-  const disks = hosts.flatMap(({ hostFilesystems }) => distinctFilesystems(hostFilesystems).filter(isSystemDisk));
+  const disks = answeringNodes(facts).flatMap(({ target }) => systemDisksOf(facts, target));
   const zpools = hosts.flatMap((host) => host.zpools ?? []);
   const arrays = hosts.flatMap((host) => host.arrays ?? []);
   return [

@@ -1,5 +1,5 @@
 import { plural } from '../../checks/finding.ts';
-import { distinctFilesystems, hostSizes, isSystemDisk, nodesByMember } from '../../model/hosts.ts';
+import { hostSizes, systemDisksOf } from '../../model/hosts.ts';
 import { type Measure, units, WHOLE } from '../../usage/measures.ts';
 import { type Page, usePage } from '../context.ts';
 import { formatCount, formatValue, splitValue } from '../format.ts';
@@ -112,9 +112,8 @@ function tilesOfServer({ facts, onlyServer: id, usage }: Page): readonly Tile[] 
     url: 'servers',
     describe: () => 'average of one minute',
   };
-  const disks = distinctFilesystems(nodesByMember(facts).get(id)?.facts.hostFilesystems)
-    .filter(isSystemDisk)
-    .sort((a, b) => a.availableBytes / a.sizeBytes - b.availableBytes / b.sizeBytes)
+  const disks = systemDisksOf(facts, id)
+    .toSorted((a, b) => a.availableBytes / a.sizeBytes - b.availableBytes / b.sizeBytes)
     .map(
       ({ mountpoint, sizeBytes }): Tile => ({
         title: mountpoint === '/' ? 'System disk' : mountpoint,

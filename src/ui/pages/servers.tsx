@@ -1,12 +1,6 @@
 import { type DatedFinding, plural } from '../../checks/finding.ts';
 import { viewCluster } from '../../model/cluster-view.ts';
-import {
-  currentNodeFacts,
-  distinctFilesystems,
-  type HostSize,
-  isSystemDisk,
-  nodesByMember,
-} from '../../model/hosts.ts';
+import { currentNodeFacts, type HostSize, systemDisksOf } from '../../model/hosts.ts';
 import { membersByName } from '../../model/index-of-members.ts';
 import { listRebootNeeds } from '../../model/upkeep.ts';
 import { lxdFacts } from '../../sources/lxd/facts.ts';
@@ -111,8 +105,7 @@ function describeMemory({ facts }: Page, { member, memoryTotalBytes }: HostSize)
 const MAX_FILESYSTEM_CHARTS = 3;
 
 const filesystemCharts = ({ facts }: Page, member: string) =>
-  distinctFilesystems(nodesByMember(facts).get(member)?.facts.hostFilesystems)
-    .filter(isSystemDisk)
+  systemDisksOf(facts, member)
     .slice(0, MAX_FILESYSTEM_CHARTS)
     .map(({ mountpoint, sizeBytes }) => (
       <Chart
