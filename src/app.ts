@@ -4,6 +4,7 @@ import { configuredInsights, configuredSources, settingsDigests } from './config
 import { listOwnCertificates } from './config/own-certificates.ts';
 import { Reloader, type ReloadOptions } from './config/reloader.ts';
 import type { Config } from './config/schema.ts';
+import { DeliveryWatcher } from './delivery/watcher.ts';
 import { type Clock, type MonotonicMs, systemClock, type WallMs, wallOffset } from './engine/clock.ts';
 import { describeError } from './engine/errors.ts';
 import { yieldIfNeeded } from './engine/event-loop.ts';
@@ -78,6 +79,7 @@ const USUAL_SCRAPE_INTERVAL_MS = 15_000;
 export class App {
   readonly demo: DemoControls | undefined;
   readonly log: Logger;
+  readonly delivery: DeliveryWatcher;
   readonly registry = createProcessRegistry();
   readonly #options: AppOptions;
   readonly #clock: Clock;
@@ -98,6 +100,7 @@ export class App {
     this.#config = options.config;
     this.demo = options.demo;
     this.log = options.log;
+    this.delivery = new DeliveryWatcher(() => this.#config, this.#clock);
     this.#reloader = new Reloader(options, this.#clock, (config) => this.#apply(config));
     this.#pool = this.#openPool(options.config);
     const { writesStateFile = false, log } = options;
@@ -287,6 +290,7 @@ export class App {
       limits: createLimits(config.limits),
       notMonitored: config.not_monitored,
       setup: describeSetup(config, this.#options, () => this.isScraped),
+      delivery: this.delivery,
       ownCertificates: listOwnCertificates(config),
       digests: settingsDigests(config, this.#options.sources),
       profiles: new Map(this.#options.sources.map(({ name, profile }) => [name, profile])),

@@ -735,6 +735,29 @@ groups:
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
           last_seen_local: '{{ range printf "time() + rackwatch:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
 
+      # Only arrives if Prometheus has a way that rackwatch lacks, such as a second Alertmanager. If the scrapes stop,
+      # rackwatch posts this alert itself.
+      - alert: AlertingInterrupted
+        expr: rackwatch_scrapes:rackwatch_finding{check="AlertingInterrupted"} == 1
+        for: 10m # longer than an upgrade of Prometheus or Alertmanager
+        labels: { severity: warning, component: rackwatch }
+        annotations:
+          summary: Alerts may be lost at {{ reReplaceAll "(^| )default/" "$1" $labels.name }}
+          description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='AlertingInterrupted', cluster=%q, thing=%q})" $labels.cluster $labels.thing | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
+            For ten minutes, rackwatch has not seen its alerts pass through {{ reReplaceAll "(^| )default/" "$1" $labels.name }}, so you may have missed some.
+            rackwatch doctor shows the reason.
+          runbook_url: /runbooks/AlertingInterrupted.md
+          dashboard_url: /d/rackwatch-cluster
+          dashboard_panel: "59633" # Faults
+          verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + rackwatch:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: >-
+            {{ with printf "rackwatch_scrapes:rackwatch_period{alert='AlertingInterrupted', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
+            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+
       # Aggregated over the scraped Alertmanagers, each of which should know all others.
       - alert: AlertmanagerMeshBroken
         expr: min by (cluster) (instance:alertmanager_cluster_members:newest) < count by (cluster) (instance:alertmanager_cluster_members:newest)

@@ -23,3 +23,24 @@ tests:
       - expr: *RackwatchReportNotSent
         eval_time: 149m # in maintenance
         exp_samples: [{ value: 1, labels: '{check="RackwatchReportNotSent", member="abydos", thing="t.1", name="THING", severity="info", component="rackwatch"}' }]
+
+  - name: AlertingInterrupted
+    interval: 1m
+    input_series:
+      - series: 'rackwatch_finding{check="AlertingInterrupted",part="watching",member="abydos",thing="t.1",name="THING",state="degraded"}'
+        values: '_x10 1x11 _x15 1x15'
+      - series: 'rackwatch_member_maintenance{member="abydos"}'
+        values: '0x36 1x15'
+    promql_expr_test:
+      - expr: &AlertingInterrupted sum without (alertname, alertstate) (ALERTS{alertname="AlertingInterrupted", alertstate="firing"})
+        eval_time: 9m # silent
+        exp_samples: []
+      - expr: *AlertingInterrupted
+        eval_time: 21m # fires
+        exp_samples: [{ value: 1, labels: '{check="AlertingInterrupted", member="abydos", thing="t.1", name="THING", severity="warning", component="rackwatch"}' }]
+      - expr: *AlertingInterrupted
+        eval_time: 34m # recovers
+        exp_samples: []
+      - expr: *AlertingInterrupted
+        eval_time: 49m # in maintenance
+        exp_samples: [{ value: 1, labels: '{check="AlertingInterrupted", member="abydos", thing="t.1", name="THING", severity="warning", component="rackwatch"}' }]

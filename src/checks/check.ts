@@ -3,6 +3,7 @@ import type { ClusterPart, SourceProfile } from '../engine/cluster-part.ts';
 import type { FaultName } from '../engine/fault-names.ts';
 import type { FactsOf, FactsView, HasSeen, TargetFacts } from '../engine/insight.ts';
 import { merge } from '../engine/merge.ts';
+import type { ActiveAlert, Delivery } from '../model/delivery.ts';
 import type { KnownThing, Remembered } from '../model/inventories/things.ts';
 import type { Layer } from '../model/layers.ts';
 import type { Setup } from '../model/not-verified/setup.ts';
@@ -80,6 +81,9 @@ export interface CheckInput {
   readonly stateErrors?: readonly string[];
   /** Why Alertmanager has not taken the weekly report that is due. */
   readonly reportError?: string | undefined;
+  /** Undefined if nobody expects notifications. */
+  readonly delivery?: Delivery | undefined;
+  readonly activeAlerts?: readonly ActiveAlert[] | undefined;
   /** Findings of the previous verdict. Checks use them to keep reporting a fault while a source has no new data. */
   readonly previousFindings?: readonly DatedFinding[];
 }

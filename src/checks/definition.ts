@@ -36,7 +36,7 @@ export interface FaultDefinition {
   readonly settles?: readonly Settling[];
   /** Lesser faults of the same thing. This one is their cause, and an acceptance of this one covers them. */
   readonly explains?: FaultName | readonly FaultName[];
-  /** The alerts that Alertmanager holds back while this one fires. */
+  /** The alerts that Alertmanager holds back while this one fires. With this field, it cannot be switched off. */
   readonly mutes?: readonly Muted[];
   /** Alerts on rates, trends and the monitoring itself have no check. */
   readonly check?: Check;
@@ -109,6 +109,9 @@ export const findingsOfChecks =
     findings.filter(({ check }) => checks.includes(check));
 
 export const defineFault = (definition: FaultDefinition): FaultDefinition => definition;
+
+/** For an alert whose inhibition rules in alertmanager.yml are not generated. */
+export const mutesByLabels: readonly Muted[] = [];
 
 /** Labels that mute an alert while its own member is offline or in maintenance. */
 export const mutedWithMember = { absent: '{{ $labels.member }}', scope: 'member' } as const;

@@ -162,12 +162,12 @@ export const checkNames: readonly string[] = faults.flatMap(({ check, name }) =>
 
 export const counters = faults.map(({ check }) => check?.counter).filter((counter) => counter !== undefined);
 
-const byName = new Map(faults.map((fault) => [fault.name, fault]));
+export const faultsByName: ReadonlyMap<string, FaultDefinition> = new Map(faults.map((fault) => [fault.name, fault]));
 
 /** A text of the definition, with the things of its findings in place of `NAME`, and `(s)` in their number. */
 export function fillIn(field: 'action' | 'stableText', findings: readonly [Finding, ...Finding[]]): string | undefined {
   const titles = [...new Set(findings.map(titleOf))];
-  const text = byName.get(findings[0].check)?.[field];
+  const text = faultsByName.get(findings[0].check)?.[field];
   return text?.replace('(s)', titles.length > 1 ? 's' : '').replace('NAME', () => enumerate(titles));
 }
 

@@ -17,14 +17,17 @@ export const limitsByKey: ReadonlyMap<string, Limit> = new Map(faults.flatMap(ke
 /** The key that sets the `for` of an alert. */
 export const delayKey = (alert: string): string => `${alert}.for`;
 
-/** Thresholds as numbers and delays as durations of Prometheus, by key. */
-export type LimitSettings = Readonly<Record<string, number | string | undefined>>;
+/** Thresholds as numbers and delays as durations of Prometheus, by key. False switches a fault off. */
+export type LimitSettings = Readonly<Record<string, number | string | false | undefined>>;
 
 export function createLimits(settings: LimitSettings): Limits {
-  const values = new Map([...limitsByKey].map(([key, limit]) => [limit, settings[key]]));
+  const values = new Map(
+    [...limitsByKey].filter(([key]) => settings[key] !== false).map(([key, limit]) => [limit, settings[key]]),
+  );
   return {
     of: (limit) => Number(values.get(limit) ?? limit.defaultValue),
     delayOf: (alert) => settings[delayKey(alert)]?.toString(),
+    isOff: (fault) => settings[fault] === false,
   };
 }
 

@@ -42,6 +42,7 @@ export interface Limits {
   of(limit: Limit): number;
   /** The `for` of an alert, if it was changed. */
   delayOf(alert: string): string | undefined;
+  isOff(fault: string): boolean;
 }
 
 export type Text = string | Template;

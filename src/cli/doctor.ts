@@ -7,14 +7,14 @@ import { findDeliveryGaps, findReportProblems } from './doctor/delivery.ts';
 import { examine } from './doctor/examination.ts';
 import { showProgress } from './doctor/progress.ts';
 import { isOk } from './doctor/report.ts';
-import { isServiceScraped } from './doctor/scrapes.ts';
+import { askService } from './doctor/service.ts';
 import { renderReport } from './doctor/text.ts';
 import { shouldUseColour } from './layout.ts';
 import { openApp, pickSources } from './open-app.ts';
 import { describeOpenPort } from './open-port.ts';
 import type { CliOptions } from './options.ts';
 
-/** Reads every target once and prints a report. Returns 1 if a read fails or a configured name matches nothing. */
+/** Reads every target once and prints a report. Returns 1 if a read fails, a name matches nothing, or alerts reach nobody. */
 export async function doctor({
   config: file = '',
   json = false,
@@ -29,7 +29,9 @@ export async function doctor({
   for (const line of gaps.flat()) process.stderr.write(`${line}\n`);
   const endProgress = showProgress(app, process.stderr);
   try {
-    const fullReport = await examine(app, sources, insights, await isServiceScraped(file)).finally(endProgress);
+    const service = await askService(file);
+    if (sourceNames.length === 0) await app.delivery.readOnce(service.delivery);
+    const fullReport = await examine(app, sources, insights, service.isScraped).finally(endProgress);
     // With --source, the other sources are left out on purpose.
     const ofSelected = fullReport.not_verified.filter(({ source }) => sourceNames.includes(source));
     const report =

@@ -22,6 +22,7 @@ import { openApp, pickSourcesAndStateFile } from './open-app.ts';
 import type { CliOptions } from './options.ts';
 import { readOnOwnClock } from './own-clock.ts';
 import { onSighup } from './sighup.ts';
+import { watchDelivery } from './watch-delivery.ts';
 import { ReportSender } from './weekly/sender.ts';
 
 /** Time that open requests get to finish after the stop signal. */
@@ -74,7 +75,7 @@ function writeAddressFile(server: FastifyInstance, log: Logger): void {
   }
 }
 
-/** Starts the HTTP server, and reads the targets that nobody scrapes until the server closes. */
+/** Starts the HTTP server, and reads Alertmanager and the targets that nobody scrapes until the server closes. */
 export async function listenOn(app: App, address: string, config: Config): Promise<FastifyInstance> {
   const server = buildServer(app, config.web_config_file ? loadWebConfig(config.web_config_file) : undefined);
   const closing = new AbortController();
@@ -86,6 +87,7 @@ export async function listenOn(app: App, address: string, config: Config): Promi
     await app.close();
     throw new Error(`cannot listen on ${address}`, { cause: error });
   }
+  void watchDelivery(app, closing.signal);
   void readOnOwnClock(app, closing.signal);
   return server;
 }

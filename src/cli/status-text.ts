@@ -2,11 +2,12 @@ import { plural } from '../checks/finding.ts';
 import { plainText } from '../engine/plain-text.ts';
 import type { ServerResponse } from '../http/responses/servers.ts';
 import type { VerdictResponse } from '../http/responses/verdict.ts';
+import type { Delivery } from '../model/delivery.ts';
 import { shellWord } from '../verdict/acceptances/command.ts';
 import { describeCounts, stateWord } from '../verdict/describe.ts';
 import { alignColumns } from './layout.ts';
 
-export type Status = VerdictResponse & { readonly servers: readonly ServerResponse[] };
+export type Status = VerdictResponse & { readonly servers: readonly ServerResponse[]; readonly delivery?: Delivery };
 
 /** With these limits, the text has at most 24 lines. */
 const MAX_INCIDENT_ROWS = 10;
@@ -22,6 +23,7 @@ export function renderStatus(status: Status, nowMs: number): string {
     ...(unread.length > 0 ? [`Not read: ${plainText(unread.join(', '))}`] : []),
     ...(accepted > 0 ? [`Accepted: ${plural(accepted, 'fault')}`] : []),
   ];
+  if (status.delivery?.alertmanager === 'unknown') notes.push('Notifications are not verified: see rackwatch doctor');
   // A running rackwatch before 0.6.0 has no groups.
   const groups = status.groups ?? status.incidents;
   const only = status.servers.length === 1 ? status.servers[0] : undefined;

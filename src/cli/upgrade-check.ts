@@ -1,4 +1,5 @@
 import { parse } from 'yaml';
+import { createLimits } from '../checks/limits.ts';
 import { loadConfig } from '../config/load.ts';
 import { wantsWeeklyReport } from '../config/notify.ts';
 import type { Config } from '../config/schema.ts';
@@ -33,10 +34,14 @@ export async function upgradeCheck(options: CliOptions): Promise<number> {
     getJson<readonly Silence[]>(alertmanager, '/api/v2/silences'),
   ]);
   const { rule_files: patterns = [] } = parse(yaml) as { rule_files?: readonly string[] };
+  const config = tryLoadConfig();
   const changes = [
-    ...checkPrometheus({ groups, targets: activeTargets, patterns }, renderRuleFiles()),
+    ...checkPrometheus(
+      { groups, targets: activeTargets, patterns },
+      renderRuleFiles({ limits: createLimits(config?.limits ?? {}) }),
+    ),
     ...checkAlertmanager(parse(status.config.original) as AlertmanagerConfig, silences),
-    ...checkWeeklyReport(status.config.original),
+    ...checkWeeklyReport(config, status.config.original),
   ];
   process.stdout.write(changes.map(formatChange).join('') || 'Nothing to change for this release.\n');
   return changes.length === 0 ? 0 : 1;
@@ -51,8 +56,7 @@ function tryLoadConfig(): Config | undefined {
   }
 }
 
-function checkWeeklyReport(alertmanagerConfig: string): readonly Change[] {
-  const config = tryLoadConfig();
+function checkWeeklyReport(config: Config | undefined, alertmanagerConfig: string): readonly Change[] {
   if (!config || !wantsWeeklyReport(config.notify)) return [];
   const problem = findRouteProblem(alertmanagerConfig, describeSite(config).cluster);
   const reason = `the weekly report would not arrive: ${problem}: ${ROUTE_REMEDY}`;

@@ -1,5 +1,6 @@
 import * as z from 'zod';
-import { faults } from '../checks/index.ts';
+import type { FaultDefinition } from '../checks/definition.ts';
+import { faults, faultsByName } from '../checks/index.ts';
 import { delayKey, type LimitSettings, limitsByKey } from '../checks/limits.ts';
 import type { Limit } from '../checks/template.ts';
 
@@ -9,8 +10,24 @@ const numberSchemas = {
   count: z.number().min(0),
 };
 
-const thresholdKey = ([key, { defaultValue, help, kind }]: readonly [string, Limit]) =>
-  kind === 'constant' ? [] : [[key, numberSchemas[kind].default(defaultValue).describe(help)] as const];
+function switchOf({ mutes, name }: FaultDefinition) {
+  const off = z.literal(false, {
+    error: `expected false: this alert has no threshold, and ${delayKey(name)} sets its delay`,
+  });
+  const reason = name === 'Watchdog' ? 'it proves that alerts arrive' : mutes && 'it mutes other alerts';
+  return reason ? off.refine(() => false, `cannot be switched off, because ${reason}`) : off;
+}
+
+function thresholdKey([key, { defaultValue, help, kind }]: readonly [string, Limit]) {
+  if (kind === 'constant') return [];
+  const fault = faultsByName.get(key);
+  const value: z.ZodType<number | false> = fault
+    ? z.union([numberSchemas[kind], switchOf(fault)], { error: 'expected a number, or false' })
+    : numberSchemas[kind];
+  return [[key, value.default(defaultValue).describe(help)] as const];
+}
+
+const thresholds = Object.fromEntries([...limitsByKey].flatMap(thresholdKey));
 
 /** Prometheus requires each unit at most once, the largest first. */
 export const alertDelay = z
@@ -20,10 +37,11 @@ export const alertDelay = z
 /** Schema of `limits:`. `rackwatch rules --config` writes the same values into the alert rules. */
 export const limitsConfig: z.ZodType<LimitSettings> = z
   .strictObject({
-    ...Object.fromEntries([...limitsByKey].flatMap(thresholdKey)),
+    ...thresholds,
+    ...Object.fromEntries(faults.map((fault) => [fault.name, thresholds[fault.name] ?? switchOf(fault).optional()])),
     ...Object.fromEntries(faults.map(({ name }) => [delayKey(name), alertDelay.optional()])),
   })
   .prefault({})
   .describe(
-    'Thresholds and delays, by the name of the alert. A threshold applies to the pages, the notes of `preflight` and the rules of `rackwatch rules --config`. `ALERT.for: 10m` sets how long a fault must last before any one alert fires.',
+    'Thresholds and delays, by the name of the alert. A threshold applies to the pages, the notes of `preflight` and the rules of `rackwatch rules --config`. `ALERT.for: 10m` sets how long a fault must last before any one alert fires. `ALERT: false` [switches a fault off](../../docs/accept.md#switch-a-fault-off).',
   );

@@ -130,3 +130,6 @@ export const notifyConfig = z
   .describe(
     'Receivers of notifications, one per entry: `- ntfy: { url_file: secrets/ntfy.url }`. `rackwatch configure` writes the configuration of Alertmanager from this list, and Alertmanager sends the messages.',
   );
+
+/** Where the setups of `configure` listen. */
+export const LOCAL_ALERTMANAGER = 'http://127.0.0.1:9093';

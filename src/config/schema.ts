@@ -69,7 +69,7 @@ export function configSchema(sources: readonly AnySource[], insights: readonly A
         alertmanager: webUrl()
           .optional()
           .describe(
-            'Address of Alertmanager, for links and firing alerts on the pages. The weekly report is posted to it, or else to 127.0.0.1:9093.',
+            'Address of Alertmanager, for links and firing alerts on the pages, the check that alerts arrive, and the weekly report. With `notify`, rackwatch otherwise tries 127.0.0.1:9093.',
           ),
         prometheus: webUrl().optional().describe('Address of Prometheus, for the history on the pages.'),
         cluster: z
@@ -180,3 +180,7 @@ function insightSchema({ configSchema: keys, help }: AnyInsight) {
     : z.boolean();
   return schema.default(true).describe(help);
 }
+
+/** The label `cluster` in the files of `configure`. */
+export const clusterLabelOf = ({ links, sources }: Pick<Config, 'links' | 'sources'>): string =>
+  links.cluster ?? ['lxd', 'incus'].find((name) => sources[name]) ?? 'rackwatch';

@@ -2,6 +2,7 @@
 
 /** The name of a fault, which its check, its alert and its runbook share. */
 export type FaultName =
+  | 'AlertingInterrupted'
   | 'AlertingReloadFailed'
   | 'AlertmanagerMeshBroken'
   | 'AlertmanagerNotificationsFailing'

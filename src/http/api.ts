@@ -30,6 +30,7 @@ export function probeRoute(server: FastifyInstance, app: App): void {
     if (typeof source !== 'string' || typeof target !== 'string' || typeof module !== 'string') {
       return reply.code(400).send('probe needs one source and one target\n');
     }
+    app.delivery.recordScrape(scrapeTimeoutMs(request) !== undefined);
     try {
       const chunks = await app.probe(source, target, module, app.deadline(scrapeTimeoutMs(request)));
       return await sendMetrics(request, reply, chunks);
@@ -72,7 +73,7 @@ export function verdictRoute(server: FastifyInstance, app: App): void {
     const servers = summariseServers(app.facts(), verdict).map(toServerResponse);
     return reply
       .header('cache-control', 'no-store')
-      .send({ ...toVerdictResponse(verdict), servers, isScraped: app.isScraped });
+      .send({ ...toVerdictResponse(verdict), servers, isScraped: app.isScraped, delivery: app.delivery.state });
   });
 }
 

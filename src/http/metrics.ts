@@ -19,6 +19,7 @@ export function metricsRoute(server: FastifyInstance, app: App): void {
       return reply.code(400).send(`source ${names} is not configured; configured are: ${configured.join(', ')}\n`);
     }
     app.recordScrape();
+    app.delivery.recordScrape(scrapeTimeoutMs(request) !== undefined);
     const chunks = await app.scrape(app.deadline(scrapeTimeoutMs(request)), filter);
     return sendMetrics(request, reply, chunks);
   });

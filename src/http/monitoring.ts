@@ -3,15 +3,7 @@ import { type VerdictState, verdictStates } from '../checks/finding.ts';
 import { loadHttpOptions } from '../config/http-access.ts';
 import type { Config } from '../config/schema.ts';
 import { describeError } from '../engine/errors.ts';
-import type { WebUrl } from '../protocols/http/web-url.ts';
-import {
-  type FiringAlert,
-  JsonApi,
-  type Range,
-  type RangeSeries,
-  readFiringAlerts,
-  readRange,
-} from '../protocols/prometheus/api.ts';
+import { JsonApi, type Range, type RangeSeries, readRange } from '../protocols/prometheus/api.ts';
 import type { MonitoringData } from '../ui/context.ts';
 import { HISTORY_MS, type HistoryScope, type Span } from '../verdict/history.ts';
 
@@ -23,13 +15,12 @@ const STEP_MS = 5 * 60_000;
 
 type Links = Config['links'];
 
-/** Reads Prometheus and Alertmanager in the background, so that the page never waits for them. */
+/** Reads Prometheus in the background, so that the page never waits for it. */
 export class MonitoringReader {
   readonly #log: Logger;
   readonly #getLinks: () => Links;
   #appliedLinks: Links | undefined;
   #prometheus: JsonApi | undefined;
-  #alertmanager: JsonApi | undefined;
   #requestedAtMs = Number.NEGATIVE_INFINITY;
   #result: MonitoringData = {};
 
@@ -49,17 +40,18 @@ export class MonitoringReader {
     return this.#result;
   }
 
-  /** Never rejects. If a request fails, the result lacks `history` or `alerts`. */
+  /** Never rejects. If a request fails, the result lacks `history`. */
   async refresh(nowMs: number): Promise<void> {
-    const [history, alerts] = await Promise.all([
-      this.#query('Prometheus', this.#prometheus, (api) => this.#readHistory(api, nowMs)),
-      this.#query('Alertmanager', this.#alertmanager, (api) => this.#readAlerts(api)),
-    ]);
-    this.#result = { ...(history && { history }), ...(alerts && { alerts }) };
+    try {
+      this.#result = this.#prometheus ? { history: await this.#readHistory(this.#prometheus, nowMs) } : {};
+    } catch (error) {
+      this.#log.warn({ reason: describeError(error) }, 'query to Prometheus failed');
+      this.#result = {};
+    }
   }
 
   async close(): Promise<void> {
-    await Promise.all([this.#prometheus?.close(), this.#alertmanager?.close()]);
+    await this.#prometheus?.close();
   }
 
   #updateClients(): void {
@@ -68,10 +60,7 @@ export class MonitoringReader {
     void this.close();
     this.#appliedLinks = links;
     this.#requestedAtMs = Number.NEGATIVE_INFINITY;
-    const createClient = (url: WebUrl | undefined) =>
-      url === undefined ? undefined : new JsonApi({ url, ...loadHttpOptions(links) });
-    this.#prometheus = createClient(links.prometheus);
-    this.#alertmanager = createClient(links.alertmanager);
+    this.#prometheus = links.prometheus && new JsonApi({ url: links.prometheus, ...loadHttpOptions(links) });
   }
 
   async #readHistory(api: JsonApi, nowMs: number): Promise<ReadonlyMap<HistoryScope, readonly Span[]>> {
@@ -81,22 +70,6 @@ export class MonitoringReader {
     const range = { fromMs: toMs - HISTORY_MS, toMs, stepMs: STEP_MS };
     const expr = `max by (part, state) (max_over_time(rackwatch_verdict${selector}[${STEP_MS / 1000}s])) == 1`;
     return spansOf(await readRange(api, { expr, ...range }, AbortSignal.timeout(TIMEOUT_MS)), range);
-  }
-
-  /** Several clusters can share an Alertmanager. */
-  async #readAlerts(api: JsonApi): Promise<readonly FiringAlert[]> {
-    const { cluster } = this.#getLinks();
-    const alerts = await readFiringAlerts(api, AbortSignal.timeout(TIMEOUT_MS));
-    return alerts.filter(({ labels }) => cluster === undefined || (labels['cluster'] ?? cluster) === cluster);
-  }
-
-  async #query<T>(name: string, api: JsonApi | undefined, read: (api: JsonApi) => Promise<T>): Promise<T | undefined> {
-    try {
-      return api && (await read(api));
-    } catch (error) {
-      this.#log.warn({ reason: describeError(error) }, `query to ${name} failed`);
-      return undefined;
-    }
   }
 }
 

@@ -20,7 +20,10 @@ export function renderRuleFiles(settings: RuleSettings = {}): readonly RuleFile[
   const withAlerts = Object.entries(alertFiles).map(([name, comment]) => {
     const selected = faults.filter(({ alert }) => alert.file === name);
     const { context, recordings } = createContext(name, settings);
-    const alerts = selected.map((fault) => renderAlert(fault, settings, context));
+    // The recording rules of a fault that is switched off remain, because dashboards and users read them.
+    const alerts = selected
+      .map((fault) => renderAlert(fault, settings, context))
+      .filter(({ rule }) => !context.limits.isOff(rule.alert ?? ''));
     return { name, comment, groups: [{ name, rules: [...recordings(), ...alerts] }] };
   });
   return [...withAlerts, renderRecordingFile(dashboardRecordings, settings)].toSorted((a, b) =>

@@ -8,7 +8,6 @@ import type { SystemEvent } from '../model/events/event.ts';
 import { isSingleServer } from '../model/extent.ts';
 import { hostSizes } from '../model/hosts.ts';
 import { membersByName } from '../model/index-of-members.ts';
-import type { FiringAlert } from '../protocols/prometheus/api.ts';
 import { bmcFacts } from '../sources/bmc/facts.ts';
 import { isInMemory, type RangeName, ranges } from '../usage/ring.ts';
 import type { Usage } from '../usage/usage.ts';
@@ -20,11 +19,10 @@ import type { States } from '../verdict/states/states.ts';
 import type { Verdict } from '../verdict/verdict.ts';
 import { formatDuration } from './format.ts';
 
-/** Data from Prometheus and Alertmanager, if their addresses are configured. */
+/** Data from Prometheus, if its address is configured. */
 export interface MonitoringData {
   /** States of the last 24 hours, including the time before this process was started. */
   readonly history?: ReadonlyMap<HistoryScope, readonly Span[]>;
-  readonly alerts?: readonly FiringAlert[];
 }
 
 /** A request for a page. */

@@ -107,9 +107,19 @@ interface ExternalLinks {
   readonly cluster?: string | undefined;
 }
 
+const isOnLoopback = (url?: { readonly origin: string }): boolean =>
+  /\/\/(127\.0\.0\.1|localhost|\[::1\])(:|$)/.test(url?.origin ?? '');
+
 export function linksOf({ app }: Pick<Visit, 'app'>): ExternalLinks {
-  const { alertmanager, cluster, grafana } = app.config.links;
-  return { alertmanager: alertmanager?.href, cluster, grafana: grafana?.href, dashboards: app.dashboards };
+  const { alertmanager, cluster, grafana, rackwatch } = app.config.links;
+  // A browser on another host cannot follow a link to loopback.
+  const isReachable = !isOnLoopback(alertmanager) || !rackwatch || isOnLoopback(rackwatch);
+  return {
+    alertmanager: isReachable ? alertmanager?.href : undefined,
+    cluster,
+    grafana: grafana?.href,
+    dashboards: app.dashboards,
+  };
 }
 
 export interface Dashboard {

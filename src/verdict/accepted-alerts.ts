@@ -7,7 +7,7 @@ export type AcceptedSeries = Pick<AlertSeries, 'alert' | 'labels'>;
 /** An alert can outlast its finding: a silent target keeps its samples for minutes, and counts cover up to an hour. */
 const HOLD_MS = 3_600_000;
 
-/** Tracks the series of alerts that must not fire, because all findings that they report are accepted. */
+/** Tracks the series of alerts that must not fire, because all findings that they report are accepted, or the alert is switched off. */
 export class AcceptedAlerts {
   readonly #series = new Map<string, AcceptedSeries & { readonly untilMs: number; heldUntilMs: number }>();
 
@@ -20,10 +20,12 @@ export class AcceptedAlerts {
   }
 
   update(findings: readonly DatedFinding[], input: CheckInput): void {
-    if (this.#series.size === 0 && findings.every(({ acceptedUntilMs }) => acceptedUntilMs === undefined)) return;
-    const { nowMs } = input;
+    const { limits, nowMs } = input;
+    const isActive = ({ acceptedUntilMs, check }: DatedFinding) =>
+      acceptedUntilMs === undefined && !limits.isOff(check);
+    if (this.#series.size === 0 && findings.every(isActive)) return;
     for (const [key, { alert, findings: reported, labels }] of seriesOfFindings(findings, input)) {
-      const untilMs = reported.reduce(
+      const untilMs = (limits.isOff(alert) ? [] : reported).reduce(
         (until, { acceptedUntilMs = 0 }) => Math.min(until, acceptedUntilMs),
         Number.POSITIVE_INFINITY,
       );

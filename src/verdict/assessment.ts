@@ -38,7 +38,14 @@ import { type Preflight, preparePreflight } from './preflight/preflight.ts';
 import { RebootAnswers } from './reboot-answers.ts';
 import { type Evaluation, Records } from './records.ts';
 import { StateFolder, type StateFolderOptions, type Stores } from './state-folder.ts';
-import { computeVerdict, findingsOf, type PreviousVerdict, shiftVerdict, type Verdict } from './verdict.ts';
+import {
+  allFindingsOf,
+  computeVerdict,
+  findingsOf,
+  type PreviousVerdict,
+  shiftVerdict,
+  type Verdict,
+} from './verdict.ts';
 
 export interface AssessmentSettings {
   readonly insights: readonly ConfiguredInsight[];
@@ -46,6 +53,7 @@ export interface AssessmentSettings {
   readonly limits: Limits;
   readonly notMonitored: readonly LayerName[];
   readonly setup?: CheckInput['setup'];
+  readonly delivery?: { readonly state: CheckInput['delivery']; readonly alerts: CheckInput['activeAlerts'] };
   readonly ownCertificates?: CheckInput['ownCertificates'];
   /**
    * Digest of the settings of each configured source. Targets that disappear when the digest changes were removed
@@ -139,7 +147,7 @@ export class Assessment {
       );
       if (!isRestarting) this.#stores.verdictFile.write(state_file, verdict, nowMs);
     }
-    this.acceptedAlerts.update(findingsOf(verdict), input);
+    this.acceptedAlerts.update(allFindingsOf(verdict), input);
     this.alertPeriods.update(findingsOf(verdict), input);
     const events = this.#stores.events.update(input.facts, findingsOf(verdict), nowMs);
     this.records.add({ input, verdict, views, events }, this.#writesStateFile ? state_file : undefined);
@@ -152,7 +160,7 @@ export class Assessment {
     const { state_file } = this.#settings.expectations;
     const previous = this.#previousVerdict ?? this.#stores.verdictFile.read(state_file, nowMs);
     const acceptances = this.#stores.acceptances.read(state_file);
-    const previousFindings = previous ? findingsOf(previous) : [];
+    const previousFindings = previous ? allFindingsOf(previous) : [];
     const evidence = new EvidenceOfReads({
       views,
       nowMs,
@@ -161,12 +169,12 @@ export class Assessment {
       findWith: (other) => findFaults({ ...this.#withOtherFacts(input, other), previousFindings }),
     });
     const draft = computeVerdict(input, previous, acceptances, evidence);
-    const added = settle(acceptances, { findings: findingsOf(draft), previousFindings, targets, nowMs });
+    const added = settle(acceptances, { findings: allFindingsOf(draft), previousFindings, targets, nowMs });
     const verdict =
       added.entries.length === 0
         ? draft
         : computeVerdict(input, previous, this.#stores.acceptances.read(state_file, added), evidence);
-    return { added, previous, verdict, sightings: evidence.sightingsOf(findingsOf(verdict)) };
+    return { added, previous, verdict, sightings: evidence.sightingsOf(allFindingsOf(verdict)) };
   }
 
   #withOtherFacts(input: CheckInput, views: readonly TargetView[]): CheckInput {
@@ -193,7 +201,7 @@ export class Assessment {
     stateErrors = this.#folder.errors,
   ): CheckInput {
     const facts = this.factsOf(views, nowMs);
-    const findings = this.#previousVerdict ? findingsOf(this.#previousVerdict) : [];
+    const findings = this.#previousVerdict ? allFindingsOf(this.#previousVerdict) : [];
     return {
       facts,
       nowMs,
@@ -203,6 +211,8 @@ export class Assessment {
       ...known,
       remembered: this.remembered,
       reportError: this.weeklyReport.error,
+      delivery: this.#settings.delivery?.state,
+      activeAlerts: this.#settings.delivery?.alerts,
       stateErrors,
       targets: views.map(toWatchedTarget(this.#settings.profiles)),
       layers: listLayers(facts, {

@@ -2,6 +2,7 @@ import { sourcesOf } from '../checks/alert-inputs.ts';
 import type { CheckInput, WatchedTarget } from '../checks/check.ts';
 import type { FaultDefinition } from '../checks/definition.ts';
 import { enumerate, plural } from '../checks/finding.ts';
+import { faults as allFaults } from '../checks/index.ts';
 import { groupBy } from '../engine/list-at.ts';
 import { currentList } from '../model/known-list.ts';
 import type { NotVerified } from '../model/not-verified/item.ts';
@@ -45,6 +46,8 @@ export function listAllNotVerified(input: CheckInput, index = shippedFaults): re
     if (gap.subject || faults.length > 0) items.push(toItem(gap, faults));
   }
   return mergeByRemedy([
+    ...listUnprovedDelivery(input),
+    ...listFaultsSwitchedOff(input),
     ...items,
     ...currentList(facts, cephFacts, 'refusedCommands').map((refusal) => ({ source: 'ceph', ...refusal })),
     ...listAbsentSources(input, index),
@@ -54,7 +57,8 @@ export function listAllNotVerified(input: CheckInput, index = shippedFaults): re
 const hasSource = (fault: FaultDefinition, { setup }: CheckInput): boolean =>
   sourcesOfFault(fault).some((source) => !setup?.absentSources.includes(source));
 
-const applies = (fault: FaultDefinition, input: CheckInput): boolean => fault.applies?.(input) ?? true;
+const applies = (fault: FaultDefinition, input: CheckInput): boolean =>
+  !input.limits.isOff(fault.name) && (fault.applies?.(input) ?? true);
 
 const unique = <T>(items: readonly T[]): T[] => [...new Set(items)];
 
@@ -96,6 +100,33 @@ function listUnscraped({ setup }: CheckInput, index: FaultIndex, others: readonl
       remedy: 'run Prometheus with the files of `rackwatch configure`. It reports them as alerts',
       faults: index.withoutCheck.filter((fault) => !others.some(({ faults }) => faults.includes(fault))),
     },
+  ];
+}
+
+function listUnprovedDelivery({ delivery }: CheckInput): readonly NotVerifiedItem[] {
+  const item = (reason: string, remedy: string) => [
+    { source: 'rackwatch', subject: 'whether notifications can arrive', reason, remedy, alerts: [] },
+  ];
+  if (delivery?.alertmanager === 'unknown')
+    return item(
+      delivery.reason ?? '',
+      'run Alertmanager with the files of `rackwatch configure`, and set `links.alertmanager` to an address that rackwatch can read',
+    );
+  if (delivery?.scrapes === 'unknown')
+    return item('only the running rackwatch knows whether Prometheus scrapes it', 'start rackwatch');
+  if (delivery?.scrapes === 'waiting' || (delivery?.scrapes === 'works' && delivery.alertmanager === 'waiting'))
+    return item('Prometheus or Alertmanager does not work yet, as just after a start', 'wait three minutes');
+  return [];
+}
+
+function listFaultsSwitchedOff({ limits }: CheckInput): readonly NotVerifiedItem[] {
+  const faults = allFaults.filter(({ name }) => limits.isOff(name));
+  if (faults.length === 0) return [];
+  const subject = enumerateAll(faults.map(({ name }) => `\`${name}\``));
+  const pronoun = faults.length > 1 ? 'them' : 'it';
+  const remedy = `remove ${pronoun} from \`limits\`, and run \`rackwatch configure\``;
+  return [
+    toItem({ source: 'rackwatch', subject, reason: `the configuration switches ${pronoun} off`, remedy }, faults),
   ];
 }
 

@@ -3,7 +3,7 @@ import { yieldIfNeeded } from '../engine/event-loop.ts';
 import { membersByName } from '../model/index-of-members.ts';
 import { type Preflight, preparePreflight } from './preflight/preflight.ts';
 import type { Evaluation } from './records.ts';
-import { findingsOf } from './verdict.ts';
+import { allFindingsOf } from './verdict.ts';
 
 export type AnswersByMember = ReadonlyMap<string, Preflight>;
 
@@ -19,7 +19,7 @@ interface Run {
 const situationOf = ({ input, verdict }: Evaluation): string =>
   [
     ...membersByName(input.facts).keys(),
-    ...findingsOf(verdict).map(({ acceptedUntilMs, key, state }) => `${key} ${state} ${acceptedUntilMs}`),
+    ...allFindingsOf(verdict).map(({ acceptedUntilMs, key, state }) => `${key} ${state} ${acceptedUntilMs}`),
   ].join('\n');
 
 /** Whether each member can be rebooted, for the metrics and the pages. */

@@ -10,6 +10,7 @@ interface Past {
   readonly atMs?: number;
   readonly isStored?: true;
   readonly parts: readonly { readonly findings: readonly DatedFinding[] }[];
+  readonly switchedOff?: readonly DatedFinding[] | undefined;
 }
 
 /**
@@ -20,7 +21,7 @@ export function addStartTimes(
   past: Past | undefined,
   nowMs: number,
 ): readonly DatedFinding[] {
-  const previous = past?.parts.flatMap(({ findings }) => findings) ?? [];
+  const previous = past?.parts.flatMap(({ findings }) => findings).concat(past.switchedOff ?? []) ?? [];
   const startTimes = new Map(previous.map(({ key, sinceMs }) => [key, sinceMs]));
   const formerStart = ({ formerId }: Finding) =>
     past?.isStored && formerId ? startTimes.get(findingKey(formerId)) : undefined;

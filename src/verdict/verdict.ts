@@ -1,13 +1,9 @@
-import { findCauses } from '../checks/causes.ts';
 import type { CheckInput, WatchedTarget } from '../checks/check.ts';
 import type { Evidence } from '../checks/evidence.ts';
 import {
   affectsState,
   capitalized,
   type DatedFinding,
-  findingKey,
-  isCritical,
-  isWorse,
   plural,
   rankOf,
   stateOf,
@@ -15,16 +11,17 @@ import {
   worst,
 } from '../checks/finding.ts';
 import { findFaults } from '../checks/index.ts';
-import { findEarlierFaults } from '../checks/members/earlier-faults.ts';
 import { partsOfSource } from '../checks/watching/targets.ts';
 import { type ClusterPart, clusterParts } from '../engine/cluster-part.ts';
 import type { Layer } from '../model/layers.ts';
 import { listVerified } from '../model/verified.ts';
-import { type AcceptanceList, covers } from './acceptances/acceptance.ts';
+import type { AcceptanceList } from './acceptances/acceptance.ts';
+import { describeWithoutFaults, listUnjudgedAlerts } from './caveats.ts';
 import { describeIncidents, describeUnreadLayers, stateWord } from './describe.ts';
 import { describeLostInstances } from './description.ts';
 import { groupIncidents, type Incident, listIncidents } from './incidents.ts';
 import { listAllNotVerified, type NotVerifiedItem } from './not-verified.ts';
+import { relateFindings } from './relate-findings.ts';
 import { addStartTimes } from './start-times.ts';
 import { type Availability, conditionsOfInstances, isLostInstance, listAvailability } from './states/availability.ts';
 import { States } from './states/states.ts';
@@ -65,12 +62,14 @@ export interface Verdict {
   readonly notVerified: readonly NotVerifiedItem[];
   /** The parts that a configured source covers or that have a finding, in the order of `clusterParts`. */
   readonly parts: readonly PartVerdict[];
+  /** The findings of the faults that `limits` switches off. They are in no part, and only preflight shows them. */
+  readonly switchedOff?: readonly DatedFinding[] | undefined;
   /** The parts that no configured source covers. */
   readonly unwatched: readonly ClusterPart[];
 }
 
 /** The fields of a verdict that the next one needs. */
-export interface PreviousVerdict extends Pick<Verdict, 'state' | 'sinceMs' | 'atMs' | 'parts'> {
+export interface PreviousVerdict extends Pick<Verdict, 'state' | 'sinceMs' | 'atMs' | 'parts' | 'switchedOff'> {
   readonly availability?: Verdict['availability'];
   /** Set if it is from before a restart. Its findings may then have the ids of an earlier release. */
   readonly isStored?: true;
@@ -78,6 +77,9 @@ export interface PreviousVerdict extends Pick<Verdict, 'state' | 'sinceMs' | 'at
 
 export const findingsOf = ({ parts }: Pick<Verdict, 'parts'>): readonly DatedFinding[] =>
   parts.flatMap(({ findings }) => findings);
+
+export const allFindingsOf = (verdict: Pick<Verdict, 'parts' | 'switchedOff'>): readonly DatedFinding[] =>
+  findingsOf(verdict).concat(verdict.switchedOff ?? []);
 
 export function shiftVerdict(verdict: PreviousVerdict, stepMs: number): PreviousVerdict {
   const shift = <T extends { readonly sinceMs: number }>(dated: T): T => ({
@@ -89,6 +91,7 @@ export function shiftVerdict(verdict: PreviousVerdict, stepMs: number): Previous
   return {
     ...shift(verdict),
     atMs: (verdict.atMs ?? 0) + stepMs,
+    switchedOff: verdict.switchedOff?.map(shiftFinding),
     parts: verdict.parts.map((part) => ({ ...shift(part), findings: part.findings.map(shiftFinding) })),
   };
 }
@@ -101,13 +104,13 @@ export function computeVerdict(
   evidence?: Evidence,
 ): Verdict {
   const { nowMs, targets } = input;
-  const previousFindings = previous ? findingsOf(previous) : [];
+  const previousFindings = previous ? allFindingsOf(previous) : [];
   const faults = addStartTimes(
     findFaults(previous ? { ...input, previousFindings } : input, evidence),
     previous,
     nowMs,
   );
-  const findings = addCausesAndAcceptances(faults, acceptances, { nowMs, previousFindings });
+  const { findings, switchedOff } = relateFindings(faults, acceptances, { nowMs, previousFindings }, input.limits);
   const states = new States(input, findings);
   const availability = listAvailability({ input, findings, states }, previous?.availability ?? []);
   const incidents = listIncidents(findings, availability);
@@ -123,10 +126,11 @@ export function computeVerdict(
     .map((part) => computePartVerdict(part, { findings, incidents }, input, previous));
   const state = targets.length === 0 ? 'unknown' : stateOfCluster(parts);
   const isMaintenance = state === 'degraded' && isOnlyMaintenance(findings.filter(({ part }) => part !== 'watching'));
+  const notVerified = listAllNotVerified(input);
   return {
     state,
     isMaintenance,
-    ...describeCluster({ state, isMaintenance, groups }, input),
+    ...describeCluster({ state, isMaintenance, groups, notVerified }, input),
     sinceMs: previous?.state === state ? previous.sinceMs : nowMs,
     atMs: nowMs,
     incidents,
@@ -135,46 +139,11 @@ export function computeVerdict(
     availability,
     layers: input.layers,
     verified: listVerified(input.facts, input.hasSeen, conditionsOfInstances(availability)),
-    notVerified: listAllNotVerified(input),
+    notVerified,
+    switchedOff,
     parts,
     unwatched: clusterParts.filter((part) => !monitoredParts.has(part)),
   };
-}
-
-/** An unreachable target is `unknown` for its parts, and `degraded` for rackwatch itself. That is the same fault. */
-const isWorseThanCause = (effect: DatedFinding, cause: DatedFinding): boolean =>
-  (isWorse(effect.state, cause.state) && !(effect.part === 'watching' && cause.state === 'unknown')) ||
-  (effect.state === cause.state && isCritical(effect) && !isCritical(cause));
-
-/** A finding also counts as accepted if all findings that explain it are accepted, and it is not worse than its cause. */
-function addCausesAndAcceptances(
-  findings: readonly DatedFinding[],
-  acceptances: AcceptanceList,
-  past: { readonly nowMs: number; readonly previousFindings: readonly DatedFinding[] },
-): readonly DatedFinding[] {
-  const { nowMs } = past;
-  const predatesMaintenance = findEarlierFaults(past);
-  const until = (finding: DatedFinding, check: string | undefined) => {
-    const acceptance = check === undefined ? undefined : acceptances.get(findingKey({ check, thing: finding.thing }));
-    return acceptance && covers(acceptance, finding, nowMs) ? acceptance.untilMs : undefined;
-  };
-  const ownUntil = (finding: DatedFinding) => until(finding, finding.check) ?? until(finding, finding.supersededBy);
-  const acceptedUntil = (finding: DatedFinding, cause: DatedFinding | undefined) =>
-    ownUntil(finding) ?? (cause && !isWorseThanCause(finding, cause) ? ownUntil(cause) : undefined);
-  let causes = findCauses(findings, { predatesMaintenance });
-  const accepted = new Set(findings.filter((finding) => acceptedUntil(finding, causes.get(finding))));
-  if (accepted.size > 0)
-    causes = findCauses(findings, { predatesMaintenance, isAccepted: (finding) => accepted.has(finding) });
-  return findings.map((finding) => {
-    const cause = causes.get(finding);
-    const acceptedUntilMs = acceptedUntil(finding, cause);
-    return {
-      ...finding,
-      ...(cause && { cause: { check: cause.check, thing: cause.thing } }),
-      ...((cause ?? finding).planned && finding.state !== 'broken' && { isMaintenance: true }),
-      ...(acceptedUntilMs !== undefined && { acceptedUntilMs }),
-    };
-  });
 }
 
 /** Whether a maintenance explains all findings of the worst state. */
@@ -259,11 +228,12 @@ function describeFaults(summary: Summary, incidents: readonly Incident[]): Texts
   return { headline, sentence: `${stateWord(summary)}: ${headline} ${rest}`.trimEnd() };
 }
 
-function describeCluster(verdict: Summary & Pick<Verdict, 'groups'>, { layers, targets }: CheckInput): Texts {
+function describeCluster(verdict: Summary & Pick<Verdict, 'groups' | 'notVerified'>, input: CheckInput): Texts {
+  const { layers, targets } = input;
   const only = (sentence: string) => ({ headline: sentence, sentence });
   if (targets.length === 0) return only('Nothing is watched.');
   const unread = describeUnreadLayers(layers);
-  if (verdict.state === 'ok') return only(unread === undefined ? 'All is well.' : `No fault was found, but ${unread}.`);
+  if (verdict.state === 'ok') return only(describeWithoutFaults(input, listUnjudgedAlerts(input, verdict.notVerified)));
   const ofCluster = verdict.groups.filter(({ findings }) => findings.some(({ part }) => part !== 'watching'));
   const { headline, sentence } = describeFaults(verdict, ofCluster.length > 0 ? ofCluster : verdict.groups);
   return {

@@ -59,19 +59,13 @@ test('converts verdicts to periods, and gaps to unknown', () => {
 test('uses the path prefix of a proxy and the label of the cluster', async () => {
   answers = {
     '/prom/api/v1/query_range': matrix({ metric: { part: 'cluster', state: 'ok' }, values: [[300, '1']] }),
-    '/api/v2/alerts': [
-      alert('MemberOffline', 'critical'),
-      { ...alert('', ''), labels: { alertname: 'Own', cluster: 'a"b' } },
-      { ...alert('', ''), labels: { alertname: 'OfAnotherCluster', cluster: 'office' } },
-    ],
   };
-  const links = { prometheus: new WebUrl(`${origin}/prom/`), alertmanager: new WebUrl(origin), cluster: 'a"b' };
+  const links = { prometheus: new WebUrl(`${origin}/prom/`), cluster: 'a"b' };
   const reader = new MonitoringReader(() => links, pino({ level: 'silent' }));
   reader.read(at(10));
   await reader.refresh(at(10));
   const known = reader.read(at(10));
   expect(known.history?.get('cluster')?.at(-1)).toEqual({ state: 'unknown', fromMs: at(5) });
-  expect(known.alerts?.map(({ labels }) => labels['alertname'])).toEqual(['MemberOffline', 'Own']);
   const query = requests.find(({ pathname }) => pathname.startsWith('/prom'))?.searchParams;
   expect(query?.get('query')).toContain('max_over_time(rackwatch_verdict{cluster="a\\"b"}[300s])');
   await reader.close();
@@ -83,15 +77,15 @@ test.each([
   ['a redirect', 302],
   ['a page of a proxy', '<html>'],
   ['another shape', { data: 1 }],
-])('with %s from Prometheus, alerts from Alertmanager are still shown', async (_, answer) => {
+])('with %s from Prometheus, the history is missing and the log has the reason', async (_, answer) => {
   const lines: string[] = [];
   const log = pino({ level: 'warn' }, { write: (line: string) => void lines.push(line) });
-  answers = { '/api/v1/query_range': answer, '/api/v2/alerts': [] };
+  answers = { '/api/v1/query_range': answer };
   const reader = new MonitoringReader(() => links, log);
-  const links = { prometheus: new WebUrl(origin), alertmanager: new WebUrl(origin) };
+  const links = { prometheus: new WebUrl(origin) };
   reader.read(0);
   await reader.refresh(0);
-  expect(reader.read(0)).toEqual({ alerts: [] });
+  expect(reader.read(0)).toEqual({});
   expect(lines.join()).toContain('query to Prometheus failed');
   await reader.close();
 });
@@ -106,13 +100,11 @@ test('shows alerts by severity with their runbooks, and escapes their text', asy
     ],
   };
   const app = appOf();
-  Object.assign(app.config, { links: { alertmanager: origin } });
+  Object.assign(app.config, { links: { alertmanager: new WebUrl(origin) } });
+  await app.delivery.read();
   const page = buildServer(app);
   await page.inject('/metrics');
-  const read = async () => (await page.inject('/')).body;
-  await read();
-  let body = '';
-  await expect.poll(async () => (body = await read())).toContain('First');
+  const { body } = await page.inject('/');
   expect(body.indexOf('First')).toBeLessThan(body.indexOf('Later'));
   expect(body).toContain('href="https://runbooks.example.net/First.md"');
   expect(body).toContain('href="./runbooks/InstanceDown"');

@@ -1,5 +1,5 @@
 import { gunzipSync } from 'node:zlib';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import { stringify } from 'yaml';
 import { App } from '../../src/app.ts';
 import { parseConfig } from '../../src/config/problems.ts';
@@ -175,11 +175,13 @@ test('?part= shows the state and the alerts of an item', () => {
     annotations: { summary: `a supply of ${member}` },
     startedAtMs: 0,
   });
-  const monitoring = { alerts: [fire('abydos'), fire('langara')] };
+  const alerts = vi.spyOn(app.delivery, 'alerts', 'get').mockReturnValue([fire('abydos'), fire('langara')]);
+  app.update();
+  alerts.mockRestore();
   const show = (part: string) =>
     textOf(
       renderLive(
-        { app, path: '', query: new URLSearchParams({ part }), params: {}, nowMs: Date.now(), monitoring },
+        { app, path: '', query: new URLSearchParams({ part }), params: {}, nowMs: Date.now(), monitoring: {} },
         views['/'],
       ),
     );

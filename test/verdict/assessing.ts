@@ -13,12 +13,13 @@ export const start = (
   stateFile?: string,
   log: Logger = pino({ level: 'silent' }),
   sourceNames: readonly string[] = [],
+  limits = defaultLimits,
 ): Assessment =>
   new Assessment(
     {
       insights: insights.map((insight) => ({ insight, config: insight.configSchema?.parse({}) ?? {} })),
       expectations: expectationsConfig.parse(stateFile === undefined ? {} : { state_file: stateFile }),
-      limits: defaultLimits,
+      limits,
       notMonitored: [],
       digests: Object.fromEntries(sourceNames.map((name) => [name, ''])),
       profiles: new Map(sources.map(({ name, profile }) => [name, profile])),

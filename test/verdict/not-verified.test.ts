@@ -2,7 +2,7 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import type { FaultDefinition } from '../../src/checks/definition.ts';
 import { faults } from '../../src/checks/index.ts';
 import { examine } from '../../src/cli/doctor/examination.ts';
-import { isServiceScraped } from '../../src/cli/doctor/scrapes.ts';
+import { askService } from '../../src/cli/doctor/service.ts';
 import { systemClock } from '../../src/engine/clock.ts';
 import { insights } from '../../src/insights/index.ts';
 import { describeSetup } from '../../src/model/not-verified/setup.ts';
@@ -109,7 +109,7 @@ test('the page, the API and doctor agree, and list Prometheus only while it does
     const report = await examine(app, sources, insights);
     expect((await server.inject('/api/verdict')).json().notVerified).toEqual(report.not_verified);
     expect((await server.inject('/monitoring')).body.includes('only Prometheus can judge')).toBe(isListed);
-    expect(await isServiceScraped(configFile(`listen: ${address}`))).toBe(!isListed);
+    expect((await askService(configFile(`listen: ${address}`))).isScraped).toBe(!isListed);
   };
   await compare(true);
   await server.inject('/metrics');

@@ -8,6 +8,7 @@ interface SchemaNode {
   readonly type?: string;
   readonly description?: string;
   readonly default?: unknown;
+  readonly const?: unknown;
   readonly enum?: readonly unknown[];
   readonly properties?: Readonly<Record<string, SchemaNode>>;
   readonly required?: readonly string[];
@@ -52,9 +53,9 @@ interface Key {
   readonly required: boolean;
 }
 
-/** Omits the delay of each alert in `limits`: the description of `limits` explains them all. */
+/** Omits the delay and the switch of each alert in `limits`: the description of `limits` explains them all. */
 const keysOf = ({ properties = {} }: SchemaNode) =>
-  Object.entries(properties).filter(([name]) => !name.endsWith('.for'));
+  Object.entries(properties).filter(([name, node]) => !name.endsWith('.for') && node.const !== false);
 
 function* listKeys(node: SchemaNode, prefix: string): Generator<Key> {
   for (const [name, child] of keysOf(node)) {
@@ -68,6 +69,7 @@ function* listKeys(node: SchemaNode, prefix: string): Generator<Key> {
 }
 
 function describeType(node: SchemaNode): string {
+  if (node.const === false) return '`false`';
   if (node.enum) return node.enum.map((value) => `\`${String(value)}\``).join(', ');
   if (node.anyOf) return node.anyOf.map(describeType).join(' or ');
   if (node.type === 'array') return `list of ${node.items ? describeType(node.items) : 'values'}`;

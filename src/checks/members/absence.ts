@@ -3,7 +3,7 @@ import { thingOf } from '../../model/things.ts';
 import { lxdFacts } from '../../sources/lxd/facts.ts';
 import { withSeveralServers } from '../applies.ts';
 import { allOf } from '../check.ts';
-import { defineFault, type FaultDefinition, findingsOfChecks, mutedWithMember } from '../definition.ts';
+import { defineFault, type FaultDefinition, findingsOfChecks, mutedWithMember, mutesByLabels } from '../definition.ts';
 import { forEachServer, needsBmc } from '../hardware/servers.ts';
 import { held, heldAs, lxdOrIncus, readTwice, recorded } from '../recordings.ts';
 import { ifItLasts } from '../settling.ts';
@@ -19,6 +19,7 @@ export const offlineMembers = recorded(
 
 const memberOffline = defineFault({
   name: 'MemberOffline',
+  mutes: mutesByLabels,
   applies: withSeveralServers,
   action: 'Check the power and the console of NAME',
   // After a fault of the network, Incus can list members that answer as offline for a minute.
@@ -122,6 +123,7 @@ const healedMemberStillPowered = defineFault({
 
 const memberHealedAway = defineFault({
   name: 'MemberHealedAway',
+  mutes: mutesByLabels,
   applies: withSeveralServers,
   action: 'Repair and restore NAME',
   check: {

@@ -5,7 +5,7 @@ import { toleratedFailures } from '../../model/services/rows.ts';
 import { thingId, thingOf } from '../../model/things.ts';
 import { withSeveralServers } from '../applies.ts';
 import type { CheckInput } from '../check.ts';
-import { defineFault, type FaultDefinition, findingsOfChecks } from '../definition.ts';
+import { defineFault, type FaultDefinition, findingsOfChecks, mutesByLabels } from '../definition.ts';
 import { enumerate, type Fault } from '../finding.ts';
 import { ratioLimit } from '../limit.ts';
 import { held, heldAcceptances, heldAs, recorded } from '../recordings.ts';
@@ -54,6 +54,7 @@ const failedMembers = recorded(
 
 const memberInMaintenance = defineFault({
   name: 'MemberInMaintenance',
+  mutes: mutesByLabels,
   action: 'Finish the maintenance of NAME',
   check: {
     part: 'members',

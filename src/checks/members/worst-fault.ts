@@ -20,11 +20,12 @@ type MemberFault = Pick<
   readonly check: FaultName;
 };
 
-const memberFaults = oncePerView((facts: FactsView): readonly (Fault & MemberFault)[] => {
+function listMemberFaults(facts: FactsView, reportsPowerOff: boolean): readonly (Fault & MemberFault)[] {
   const view = viewCluster(facts);
   return (view.members ?? []).flatMap((member) => {
     const { name } = member;
-    const fault = findWorstFault(member, view, powerByMember(facts).get(name));
+    const isPowered = powerByMember(facts).get(name);
+    const fault = findWorstFault(member, view, isPowered || reportsPowerOff ? isPowered : undefined);
     if (!fault) return [];
     const outageStartSeconds = view.currentOutages?.get(name);
     const start = outageStartSeconds === undefined ? {} : { sinceMs: outageStartSeconds * 1000 };
@@ -33,7 +34,9 @@ const memberFaults = oncePerView((facts: FactsView): readonly (Fault & MemberFau
       { thing: thingOf('server', name), name, member: name, dependsOn, ...withDisk(fault, name, facts), ...start },
     ];
   });
-});
+}
+
+const memberFaults = oncePerView((facts: FactsView) => listMemberFaults(facts, true));
 
 /** A daemon that cannot write its database misses heartbeats, or exits. */
 function withDisk(fault: MemberFault, member: string, facts: FactsView): MemberFault {
@@ -128,19 +131,22 @@ export const serversInMaintenance = (facts: FactsView, only?: 'running'): readon
   memberFaults(facts).flatMap(({ planned, thing }) => (planned && planned === (only ?? planned) ? thing.id : []));
 
 /** Reports the members whose worst fault belongs to the running check. */
-export const findMemberFaults: Find = ({ check, facts, targets }) =>
-  memberFaults(facts).flatMap(({ check: name, ...fault }) => {
-    if (name !== check) return [];
-    const own = targets.find(
-      ({ profile, target }) => target === fault.name && profile.unreachableAlert(target) === check,
-    );
-    const tlsProblem = own && describeTlsError(own);
-    return [
-      {
-        ...fault,
-        part: 'members' as const,
-        ...(own?.timeout && { timeout: own.timeout }),
-        ...(tlsProblem && { text: `${fault.name} ${tlsProblem}` }),
-      },
-    ];
-  });
+export const findMemberFaults: Find = ({ check, facts, limits, targets }) =>
+  // A fault that is switched off must not take the place of MemberOffline.
+  (limits.isOff('BmcPoweredOff') ? listMemberFaults(facts, false) : memberFaults(facts)).flatMap(
+    ({ check: name, ...fault }) => {
+      if (name !== check) return [];
+      const own = targets.find(
+        ({ profile, target }) => target === fault.name && profile.unreachableAlert(target) === check,
+      );
+      const tlsProblem = own && describeTlsError(own);
+      return [
+        {
+          ...fault,
+          part: 'members' as const,
+          ...(own?.timeout && { timeout: own.timeout }),
+          ...(tlsProblem && { text: `${fault.name} ${tlsProblem}` }),
+        },
+      ];
+    },
+  );

@@ -29,10 +29,16 @@ const MAX_LEAD_MS = 60_000;
 
 const isOutage = ({ state }: Finding): boolean => state === 'broken';
 
+export const isPlanned = ({ check, planned, state }: Finding): boolean =>
+  planned !== undefined || (check === 'InstanceDown' && state === 'degraded');
+
 /** Returns a function that lists the faults on the path of a probe that explain its failure or its losses. */
 export function prepareCauses(context: CheckContext): (probe: PlacedProbe) => readonly Finding[] {
-  const { facts, nowMs, previousFindings = [] } = context;
-  const findings = context.findings.map(asConfirmed).filter(({ state }) => rankOf(state) <= rankOf('degraded'));
+  const { facts, limits, nowMs, previousFindings = [] } = context;
+  // A cause without an alert would leave the outage unreported.
+  const canExplain = (one: Finding) =>
+    rankOf(one.state) <= rankOf('degraded') && (!limits.isOff(one.check) || isPlanned(one));
+  const findings = context.findings.map(asConfirmed).filter(canExplain);
   const about = indexByThing(findings);
   const evidence = { facts, findings, about, paths: faultsForPaths(findings, about) };
   const previous = new Map(previousFindings.map((finding) => [finding.key, finding]));

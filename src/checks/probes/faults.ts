@@ -13,7 +13,7 @@ import { countLimit } from '../limit.ts';
 import type { Settling } from '../settling.ts';
 import { NEXT_READ_MS } from '../settling.ts';
 import { findSilentServers, RECENT_MS } from '../watching/silent-servers.ts';
-import { prepareCauses } from './causes.ts';
+import { isPlanned, prepareCauses } from './causes.ts';
 import { probeTitle } from './titles.ts';
 
 export const maxLosses = countLimit(
@@ -99,8 +99,6 @@ function describeEffect(probe: PlacedProbe, causes: readonly Finding[], { findin
   );
   const effect = { check: 'ProbePathCut', possibleCauses, isCertain } as const;
   if (!probe.failure) return { ...describeLosses(probe), ...effect };
-  const isPlanned = ({ check, planned, state }: Finding) =>
-    planned || (check === 'InstanceDown' && state === 'degraded');
   const isMaintenance = causes.some(isPlanned) && causes.every(({ state }) => state !== 'broken');
   const fields = fieldsOf(probe);
   // A load balancer that reports its dead backend works.

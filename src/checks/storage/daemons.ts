@@ -4,7 +4,7 @@ import { majorityOf } from '../../model/services/service.ts';
 import { thingId, thingOf } from '../../model/things.ts';
 import { type CephFacts, cephFacts } from '../../sources/ceph/facts.ts';
 import type { TargetInput } from '../check.ts';
-import { defineFault, type FaultDefinition, mutedWithMember } from '../definition.ts';
+import { defineFault, type FaultDefinition, mutedWithMember, mutesByLabels } from '../definition.ts';
 import { dependingOn, enumerate, type Fault, ofMember } from '../finding.ts';
 import { fromFindings, held, heldAs, readTwice, recorded } from '../recordings.ts';
 import { ifItRepeats } from '../settling.ts';
@@ -32,6 +32,7 @@ const quorumLost = recorded(
 
 const cephQuorumLost = defineFault({
   name: 'CephQuorumLost',
+  mutes: mutesByLabels,
   action: 'Start the monitors of Ceph, or repair their network',
   settles: [ifItRepeats],
   check: {

@@ -3,6 +3,7 @@ import { defineFault, type FaultDefinition } from '../definition.ts';
 import { heldPerInstance } from '../recordings.ts';
 import { cluster, delay, promql, template } from '../template.ts';
 import { alertmanagerNotificationsFailing, watchdog } from './delivery.ts';
+import { alertingInterrupted } from './interruptions.ts';
 
 const prometheusRulesFailing = defineFault({
   name: 'PrometheusRulesFailing',
@@ -26,6 +27,7 @@ const prometheusRulesFailing = defineFault({
 
 const prometheusAlertsDropped = defineFault({
   name: 'PrometheusAlertsDropped',
+  mutes: [{ faults: ['AlertingInterrupted'], labels: { name: 'Alertmanager' } }],
   applies: withPrometheus,
   alert: {
     file: 'rackwatch',
@@ -104,5 +106,6 @@ export const alertingFaults: readonly FaultDefinition[] = [
   alertmanagerNotificationsFailing,
   prometheusAlertsDropped,
   alertingReloadFailed,
+  alertingInterrupted,
   alertmanagerMeshBroken,
 ];

@@ -54,6 +54,7 @@ const failing = promql`
 
 export const alertmanagerNotificationsFailing = defineFault({
   name: 'AlertmanagerNotificationsFailing',
+  mutes: [{ faults: ['AlertingInterrupted'], labels: { name: 'Alertmanager' } }],
   applies: withPrometheus,
   limit: maxFailedRatio,
   otherLimits: { count: maxFailedCount },

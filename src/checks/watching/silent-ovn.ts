@@ -1,4 +1,4 @@
-import { defineFault, type FaultDefinition, mutedWithMember } from '../definition.ts';
+import { defineFault, type FaultDefinition, mutedWithMember, mutesByLabels } from '../definition.ts';
 import { held } from '../recordings.ts';
 import { ifItRepeats } from '../settling.ts';
 import { delay, promql, template } from '../template.ts';
@@ -6,6 +6,7 @@ import { findUnreachableTargets } from './unreachable.ts';
 
 const ovnSilent = defineFault({
   name: 'OvnSilent',
+  mutes: mutesByLabels,
   action: 'Check the database servers of OVN',
   settles: [ifItRepeats],
   check: {

@@ -6,6 +6,7 @@ import {
   findingsOfChecks,
   mutedInMaintenance,
   mutedWithMember,
+  mutesByLabels,
   type SelectFindings,
 } from '../definition.ts';
 import { releasedConstant } from '../limit.ts';
@@ -169,6 +170,7 @@ const memberSilent = defineFault({
 
 const cephSilent = defineFault({
   name: 'CephSilent',
+  mutes: mutesByLabels,
   action: 'Check the monitors and managers of Ceph',
   settles: [ifItRepeats],
   check: {

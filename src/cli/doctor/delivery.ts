@@ -3,8 +3,10 @@ import { wantsWeeklyReport } from '../../config/notify.ts';
 import type { Config } from '../../config/schema.ts';
 import { describeError } from '../../engine/errors.ts';
 import { JsonApi } from '../../protocols/prometheus/api.ts';
+import type { Incident } from '../../verdict/incidents.ts';
 import { integrationOf, listReceivers } from '../configure/receivers.ts';
 import { withAlertmanager } from '../weekly/alertmanager.ts';
+import type { Report } from './report.ts';
 
 const TIMEOUT_MS = 5000;
 const REMEDY = 'Alertmanager 0.27 or newer with --enable-feature=receiver-name-in-metrics';
@@ -40,3 +42,9 @@ export async function findReportProblems(config: Config): Promise<readonly strin
     (error) => [`the weekly report would not arrive: ${describeError(error)}`],
   );
 }
+
+export const listDeliveryFaults = (incidents: readonly Incident[]): Report['notifications'] =>
+  incidents
+    .flatMap(({ findings }) => findings)
+    .filter(({ check }) => check === 'AlertingInterrupted')
+    .map(({ details = [], hint = '', text }) => ({ problem: [text, ...details].join(': '), remedy: hint }));

@@ -17,6 +17,7 @@ import { readShippedPanels } from '../alerts/shipped-panels.ts';
 import { alertsUsing } from '../alerts/switched-off.ts';
 import { fullReadTimeoutMs } from '../open-app.ts';
 import { listAlertsThatCannotFire } from './cannot-fire.ts';
+import { listDeliveryFaults } from './delivery.ts';
 import type { DoctorInput } from './input.ts';
 import { reportProbes } from './probes.ts';
 import { type HealthCheck, isOk, type Missing, type Report, type TargetReport } from './report.ts';
@@ -45,7 +46,7 @@ export async function examine(
   const panels = readShippedPanels();
   const usedMetrics = unionOfNames([...alerts, ...panels].map(({ metrics }) => metrics));
   if (isScraped) app.recordScrape();
-  const { layers, notVerified, sentence, state } = app.verdict();
+  const { incidents, layers, notVerified, sentence, state } = app.verdict();
   const input: DoctorInput = { config, sources, insights, views, facts, alerts, nowMs: Date.now() };
   const alertsThatCannotFire = [...listAlertsThatCannotFire(input), ...alertsOnDroppedFamilies(input)];
   const unreported = listUnreported(facts).map(({ metrics, remedy, source, subject, target, what }) => ({
@@ -56,6 +57,7 @@ export async function examine(
   const report = {
     version,
     verdict: { state, sentence },
+    notifications: listDeliveryFaults(incidents),
     targets: views.map((view) => reportTarget(view, descriptions)),
     missing: [...listFailedCollectors(views, sources), ...listFailedInsights(insightResults, insights)],
     idle_alerts: alertsThatCannotFire,

@@ -20,6 +20,8 @@ export interface Report {
   readonly ok: boolean;
   /** State of the cluster as on the status page; informational. */
   readonly verdict: { readonly state: VerdictState; readonly sentence: string };
+  /** The reasons for which alerts reach nobody. */
+  readonly notifications: readonly { readonly problem: string; readonly remedy: string }[];
   readonly targets: readonly TargetReport[];
   readonly missing: readonly Missing[];
   /** Values that a monitored system does not report with its current settings; informational. */
@@ -135,9 +137,10 @@ export interface AlertsThatCannotFire {
 /** Images without an instance are informational: the managers of Ceph list a deleted image for five more minutes. */
 export const isMismatch = ({ join, missed }: JoinReport): boolean => missed > 0 && join !== 'image_instance';
 
-export const isOk = ({ idle_alerts, joins, missing, targets, unmatched }: Omit<Report, 'ok'>): boolean =>
+export const isOk = ({ idle_alerts, joins, missing, notifications, targets, unmatched }: Omit<Report, 'ok'>): boolean =>
   targets.every(({ reached, unreached_addresses }) => reached && unreached_addresses.length === 0) &&
   missing.length === 0 &&
+  notifications.length === 0 &&
   unmatched.length === 0 &&
   idle_alerts.every(({ intended }) => intended) &&
   !joins.some(isMismatch);

@@ -37,6 +37,10 @@ export function renderReport(full: Report, { colour: hasColour, isSingleServer =
   const sections = [
     [summarize(report), describeVerdict(report)],
     describeTargets(report.targets),
+    section(
+      'Notifications',
+      report.notifications.flatMap(({ problem, remedy }) => [red(`  ${problem}`), `    ${remedy}.`]),
+    ),
     section('Probes', describeProbes(report.probes)),
     section('Layers in use that rackwatch does not read', report.layers.flatMap(describeLayer)),
     section('Not configured', report.not_configured.map(describeNotConfigured)),
@@ -98,6 +102,7 @@ function summarize(report: Report): Line {
     ...cannotFirePhrase,
     ...countPhrase(unmatchedNameCount, 'name without a match', 'names without a match'),
   ];
+  if (report.notifications.length > 0) problems.push('notifications cannot arrive');
   return red(`NOT OK: ${problems.join(', ')}.${suffix}`);
 }
 

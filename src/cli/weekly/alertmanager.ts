@@ -1,5 +1,6 @@
 import * as z from 'zod';
 import { loadHttpOptions } from '../../config/http-access.ts';
+import { LOCAL_ALERTMANAGER } from '../../config/notify.ts';
 import type { Config } from '../../config/schema.ts';
 import { describeError } from '../../engine/errors.ts';
 import { JsonApi, readAlerts } from '../../protocols/prometheus/api.ts';
@@ -7,9 +8,6 @@ import { describeSite } from '../configure/site.ts';
 import type { Alert } from '../rehearse/alertmanager.ts';
 import { REPORT_ALERT, reportLabels } from './alert.ts';
 import { findRouteProblem, ROUTE_REMEDY } from './route.ts';
-
-/** Where the setups of `configure` listen. */
-const DEFAULT_URL = 'http://127.0.0.1:9093';
 
 const TIMEOUT_MS = 20_000;
 
@@ -24,7 +22,7 @@ export interface ReportApi {
 /** Runs `use` if the routes of Alertmanager are fit for the report. @throws otherwise, or if a request fails */
 export async function withAlertmanager(config: Config, use?: (api: ReportApi) => Promise<void>): Promise<void> {
   const [{ links }, { cluster }, signal] = [config, describeSite(config), AbortSignal.timeout(TIMEOUT_MS)];
-  const api = new JsonApi({ url: links.alertmanager ?? DEFAULT_URL, ...loadHttpOptions(links) });
+  const api = new JsonApi({ url: links.alertmanager ?? LOCAL_ALERTMANAGER, ...loadHttpOptions(links) });
   try {
     const status = await api.get('/api/v2/status', signal).catch((error) => {
       throw new Error(

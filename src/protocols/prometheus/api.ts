@@ -46,7 +46,7 @@ export class JsonApi {
       const reason = String(headers['content-type']).startsWith('text/plain')
         ? `: ${body.toString('utf8').trim()}`
         : '';
-      const code = status === 403 ? 'auth' : status === 404 ? 'not_found' : 'unavailable';
+      const code = status === 403 ? 'auth' : status === 404 ? 'not_found' : status < 500 ? 'protocol' : 'unavailable';
       throw new SourceError(code, `${this.#http.endpoint} returns ${status} for ${resource}${reason}`);
     }
     return body.toString('utf8');

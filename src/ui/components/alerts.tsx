@@ -1,19 +1,19 @@
 import { faults } from '../../checks/index.ts';
-import type { FiringAlert } from '../../protocols/prometheus/api.ts';
+import type { ActiveAlert } from '../../model/delivery.ts';
 import type { Look } from '../../verdict/states/looks.ts';
-import { useVisit } from '../context.ts';
+import { usePage } from '../context.ts';
 import { alertsUrl, linksOf } from '../urls.ts';
 import { Card, Mark, Since } from './basics.tsx';
 import { RunbookLink } from './findings.tsx';
 
 const severities: readonly (string | undefined)[] = ['info', 'warning', 'critical'];
 const severityLooks: readonly Look[] = ['info', 'degraded', 'broken'];
-const rankOf = ({ labels }: FiringAlert): number => Math.max(0, severities.indexOf(labels['severity']));
+const rankOf = ({ labels }: ActiveAlert): number => Math.max(0, severities.indexOf(labels['severity']));
 
 const MAX_ALERTS = 30;
 
 /** The runbook that the alert names, if the user has published it, or else the one that rackwatch ships. */
-function Runbook({ annotations, labels }: FiringAlert) {
+function Runbook({ annotations, labels }: ActiveAlert) {
   const [name = '', url = ''] = [labels['alertname'], annotations['runbook_url']];
   if (/^https?:\/\//.test(url))
     return (
@@ -26,14 +26,15 @@ function Runbook({ annotations, labels }: FiringAlert) {
 
 /** The firing alerts with these labels, the most severe first. Nothing is rendered if there are none. */
 export function Alerts({ labels = {} }: { readonly labels?: Readonly<Record<string, string>> }) {
-  const visit = useVisit();
-  const alerts = (visit.monitoring.alerts ?? [])
+  const page = usePage();
+  const alerts = (page.result.input.activeAlerts ?? [])
     .filter((alert) => alert.labels['severity'] !== 'none')
     .filter((alert) => Object.entries(labels).every(([label, value]) => alert.labels[label] === value))
     .toSorted((a, b) => rankOf(b) - rankOf(a) || b.startedAtMs - a.startedAtMs);
   if (alerts.length === 0) return null;
-  const aside = (
-    <a href={alertsUrl(labels['member'], linksOf(visit)) ?? ''} rel="noreferrer">
+  const url = alertsUrl(labels['member'], linksOf(page));
+  const aside = url && (
+    <a href={url} rel="noreferrer">
       {alerts.length} in Alertmanager ↗
     </a>
   );

@@ -1,4 +1,5 @@
 import { inWordsOf } from '../../report/words.ts';
+import { listUnjudgedAlerts } from '../../verdict/caveats.ts';
 import type { Look } from '../../verdict/states/looks.ts';
 import { isFine, lookOf } from '../../verdict/states/looks.ts';
 import { version } from '../../version.ts';
@@ -12,8 +13,12 @@ import { DemoBanner } from './demo-banner.tsx';
 
 const AUTO_REFRESH_SECONDS = 5;
 
-export const lookOfCluster = (page: Page | undefined): Look =>
-  !page || page.isOutdated ? 'unknown' : lookOf(page.verdict);
+export function lookOfCluster(page: Page | undefined): Look {
+  if (!page || page.isOutdated) return 'unknown';
+  const { result, verdict } = page;
+  const hasOnlyAlerts = verdict.state === 'ok' && listUnjudgedAlerts(result.input, verdict.notVerified).length > 0;
+  return hasOnlyAlerts ? 'info' : lookOf(verdict);
+}
 
 interface LayoutProps {
   readonly content: Content;

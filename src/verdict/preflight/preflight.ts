@@ -8,7 +8,7 @@ import { listPrefixes } from '../../model/services/routing.ts';
 import { thingId } from '../../model/things.ts';
 import { instanceThing } from '../../model/things-of-facts.ts';
 import { cephFacts } from '../../sources/ceph/facts.ts';
-import { causesFirst, findingsOf, type Verdict } from '../verdict.ts';
+import { allFindingsOf, causesFirst, type Verdict } from '../verdict.ts';
 import { judgeCephState } from './ceph.ts';
 import { judgeFreshness, prepareCoverage } from './coverage.ts';
 import { identify } from './identity.ts';
@@ -43,7 +43,9 @@ export function preparePreflight(input: CheckInput, options: PreflightOptions = 
   const unrequestedStops = (knownInstances(input.facts) ?? [])
     .filter((instance) => hasFailed(instance) || instance.stopReason === 'maintenance')
     .map((instance) => instanceThing(instance).id);
-  const ofDisks = options.verdict ? findingsOf(options.verdict).filter(({ subject }) => subject.kind === 'disk') : [];
+  const ofDisks = options.verdict
+    ? allFindingsOf(options.verdict).filter(({ subject }) => subject.kind === 'disk')
+    : [];
   return (member) => {
     const reboot = planReboot(input, member);
     const outcomes = [
@@ -107,7 +109,7 @@ const rankOf = ({ isUnknown, when }: Reason): number => (isUnknown ? 2 : 0) + (w
 
 /** The faults that no other fault explains, including accepted ones. */
 const listFaults = (verdict: Verdict): readonly Note[] =>
-  findingsOf(verdict)
+  allFindingsOf(verdict)
     .filter(({ cause, isPending, isUnconfirmed, state }) => !cause && !isPending && (state !== 'info' || isUnconfirmed))
     .toSorted(causesFirst)
     .map(({ check, text, thing }) => ({ text, check, thing }));

@@ -28,6 +28,7 @@ const dead: TargetReport = {
 
 const healthy: Report = {
   probes: [],
+  notifications: [],
   version: '1.2.3',
   ok: true,
   verdict: { state: 'ok', sentence: 'All is well.' },

@@ -7,6 +7,7 @@ import { allReceivers, createFolder, receiversOf } from '../../cli/configure/fol
 import { openSink, post } from '../../cli/configure/installation.ts';
 import { testConfiguredFiles } from '../../cli/configure/with-alertmanager.ts';
 import { runCommand } from '../../cli/run-command.ts';
+import { testDelivery } from '../../delivery/with-daemons.ts';
 import { freePort } from '../../support/free-port.ts';
 import { startAlertmanager } from '../../support/labs/alertmanager.ts';
 import { describeLab, run, until } from '../../support/labs/lab.ts';
@@ -59,6 +60,7 @@ async function startWith(config: object, folder: string) {
 
 describeLab(lab, () => {
   testConfiguredFiles(lab);
+  testDelivery(lab);
 
   test('amtool accepts the configuration of the container', async () => {
     const { file, folder } = createFolder({ notify: allReceivers('https://192.0.2.1') });

@@ -1,0 +1,85 @@
+import type { Delivery } from '../../model/delivery.ts';
+import { thingOf } from '../../model/things.ts';
+import type { CheckContext } from '../check.ts';
+import { defineFault } from '../definition.ts';
+import type { Fault } from '../finding.ts';
+import { fromFindings } from '../recordings.ts';
+import { delay, template } from '../template.ts';
+
+const faultOf = (name: string, problem: string, hint: string): Fault => ({
+  state: 'degraded',
+  thing: thingOf('program', name.toLowerCase()),
+  name,
+  text: `${problem}, so alerts reach nobody`,
+  hint,
+});
+
+export const notScraped = faultOf(
+  'Prometheus',
+  'Prometheus does not scrape rackwatch',
+  'For notifications, start Prometheus and check its page of targets. rackwatch configure shows how to set it up',
+);
+
+const silent = faultOf(
+  'Alertmanager',
+  'Alertmanager does not answer',
+  'For notifications, start Alertmanager, or correct links.alertmanager',
+);
+
+const noRules = faultOf(
+  'Alertmanager',
+  'Alertmanager does not get the alerts of rackwatch',
+  'It lacks the alert Watchdog. For notifications, check rule_files and alerting in prometheus.yml',
+);
+
+const noReceiver: Fault = {
+  ...noRules,
+  text: 'Alertmanager cannot reach any receiver of critical alerts',
+  hint: 'Its log shows why the notifications fail',
+};
+
+function judgeAlertmanager({ alertmanager, reason }: Delivery, { activeAlerts = [] }: CheckContext): Fault | undefined {
+  if (alertmanager === 'silent') return { ...silent, details: reason ? [reason] : [] };
+  if (alertmanager !== 'no-watchdog') return undefined;
+  // Watchdog ends on purpose while these receivers fail.
+  const areFailing = activeAlerts.some(({ labels }) => labels['alertname'] === 'AlertmanagerNotificationsFailing');
+  return areFailing ? noReceiver : noRules;
+}
+
+function findInterruptions(context: CheckContext): readonly Fault[] {
+  const { check, delivery, previousFindings = [] } = context;
+  if (!delivery) return [];
+  // A restart of any of the programs is no evidence of a repair.
+  const lastOf = (...faults: readonly Fault[]) =>
+    faults.find(({ text }) => previousFindings.some((finding) => finding.check === check && finding.text === text));
+  const isUnscraped = delivery.scrapes === 'missing' || (delivery.scrapes === 'waiting' && lastOf(notScraped));
+  const ofAlertmanager =
+    delivery.alertmanager === 'waiting' ? lastOf(silent, noRules, noReceiver) : judgeAlertmanager(delivery, context);
+  if (!isUnscraped) return ofAlertmanager ? [ofAlertmanager] : [];
+  // Without Prometheus, Watchdog is missing too.
+  return ofAlertmanager?.text === silent.text && delivery.reason ? [notScraped, ofAlertmanager] : [notScraped];
+}
+
+export const alertingInterrupted = defineFault({
+  name: 'AlertingInterrupted',
+  action: 'Repair NAME, so that notifications arrive',
+  check: { part: 'watching', find: findInterruptions },
+  alert: {
+    file: 'rackwatch',
+    component: 'rackwatch',
+    severity: 'warning',
+    comment: [
+      'Only arrives if Prometheus has a way that rackwatch lacks, such as a second Alertmanager. If the scrapes stop,',
+      'rackwatch posts this alert itself.',
+    ],
+    expr: fromFindings,
+    for: ['10m', 'longer than an upgrade of Prometheus or Alertmanager'],
+    keepFiringFor: false,
+    summary: 'Alerts may be lost at {{ $labels.name }}',
+    description: template`
+      For ${delay}, rackwatch has not seen its alerts pass through {{ $labels.name }}, so you may have missed some.
+      rackwatch doctor shows the reason.
+    `,
+    dashboard: ['rackwatch-cluster', 'Faults'],
+  },
+});

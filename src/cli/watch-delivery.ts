@@ -1,0 +1,93 @@
+import type { App } from '../app.ts';
+import { affectsState } from '../checks/finding.ts';
+import { createLimits } from '../checks/limits.ts';
+import { alertingInterrupted, notScraped } from '../checks/watching/interruptions.ts';
+import { delay } from '../engine/clock.ts';
+import { describeError } from '../engine/errors.ts';
+import { formatLocalTime } from '../telemetry/local-time.ts';
+import { findingsOf } from '../verdict/verdict.ts';
+import { ownLabel } from './configure/additions.ts';
+import { describeSite, type Site } from './configure/site.ts';
+import { toMs } from './rehearse/integrations.ts';
+
+const INTERVAL_MS = 20_000;
+
+/** The warning outlasts its delay by this time, so that a restart of rackwatch does not resolve it. */
+const RESTART_MS = 300_000;
+
+const { alert, name } = alertingInterrupted;
+
+/** Reads Alertmanager, and posts the warning about missing scrapes, until `signal` aborts. Never rejects. */
+export async function watchDelivery(app: App, signal: AbortSignal): Promise<void> {
+  const warning = new ScrapeWarning(app);
+  while (!signal.aborted) {
+    await app.delivery.read();
+    if (!signal.aborted) await warning.update(Date.now());
+    await delay(INTERVAL_MS, signal);
+  }
+}
+
+/** The one alert that Prometheus cannot send. Alertmanager notifies once, however often it is posted. */
+export class ScrapeWarning {
+  readonly #app: App;
+  #posted: { readonly sinceMs: number; readonly site: Site } | undefined;
+  #error: string | undefined;
+
+  constructor(app: App) {
+    this.#app = app;
+  }
+
+  /** Never rejects. A failure is logged once. */
+  async update(nowMs: number): Promise<void> {
+    const reason = await this.#post(nowMs).then(() => undefined, describeError);
+    if (reason && reason !== this.#error)
+      this.#app.log.warn({ reason }, 'cannot post the warning about missing scrapes');
+    this.#error = reason;
+  }
+
+  async #post(nowMs: number): Promise<void> {
+    const { config, delivery } = this.#app;
+    const { link, state, unscrapedMs } = delivery;
+    if (!link) return;
+    const delayMs = toMs(createLimits(config.limits).delayOf(name) ?? alert.for?.[0] ?? '');
+    const isDue = state?.scrapes === 'missing' && unscrapedMs >= delayMs && this.#isReported();
+    if (isDue) this.#posted ??= { sinceMs: nowMs - unscrapedMs, site: describeSite(config) };
+    if (!this.#posted) return;
+    const { sinceMs, site } = this.#posted;
+    await link.post({
+      ...describeWarning(site, sinceMs, nowMs),
+      startsAt: new Date(Math.min(sinceMs, nowMs)).toISOString(),
+      endsAt: new Date(isDue ? nowMs + delayMs + RESTART_MS : nowMs).toISOString(),
+    });
+    if (!isDue) this.#posted = undefined;
+  }
+
+  /** False if the fault is accepted or switched off. */
+  #isReported(): boolean {
+    return findingsOf(this.#app.verdict()).some(
+      (finding) => finding.check === name && finding.thing === notScraped.thing.id && affectsState(finding),
+    );
+  }
+}
+
+/** The labels are the same in each replica. */
+const describeWarning = ({ cluster, url }: Site, sinceMs: number, nowMs: number) => ({
+  labels: {
+    ...ownLabel,
+    alertname: name,
+    severity: alert.severity,
+    component: alert.component,
+    cluster,
+    name: notScraped.name,
+  },
+  annotations: {
+    summary: 'Prometheus does not scrape rackwatch',
+    description:
+      'You get no message about other faults until this is repaired. Check that Prometheus runs, and then its page of targets.',
+    runbook_url: `${url}/runbooks/${name}.md`,
+    dashboard_url: `${url}/`,
+    fault_period: `${formatLocalTime(sinceMs)}/${formatLocalTime(nowMs)}`,
+    last_seen_local: formatLocalTime(nowMs),
+  },
+  generatorURL: `${url}/monitoring`,
+});

@@ -1,0 +1,94 @@
+import { loadHttpOptions } from '../config/http-access.ts';
+import { LOCAL_ALERTMANAGER } from '../config/notify.ts';
+import { type Config, clusterLabelOf } from '../config/schema.ts';
+import { codeOf, describeError, type ErrorCode } from '../engine/errors.ts';
+import type { Delivery } from '../model/delivery.ts';
+import { type FiringAlert, JsonApi, readAlerts, readFiringAlerts } from '../protocols/prometheus/api.ts';
+
+const TIMEOUT_MS = 10_000;
+
+/** With other errors, such as a login page or an unknown certificate, Prometheus may well reach Alertmanager. */
+const outageCodes: readonly ErrorCode[] = ['connect', 'timeout', 'unavailable'];
+
+export interface Reading extends Pick<Delivery, 'alertmanager' | 'reason'> {
+  /** The alerts that are neither silenced nor inhibited. Undefined if they were not read. */
+  readonly alerts?: readonly FiringAlert[];
+}
+
+/** An address at which the Alertmanager of this cluster may be. */
+export class AlertmanagerLink {
+  readonly #getConfig: () => Config;
+  readonly #isConfigured: boolean;
+  #hasOwnRoutes = false;
+  #hasSeenWatchdog = false;
+
+  /** @param isConfigured whether this is `links.alertmanager`. The local address is a guess, so it gets no login. */
+  constructor(getConfig: () => Config, isConfigured: boolean) {
+    this.#getConfig = getConfig;
+    this.#isConfigured = isConfigured;
+  }
+
+  get hasSeenWatchdog(): boolean {
+    return this.#hasSeenWatchdog;
+  }
+
+  get #isOurs(): boolean {
+    return this.#isConfigured || this.#hasOwnRoutes || this.#hasSeenWatchdog;
+  }
+
+  /** Never rejects. */
+  async read(): Promise<Reading> {
+    try {
+      return await this.#use((api, signal) => this.#read(api, signal));
+    } catch (error) {
+      const reason = describeError(error);
+      if (!outageCodes.includes(codeOf(error)))
+        return { alertmanager: 'unknown', reason: `rackwatch cannot read Alertmanager: ${reason}` };
+      return this.#isOurs
+        ? { alertmanager: 'silent', reason }
+        : { alertmanager: 'unknown', reason: 'Alertmanager does not answer on this host, and may run on another' };
+    }
+  }
+
+  post(alert: object): Promise<void> {
+    return this.#use((api, signal) => api.post('/api/v2/alerts', [alert], signal));
+  }
+
+  async #read(api: JsonApi, signal: AbortSignal): Promise<Reading> {
+    // Other rule sets have a Watchdog too. Ours counts even if it is silenced.
+    const watchdogs = (await readAlerts(api, 'filter=alertname%3DWatchdog', signal)).filter(
+      ({ labels }) => labels['alertname'] === 'Watchdog' && labels['component'] === 'rackwatch',
+    );
+    const isOfCluster = matchCluster(this.#getConfig(), watchdogs);
+    const hasWatchdog = watchdogs.some(isOfCluster);
+    this.#hasSeenWatchdog ||= hasWatchdog;
+    // The inhibition rules of every release name this alert.
+    if (!this.#isOurs) this.#hasOwnRoutes = (await api.getText('/api/v2/status', signal)).includes('RackwatchDown');
+    if (!this.#isOurs)
+      return { alertmanager: 'unknown', reason: 'the Alertmanager on this host lacks the configuration of rackwatch' };
+    const alerts = (await readFiringAlerts(api, signal)).filter(isOfCluster);
+    if (hasWatchdog) return { alertmanager: 'works', alerts };
+    // One Prometheus for many clusters has one Watchdog.
+    return watchdogs.length > 0 && !this.#hasSeenWatchdog
+      ? {
+          alertmanager: 'unknown',
+          reason: 'the alert Watchdog has another label `cluster` than `links.cluster`',
+          alerts,
+        }
+      : { alertmanager: 'no-watchdog', alerts };
+  }
+
+  async #use<T>(request: (api: JsonApi, signal: AbortSignal) => Promise<T>): Promise<T> {
+    const { links } = this.#getConfig();
+    const url = this.#isConfigured ? links.alertmanager : undefined;
+    const api = new JsonApi(url ? { url, ...loadHttpOptions(links) } : { url: LOCAL_ALERTMANAGER });
+    return request(api, AbortSignal.timeout(TIMEOUT_MS)).finally(() => api.close());
+  }
+}
+
+/** Without `links.cluster`, only the files of `configure` have a known label. Any other alert may be about this cluster. */
+function matchCluster(config: Config, watchdogs: readonly FiringAlert[]): (alert: FiringAlert) => boolean {
+  const cluster = clusterLabelOf(config);
+  const isKnown = config.links.cluster !== undefined || watchdogs.some(({ labels }) => labels['cluster'] === cluster);
+  return ({ labels }) => !isKnown || (labels['cluster'] ?? cluster) === cluster;
+}

@@ -1,0 +1,123 @@
+import type { Config } from '../config/schema.ts';
+import type { Clock, MonotonicMs } from '../engine/clock.ts';
+import type { ActiveAlert, Delivery } from '../model/delivery.ts';
+import { AlertmanagerLink, type Reading } from './alertmanager.ts';
+
+/** The rules support scrape intervals of up to two minutes. */
+const MAX_SCRAPE_GAP_MS = 135_000;
+
+/** How long a failure must last. Prometheus repeats its alerts to a restarted Alertmanager within two minutes. */
+const delaysMs: Partial<Record<Delivery['alertmanager'], number>> = { silent: 30_000, 'no-watchdog': 150_000 };
+
+type Answer = Reading & { readonly link: AlertmanagerLink };
+
+/** Follows whether Prometheus scrapes this process, and whether its alerts reach Alertmanager. */
+export class DeliveryWatcher {
+  readonly #getConfig: () => Config;
+  readonly #clock: Clock;
+  #links: readonly AlertmanagerLink[] = [];
+  #settings = '';
+  #last: Answer | undefined;
+  #failingSince: MonotonicMs | undefined;
+  #alertmanager: Delivery['alertmanager'] = 'waiting';
+  #alerts: readonly ActiveAlert[] = [];
+  #startedAt: MonotonicMs | undefined;
+  #requestedAt = Number.NEGATIVE_INFINITY;
+  #scrapedAt: MonotonicMs | undefined;
+  #scrapesOfService: Delivery['scrapes'] | undefined;
+
+  constructor(getConfig: () => Config, clock: Clock) {
+    this.#getConfig = getConfig;
+    this.#clock = clock;
+  }
+
+  /** Undefined if nobody expects notifications, and in commands that never call `read`. */
+  get state(): Delivery | undefined {
+    const isExpected = this.#getConfig().notify.length > 0 || this.#links.some((link) => link.hasSeenWatchdog);
+    if (!isExpected || this.#startedAt === undefined) return undefined;
+    return { scrapes: this.#scrapes, alertmanager: this.#alertmanager, reason: this.#last?.reason };
+  }
+
+  get alerts(): readonly ActiveAlert[] {
+    return this.#alerts;
+  }
+
+  /** Our Alertmanager, if it has answered the last read. */
+  get link(): AlertmanagerLink | undefined {
+    return this.#last?.alerts && this.#last.link;
+  }
+
+  get unscrapedMs(): number {
+    const now = this.#clock.monotonic();
+    return now - (this.#scrapedAt ?? this.#startedAt ?? now);
+  }
+
+  get #scrapes(): Delivery['scrapes'] {
+    if (this.#scrapesOfService) return this.#scrapesOfService;
+    if (this.unscrapedMs > MAX_SCRAPE_GAP_MS) return 'missing';
+    return this.#scrapedAt === undefined ? 'waiting' : 'works';
+  }
+
+  /** Another client than Prometheus only counts if it returns, so that one test with curl ends no outage. */
+  recordScrape(isFromPrometheus: boolean): void {
+    const now = this.#clock.monotonic();
+    if (isFromPrometheus || now - this.#requestedAt <= MAX_SCRAPE_GAP_MS) this.#scrapedAt = now;
+    this.#requestedAt = now;
+  }
+
+  /** Never rejects. */
+  async read(): Promise<void> {
+    this.#startedAt ??= this.#clock.monotonic();
+    this.#followConfig();
+    const reading = await this.#readBest();
+    if (!reading) return;
+    const now = this.#clock.monotonic();
+    const { alertmanager } = reading;
+    // A Prometheus that has just returned needs time to send Watchdog.
+    const lacksPrometheus = alertmanager === 'no-watchdog' && this.#scrapes === 'missing';
+    const delayMs = delaysMs[alertmanager] ?? 0;
+    this.#failingSince = delayMs === 0 || lacksPrometheus ? undefined : (this.#failingSince ?? now);
+    this.#alertmanager = now - (this.#failingSince ?? now) >= delayMs ? alertmanager : 'waiting';
+    this.#last = reading;
+    this.#alerts = reading.alerts ?? (this.#alertmanager === 'waiting' ? this.#alerts : []);
+  }
+
+  /** For a command, which is not scraped and cannot wait. @param service the state of the running rackwatch */
+  async readOnce(service: Delivery | undefined): Promise<void> {
+    this.#scrapesOfService = service?.scrapes ?? 'unknown';
+    await this.read();
+    const own = this.#last?.alertmanager ?? 'unknown';
+    const mayArrive =
+      own === 'no-watchdog' && (service?.alertmanager === 'waiting' || service?.alertmanager === 'works');
+    // Only the service remembers that the local Alertmanager was ours.
+    const wasOurs = own === 'unknown' && service?.alertmanager === 'silent';
+    this.#alertmanager = mayArrive ? 'waiting' : wasOurs ? 'silent' : own;
+    if (wasOurs && this.#last) this.#last = { ...this.#last, reason: service.reason };
+  }
+
+  /** `links.alertmanager` can be a reverse proxy of the local one, which only browsers can use. */
+  async #readBest(): Promise<Answer | undefined> {
+    let first: Answer | undefined;
+    for (const link of this.#links) {
+      const reading = { ...(await link.read()), link };
+      if (reading.alerts) return reading;
+      if (!first || (first.alertmanager === 'unknown' && reading.alertmanager === 'silent')) first = reading;
+    }
+    return first;
+  }
+
+  #followConfig(): void {
+    const { links, notify } = this.#getConfig();
+    const settings = JSON.stringify([links.alertmanager?.href, links.cluster, notify.length > 0]);
+    if (settings === this.#settings) return;
+    this.#settings = settings;
+    const candidates: AlertmanagerLink[] = [];
+    if (links.alertmanager) candidates.push(new AlertmanagerLink(this.#getConfig, true));
+    if (notify.length > 0) candidates.push(new AlertmanagerLink(this.#getConfig, false));
+    this.#links = candidates;
+    this.#last = undefined;
+    this.#failingSince = undefined;
+    this.#alertmanager = 'waiting';
+    this.#alerts = [];
+  }
+}

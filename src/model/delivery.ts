@@ -1,0 +1,15 @@
+/** What rackwatch knows about the way of its alerts. `waiting` is neither proved nor failed, as just after a start. */
+export interface Delivery {
+  readonly scrapes: 'works' | 'missing' | 'waiting' | 'unknown';
+  /** It `works` if it has the alert Watchdog of our rules. */
+  readonly alertmanager: 'works' | 'silent' | 'no-watchdog' | 'waiting' | 'unknown';
+  /** Why Alertmanager is `silent` or `unknown`. */
+  readonly reason?: string | undefined;
+}
+
+/** An alert about this cluster that is neither silenced nor inhibited. */
+export interface ActiveAlert {
+  readonly labels: Readonly<Record<string, string>>;
+  readonly annotations: Readonly<Record<string, string>>;
+  readonly startedAtMs: number;
+}

@@ -1,0 +1,42 @@
+import type { CheckInput } from '../checks/check.ts';
+import { faultsByName } from '../checks/index.ts';
+import { plainText } from '../engine/plain-text.ts';
+import type { ActiveAlert } from '../model/delivery.ts';
+import { describeUnreadLayers } from './describe.ts';
+import type { NotVerifiedItem } from './not-verified.ts';
+
+const MAX_SUMMARY_LENGTH = 160;
+
+/** Our warnings and critical alerts for which rackwatch cannot have a finding, the critical ones first. */
+export function listUnjudgedAlerts(
+  { activeAlerts = [] }: CheckInput,
+  notVerified: readonly NotVerifiedItem[],
+): readonly ActiveAlert[] {
+  const unjudged = activeAlerts.filter(({ labels: { alertname = '', component, rehearsal } }) => {
+    const fault = faultsByName.get(alertname);
+    if (!fault || rehearsal || (component ?? fault.alert.component) !== fault.alert.component) return false;
+    // Prometheus can have an input that the check lacks, such as node_exporter.
+    return !fault.check || notVerified.some(({ alerts }) => alerts.includes(alertname));
+  });
+  return ['critical', 'warning'].flatMap((severity) =>
+    unjudged.filter(({ labels }) => labels['severity'] === severity),
+  );
+}
+
+/** The headline if no finding affects the state. */
+export function describeWithoutFaults(
+  { delivery, layers, limits }: CheckInput,
+  alerts: readonly ActiveAlert[],
+): string {
+  const caveats: string[] = [];
+  const unread = describeUnreadLayers(layers);
+  if (unread) caveats.push(unread);
+  if (delivery?.scrapes === 'waiting' && !limits.isOff('AlertingInterrupted'))
+    caveats.push('notifications need Prometheus, which has not scraped rackwatch yet');
+  const [first] = alerts;
+  if (!first) return caveats.length === 0 ? 'All is well.' : `No fault was found, but ${caveats.join(', and ')}.`;
+  const { alertname = '' } = first.labels;
+  const summary = plainText(first.annotations['summary'] || alertname, MAX_SUMMARY_LENGTH).replace(/\.$/, '');
+  const more = alerts.length > 1 ? ` (and ${alerts.length - 1} more)` : '';
+  return `${[`An alert is firing: ${summary}${more}`, ...caveats].join('; ')}.`;
+}

@@ -1,0 +1,62 @@
+import { findCauses } from '../checks/causes.ts';
+import { type DatedFinding, findingKey, isCritical, isWorse } from '../checks/finding.ts';
+import { findEarlierFaults } from '../checks/members/earlier-faults.ts';
+import type { Limits } from '../checks/template.ts';
+import { type AcceptanceList, covers } from './acceptances/acceptance.ts';
+
+interface Past {
+  readonly nowMs: number;
+  readonly previousFindings: readonly DatedFinding[];
+}
+
+/** A fault that is switched off still links its cause to its effects, but is no root cause itself. */
+export function relateFindings(
+  faults: readonly DatedFinding[],
+  acceptances: AcceptanceList,
+  past: Past,
+  limits: Limits,
+) {
+  const isOn = ({ check }: { readonly check: string }) => !limits.isOff(check);
+  const all = addCausesAndAcceptances(faults, acceptances, past);
+  const switchedOff = all.filter((finding) => !isOn(finding));
+  if (switchedOff.length === 0) return { findings: all, switchedOff };
+  const withRoot = new Map(all.filter(({ cause }) => cause && isOn(cause)).map((finding) => [finding.key, finding]));
+  const alone = addCausesAndAcceptances(faults.filter(isOn), acceptances, past);
+  return { findings: alone.map((finding) => withRoot.get(finding.key) ?? finding), switchedOff };
+}
+
+/** An unreachable target is `unknown` for its parts, and `degraded` for rackwatch itself. That is the same fault. */
+const isWorseThanCause = (effect: DatedFinding, cause: DatedFinding): boolean =>
+  (isWorse(effect.state, cause.state) && !(effect.part === 'watching' && cause.state === 'unknown')) ||
+  (effect.state === cause.state && isCritical(effect) && !isCritical(cause));
+
+/** A finding also counts as accepted if all findings that explain it are accepted, and it is not worse than its cause. */
+function addCausesAndAcceptances(
+  findings: readonly DatedFinding[],
+  acceptances: AcceptanceList,
+  past: Past,
+): readonly DatedFinding[] {
+  const { nowMs } = past;
+  const predatesMaintenance = findEarlierFaults(past);
+  const until = (finding: DatedFinding, check: string | undefined) => {
+    const acceptance = check === undefined ? undefined : acceptances.get(findingKey({ check, thing: finding.thing }));
+    return acceptance && covers(acceptance, finding, nowMs) ? acceptance.untilMs : undefined;
+  };
+  const ownUntil = (finding: DatedFinding) => until(finding, finding.check) ?? until(finding, finding.supersededBy);
+  const acceptedUntil = (finding: DatedFinding, cause: DatedFinding | undefined) =>
+    ownUntil(finding) ?? (cause && !isWorseThanCause(finding, cause) ? ownUntil(cause) : undefined);
+  let causes = findCauses(findings, { predatesMaintenance });
+  const accepted = new Set(findings.filter((finding) => acceptedUntil(finding, causes.get(finding))));
+  if (accepted.size > 0)
+    causes = findCauses(findings, { predatesMaintenance, isAccepted: (finding) => accepted.has(finding) });
+  return findings.map((finding) => {
+    const cause = causes.get(finding);
+    const acceptedUntilMs = acceptedUntil(finding, cause);
+    return {
+      ...finding,
+      ...(cause && { cause: { check: cause.check, thing: cause.thing } }),
+      ...((cause ?? finding).planned && finding.state !== 'broken' && { isMaintenance: true }),
+      ...(acceptedUntilMs !== undefined && { acceptedUntilMs }),
+    };
+  });
+}

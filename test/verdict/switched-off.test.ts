@@ -1,0 +1,112 @@
+import { expect, test } from 'vitest';
+import { faults } from '../../src/checks/index.ts';
+import { createLimits } from '../../src/checks/limits.ts';
+import { limitsConfig } from '../../src/config/limits.ts';
+import { renderRules } from '../../src/rules/render.ts';
+import { preparePreflight } from '../../src/verdict/preflight/preflight.ts';
+import type { LatestResult } from '../../src/verdict/records.ts';
+import { findingsOf, type Verdict } from '../../src/verdict/verdict.ts';
+import { readShipped } from '../alerts/shipped.ts';
+import { createFolder } from '../cli/configure/folder.ts';
+import { runCommand } from '../cli/run-command.ts';
+import { disk, host } from '../sources/node/hosts.ts';
+import { renderRecords, textOf } from '../ui/render.ts';
+import { start, watch } from './assessing.ts';
+import { guest } from './guests.ts';
+import { cluster } from './probes/cluster.ts';
+import { lxd } from './small-cluster.ts';
+
+const limitsWithout = (names: readonly string[]) =>
+  createLimits(Object.fromEntries(names.map((name) => [name, false])));
+
+function watchWithout(...names: readonly string[]) {
+  const assessment = start(undefined, undefined, [], limitsWithout(names));
+  return { assessment, read: watch(assessment) };
+}
+
+const checksOf = (verdict: Verdict) => findingsOf(verdict).map(({ check }) => check);
+const node = (availableBytes: number) => [
+  { target: 'c', facts: host({ hostFilesystems: [disk({ availableBytes })] }) },
+];
+const names = faults.map(({ name }) => name);
+const switchable = names.filter((name) => limitsConfig.safeParse({ [name]: false }).success);
+
+test('exactly Watchdog and the sources of inhibition rules cannot be switched off', () => {
+  const muting = readShipped('alertmanager.yml').match(/(?<=source_matchers: .*["|])[A-Z]\w+/g) ?? [];
+  expect(new Set(names.filter((name) => !switchable.includes(name)))).toEqual(new Set(['Watchdog', ...muting]));
+});
+
+test('the switches remove their alerts, and change no other rule', () => {
+  const others = renderRules().filter(({ alert }) => !switchable.some((name) => name === alert));
+  expect(renderRules({ limits: limitsWithout(switchable) })).toEqual(others);
+});
+
+test.each([false, 'off', 'No'])('configure and rules omit an alert that is %s', async (value) => {
+  const { file, read } = createFolder({ limits: { CephOsdNearlyFull: value, CephHealthWarning: value } });
+  await runCommand('configure', '--config', file);
+  for (const text of [read('alerts/rules/ceph.yml'), (await runCommand('rules', '--config', file)).stdout]) {
+    expect(text).toContain('alert: CephOsdDown');
+    expect(text).not.toMatch(/alert: (CephOsdNearlyFull|CephHealthWarning)/);
+  }
+});
+
+test.each([
+  ['Watchdog', false, 'cannot be switched off, because it proves'],
+  ['MemberOffline', 'off', 'cannot be switched off, because it mutes'],
+  ['StoragePoolFull', false, 'cannot be switched off, because it mutes'],
+  ['InstanceDown', 5, 'expected false'],
+  ['instancedown', false, 'unknown key: did you mean InstanceDown?'],
+  ['CephOsdNearlyFull', 80, 'must be at most 1'],
+  ['CephOsdSlow.factor', false, 'expected a number'],
+])('check refuses %s: %s', async (key, value, message) => {
+  const { code, stderr } = await runCommand('check', '--config', createFolder({ limits: { [key]: value } }).file);
+  expect([code, stderr]).toEqual([1, expect.stringContaining(`limits.${key}: ${message}`)]);
+});
+
+test('the fault is no finding, is listed as not monitored, and stops a rule that is still loaded', () => {
+  const { assessment, read } = watchWithout('InstanceDown');
+  const verdict = read(lxd({ instances: [{ ...guest('web'), autostart: true }] }), 3);
+  expect([verdict.state, checksOf(verdict)]).toEqual(['ok', []]);
+  expect(textOf(renderRecords('/monitoring', assessment.records))).toContain(
+    'InstanceDown Reason: the configuration switches it off',
+  );
+  expect(assessment.acceptedAlerts.series).toMatchObject([{ alert: 'InstanceDown', labels: { name: 'web' } }]);
+});
+
+test('preflight has the same answer, also after the source has stopped', () => {
+  const answersWithout = (...off: readonly string[]) => {
+    const { assessment, read } = watchWithout(...off);
+    return [node(50e9), node(0), [{ target: 'c', facts: {}, up: false }]].map((targets) => {
+      const verdict = read({ ...lxd(), node: targets }, 5);
+      return preparePreflight((assessment.records.latest as LatestResult).input, { verdict })('a');
+    });
+  };
+  const answers = answersWithout(...switchable);
+  expect(answers).toEqual(answersWithout());
+  expect(answers.map(({ reasons }) => reasons.some(({ check }) => check === 'HostDiskNearlyFull'))).toEqual([
+    false,
+    true,
+    true,
+  ]);
+});
+
+test('its effects remain, without it as their cause', () => {
+  const verdict = watchWithout('HostDiskNearlyFull').read({ ...lxd({}, { c: 'offline' }), node: node(0) }, 3);
+  expect(verdict.incidents.map(({ cause }) => cause.check)).toEqual(['MemberOffline']);
+  expect(findingsOf(verdict).map(({ cause }) => cause?.check)).not.toContain('HostDiskNearlyFull');
+});
+
+test('a service that it stops gets the alert of its probe', () => {
+  const { read } = watchWithout('InstanceDown');
+  read(cluster());
+  const results = [{ failure: { step: 'connect', reason: 'times out', isTimeout: true } } as const];
+  expect(checksOf(read(cluster({ instances: [{ ...guest('web'), autostart: true }], results }), 3))).toEqual([
+    'ProbeFailing',
+  ]);
+});
+
+test('without BmcPoweredOff, a server that is off is still offline', () => {
+  const observed = { ...lxd({}, { c: 'offline' }), bmc: [{ target: 'c', facts: { member: 'c', powered: false } }] };
+  expect(checksOf(watchWithout().read(observed, 3))).toContain('BmcPoweredOff');
+  expect(checksOf(watchWithout('BmcPoweredOff').read(observed, 3))).toContain('MemberOffline');
+});
