@@ -100,7 +100,7 @@ export class App {
     this.#config = options.config;
     this.demo = options.demo;
     this.log = options.log;
-    this.delivery = new DeliveryWatcher(() => this.#config, this.#clock);
+    this.delivery = new DeliveryWatcher(() => this.#config, this.#clock, this.log);
     this.#reloader = new Reloader(options, this.#clock, (config) => this.#apply(config));
     this.#pool = this.#openPool(options.config);
     const { writesStateFile = false, log } = options;

@@ -735,11 +735,11 @@ groups:
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
           last_seen_local: '{{ range printf "time() + rackwatch:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
 
-      # Only arrives if Prometheus has a way that rackwatch lacks, such as a second Alertmanager. If the scrapes stop,
-      # rackwatch posts this alert itself.
+      # Arrives after the repair, or through a second Alertmanager. If the scrapes stop, rackwatch posts it itself.
       - alert: AlertingInterrupted
         expr: rackwatch_scrapes:rackwatch_finding{check="AlertingInterrupted"} == 1
         for: 10m # longer than an upgrade of Prometheus or Alertmanager
+        keep_firing_for: 5m
         labels: { severity: warning, component: rackwatch }
         annotations:
           summary: Alerts may be lost at {{ reReplaceAll "(^| )default/" "$1" $labels.name }}

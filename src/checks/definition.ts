@@ -111,7 +111,7 @@ export const findingsOfChecks =
 export const defineFault = (definition: FaultDefinition): FaultDefinition => definition;
 
 /** For an alert whose inhibition rules in alertmanager.yml are not generated. */
-export const mutesByLabels: readonly Muted[] = [];
+export const mutesByLabels = [] as const;
 
 /** Labels that mute an alert while its own member is offline or in maintenance. */
 export const mutedWithMember = { absent: '{{ $labels.member }}', scope: 'member' } as const;

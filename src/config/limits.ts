@@ -11,10 +11,9 @@ const numberSchemas = {
 };
 
 function switchOf({ mutes, name }: FaultDefinition) {
-  const off = z.literal(false, {
-    error: `expected false: this alert has no threshold, and ${delayKey(name)} sets its delay`,
-  });
   const reason = name === 'Watchdog' ? 'it proves that alerts arrive' : mutes && 'it mutes other alerts';
+  const choices = `${delayKey(name)} sets its delay${reason ? '' : ', and false switches it off'}`;
+  const off = z.literal(false, { error: `this alert has no threshold: ${choices}` });
   return reason ? off.refine(() => false, `cannot be switched off, because ${reason}`) : off;
 }
 

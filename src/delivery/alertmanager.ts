@@ -32,7 +32,7 @@ export class AlertmanagerLink {
     return this.#hasSeenWatchdog;
   }
 
-  get #isOurs(): boolean {
+  get isOurs(): boolean {
     return this.#isConfigured || this.#hasOwnRoutes || this.#hasSeenWatchdog;
   }
 
@@ -44,7 +44,7 @@ export class AlertmanagerLink {
       const reason = describeError(error);
       if (!outageCodes.includes(codeOf(error)))
         return { alertmanager: 'unknown', reason: `rackwatch cannot read Alertmanager: ${reason}` };
-      return this.#isOurs
+      return this.isOurs
         ? { alertmanager: 'silent', reason }
         : { alertmanager: 'unknown', reason: 'Alertmanager does not answer on this host, and may run on another' };
     }
@@ -63,8 +63,8 @@ export class AlertmanagerLink {
     const hasWatchdog = watchdogs.some(isOfCluster);
     this.#hasSeenWatchdog ||= hasWatchdog;
     // The inhibition rules of every release name this alert.
-    if (!this.#isOurs) this.#hasOwnRoutes = (await api.getText('/api/v2/status', signal)).includes('RackwatchDown');
-    if (!this.#isOurs)
+    if (!this.isOurs) this.#hasOwnRoutes = (await api.getText('/api/v2/status', signal)).includes('RackwatchDown');
+    if (!this.isOurs)
       return { alertmanager: 'unknown', reason: 'the Alertmanager on this host lacks the configuration of rackwatch' };
     const alerts = (await readFiringAlerts(api, signal)).filter(isOfCluster);
     if (hasWatchdog) return { alertmanager: 'works', alerts };

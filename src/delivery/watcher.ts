@@ -1,3 +1,4 @@
+import type { Logger } from 'pino';
 import type { Config } from '../config/schema.ts';
 import type { Clock, MonotonicMs } from '../engine/clock.ts';
 import type { ActiveAlert, Delivery } from '../model/delivery.ts';
@@ -15,6 +16,7 @@ type Answer = Reading & { readonly link: AlertmanagerLink };
 export class DeliveryWatcher {
   readonly #getConfig: () => Config;
   readonly #clock: Clock;
+  readonly #log: Logger;
   #links: readonly AlertmanagerLink[] = [];
   #settings = '';
   #last: Answer | undefined;
@@ -26,7 +28,8 @@ export class DeliveryWatcher {
   #scrapedAt: MonotonicMs | undefined;
   #scrapesOfService: Delivery['scrapes'] | undefined;
 
-  constructor(getConfig: () => Config, clock: Clock) {
+  constructor(getConfig: () => Config, clock: Clock, log: Logger) {
+    this.#log = log;
     this.#getConfig = getConfig;
     this.#clock = clock;
   }
@@ -72,14 +75,16 @@ export class DeliveryWatcher {
     const reading = await this.#readBest();
     if (!reading) return;
     const now = this.#clock.monotonic();
-    const { alertmanager } = reading;
+    const { alertmanager, alerts, link, reason } = reading;
+    if (link.isOurs && !alerts && reason !== this.#last?.reason)
+      this.#log.warn({ reason }, 'query to Alertmanager failed');
     // A Prometheus that has just returned needs time to send Watchdog.
     const lacksPrometheus = alertmanager === 'no-watchdog' && this.#scrapes === 'missing';
     const delayMs = delaysMs[alertmanager] ?? 0;
     this.#failingSince = delayMs === 0 || lacksPrometheus ? undefined : (this.#failingSince ?? now);
     this.#alertmanager = now - (this.#failingSince ?? now) >= delayMs ? alertmanager : 'waiting';
     this.#last = reading;
-    this.#alerts = reading.alerts ?? (this.#alertmanager === 'waiting' ? this.#alerts : []);
+    this.#alerts = alerts ?? (this.#alertmanager === 'waiting' ? this.#alerts : []);
   }
 
   /** For a command, which is not scraped and cannot wait. @param service the state of the running rackwatch */

@@ -41,7 +41,7 @@ const alertNamed = (name: string) => alerts.find(({ alert }) => alert === name) 
 
 test('RackwatchDown mutes no alert about the cluster, whose end would not be sent', () => {
   const names = mutedBy(alertNamed('RackwatchDown')).map(({ alert }) => alert);
-  expect(names).toEqual(['RackwatchScrapesFailing', 'RackwatchReplicaDown']);
+  expect(names).toEqual(['RackwatchScrapesFailing', 'RackwatchReplicaDown', 'AlertingInterrupted']);
 });
 
 test('MemberOffline starts no later than the alerts that it mutes', () => {

@@ -81,6 +81,8 @@ test.each(['redirect', 'reset'])('login and query are sent, and shown nowhere af
   const app = new App({ config, sources, insights: [], log: pino({}, { write: (line) => texts.push(line) }) });
   const server = buildServer(app);
   onTestFinished(() => server.close().then(() => app.close()));
+  await app.delivery.read();
+  expect(texts.join()).toContain('query to Alertmanager failed');
   for (const path of ['/metrics', '/', '/history', '/storage', '/monitoring', '/config', '/api/verdict'])
     texts.push((await server.inject(path)).body);
   for (const name of ['ceph', 'haproxy', 'nginx', 'prometheus', 'alertmanager'])

@@ -3,18 +3,10 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { json } from 'node:stream/consumers';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
+import * as notify from '../../src/config/notify.ts';
 import { readShipped } from '../alerts/shipped.ts';
 import { runCommand } from '../cli/run-command.ts';
 import { createInstallation, startService } from './service.ts';
-
-const local = vi.hoisted(() => ({ url: '' }));
-vi.mock('../../src/config/notify.ts', async (original) => ({
-  ...(await original<object>()),
-  get LOCAL_ALERTMANAGER() {
-    return local.url;
-  },
-}));
-vi.setConfig({ testTimeout: 60_000 });
 
 const UNSCRAPED = 'Prometheus does not scrape rackwatch';
 const SILENT = 'Alertmanager does not answer';
@@ -49,7 +41,8 @@ type Fake = Awaited<ReturnType<typeof openAlertmanager>>;
 async function setUp(given: { linked?: Partial<Fake> | false; onHost?: Partial<Fake>; settings?: object } = {}) {
   const linked = Object.assign(await openAlertmanager(200), given.linked);
   const onHost = Object.assign(await openAlertmanager(given.onHost ? 200 : 0), given.onHost);
-  local.url = onHost.url;
+  const local = vi.spyOn(notify, 'LOCAL_ALERTMANAGER', 'get').mockReturnValue(onHost.url as never);
+  onTestFinished(() => local.mockRestore());
   const alertmanager = given.linked === false ? undefined : linked.url.replace('//', '//ops:hunter2@');
   const installation = await createInstallation({ links: { alertmanager, cluster: 'rack1' }, ...given.settings });
   const run = (...args: readonly string[]) => runCommand(...args, '--config', installation.file);

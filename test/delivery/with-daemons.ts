@@ -21,7 +21,8 @@ async function setUp(lab: AlertLab) {
       .replaceAll(/ +- rules\/(?!rackwatch).*\n/g, ''),
   );
   const startScraping = async () => {
-    const prometheus = await startPrometheus(file, undefined, lab);
+    // Prometheus drops the alerts of its first five seconds, in which it has not discovered Alertmanager.
+    const prometheus = await startPrometheus(file, undefined, lab, ['--rules.alert.resend-delay=2s']);
     onTestFinished(() => prometheus.stop());
     const works = () => service.app.delivery.read().then(() => !service.doubt() && service.faults().length === 0);
     await until(works, { what: 'the delivery is verified' });

@@ -71,8 +71,8 @@ describe('rackwatch rules --config', () => {
     ['CephOsdNearlyFull: 80', 'limits.CephOsdNearlyFull: '],
     ['CephOsdDown.for: 10', 'not a duration, such as 10m'],
     ['CephOsdDown.for: 30m1h', 'not a duration, such as 10m'],
-    ['CephOsdDown: 10m', 'did you mean CephOsdDown.for?'],
-    ['OvnDatabaseSplit: 2', 'unknown key'],
+    ['CephOsdDown: 10m', 'CephOsdDown.for sets its delay'],
+    ['OvnDatabaseSplit: 2', 'has no threshold'],
   ])('refuses %s', async (limits, reason) => {
     expect(await print(limits)).toMatchObject({ code: 1, stdout: '', stderr: expect.stringContaining(reason) });
   });

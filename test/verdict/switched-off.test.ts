@@ -54,7 +54,7 @@ test.each([
   ['Watchdog', false, 'cannot be switched off, because it proves'],
   ['MemberOffline', 'off', 'cannot be switched off, because it mutes'],
   ['StoragePoolFull', false, 'cannot be switched off, because it mutes'],
-  ['InstanceDown', 5, 'expected false'],
+  ['InstanceDown', 5, 'this alert has no threshold'],
   ['instancedown', false, 'unknown key: did you mean InstanceDown?'],
   ['CephOsdNearlyFull', 80, 'must be at most 1'],
   ['CephOsdSlow.factor', false, 'expected a number'],
@@ -106,7 +106,7 @@ test('a service that it stops gets the alert of its probe', () => {
 });
 
 test('without BmcPoweredOff, a server that is off is still offline', () => {
-  const observed = { ...lxd({}, { c: 'offline' }), bmc: [{ target: 'c', facts: { member: 'c', powered: false } }] };
-  expect(checksOf(watchWithout().read(observed, 3))).toContain('BmcPoweredOff');
-  expect(checksOf(watchWithout('BmcPoweredOff').read(observed, 3))).toContain('MemberOffline');
+  const observed = { ...lxd({}, { c: 'offline' }), bmc: [{ target: 'c', facts: { member: 'c', powerOn: false } }] };
+  expect(checksOf(watchWithout().read(observed, 3))).toEqual(['BmcPoweredOff']);
+  expect(checksOf(watchWithout('BmcPoweredOff').read(observed, 3))).toEqual(['MemberOffline']);
 });

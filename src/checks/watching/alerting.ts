@@ -27,7 +27,6 @@ const prometheusRulesFailing = defineFault({
 
 const prometheusAlertsDropped = defineFault({
   name: 'PrometheusAlertsDropped',
-  mutes: [{ faults: ['AlertingInterrupted'], labels: { name: 'Alertmanager' } }],
   applies: withPrometheus,
   alert: {
     file: 'rackwatch',

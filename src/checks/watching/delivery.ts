@@ -54,7 +54,6 @@ const failing = promql`
 
 export const alertmanagerNotificationsFailing = defineFault({
   name: 'AlertmanagerNotificationsFailing',
-  mutes: [{ faults: ['AlertingInterrupted'], labels: { name: 'Alertmanager' } }],
   applies: withPrometheus,
   limit: maxFailedRatio,
   otherLimits: { count: maxFailedCount },

@@ -69,12 +69,10 @@ export const alertingInterrupted = defineFault({
     component: 'rackwatch',
     severity: 'warning',
     comment: [
-      'Only arrives if Prometheus has a way that rackwatch lacks, such as a second Alertmanager. If the scrapes stop,',
-      'rackwatch posts this alert itself.',
+      'Arrives after the repair, or through a second Alertmanager. If the scrapes stop, rackwatch posts it itself.',
     ],
     expr: fromFindings,
     for: ['10m', 'longer than an upgrade of Prometheus or Alertmanager'],
-    keepFiringFor: false,
     summary: 'Alerts may be lost at {{ $labels.name }}',
     description: template`
       For ${delay}, rackwatch has not seen its alerts pass through {{ $labels.name }}, so you may have missed some.

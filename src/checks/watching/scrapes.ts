@@ -28,7 +28,10 @@ const rackwatchDown = defineFault({
   name: 'RackwatchDown',
   subject: 'a failure of rackwatch itself',
   // No alerts about the cluster, or the end of a fault that was repaired before the outage would never be sent.
-  mutes: [{ faults: ['RackwatchReplicaDown', 'RackwatchScrapesFailing', 'AlertingInterrupted'] }],
+  mutes: [
+    { faults: ['RackwatchReplicaDown', 'RackwatchScrapesFailing'] },
+    { faults: ['AlertingInterrupted'], labels: { name: 'Prometheus' } },
+  ],
   limit: minSuccess,
   alert: {
     file: 'rackwatch',

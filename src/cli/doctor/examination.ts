@@ -57,7 +57,6 @@ export async function examine(
   const report = {
     version,
     verdict: { state, sentence },
-    notifications: listDeliveryFaults(incidents),
     targets: views.map((view) => reportTarget(view, descriptions)),
     missing: [...listFailedCollectors(views, sources), ...listFailedInsights(insightResults, insights)],
     idle_alerts: alertsThatCannotFire,
@@ -79,6 +78,7 @@ export async function examine(
     joins: measureJoins(facts).map(({ join, missed, names, total }) => ({ join, total, missed, names })),
     series: countAllSeries(config, views, usedMetrics),
     next_failure: predictNextFailure(app.failureImpact()),
+    notifications: listDeliveryFaults(incidents),
   };
   return { ...report, ok: isOk(report) };
 }

@@ -99,6 +99,7 @@ test('shows version and clock of a working target', async () => {
     ],
     missing: [],
     limits: [],
+    notifications: [],
     idle_alerts: [],
     unmatched: [],
     probes: [],
