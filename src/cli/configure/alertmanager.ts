@@ -2,7 +2,16 @@ import { parse } from 'yaml';
 import { describeError } from '../../engine/errors.ts';
 import { type IntegrationContext, listVersionNeeds, renderIntegration } from './integrations.ts';
 import type { Receiver } from './receivers.ts';
-import { type Channel, listChannels, NOBODY, type Route, renderRoute, renderTimeIntervals, WEEKLY } from './routes.ts';
+import {
+  type Channel,
+  listChannels,
+  NOBODY,
+  type Route,
+  renderRoute,
+  renderTimeIntervals,
+  routeTest,
+  WEEKLY,
+} from './routes.ts';
 import { generatedNotice, listShipped, readShipped, toYamlFile } from './shipped.ts';
 import type { Site } from './site.ts';
 import type { GeneratedFile } from './written-files.ts';
@@ -21,6 +30,8 @@ export interface AlertmanagerTarget {
   readonly folder: string;
   /** 25 for Alertmanager 0.25. By default, a version that reads all secrets from files. */
   readonly minorVersion?: number | undefined;
+  /** Whether `init` can send it a test message for each receiver. */
+  readonly hasTestRoutes?: boolean;
 }
 
 function renderReceiver(channel: Channel, shipped: AlertmanagerConfig, site: Site, target: AlertmanagerTarget) {
@@ -71,7 +82,7 @@ export function renderAlertmanager(receivers: readonly Receiver[], site: Site, t
   const config: AlertmanagerConfig = {
     ...shipped,
     global: Object.fromEntries(Object.entries(shipped.global).filter(([key]) => !key.startsWith('smtp_'))),
-    route: renderRoute(shipped.route, channels),
+    route: renderRoute(shipped.route, channels, target.hasTestRoutes ? receivers.map(routeTest) : []),
     ...(intervals.length > 0 && { time_intervals: intervals }),
     receivers: [{ name: NOBODY }, ...rendered.map(({ receiver }) => receiver)],
   };

@@ -13,31 +13,48 @@ import { generatedNotice } from './shipped.ts';
 import { describeSite } from './site.ts';
 import { type Destination, type GeneratedFile, writeFiles } from './written-files.ts';
 
-export const installCommand = `${sudo}apt install --yes prometheus prometheus-alertmanager`;
+/** Nothing depends on ca-certificates, but Alertmanager needs it for receivers with TLS. */
+export const installCommand = `${sudo}apt install --yes --no-install-recommends prometheus prometheus-alertmanager ca-certificates`;
 export const restartCommand = `${sudo}systemctl restart prometheus prometheus-alertmanager`;
 
-const OLDEST_MINOR_VERSION = 25;
+const CHECKSUM_FILE = 'prometheus/rackwatch-checksums.json';
 
-const packages = { prometheus: 'prometheus', alertmanager: 'prometheus-alertmanager' } as const;
+const oldestReleases = [
+  { key: 'prometheus', title: 'Prometheus', major: 2, minor: 42 },
+  { key: 'alertmanager', title: 'Alertmanager', major: 0, minor: 25 },
+] as const;
+
+/** Also the names of their units. */
+export const packages = { prometheus: 'prometheus', alertmanager: 'prometheus-alertmanager' } as const;
 
 /** Writes the configuration of Debian's Prometheus and Alertmanager to /etc. @param root `/`, except in tests */
 export function configureDebian(config: Config, root = '/') {
+  const { destination, files, notes } = planDebian(config, root);
+  rejectForeignConfiguration(destination);
+  return { folder: destination.folder, outcomes: writeFiles(files, destination), notes };
+}
+
+export const isConfigured = (root: string): boolean => existsSync(join(root, 'etc', CHECKSUM_FILE));
+
+export const listMissingPackages = (root: string): readonly string[] =>
+  Object.values(packages).filter((name) => readPackage(root, name) === '');
+
+/** Renders the files, and writes nothing. @throws if a package is missing or too old */
+export function planDebian(config: Config, root: string) {
+  const [missing] = listMissingPackages(root);
+  if (missing) throw new Error(`the package ${missing} is not installed: ${installCommand}`);
+  rejectOldReleases(root);
   const records = Object.values(packages).map((name) => readPackage(root, name));
-  const minorVersion = Number(/^Version: (?:\d+:)?0\.(\d+)/m.exec(records[1] ?? '')?.[1] ?? Number.POSITIVE_INFINITY);
-  if (minorVersion < OLDEST_MINOR_VERSION)
-    throw new Error(
-      `Alertmanager 0.${minorVersion} is older than 0.${OLDEST_MINOR_VERSION}: use Docker or a newer system`,
-    );
+  const minorVersion = readMinorVersion(root, packages.alertmanager, 0);
   const folder = join(root, 'etc');
   const destination: Destination = {
     folder,
-    checksumFile: 'prometheus/rackwatch-checksums.json',
+    checksumFile: CHECKSUM_FILE,
     group: findGroup(root, 'prometheus'),
     isReplaceable: (path) => records.some((record) => record.includes(` /etc/${path} ${md5Of(join(folder, path))}`)),
   };
-  rejectForeignConfiguration(destination);
   const site = describeSite(config);
-  const target = { folder: join(folder, 'prometheus'), minorVersion };
+  const target = { folder: join(folder, 'prometheus'), minorVersion, hasTestRoutes: true };
   const alertmanager = renderAlertmanager(listReceivers(config.notify), site, target);
   const files = [
     ...[
@@ -49,16 +66,30 @@ export function configureDebian(config: Config, root = '/') {
     ...Object.entries(packages).map(([service, name]) => renderArguments(service, name, config, minorVersion)),
   ];
   const note = `Alertmanager 0.${minorVersion} cannot read all secrets from files. They are in prometheus/alertmanager.yml, which only root and the group prometheus can read.`;
-  return { folder, outcomes: writeFiles(files, destination), notes: alertmanager.hasInlineSecrets ? [note] : [] };
+  return { destination, files, notes: alertmanager.hasInlineSecrets ? [note] : [] };
 }
 
-/** The record of an installed package in the database of dpkg, with its version and the checksums of its files in /etc. */
+/** Infinite for another major version. */
+function readMinorVersion(root: string, name: string, major: number): number {
+  const pattern = new RegExp(`^Version: (?:\\d+:)?${major}\\.(\\d+)`, 'm');
+  return Number(pattern.exec(readPackage(root, name))?.[1] ?? Number.POSITIVE_INFINITY);
+}
+
+function rejectOldReleases(root: string): void {
+  const problems: string[] = [];
+  for (const { key, major, minor, title } of oldestReleases) {
+    const installed = readMinorVersion(root, packages[key], major);
+    if (installed < minor) problems.push(`${title} ${major}.${installed} is older than ${major}.${minor}`);
+  }
+  if (problems.length > 0) throw new Error(`${problems.join(', and ')}: use Docker or a newer system`);
+}
+
+/** The record of dpkg, with the version and the checksums of the files in /etc. Empty unless the package is installed. */
 function readPackage(root: string, name: string): string {
   const status = join(root, 'var/lib/dpkg/status');
   const records = existsSync(status) ? readFileSync(status, 'utf8').split('\n\n') : [];
   const record = records.find((text) => text.startsWith(`Package: ${name}\n`) && /^Status: .* installed$/m.test(text));
-  if (record === undefined) throw new Error(`the package ${name} is not installed: ${installCommand}`);
-  return record;
+  return record ?? '';
 }
 
 const md5Of = (file: string): string => createHash('md5').update(readFileSync(file)).digest('hex');

@@ -16,17 +16,24 @@ import type { Outcomes } from './written-files.ts';
 const indent = (lines: readonly string[]): readonly string[] => lines.map((line) => `  ${line}`);
 const yamlBlock = (value: object): readonly string[] => indent(toYaml(value).trimEnd().split('\n'));
 
-/** The three ways to run Prometheus and Alertmanager with the written files. */
-export function describeWaysToStart(file: string): readonly string[] {
+export const listDebianCommands = (file: string): readonly string[] => [
+  suggestCommand('configure --for debian', file, true),
+  restartCommand,
+];
+
+/** The ways to run Prometheus and Alertmanager with the written files. */
+export function describeWaysToStart(
+  file: string,
+  debianCommands: readonly string[] = [installCommand, ...listDebianCommands(file)],
+): readonly string[] {
   const folder = dirname(resolve(file));
   const composeFile = folder === resolve() ? '' : ` --file ${shellWord(join(folder, 'compose.yaml'))}`;
   return [
     `With Docker, start or update ${runsRackwatch(resolve(file)) ? 'rackwatch (instead of serve), ' : ''}Prometheus, Alertmanager and Grafana:`,
     `  ${folder === SERVICE_FOLDER ? sudo : ''}docker compose${composeFile} up --detach --force-recreate`,
-    '  Rootless Docker and the Docker snap cannot read these files. With them, use one of the next two ways.',
+    '  Rootless Docker and the Docker snap cannot read these files. With them, use another way.',
     ...(runsRackwatch(resolve(file)) ? listMounts(resolve(file)).problems.map((problem) => `  ! ${problem}`) : []),
-    'Or use the packages of Debian or Ubuntu:',
-    ...indent([installCommand, suggestCommand('configure --for debian', file, true), restartCommand]),
+    ...(debianCommands.length > 0 ? ['Or use the packages of Debian or Ubuntu:', ...indent(debianCommands)] : []),
     'Or print the lines for a Prometheus and a Grafana that you already have:',
     `  ${suggestCommand('configure --for existing', file)}`,
   ];

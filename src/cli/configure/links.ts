@@ -3,14 +3,18 @@ import type { Config } from '../../config/schema.ts';
 import { isLoopback, splitAddress, stripBrackets } from '../listen-address.ts';
 
 /** The addresses of the generated setups. These programs have no login, so no link opens them to the network. */
+export const addresses = { grafana: '127.0.0.1:3000', prometheus: '127.0.0.1:9090', alertmanager: '127.0.0.1:9093' };
+
 const programs = [
-  ['grafana', 'Grafana', '127.0.0.1:3000'],
-  ['prometheus', 'Prometheus', '127.0.0.1:9090'],
-  ['alertmanager', 'Alertmanager', '127.0.0.1:9093'],
+  ['grafana', 'Grafana'],
+  ['prometheus', 'Prometheus'],
+  ['alertmanager', 'Alertmanager'],
 ] as const;
 
+const isLocal = (link: string | undefined): boolean => !link || isLoopback(stripBrackets(new URL(link).hostname));
+
 /** Whether the link can reach a server on `listen` without a proxy. Names are not resolved. */
-function reaches(link: string, listen: string): boolean {
+export function reaches(link: string, listen: string): boolean {
   const { hostname, port: linkPort, protocol } = new URL(link);
   const { host, port } = splitAddress(listen);
   const [linked = '', bound = ''] = [stripBrackets(hostname), host].map((name) =>
@@ -24,7 +28,8 @@ function reaches(link: string, listen: string): boolean {
 /** The links in messages that lead to no program of this setup. @param setup the value of `--for` */
 export function describeDeadLinks({ links, listen, notify }: Config, setup: string): readonly string[] {
   const started = programs.filter(([key]) => setup === 'compose' || (setup === 'debian' && key !== 'grafana'));
-  const lines = started.flatMap(([key, name, address]) => {
+  const lines = started.flatMap(([key, name]) => {
+    const address = addresses[key];
     const link = links[key]?.origin;
     return link && !reaches(link, address)
       ? [
@@ -41,7 +46,8 @@ export function describeDeadLinks({ links, listen, notify }: Config, setup: stri
     lines.push(
       `! links.rackwatch: rackwatch listens on ${listen}. Links to ${own} need a reverse proxy, or a change of listen.`,
     );
-  if (started.length > 0 && notify.some(({ mail }) => mail) && !(links.prometheus && links.alertmanager))
+  const hasLocalLink = isLocal(links.prometheus?.origin) || isLocal(links.alertmanager?.origin);
+  if (started.length > 0 && notify.some(({ mail }) => mail) && hasLocalLink)
     lines.push(
       '– the links Query and Silence in mails only work on this host, unless links.prometheus and links.alertmanager name a reverse proxy',
     );

@@ -56,7 +56,7 @@ export function listReceivers(entries: readonly NotifyEntry[]): readonly Receive
   });
 }
 
-/** One line for each receiver, and for each important severity that reaches nobody. */
+/** One line for each receiver, and for each important severity that reaches nobody. Only a test earns a tick. */
 export function describeReceivers(receivers: readonly Receiver[]): readonly string[] {
   if (receivers.length === 0) return ['– no receiver: alerts reach nobody until you add one to notify:'];
   const unsent = (['critical', 'warning'] as const).filter((severity) =>
@@ -70,10 +70,10 @@ export function describeReceivers(receivers: readonly Receiver[]): readonly stri
 
 function describeReceiver(receiver: Receiver): string {
   const { getsReport, name, quietHours, severities } = receiver;
-  const text = `${name} gets ${severities.join(', ') || 'a request every minute'}${getsReport ? ' and the weekly report' : ''}`;
-  if (!quietHours) return `✓ ${text}`;
+  const text = `${name} is set to get ${severities.join(', ') || 'a request every minute'}${getsReport ? ' and the weekly report' : ''}`;
+  if (!quietHours) return `– ${text}`;
   const held = [...severities.filter((severity) => isHeldBack(receiver, severity)), ...(getsReport ? ['report'] : [])];
   return held.length > 0
-    ? `✓ ${text}; no ${held.join(' or ')} from ${quietHours.from} to ${quietHours.to} (${quietHours.time_zone})`
+    ? `– ${text}; no ${held.join(' or ')} from ${quietHours.from} to ${quietHours.to} (${quietHours.time_zone})`
     : `! ${text}, so its quiet hours have no effect unless you set hold_critical`;
 }

@@ -5,6 +5,8 @@ export interface Route {
   readonly receiver?: string;
   readonly matchers?: readonly string[];
   readonly continue?: boolean;
+  readonly group_by?: readonly string[];
+  readonly group_wait?: string;
   readonly group_interval?: string;
   readonly mute_time_intervals?: readonly string[];
   readonly active_time_intervals?: readonly string[];
@@ -37,10 +39,33 @@ export function listChannels(receiver: Receiver): readonly Channel[] {
   return receiver.getsReport ? [...channels, weekly] : channels;
 }
 
+/** The label of a test message, with the name of its receiver. */
+export const TEST_LABEL = 'test_receiver';
+
+/** Alertmanager gives a notification up after `group_interval`. */
+export const TEST_TIMEOUT_SECONDS = 20;
+
+/** Sends at once, also in quiet hours. It prefers the channel of warnings, because a critical alert rings until it is seen. */
+export function routeTest(receiver: Receiver): Route {
+  const channels = listChannels(receiver);
+  const channel = channels.find(({ severities }) => severities.includes('warning')) ?? channels[0];
+  return {
+    matchers: [`${TEST_LABEL}="${receiver.name}"`],
+    receiver: channel?.name ?? NOBODY,
+    group_by: ['...'],
+    group_wait: '0s',
+    group_interval: `${TEST_TIMEOUT_SECONDS}s`,
+  };
+}
+
 const withSeverities = (list: readonly Severity[]) => [`severity=~"${list.join('|')}"`];
 
 /** Repeats each shipped route for each channel that uses it. Alerts that nobody wants end at the receiver `nobody`. */
-export function renderRoute({ routes = [], ...root }: Route, channels: readonly Channel[]): Route {
+export function renderRoute(
+  { routes = [], ...root }: Route,
+  channels: readonly Channel[],
+  first: readonly Route[] = [],
+): Route {
   const copies = routes.flatMap((route) => {
     if (route.receiver === NOBODY) return [route];
     const users = channels.filter(({ shippedRoute }) => shippedRoute === route.receiver);
@@ -49,7 +74,7 @@ export function renderRoute({ routes = [], ...root }: Route, channels: readonly 
   const unwanted = severities.filter((severity) => channels.every((channel) => !channel.severities.includes(severity)));
   const rest = unwanted.length > 0 ? [{ matchers: withSeverities(unwanted), receiver: NOBODY }] : [];
   const fallback = channels.find(({ severities }) => severities.includes('warning'))?.name ?? NOBODY;
-  return { ...root, receiver: fallback, routes: [...copies, ...routeFailures(channels), ...rest] };
+  return { ...root, receiver: fallback, routes: [...first, ...copies, ...routeFailures(channels), ...rest] };
 }
 
 /** The alert about a failing receiver is critical, but the only working receiver may be one that gets no such alerts. */

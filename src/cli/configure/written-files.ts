@@ -38,9 +38,7 @@ export function writeFiles(wanted: readonly GeneratedFile[], destination: Destin
   const { checksumFile, folder } = destination;
   const outcomes = new Map<string, Outcome>(moveUnreadableAside(destination).map((path) => [path, 'unreadable']));
   const before = readChecksums(destination);
-  const editedTexts = wanted
-    .filter((file) => isEdited(file, before[file.path], destination))
-    .map(({ path }) => readFileSync(join(folder, path), 'utf8'));
+  const editedTexts = listEdited(wanted, destination).map(({ path }) => readFileSync(join(folder, path), 'utf8'));
   const isInUse = (path: string) => editedTexts.some((text) => referenceTo(path).test(text));
   const files = wanted
     .filter(({ isSecret, path }) => isSecret && basename(dirname(path)) === 'secrets')
@@ -64,6 +62,12 @@ export function writeFiles(wanted: readonly GeneratedFile[], destination: Destin
   save(checksumFile, checksums);
   rmSync(join(folder, pendingFileOf(destination)));
   return outcomes;
+}
+
+/** The files that `writeFiles` would not replace. */
+export function listEdited(wanted: readonly GeneratedFile[], destination: Destination): readonly GeneratedFile[] {
+  const before = readChecksums(destination);
+  return wanted.filter((file) => isEdited(file, before[file.path], destination));
 }
 
 /** Matches the end of the path, because other programs see the folder elsewhere. */

@@ -1,4 +1,5 @@
 import { parse } from 'yaml';
+import { TEST_LABEL } from '../configure/routes.ts';
 
 /** An integration of a receiver, such as `email` or `pagerduty`. */
 export interface Integration {
@@ -14,6 +15,7 @@ export interface Integration {
 
 interface Route {
   readonly receiver?: string;
+  readonly matchers?: readonly string[];
   readonly group_wait?: string;
   readonly group_interval?: string;
   readonly mute_time_intervals?: readonly string[];
@@ -43,6 +45,8 @@ export const toMs = (duration: string): number =>
 /** The route and its descendants, each with the values that it inherits. */
 function flatten(route: Route): readonly { receiver: string; delaysMs: readonly number[]; hasTimes: boolean }[] {
   const { group_interval = '5m', group_wait = '30s', receiver = '', routes = [] } = route;
+  // Only the test message of `init` takes such a route.
+  if (route.matchers?.[0]?.startsWith(`${TEST_LABEL}=`)) return [];
   const hasTimes = (route.mute_time_intervals ?? route.active_time_intervals) !== undefined;
   return [
     { receiver, delaysMs: [group_wait, group_interval].map(toMs), hasTimes },

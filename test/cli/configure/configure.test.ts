@@ -87,12 +87,15 @@ test('the inhibition rules and the timing of the routes are the shipped ones', a
 });
 
 test.each([
-  [only('pagerduty'), ['✓ pagerduty gets critical, warning']],
-  [only('pushover', 'heartbeat'), ['✓ pushover gets critical, warning', '✓ heartbeat gets a request every minute']],
-  [only('mail', 'pagerduty'), ['✓ mail gets critical, warning, info', '✓ pagerduty gets critical']],
+  [only('pagerduty'), ['– pagerduty is set to get critical, warning']],
+  [
+    only('pushover', 'heartbeat'),
+    ['– pushover is set to get critical, warning', '– heartbeat is set to get a request every minute'],
+  ],
+  [only('mail', 'pagerduty'), ['– mail is set to get critical, warning, info', '– pagerduty is set to get critical']],
   [
     [{ ...only('slack')[0], severities: ['critical'] }],
-    ['✓ slack gets critical', '! no receiver gets the severity warning'],
+    ['– slack is set to get critical', '! no receiver gets the severity warning'],
   ],
   [
     [
@@ -100,13 +103,13 @@ test.each([
       { ...only('pushover')[0], quiet_hours: night },
     ],
     [
-      '✓ ntfy gets critical, warning; no warning from 22:00 to 07:00 (Europe/Kyiv)',
-      '! pushover gets critical, so its quiet hours have no effect unless you set hold_critical',
+      '– ntfy is set to get critical, warning; no warning from 22:00 to 07:00 (Europe/Kyiv)',
+      '! pushover is set to get critical, so its quiet hours have no effect unless you set hold_critical',
     ],
   ],
 ])('lists the severities of the receivers: case %#', async (entries, lines) => {
   const { stdout } = await configure(createFolder({ notify: entries }).file);
-  expect(stdout.match(/^[✓!] .*/gm)).toEqual(lines);
+  expect(stdout.match(/^([✓!]|– \S+ is set) .*/gm)).toEqual(lines);
 });
 
 test.each([
@@ -271,4 +274,10 @@ describe('the packages of Debian', () => {
     expect(() => configureDebian(config(), createDebianRoot('0.23.0-4'))).toThrow('0.23 is older than 0.25');
     expect(() => configureDebian(config(), '/nowhere')).toThrow(/not installed: (sudo )?apt install/);
   });
+});
+
+test('a link to Alertmanager on loopback is no reverse proxy for mails', async () => {
+  const links = { prometheus: 'https://prometheus.example.org', alertmanager: 'http://127.0.0.1:9093' };
+  const { stdout } = await configure(createFolder({ links, notify: only('mail') }).file);
+  expect(stdout).toContain('only work on this host');
 });

@@ -51,7 +51,7 @@ export const listFiles = (folder: string): readonly string[] =>
     .map(({ name, parentPath }) => join(parentPath, name).slice(folder.length + 1));
 
 /** A root with the packages of Debian, as dpkg records them. Their files in /etc are empty. */
-export function createDebianRoot(alertmanagerVersion: string): string {
+export function createDebianRoot(alertmanagerVersion: string, prometheusVersion = '2.42.0+ds-5'): string {
   const root = temporaryFolder();
   const files = { prometheus: 'prometheus.yml', 'prometheus-alertmanager': 'alertmanager.yml' };
   for (const path of ['etc/default', 'etc/prometheus', 'var/lib/dpkg'])
@@ -60,7 +60,8 @@ export function createDebianRoot(alertmanagerVersion: string): string {
     const conffiles = [`/etc/default/${name}`, `/etc/prometheus/${file}`];
     for (const path of conffiles) writeFileSync(join(root, path), '');
     const checksums = conffiles.map((path) => ` ${path} d41d8cd98f00b204e9800998ecf8427e\n`).join('');
-    return `Package: ${name}\nStatus: install ok installed\nVersion: ${alertmanagerVersion}\nConffiles:\n${checksums}`;
+    const version = name === 'prometheus' ? prometheusVersion : alertmanagerVersion;
+    return `Package: ${name}\nStatus: install ok installed\nVersion: ${version}\nConffiles:\n${checksums}`;
   });
   writeFileSync(join(root, 'var/lib/dpkg/status'), records.join('\n'));
   writeFileSync(join(root, 'etc/group'), `prometheus:x:${process.getgid?.()}:\n`);
