@@ -30,9 +30,10 @@ const definitions = {
   init: {
     help: 'read an LXD or Incus server and write a configuration',
     extraHelp:
-      'It also looks for node_exporter, Ceph, OVN, FRR and BMCs. With a trust token, it creates its own key. It asks who gets notifications, and then runs configure. If the file exists, it uses the access in it and adds what is new. With the Debian package or the service of the tarball, root writes to /etc/rackwatch, unless the working directory has a rackwatch.yaml.',
-    failureCondition: 'the server cannot be read or the file cannot be written',
-    optionNames: ['config', 'token', 'endpoint', 'certificate', 'key', 'bmc', 'yes'],
+      'It also looks for node_exporter, Ceph, OVN, FRR and BMCs. With a trust token, it creates its own key. It asks who gets notifications, and then runs configure. If the file exists, it uses the access in it and adds what is new. With the Debian package or the service of the tarball, root writes to /etc/rackwatch, unless the working directory has a rackwatch.yaml. At a terminal, it then offers to start the services. With --yes or a pipe, only --start does that.',
+    failureCondition:
+      'the server cannot be read, the file cannot be written, or a requested start or test message fails',
+    optionNames: ['config', 'token', 'endpoint', 'certificate', 'key', 'bmc', 'yes', 'start'],
   },
   configure: {
     help: 'write the files of Prometheus, Alertmanager and Grafana from the configuration',

@@ -6,7 +6,6 @@ import { insights } from '../insights/index.ts';
 import { readText } from '../protocols/text-file.ts';
 import { sources } from '../sources/index.ts';
 import { configureFolder, hasForeignAlerts } from './configure/folder.ts';
-import { describeWaysToStart } from './configure/instructions.ts';
 import { describeReceivers, listReceivers } from './configure/receivers.ts';
 import { describeSite } from './configure/site.ts';
 import { describeOutcomes } from './configure/written-files.ts';
@@ -24,14 +23,18 @@ import {
   saveConfig,
   saveSecret,
 } from './init/files.ts';
+import { type Host, systemHost } from './init/host.ts';
+import { describeOpenListeners } from './init/listeners.ts';
 import { describeLogin, offerLogin } from './init/login.ts';
 import { mergeConfig } from './init/merge.ts';
 import { askForOwnAddress } from './init/own-address.ts';
 import { setPendingKey } from './init/pending-key.ts';
+import { endWith, print } from './init/print.ts';
 import { type Probes, systemProbes } from './init/probes.ts';
 import { acceptDefaults, askUser, type Prompt } from './init/prompt.ts';
 import { type Discovery, renderConfig, type Settings } from './init/render.ts';
-import { describeStart, mentionService } from './init/service.ts';
+import { describeStart, findServiceObstacle, mentionService } from './init/service.ts';
+import { offerStart } from './init/start.ts';
 import { describeDiscovery } from './init/summary.ts';
 import type { CliOptions } from './options.ts';
 import { suggestCommand } from './suggest-command.ts';
@@ -40,18 +43,38 @@ import { suggestCommand } from './suggest-command.ts';
 export async function init(options: CliOptions): Promise<number> {
   const prompt = (options.yes ? acceptDefaults : askUser)(process.stdin, process.stdout);
   try {
-    process.stdout.write(`${(await setUp(options, prompt, systemProbes)).join('\n')}\n`);
-    return 0;
+    return await setUp(options, prompt, systemProbes, systemHost);
   } finally {
     prompt.close();
   }
 }
 
-/** @returns the lines of the summary */
-export async function setUp(options: CliOptions, prompt: Prompt, probes: Probes): Promise<readonly string[]> {
+/** @returns the exit code */
+export async function setUp(options: CliOptions, prompt: Prompt, probes: Probes, host: Host): Promise<number> {
   const file = options.config ?? configOfInit();
-  const folder = dirname(resolve(file));
+  const isRequested = options.start === true;
+  const obstacle = isRequested && findServiceObstacle(file, host);
+  if (obstacle) throw new Error(`--start is not possible, and nothing was changed: ${obstacle}`);
   if (options.config === undefined) mentionService();
+  const { config, endpoint, isPortNew } = await createConfig(file, options, prompt, probes);
+  const { url } = describeSite(config);
+  let next = [...describeStart(file, endpoint), `Then open ${url}/`];
+  const onRunning = () => {
+    next = [`Open ${url}/`];
+  };
+  const end = () => {
+    prompt.close();
+    print(...describeOpenListeners(host), '', ...next, ...describeLogin(config, isPortNew));
+  };
+  return endWith(end, async () => {
+    const hasOwnAlerts = finishFolder(file, config);
+    return (await offerStart({ file, config, endpoint, isRequested, hasOwnAlerts, onRunning }, prompt, host)) ? 0 : 1;
+  });
+}
+
+/** Writes or extends the configuration, and prints its summary. */
+async function createConfig(file: string, options: CliOptions, prompt: Prompt, probes: Probes) {
+  const folder = dirname(resolve(file));
   checkWritable(file);
   // The service has its own user, which a strict umask of root would lock out. Secrets have their own mode.
   if (folder === SERVICE_FOLDER) process.umask(0o022);
@@ -70,19 +93,10 @@ export async function setUp(options: CliOptions, prompt: Prompt, probes: Probes)
   const result = await writeConfig(file, copyKeys(discovery, folder), settings, prompt, old);
   setPendingKey(folder, undefined);
   const config = loadConfig(file, sources, insights);
-  return [
-    ...describeDiscovery(discovery, config, file),
-    '',
-    result,
-    ...(old && settings.listen
-      ? [`! After a restart, rackwatch no longer answers at ${old.listen}. Update the Prometheus that scrapes it.`]
-      : []),
-    ...finishFolder(file, config, [
-      ...describeStart(file, access.endpoint),
-      `Then open ${describeSite(config).url}/`,
-      ...describeLogin(config, settings.listen !== undefined),
-    ]),
-  ];
+  print(...describeDiscovery(discovery, config, file), '', result);
+  if (old && settings.listen)
+    print(`! After a restart, rackwatch no longer answers at ${old.listen}. Update the Prometheus that scrapes it.`);
+  return { config, endpoint: access.endpoint, isPortNew: settings.listen !== undefined };
 }
 
 async function askForNotifications(
@@ -100,7 +114,7 @@ async function askForNotifications(
 }
 
 const offerProbes = (prompt: Prompt): Promise<boolean> =>
-  prompt.offer(
+  prompt.recommend(
     'Test the TCP ports of forwards, load balancers and proxy devices from this host, twice a minute?',
     'Yes: sources.probes is set.',
   );
@@ -141,18 +155,14 @@ async function writeConfig(
   return `Added to ${file}: ${added.join(', ')}.`;
 }
 
-/** Writes the files of the other programs, unless the folder has some from elsewhere. @returns the next steps */
-function finishFolder(file: string, config: Config, next: readonly string[]): readonly string[] {
+/** Writes the files of the other programs, unless the folder has some from elsewhere. @returns false in that case */
+function finishFolder(file: string, config: Config): boolean {
   const folder = dirname(resolve(file));
-  if (hasForeignAlerts(folder))
-    return [`alerts/ is kept. ${suggestCommand('configure', file)} writes its files from notify:.`, '', ...next];
-  return [
-    ...describeOutcomes(configureFolder(file, config), folder),
-    ...describeReceivers(listReceivers(config.notify)),
-    '',
-    ...next,
-    '',
-    'Notifications need Prometheus and Alertmanager.',
-    ...describeWaysToStart(file),
-  ];
+  if (hasForeignAlerts(folder)) {
+    print(`alerts/ is kept. ${suggestCommand('configure', file)} writes its files from notify:.`, '');
+    return false;
+  }
+  print(...describeOutcomes(configureFolder(file, config), folder));
+  print(...describeReceivers(listReceivers(config.notify)), '');
+  return true;
 }

@@ -29,6 +29,10 @@ export const options = {
     help: 'Docker Compose (default), the packages of Debian in /etc, or programs that you already run',
   },
   yes: { type: 'boolean', help: 'accept every proposed answer' },
+  start: {
+    type: 'boolean',
+    help: "start rackwatch, configure and start Debian's Prometheus and Alertmanager, and send a test message",
+  },
   name: { type: 'string', value: 'NAME', help: 'name of the missing thing, such as an OSD or a BGP peer' },
   kind: { type: 'string', value: 'KIND', help: 'all missing things of a kind, such as osd' },
   target: { type: 'string', value: 'TARGET', help: 'all missing things of a target' },

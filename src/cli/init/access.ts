@@ -2,6 +2,7 @@ import { existsSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { join, resolve } from 'node:path';
 import type { Config } from '../../config/schema.ts';
+import { describeError } from '../../engine/errors.ts';
 import { fingerprintOfFile, normalizeFingerprint } from '../../protocols/tls/fingerprint.ts';
 import { shakeHands } from '../../protocols/tls/handshake.ts';
 import { readIdentity } from '../../protocols/tls/identity.ts';
@@ -11,7 +12,7 @@ import type { CliOptions } from '../options.ts';
 import { enrol, resumeEnrolment } from './enrol.ts';
 import type { LxdAccess } from './lxd-access.ts';
 import type { Prompt } from './prompt.ts';
-import { containsToken, newTokenHint, parseToken } from './token.ts';
+import { containsToken, listenHint, newTokenHint, parseToken } from './token.ts';
 
 const socketPaths = [
   '/var/snap/lxd/common/lxd/unix.socket',
@@ -77,7 +78,7 @@ function configuredAccess({ sources }: Config): LxdAccess | undefined {
 }
 
 async function askForToken(prompt: Prompt): Promise<string> {
-  process.stdout.write(`rackwatch needs a trust token: ${newTokenHint}.\n`);
+  process.stdout.write(`rackwatch needs a trust token: ${newTokenHint}.\n${listenHint}\n`);
   const answer = await prompt.askSecret('Token, or nothing to use a socket or certificate');
   return isTokenHeading(answer) ? readToken(prompt) : answer;
 }
@@ -114,7 +115,9 @@ async function accessByCertificate(endpoint: string, options: CliOptions, prompt
     throw new Error(`${certificate} does not exist: the commands above create it`);
   }
   readIdentity(certificate, keyFile);
-  const { fingerprint } = await shakeHands(endpoint);
+  const { fingerprint } = await shakeHands(endpoint).catch((error: unknown) => {
+    throw new Error(`${describeError(error)}. ${listenHint}`);
+  });
   const question = `The certificate of ${endpoint} has the SHA-256 fingerprint\n  ${fingerprint}\nCompare it with "lxc info" or "incus info" on a member. Is it correct?`;
   if (!(await prompt.confirm(question, 'Accepted without a check (--yes).')))
     throw new Error(`the certificate of ${endpoint} was not confirmed`);
@@ -153,5 +156,7 @@ Older LXD and Incus grant all rights, or all rights in some projects (--restrict
 
   lxc config trust add ${certificate} --name rackwatch
   incus config trust add-certificate ${certificate} --name rackwatch
+
+${listenHint}
 
 `;

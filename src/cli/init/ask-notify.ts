@@ -81,7 +81,7 @@ const reportKinds: readonly ReceiverKind[] = ['mail', 'ntfy', 'slack', 'telegram
 export async function offerWeeklyReport(prompt: Prompt, entries: readonly object[]): Promise<number | undefined> {
   const kind = reportKinds.find((candidate) => entries.some((entry) => candidate in entry));
   if (!kind || entries.some((entry) => 'weekly_report' in entry)) return undefined;
-  const isWanted = await prompt.offer(
+  const isWanted = await prompt.recommend(
     `Send a report of the week by ${kind}, every Monday?`,
     'Yes: weekly_report is set.',
   );

@@ -6,10 +6,11 @@ import { LxdServer } from '../../protocols/lxd/server.ts';
 import { shakeHands } from '../../protocols/tls/handshake.ts';
 import { type Identity, readIdentity } from '../../protocols/tls/identity.ts';
 import { createIdentity } from '../../self-signed.ts';
+import { isLoopback, splitAddress } from '../listen-address.ts';
 import { createKeyFile, hasOtherText, keepAsOld } from './files.ts';
 import { type LxdAccess, MAX_BODY_BYTES } from './lxd-access.ts';
 import { type PendingKey, readPendingKey, setPendingKey } from './pending-key.ts';
-import { newTokenHint, type TrustToken } from './token.ts';
+import { listenHint, newTokenHint, type TrustToken } from './token.ts';
 
 const TIMEOUT_MS = 30_000;
 
@@ -19,7 +20,7 @@ const TIMEOUT_MS = 30_000;
  */
 export async function enrol(token: TrustToken, endpoints: readonly string[], folder: string): Promise<LxdAccess> {
   const { fingerprint: pin } = token;
-  const endpoint = await findServer(endpoints, pin);
+  const endpoint = await findServer(endpoints, token);
   const tokenDigest = createHash('sha256').update(token.text).digest('hex');
   const earlier = readPendingKey(folder);
   const isRepeated = earlier?.tokenDigest === tokenDigest;
@@ -61,8 +62,8 @@ async function installIfTrusted(
   return { endpoint, fingerprint: pin, ...files, isNew: true };
 }
 
-/** The first address at which the server with this certificate answers. */
-async function findServer(endpoints: readonly string[], fingerprint: string): Promise<string> {
+/** The first address at which the server of the token answers. */
+async function findServer(endpoints: readonly string[], { addresses, fingerprint }: TrustToken): Promise<string> {
   const verify = async (endpoint: string) => {
     const { fingerprint: actual } = await shakeHands(endpoint);
     if (actual === fingerprint) return endpoint;
@@ -71,8 +72,12 @@ async function findServer(endpoints: readonly string[], fingerprint: string): Pr
   };
   return Promise.any(endpoints.map(verify)).catch(({ errors }: AggregateError) => {
     const reasons = errors.map((error) => `\n  ${describeError(error)}`).join('');
+    const isLocal = addresses.length > 0 && addresses.every((address) => isLoopback(splitAddress(address).host));
+    const advice = isLocal
+      ? 'The server only listens on loopback: run init there, or open it and create a new token.'
+      : 'If the server has another address, add --endpoint HOST:PORT.';
     throw new Error(
-      `the server of the token was not found, and the token was not sent:${reasons}\nIf the server has another address, add --endpoint HOST:PORT.`,
+      `the server of the token was not found, and the token was not sent:${reasons}\n${advice}\n${listenHint}`,
     );
   });
 }

@@ -15,6 +15,8 @@ export interface Prompt {
   confirm(question: string, notice: string): Promise<boolean>;
   /** Like `confirm`, but the end of the input means no. */
   offer(question: string, notice: string): Promise<boolean>;
+  /** Like `offer`, but Enter at a terminal means yes. An empty line of a pipe means no, which scripts rely on. */
+  recommend(question: string, notice: string): Promise<boolean>;
   close(): void;
 }
 
@@ -38,10 +40,10 @@ function openLines(input: Input, output: NodeJS.WritableStream) {
   readline.once('close', () => {
     isClosed = true;
   });
-  // By default, Ctrl-C only ends the input.
+  // By default, Ctrl-C only ends the input, which would count as an answer.
   readline.once('SIGINT', () => {
-    readline.close();
-    process.kill(process.pid, 'SIGINT');
+    // A real signal would reach its listener only after the next typed line.
+    if (!process.emit('SIGINT', 'SIGINT')) process.kill(process.pid, 'SIGINT');
   });
   const read = async (question: string, isSecret = false): Promise<string | undefined> => {
     isEchoOn = !isSecret;
@@ -76,6 +78,10 @@ export function askUser(input: Input, output: NodeJS.WritableStream): Prompt {
     askSecret: async (question) => (await read(`${question} (not shown): `, true)) ?? '',
     confirm: async (question) => isYes(await readRequired(`${question} [y/N]: `, 'answer y')),
     offer: async (question) => isYes(await read(`${question} [y/N]: `)),
+    async recommend(question) {
+      const answer = await read(`${question} [${input.isTTY ? 'Y/n' : 'y/N'}]: `);
+      return answer === '' ? input.isTTY === true : isYes(answer);
+    },
     close,
   };
 }
@@ -96,6 +102,7 @@ export function acceptDefaults(input: Input, output: NodeJS.WritableStream): Pro
     },
     confirm,
     offer: confirm,
+    recommend: confirm,
     close: () => user?.close(),
   };
 }

@@ -1,8 +1,15 @@
-import { statSync } from 'node:fs';
-import { dirname, resolve } from 'node:path';
+import { existsSync, readFileSync, statSync } from 'node:fs';
+import { dirname, join, resolve } from 'node:path';
 import { shellWord } from '../../verdict/acceptances/command.ts';
+import { packageFolder } from '../configure/shipped.ts';
 import { configOfInit, SERVICE_FOLDER } from '../default-config.ts';
 import { sudo, suggestCommand } from '../suggest-command.ts';
+import type { Host } from './host.ts';
+import { print } from './print.ts';
+import type { Prompt } from './prompt.ts';
+import { restartUnit } from './units.ts';
+
+const socketOf = (endpoint: string) => /^unix:\/\/(.+)/.exec(endpoint)?.[1];
 
 /** For a user who may have forgotten sudo, before the token is spent. */
 export function mentionService(): void {
@@ -15,7 +22,7 @@ export function mentionService(): void {
 export function describeStart(file: string, endpoint: string): readonly string[] {
   if (dirname(resolve(file)) !== SERVICE_FOLDER) return [`Next: ${suggestCommand('serve', file)}`];
   const restart = `${sudo}systemctl restart rackwatch`;
-  const [, socket] = /^unix:\/\/(.+)/.exec(endpoint) ?? [];
+  const socket = socketOf(endpoint);
   if (socket === undefined) return [`Next: ${restart}`];
   if (statSync(socket, { throwIfNoEntry: false })?.gid === 0)
     return [
@@ -24,3 +31,37 @@ export function describeStart(file: string, endpoint: string): readonly string[]
     ];
   return [`Next: ${sudo}usermod -aG "$(${sudo}stat -Lc %G ${shellWord(socket)})" rackwatch && ${restart}`];
 }
+
+/** Why `init` cannot start services for this configuration. */
+export function findServiceObstacle(file: string, { isRoot, root, serviceConfig }: Host): string | undefined {
+  if (!isRoot) return 'it needs root: use sudo';
+  if (!existsSync(join(root, 'run/systemd/system'))) return 'systemd does not run on this host';
+  if (resolve(file) !== serviceConfig) return `the service reads ${serviceConfig}, not ${resolve(file)}`;
+  const hasUnit = (folder: string) => existsSync(join(root, folder, 'systemd/system/rackwatch.service'));
+  if (!['etc', 'lib', 'usr/lib', 'usr/local/lib'].some(hasUnit))
+    return 'there is no rackwatch.service: install the Debian package or the service of the tarball';
+  return undefined;
+}
+
+/** @returns whether the user of the service may open the endpoint */
+export async function offerSocketGroup(endpoint: string, prompt: Prompt, host: Host): Promise<boolean> {
+  const socket = socketOf(endpoint);
+  if (socket === undefined) return true;
+  const group = await host.run('stat', '-Lc', '%G', socket);
+  if ((await host.run('id', '-Gn', 'rackwatch')).split(' ').includes(group)) return true;
+  const question = `Add the user rackwatch to the group ${group}, so that it can open the socket? This equals root on this host.`;
+  if (group !== 'root' && (await prompt.offer(question, 'Yes (--yes).'))) {
+    await host.run('usermod', '-aG', group, 'rackwatch');
+    return true;
+  }
+  print('! The pages show no server until the service can open its socket.');
+  print(...describeStart(host.serviceConfig, endpoint));
+  return false;
+}
+
+/** The service writes its address once it listens, so another program on its port does not count as an answer. */
+export const startService = (host: Host): Promise<boolean> =>
+  restartUnit(host, 'rackwatch', async () => {
+    const address = readFileSync(join(host.root, 'run/rackwatch/address'), 'utf8').trim();
+    await host.run(process.execPath, join(packageFolder, 'dist/healthy.js'), address);
+  });

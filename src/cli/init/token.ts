@@ -31,11 +31,15 @@ const contentSchema = z.object({
 export const newTokenHint =
   'create one with "lxc config trust add --name rackwatch" or "incus config trust add rackwatch"';
 
+export const listenHint =
+  'If the server does not listen on the network yet, run "lxc config set core.https_address=:8443" on it, or the same with incus.';
+
 /** @throws an error that quotes nothing of the text */
 export function parseToken(input: string): TrustToken {
   const [text = ''] = tokenPattern.exec(input) ?? [];
   const content = decode(text);
-  if (!content) throw new Error(`this is not a trust token, or a part of it is missing: ${newTokenHint}`);
+  if (!content)
+    throw new Error(`this is not a trust token, or a part of it is missing: ${newTokenHint}. ${listenHint}`);
   // The server would accept it, and rackwatch would use up the token of a new member.
   if (content.server_name !== undefined) throw new Error(`this token is for a new cluster member: ${newTokenHint}`);
   // Without an expiry, the date is in the year 1.

@@ -25,3 +25,9 @@ export const firstDialogue = (mailServer: string, webhook: string) =>
 /** `USER:PASSWORD` from the output of `init`. */
 export const readLogin = (screen: string): string =>
   /Log in as (\w+) with the password (\w{20,})/.exec(screen)?.slice(1).join(':') ?? '';
+
+/** The last questions, if root sets up the service at a terminal. */
+export const startDialogue = [
+  ['Start or restart the service', ''],
+  ['Configure and start Prometheus', ''],
+] as const;

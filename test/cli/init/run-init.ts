@@ -3,12 +3,14 @@ import { dirname } from 'node:path';
 import { PassThrough, Readable } from 'node:stream';
 import { vi } from 'vitest';
 import { parse } from 'yaml';
+import type { Host } from '../../../src/cli/init/host.ts';
 import type { Probes } from '../../../src/cli/init/probes.ts';
 import { acceptDefaults, askUser, type Prompt } from '../../../src/cli/init/prompt.ts';
 import { setUp } from '../../../src/cli/init.ts';
 import type { CliOptions } from '../../../src/cli/options.ts';
 import { updatePins } from '../../../src/cli/trust.ts';
 import { temporaryFile } from '../../support/temporary.ts';
+import { hostWithoutSystemd } from './fake-host.ts';
 
 /** What `init` finds on the network and on this host. */
 export interface Surroundings {
@@ -23,6 +25,9 @@ export interface Surroundings {
   readonly ownAddresses?: readonly string[];
   /** Addresses by host name. */
   readonly names?: Readonly<Record<string, readonly string[]>>;
+  readonly host?: Host;
+  /** Whether the answers are typed, and not piped. */
+  readonly isTerminal?: boolean;
 }
 
 /** Probes that open no connection, and read real files only in `folder`. */
@@ -62,22 +67,24 @@ function tryRead(file: string): string | undefined {
 export async function runInit(options: CliOptions, surroundings: Surroundings = {}, answers?: readonly string[]) {
   const file = options.config ?? temporaryFile('rackwatch.yaml');
   const probes = fakeProbes(surroundings, dirname(file));
-  const { output, result } = await converse(answers, (prompt) => setUp({ ...options, config: file }, prompt, probes));
+  const { host = hostWithoutSystemd, isTerminal } = surroundings;
+  const run = (prompt: Prompt) => setUp({ ...options, config: file }, prompt, probes, host);
+  const { output, result: code } = await converse(answers, run, isTerminal);
   const text = readFileSync(file, 'utf8');
-  return { file, folder: dirname(file), text, config: parse(text), output: `${output}${result.join('\n')}\n` };
+  return { file, folder: dirname(file), text, config: parse(text), output, code };
 }
 
 /** Runs `trust` in this process, and returns its output. */
 export const runTrust = async (file: string, answers: readonly string[]): Promise<string> =>
   (await converse(answers, (prompt) => updatePins(file, prompt))).output;
 
-async function converse<T>(answers: readonly string[] | undefined, run: (prompt: Prompt) => Promise<T>) {
+async function converse<T>(answers: readonly string[] | undefined, run: (prompt: Prompt) => Promise<T>, isTTY = false) {
   let output = '';
   const collect = (text: unknown) => {
     output += String(text);
     return true;
   };
-  const input = Readable.from((answers ?? []).map((answer) => `${answer}\n`));
+  const input = Object.assign(Readable.from((answers ?? []).map((answer) => `${answer}\n`)), { isTTY });
   const prompt = (answers ? askUser : acceptDefaults)(input, new PassThrough().on('data', collect));
   const spy = vi.spyOn(process.stdout, 'write').mockImplementation(collect);
   try {

@@ -100,3 +100,14 @@ test('a server with another certificate does not get the token', async () => {
   await expect(enrol(foreign, [endpoint], folder)).rejects.toThrow('the token is for the fingerprint aaaaaaaaaaaa');
   expect([posts, readdirSync(folder)]).toEqual([[], []]);
 });
+
+test.each([
+  [['--token', encode({ ...content, addresses: ['127.0.0.1:1'] })], 'The server only listens on loopback'],
+  [['--token', token, '--endpoint', '127.0.0.1:1'], 'add --endpoint'],
+  [['--token', ''], 'not a trust token'],
+  [['--endpoint', '127.0.0.1:1', '--certificate', '/nowhere/client.crt'], 'does not exist'],
+])('names core.https_address if the server may not listen: case %#', async (args, reason) => {
+  const { stderr } = await runCommand('init', '--yes', '--config', temporaryFile('rackwatch.yaml'), ...args);
+  expect(stderr).toContain(reason);
+  expect(stderr).toContain('lxc config set core.https_address=:8443');
+});

@@ -1,0 +1,117 @@
+import { dirname, join, resolve } from 'node:path';
+import { isMap, parseDocument } from 'yaml';
+import { loadConfig } from '../../config/load.ts';
+import type { Config } from '../../config/schema.ts';
+import { describeError } from '../../engine/errors.ts';
+import { insights } from '../../insights/index.ts';
+import { fetchUrl } from '../../protocols/http/fetch.ts';
+import { readText } from '../../protocols/text-file.ts';
+import { sources } from '../../sources/index.ts';
+import {
+  configureDebian,
+  installCommand,
+  isConfigured,
+  listMissingPackages,
+  packages,
+  planDebian,
+} from '../configure/debian.ts';
+import { configureFolder, hasForeignAlerts } from '../configure/folder.ts';
+import { listDebianCommands } from '../configure/instructions.ts';
+import { addresses, reaches } from '../configure/links.ts';
+import { listReceivers } from '../configure/receivers.ts';
+import { describeOutcomes, listEdited } from '../configure/written-files.ts';
+import { splitAddress } from '../listen-address.ts';
+import { Alertmanager } from '../rehearse/alertmanager.ts';
+import { suggestCommand } from '../suggest-command.ts';
+import { saveConfig } from './files.ts';
+import type { Host } from './host.ts';
+import { listListeners } from './listeners.ts';
+import { renderEdited } from './merge.ts';
+import { print } from './print.ts';
+import { testReceivers } from './test-message.ts';
+import { listOverrides, logCommand, restartUnit } from './units.ts';
+
+const programs = ['alertmanager', 'prometheus'] as const;
+const ALERTMANAGER_URL = `http://${addresses.alertmanager}`;
+const REQUEST_TIMEOUT_MS = 5000;
+
+export interface Monitoring {
+  /** Why `init` does not set up Debian's Prometheus and Alertmanager. */
+  readonly obstacle?: string;
+  /** The commands that set them up later. Empty if they cannot be used. */
+  readonly commands: readonly string[];
+}
+
+export function inspectMonitoring(file: string, config: Config, host: Host): Monitoring {
+  const start = suggestCommand('init --start', file);
+  const [missing] = listMissingPackages(host.root);
+  const other = findOtherSetup(config, host);
+  if (missing && !other)
+    return { obstacle: `the package ${missing} is not installed`, commands: [installCommand, start] };
+  const obstacle = other ?? findPackageObstacle(config, host);
+  if (obstacle === undefined) return { commands: [start] };
+  // `configure` can update its earlier files around the operator's changes.
+  return { obstacle, commands: isConfigured(host.root) ? listDebianCommands(file) : [] };
+}
+
+function findOtherSetup({ links }: Config, host: Host): string | undefined {
+  const foreign = listListeners(host).filter(({ isOfPackage }) => !isOfPackage);
+  for (const key of programs) {
+    const link = links[key]?.origin;
+    if (link && !reaches(link, addresses[key])) return `links.${key} names an existing setup`;
+    const { port } = splitAddress(addresses[key]);
+    if (foreign.some((listener) => listener.port === port)) return `another program listens on port ${port}`;
+  }
+  return undefined;
+}
+
+function findPackageObstacle(config: Config, host: Host): string | undefined {
+  try {
+    const { destination, files } = planDebian(config, host.root);
+    const edited = listEdited(files, destination).map(({ path }) => join(destination.folder, path));
+    if (edited.length > 0) return `you have edited ${edited.join(', ')}`;
+    const [override] = programs.flatMap((key) => listOverrides(host, packages[key]));
+    return override && `${override} masks or changes a unit`;
+  } catch (error) {
+    return describeError(error);
+  }
+}
+
+/** Writes the files of both programs, and the link by which rackwatch knows that Alertmanager must answer. */
+export function configureMonitoring(file: string, config: Config, host: Host): void {
+  const linked = config.links.alertmanager ? config : addLink(file);
+  const { folder, notes, outcomes } = configureDebian(linked, host.root);
+  print(...describeOutcomes(outcomes, folder), ...notes);
+}
+
+function addLink(file: string): Config {
+  const text = readText(file);
+  const document = parseDocument(text);
+  if (!isMap(document.get('links'))) document.set('links', document.createNode({}));
+  document.setIn(['links', 'alertmanager'], ALERTMANAGER_URL);
+  saveConfig(file, renderEdited(document, text));
+  print(`Added to ${file}: links.alertmanager.`);
+  const config = loadConfig(file, sources, insights);
+  // compose.yaml has the link too.
+  if (!hasForeignAlerts(dirname(resolve(file)))) configureFolder(file, config);
+  return config;
+}
+
+async function expectReady(address: string): Promise<void> {
+  const response = await fetchUrl(`http://${address}/-/ready`, { signal: AbortSignal.timeout(REQUEST_TIMEOUT_MS) });
+  const text = await response.text();
+  if (!response.ok) throw new Error(text);
+}
+
+/** @returns whether both programs run, and each receiver has accepted a test message */
+export async function startMonitoring(file: string, config: Config, host: Host): Promise<boolean> {
+  const results: boolean[] = [];
+  for (const key of programs) results.push(await restartUnit(host, packages[key], () => expectReady(addresses[key])));
+  if (results.includes(false)) return false;
+  if (await testReceivers(listReceivers(config.notify), new Alertmanager(ALERTMANAGER_URL), host)) return true;
+  print(
+    `  The receivers are in ${file}, which names the files with their URLs and passwords.`,
+    `  The whole error: ${logCommand(packages.alertmanager)}`,
+  );
+  return false;
+}

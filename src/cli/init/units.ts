@@ -1,0 +1,51 @@
+import { existsSync, readdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { describeError } from '../../engine/errors.ts';
+import { sudo } from '../suggest-command.ts';
+import type { Host } from './host.ts';
+import { print } from './print.ts';
+
+const POLL_MS = 300;
+/** Prometheus replays its log before it is ready. */
+const START_TIMEOUT_MS = 120_000;
+
+export const logCommand = (unit: string): string => `${sudo}journalctl -e -u ${unit}`;
+
+/** The files with which the operator masks, replaces or extends a unit. systemd only knows them after a reload. */
+export function listOverrides({ root }: Host, unit: string): readonly string[] {
+  const files: string[] = [];
+  for (const folder of ['etc', 'run', 'usr/local/lib']) {
+    const file = join(root, folder, `systemd/system/${unit}.service`);
+    if (existsSync(file)) files.push(file);
+    const names = existsSync(`${file}.d`) ? readdirSync(`${file}.d`) : [];
+    for (const name of names) if (name.endsWith('.conf')) files.push(`${file}.d/${name}`);
+  }
+  return files;
+}
+
+/** Restarts a unit, and prints the result. @param ping rejects until the program answers */
+export async function restartUnit(host: Host, unit: string, ping: () => Promise<unknown>): Promise<boolean> {
+  const show = (property: string) => host.run('systemctl', 'show', '--value', '--property', property, unit);
+  const answers = () =>
+    ping().then(
+      () => true,
+      () => false,
+    );
+  try {
+    await host.run('systemctl', 'restart', unit);
+    const deadline = performance.now() + START_TIMEOUT_MS;
+    while (!(await answers())) {
+      if ((await show('ActiveState')) !== 'active') throw new Error('it has exited');
+      if (performance.now() > deadline) throw new Error(`no answer after ${START_TIMEOUT_MS / 1000} s`);
+      await sleep(POLL_MS);
+    }
+    print(`✓ ${unit} runs`);
+    if ((await show('UnitFileState')) === 'disabled')
+      print(`! ${unit} does not start at boot: ${sudo}systemctl enable ${unit}`);
+    return true;
+  } catch (error) {
+    print(`✗ ${unit} did not start: ${describeError(error)}`, `  Its log: ${logCommand(unit)}`);
+    return false;
+  }
+}
