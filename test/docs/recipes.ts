@@ -36,10 +36,11 @@ export function adapt(recipe: string, replacements: Readonly<Record<string, stri
   }, recipe);
 }
 
+/** Without Prometheus and Alertmanager. */
 export const installPackage = block('sh', /^sudo apt install --yes \.\/rackwatch_/m);
 
-/** From the Debian package to the running service. */
+/** From the Debian package to the pages and a test message. */
 export const firstCommands =
-  installPackage + block('sh', /^sudo rackwatch init$/m) + block('sh', /^sudo systemctl restart rackwatch$/m);
+  block('sh', /^sudo apt install .*rackwatch_.* prometheus /m) + block('sh', /^sudo rackwatch init$/m);
 
 export const installTarball = block('sh', /^systemd-sysusers /m);

@@ -5,7 +5,8 @@
 #   services13                   Debian 13 (unbound 1.22, NSD 4.12, HAProxy 3.0)
 #   minimal12 minimal13          Debian 12 and 13 with systemd and without Node, for the Debian package
 #   systemd13                    Debian 13 (systemd 257) with Node 20.19, which the package of 0.4.0 needs
-#   monitor13                    the same with Prometheus, Alertmanager and ntfy, for the first steps of the manual
+#   bare12 bare13                minimal12 and minimal13 with sudo. apt can install the packages of the README without a network
+#   npm13                        the same with Node
 #   incus7                       Debian 13 with backports (Incus 7.0.2)
 #   incus75                      the same with Incus of experimental (last tested: 7.5.1)
 #   guest6 guest7                Incus 6.0.4 or 7.0.2 with Ceph, OVN, FRR, snmpd and the kernel of Debian 13, for the guests
@@ -31,6 +32,13 @@ in_tree() {
 install_packages() {
   in_tree apt-get -q update
   in_tree apt-get -qy --no-install-recommends "${skip_docs[@]/#/-oDpkg::Options::=}" install "$@"
+}
+
+# In a folder of its own, because `build` empties the usual one.
+cache_monitoring() {
+  mkdir -p "$root/var/cache/apt/kept/partial"
+  echo 'Dir::Cache::Archives "kept";' >"$root/etc/apt/apt.conf.d/kept"
+  install_packages --download-only prometheus prometheus-alertmanager ca-certificates
 }
 
 add_suite() { echo "deb $mirror $1 main" >"$root/etc/apt/sources.list.d/$1.list"; }
@@ -104,7 +112,8 @@ create() {
     minimal12) copy_tree base-bookworm; install_packages systemd systemd-sysv ;;
     minimal13) copy_tree base-trixie; install_packages systemd systemd-sysv ;;
     systemd13) copy_tree minimal13; install_packages nodejs man-db bash-completion ;;
-    monitor13) copy_tree systemd13; install_packages prometheus prometheus-alertmanager ntfy sudo ;;
+    bare12 | bare13) copy_tree "minimal${name#bare}"; install_packages sudo; cache_monitoring ;;
+    npm13) copy_tree systemd13; install_packages sudo; cache_monitoring ;;
     *) echo "unknown tree $name" >&2; exit 2 ;;
   esac
 }

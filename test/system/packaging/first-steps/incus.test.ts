@@ -1,5 +1,6 @@
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, test } from 'vitest';
+import { startDialogue } from '../../../cli/init/first-dialogue.ts';
 import { block, firstCommands } from '../../../docs/recipes.ts';
 import { incusLab } from '../../../support/labs/incus.ts';
 import { describeLab, run } from '../../../support/labs/lab.ts';
@@ -18,6 +19,7 @@ describeLab(['incus6', 'monitoring host', 'debian package'], () => {
 
   test('the first steps lead from the Debian package and a token of Incus to messages', { timeout: 1_500_000 }, () =>
     walkThrough({
+      tree: 'bare13',
       network: { namespace: 'rwinc6-fab', bridge: 'fab', address: '10.197.6.50' },
       ownAddress: '10.197.6.2',
       onCluster: (commands) =>
@@ -27,7 +29,7 @@ describeLab(['incus6', 'monitoring host', 'debian package'], () => {
       async start(host, dialogue) {
         await run('cp', [(await buildPackages()).deb, host.home]);
         return {
-          screen: await host.type(`set -e\n${firstCommands}`, dialogue),
+          screen: await host.type(`set -e\n${firstCommands}`, [...dialogue, ...startDialogue]),
           cwd: '~',
         };
       },

@@ -1,7 +1,9 @@
-import { afterAll, beforeAll, test } from 'vitest';
+import { realpathSync } from 'node:fs';
+import { dirname } from 'node:path';
+import { afterAll, beforeAll, expect, test } from 'vitest';
 import { block } from '../../../docs/recipes.ts';
 import { packInto } from '../../../packaging/checkout.ts';
-import { describeLab } from '../../../support/labs/lab.ts';
+import { describeLab, run } from '../../../support/labs/lab.ts';
 import { lxc, shell, startSingle, stopSingle } from '../../../support/labs/lxd.ts';
 import { walkThrough } from './walk-through.ts';
 
@@ -14,16 +16,26 @@ describeLab(['lxd', 'monitoring host'], () => {
 
   test('the first steps lead from the package of npm and a token of LXD to messages', { timeout: 1_500_000 }, () =>
     walkThrough({
+      tree: 'npm13',
       network: { bridge: 'rwlxd0', address: '10.199.0.50' },
       ownAddress: '10.199.0.1',
       onCluster: (commands) => shell('s1', commands, '/'),
       tokenCommand: block('sh', /^lxc config trust add --name rackwatch$/m),
       stopCommands: block('sh', /^lxc stop --force canary$/m),
       async start(host, dialogue) {
+        // The npm of Debian would add 300 packages to the tree.
+        const npm = dirname(dirname(realpathSync((await run('which', ['npm'])).trim())));
+        await run('cp', ['-r', npm, host.hostPath('/opt/npm')]);
+        await host.asRoot(
+          'ln -s /opt/npm/bin/npm-cli.js /usr/bin/npm; mkdir -p /usr/etc; echo offline=true >/usr/etc/npmrc',
+        );
         packInto(host.home);
         await host.run(block('sh', /^sudo npm install --global/m));
         const screen = await host.type(block('sh', /^mkdir .* rackwatch init$/m), dialogue);
         host.start(block('sh', /^rackwatch serve$/m), '~/rackwatch');
+        const startMonitoring = block('sh', /^sudo rackwatch configure --for debian$/m);
+        for (const command of startMonitoring.trim().split('\n')) expect(screen).toContain(command);
+        await host.run(startMonitoring, '~/rackwatch');
         return { screen, cwd: '~/rackwatch' };
       },
     }),

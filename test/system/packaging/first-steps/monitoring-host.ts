@@ -1,7 +1,7 @@
-import { execFileSync, spawn } from 'node:child_process';
-import { realpathSync } from 'node:fs';
-import { dirname } from 'node:path';
+import { spawn } from 'node:child_process';
 import { run, until } from '../../../support/labs/lab.ts';
+import { ntfyPrograms } from '../../../support/labs/needs.ts';
+import { start } from '../../../support/labs/process.ts';
 import { bootDebian } from '../booted-debian.ts';
 
 /** Where the host is plugged in. */
@@ -17,9 +17,9 @@ export type Dialogue = readonly (readonly [question: string, answer: string])[];
 
 const HOME = '/home/ops';
 
-/** Boots Debian 13 with its own systemd and network namespace, and with a user who may use sudo. */
-export async function bootMonitoringHost({ address, bridge, namespace }: Network) {
-  const { hostPath, inside: asRoot, pid, stop } = await bootDebian('monitor13');
+/** Boots a tree with its own systemd and network namespace, with ntfy, and with a user who may use sudo. */
+export async function bootMonitoringHost(tree: string, { address, bridge, namespace }: Network) {
+  const { hostPath, inside: asRoot, pid, stop } = await bootDebian(tree);
   const enter = ['--target', pid, '--all', '--root', '--wd', 'env', '-i', 'PATH=/usr/sbin:/usr/bin', 'TERM=xterm'];
   const asUser = (commands: string, cwd: string) => [
     ...enter,
@@ -32,13 +32,12 @@ export async function bootMonitoringHost({ address, bridge, namespace }: Network
   const ip = (...args: readonly string[]) => run('ip', [...(namespace ? ['-n', namespace] : []), ...args]);
   await ip('link', 'add', `rwmon${pid}`, 'type', 'veth', 'peer', 'name', 'eth0', 'netns', pid);
   await ip('link', 'set', `rwmon${pid}`, 'master', bridge, 'up');
-  // The npm of Debian would add 300 packages to the tree.
-  const npm = dirname(dirname(realpathSync(execFileSync('which', ['npm'], { encoding: 'utf8' }).trim())));
-  await run('cp', ['-r', npm, hostPath('/opt/npm')]);
   await asRoot(`ip address add ${address}/24 dev eth0; ip link set eth0 up
-    ln -s /opt/npm/bin/npm-cli.js /usr/bin/npm; mkdir -p /usr/etc; echo offline=true >/usr/etc/npmrc
     echo "127.0.0.1 localhost $(hostname)" >/etc/hosts
     useradd --create-home --shell /bin/bash ops; echo 'ops ALL=NOPASSWD: ALL' >/etc/sudoers.d/ops`);
+  const serve = ['serve', '--config', '/dev/null', '--listen-http', '127.0.0.1:2586'];
+  const ntfy = start('ntfy', 'nsenter', ['--target', pid, '--net', ntfyPrograms[0] ?? '', ...serve]);
+  await until(() => asRoot('curl -fs 127.0.0.1:2586/v1/health'), { what: 'ntfy is ready' });
   return {
     home: hostPath(HOME),
     hostPath,
@@ -49,7 +48,11 @@ export async function bootMonitoringHost({ address, bridge, namespace }: Network
     /** Runs commands in a terminal, and returns all that it has shown. */
     type: (commands: string, dialogue: Dialogue) =>
       converse(asUser(`script --quiet --return --command '${commands}' /dev/null`, HOME), dialogue),
-    stop,
+    async readTopic(url: string): Promise<readonly { readonly title: string; readonly message: string }[]> {
+      const lines = (await asRoot(`curl -fsS '${url}/json?poll=1'`)).split('\n');
+      return lines.filter(Boolean).map((line) => JSON.parse(line));
+    },
+    stop: () => ntfy.stop().then(stop),
   };
 }
 

@@ -1,4 +1,4 @@
-import { appendFileSync, mkdirSync, readFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { expect, onTestFinished } from 'vitest';
 import { createIdentity } from '../../../../src/self-signed.ts';
 import { firstDialogue, PASSWORD, readLogin, TOPIC } from '../../../cli/init/first-dialogue.ts';
@@ -10,6 +10,7 @@ import { expectPagesWithFiles, fetchText } from '../../../support/page-files.ts'
 import { bootMonitoringHost, type Dialogue, type MonitoringHost, type Network } from './monitoring-host.ts';
 
 export interface Setup {
+  readonly tree: string;
   readonly network: Network;
   /** Address of this machine on that network. */
   readonly ownAddress: string;
@@ -17,26 +18,27 @@ export interface Setup {
   readonly onCluster: (commands: string) => Promise<string>;
   readonly tokenCommand: string;
   readonly stopCommands: string;
-  /** Installs rackwatch, runs `init` and starts it. Returns the screen of `init`, and the folder for later commands. */
+  /** Installs rackwatch, runs `init` and starts all services. Returns the screen of `init`, and the folder for later commands. */
   readonly start: (host: MonitoringHost, dialogue: Dialogue) => Promise<{ screen: string; cwd: string }>;
 }
 
-/** A mail server with a login and a certificate that the host trusts, a webhook, and ntfy. */
+/** A mail server with a login and a certificate that the host trusts, and a webhook. */
 async function openReceivers(host: MonitoringHost, address: string) {
   const identity = createIdentity({ commonName: 'mail', usage: 'server', hosts: [address] });
-  mkdirSync(host.hostPath('/etc/ssl/certs'), { recursive: true });
-  appendFileSync(host.hostPath('/etc/ssl/certs/ca-certificates.crt'), identity.certificate);
+  // The installation of ca-certificates reads this folder.
+  const authorities = host.hostPath('/usr/local/share/ca-certificates');
+  mkdirSync(authorities, { recursive: true });
+  writeFileSync(`${authorities}/mail.crt`, identity.certificate);
   const inbox = await openInbox({ ...identity, user: 'ops', password: PASSWORD, host: address });
   const sink = await openHttpSink(address);
   onTestFinished(() => inbox.close().then(sink.close));
-  await host.asRoot('systemd-run ntfy serve --config /dev/null --listen-http 127.0.0.1:2586');
   const dialogue = firstDialogue(`${address}:${inbox.smtpPort}`, sink.url);
   return { inbox, sink, dialogue };
 }
 
 /** Follows docs/first-cluster.md with the shipped intervals, from the token to the messages about a stopped instance. */
-export async function walkThrough({ network, onCluster, ownAddress, start, stopCommands, tokenCommand }: Setup) {
-  const host = await bootMonitoringHost(network);
+export async function walkThrough({ network, onCluster, ownAddress, start, stopCommands, tokenCommand, tree }: Setup) {
+  const host = await bootMonitoringHost(tree, network);
   onTestFinished(host.stop);
   const { dialogue, inbox, sink } = await openReceivers(host, ownAddress);
   const token = (await onCluster(tokenCommand)).trim().split('\n').at(-1) ?? '';
@@ -51,9 +53,6 @@ export async function walkThrough({ network, onCluster, ownAddress, start, stopC
   await expectPagesWithFiles((path) => fetchText(url + path, login));
   expect((await fetch(`${url}/metrics`)).status).toBe(401);
 
-  const startMonitoring = block('sh', /^sudo rackwatch configure --for debian$/m);
-  for (const command of startMonitoring.trim().split('\n')) expect(screen).toContain(command);
-  await host.run(startMonitoring, cwd);
   await onCluster(stopCommands);
   const status = () => host.run(`${block('sh', /^sudo rackwatch status$/m).trim()} || echo "exit $?"`, cwd);
   await until(async () => /InstanceDown instance\.default\.canary\n.*exit 1\n$/s.test(await status()), {
@@ -71,9 +70,8 @@ export async function walkThrough({ network, onCluster, ownAddress, start, stopC
     timeoutMs: 720_000,
   });
   const posted = await until(() => sink.requests.find(({ body }) => body.includes('canary')), { what: 'a webhook' });
-  const readTopic = async () =>
-    (await host.run(`curl -s '${TOPIC}/json?poll=1'`)).split('\n').find((line) => line.includes('canary'));
-  const { message, title } = JSON.parse(await until(readTopic, { what: 'a message of ntfy' }));
+  const readTopic = async () => (await host.readTopic(TOPIC)).find(({ message }) => message.includes('canary'));
+  const { message, title } = await until(readTopic, { what: 'a message of ntfy' });
   expect(title).toBe(mail.subject);
   const runbook = `${url}/runbooks/InstanceDown.md`;
   for (const text of [mail.text, posted.body, message]) expect(text).toContain(runbook);

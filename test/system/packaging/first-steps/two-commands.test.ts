@@ -1,0 +1,125 @@
+import { readFileSync, writeFileSync } from 'node:fs';
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
+import { parseDocument } from 'yaml';
+import { PASSWORD, readLogin, startDialogue, TOPIC } from '../../../cli/init/first-dialogue.ts';
+import { adapt, block, firstCommands } from '../../../docs/recipes.ts';
+import { openHttpSink } from '../../../support/labs/http-sink.ts';
+import { describeLab, run, until } from '../../../support/labs/lab.ts';
+import { lxc, shell, startSingle, stopSingle } from '../../../support/labs/lxd.ts';
+import { fetchText } from '../../../support/page-files.ts';
+import { buildPackages } from '../packages.ts';
+import { bootMonitoringHost, type MonitoringHost } from './monitoring-host.ts';
+
+const TITLE = 'Test message from rackwatch [rehearsal]';
+const START = 'sudo rackwatch init --yes --start || echo "exit $?"';
+
+const createToken = async () =>
+  (await shell('s1', block('sh', /^lxc config trust add --name rackwatch$/m), '/')).trim().split('\n').at(-1) ?? '';
+
+const dialogue = [
+  ['Notify by', 'ntfy'],
+  ['URL of the topic', TOPIC],
+  ['Access token', ''],
+  ['Also notify by', ''],
+  ['Address at which', ''],
+  ['Require a login', ''],
+  ['Test the TCP ports', ''],
+  ['Send a report', ''],
+  ...startDialogue,
+] as const;
+
+function setReceivers(host: MonitoringHost, receivers: readonly { kind: string; url: string; keys?: object }[]) {
+  const file = host.hostPath('/etc/rackwatch/rackwatch.yaml');
+  const config = parseDocument(readFileSync(file, 'utf8'));
+  const entries = receivers.map(({ keys, kind, url }, index) => {
+    writeFileSync(host.hostPath(`/etc/rackwatch/secrets/${index}`), url, { mode: 0o640 });
+    return { [kind]: { url_file: `secrets/${index}` }, ...keys };
+  });
+  config.set('notify', entries);
+  writeFileSync(file, String(config));
+}
+
+const timeIn = (hours: number) => new Date(Date.now() + hours * 3_600_000).toISOString().slice(11, 16);
+
+describeLab(['lxd', 'monitoring host', 'debian package'], () => {
+  beforeAll(startSingle);
+  afterAll(stopSingle);
+
+  test('a server issues a token once it listens as the manual describes', async () => {
+    await lxc('s1', 'config', 'unset', 'core.https_address');
+    await expect(createToken()).rejects.toThrow("Can't issue token when server isn't listening on network");
+    await shell('s1', adapt(block('sh', /^lxc config set core.https_address/m), { ':8443': '10.199.0.10:8443' }), '/');
+    expect(await createToken()).toMatch(/^eyJ/);
+  });
+
+  describe.each([12, 13])('on a bare Debian %i', (release) => {
+    const address = `10.199.0.${40 + release}`;
+    let host: MonitoringHost;
+    beforeAll(async () => {
+      host = await bootMonitoringHost(`bare${release}`, { bridge: 'rwlxd0', address });
+      await run('cp', [(await buildPackages()).deb, host.home]);
+    });
+    afterAll(() => host.stop());
+
+    test('the commands of the README end with the pages and a message in ntfy', async () => {
+      const screen = await host.type(`set -e\n${firstCommands}`, [['Token', await createToken()], ...dialogue]);
+      expect(screen).toMatch(/✓ ntfy has accepted the test message\s+Open http/);
+      expect(screen).not.toContain(PASSWORD);
+      expect(await fetchText(`http://${address}:9947/`, readLogin(screen))).toContain('rackwatch');
+      expect((await host.readTopic(TOPIC))[0]).toMatchObject({ title: TITLE });
+      const sockets = (await host.run('ss -Hltun')).match(/\S+:(909\d|9100)\b/g);
+      expect(sockets?.toSorted()).toEqual(['127.0.0.1:9090', '127.0.0.1:9093']);
+      await host.run('test -s /etc/ssl/certs/ca-certificates.crt');
+      // On Debian 13, incus.test.ts follows a real alert.
+      if (release === 13) return;
+      await until(async () => (await host.run('curl -s 127.0.0.1:9093/api/v2/alerts')).includes('"Watchdog"'), {
+        what: 'the rules reach Alertmanager',
+        timeoutMs: 180_000,
+      });
+    });
+
+    test('each receiver gets its own result, and a failure its cause', async () => {
+      const sink = await openHttpSink('10.199.0.1');
+      onTestFinished(sink.close);
+      sink.faults.set('refuses', 403);
+      const quiet_hours = { from: timeIn(-1), to: timeIn(1), time_zone: 'Atlantic/Reykjavik' };
+      setReceivers(host, [
+        { kind: 'ntfy', url: `${TOPIC}-quiet`, keys: { severities: ['warning'], quiet_hours } },
+        { kind: 'ntfy', url: `http://127.0.0.1:1/${PASSWORD}` },
+        { kind: 'ntfy', url: `${sink.url}/refuses/${PASSWORD}` },
+        { kind: 'ntfy', url: `${TOPIC}-info`, keys: { severities: ['info'] } },
+        { kind: 'heartbeat', url: `${sink.url}/heartbeat` },
+      ]);
+      const screen = await host.run(START);
+      expect(screen.match(/^([✓✗?] (ntfy|heartbeat)|exit).*/gm)).toEqual([
+        '✓ ntfy has accepted the test message',
+        '✗ ntfy-2 has not accepted the test message: connection refused',
+        '✗ ntfy-3 has not accepted the test message: the server returned HTTP 403',
+        '✓ ntfy-4 has accepted the test message',
+        '✓ heartbeat has accepted the test message',
+        'exit 1',
+      ]);
+      expect(screen).not.toContain(PASSWORD);
+      for (const name of ['quiet', 'info']) expect((await host.readTopic(`${TOPIC}-${name}`))[0]?.title).toBe(TITLE);
+      setReceivers(host, [{ kind: 'ntfy', url: TOPIC }]);
+      expect(await host.run(START)).not.toMatch(/^(✗|exit)/m);
+    });
+
+    test('Ctrl-C at a question starts nothing, and shows how to log in', async () => {
+      const readPid = () => host.asRoot('systemctl show -P MainPID rackwatch');
+      const pid = await readPid();
+      const interrupted = host.type('sudo rackwatch init', [startDialogue[0], [startDialogue[1][0], '\x03']]);
+      await expect(interrupted).rejects.toThrow('Log in as rackwatch');
+      expect(await readPid()).toBe(pid);
+    });
+
+    test('edited flags stay, and the open ports are named', async () => {
+      const file = '/etc/default/prometheus-alertmanager';
+      await host.asRoot(`echo ARGS=--cluster.advertise-address=127.0.0.1:9094 >${file}
+        systemctl restart prometheus-alertmanager`);
+      await until(() => host.run('curl -fs 127.0.0.1:9093/-/ready'), { what: 'Alertmanager' });
+      expect(await host.run(START)).toMatch(/✓ rackwatch runs.*edited \/etc\/default.*port 9093 and 9094.*exit 1/s);
+      expect(await host.run(`cat ${file}`)).toContain('advertise');
+    });
+  });
+});
