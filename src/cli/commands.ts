@@ -61,7 +61,7 @@ const definitions = {
   doctor: {
     help: 'read every target once, and report problems of the setup',
     extraHelp: 'It reports failed connections, missing rights, unmatched names and the impact of the next failure.',
-    failureCondition: 'a target is not reached, a collector fails or a name matches nothing',
+    failureCondition: 'a target is not reached, a collector fails, a name matches nothing, or alerts reach nobody',
     optionNames: ['config', 'source', 'json'],
     needsConfig: true,
   },

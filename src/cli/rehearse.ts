@@ -1,6 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { suggest } from '../config/messages.ts';
+import { LOCAL_ALERTMANAGER } from '../config/notify.ts';
 import { renderRules } from '../rules/render.ts';
 import type { Rule } from '../rules/rule.ts';
 import { formatLocalTime } from '../telemetry/local-time.ts';
@@ -14,7 +15,7 @@ const POLL_MS = 500;
 
 /** Sends an alert and its recovery through Alertmanager; returns 1 unless each receiver has provably accepted both. */
 export async function rehearse(options: CliOptions, name: string): Promise<number> {
-  const alertmanager = new Alertmanager(options.alertmanager ?? 'http://127.0.0.1:9093');
+  const alertmanager = new Alertmanager(options.alertmanager ?? LOCAL_ALERTMANAGER);
   const id = randomUUID();
   const alert = createAlert(findRule(name), options, id);
   const sendWithExpiryIn = (milliseconds: number) =>

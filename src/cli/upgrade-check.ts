@@ -1,7 +1,7 @@
 import { parse } from 'yaml';
 import { createLimits } from '../checks/limits.ts';
 import { loadConfig } from '../config/load.ts';
-import { wantsWeeklyReport } from '../config/notify.ts';
+import { LOCAL_ALERTMANAGER, wantsWeeklyReport } from '../config/notify.ts';
 import type { Config } from '../config/schema.ts';
 import { describeError } from '../engine/errors.ts';
 import { insights } from '../insights/index.ts';
@@ -25,7 +25,7 @@ const TIMEOUT_MS = 10_000;
 
 /** Prints the changes that this release needs in Prometheus and Alertmanager; returns 1 if there are any. */
 export async function upgradeCheck(options: CliOptions): Promise<number> {
-  const { alertmanager = 'http://127.0.0.1:9093', prometheus = 'http://127.0.0.1:9090' } = options;
+  const { alertmanager = LOCAL_ALERTMANAGER, prometheus = 'http://127.0.0.1:9090' } = options;
   const [{ groups }, { activeTargets }, { yaml }, status, silences] = await Promise.all([
     readPrometheus<{ groups: readonly LoadedGroup[] }>(prometheus, 'rules'),
     readPrometheus<{ activeTargets: readonly ScrapeTarget[] }>(prometheus, 'targets?state=active'),

@@ -1,4 +1,4 @@
-import type { Config } from '../../config/schema.ts';
+import { type Config, clusterLabelOf } from '../../config/schema.ts';
 import { localAddressOf } from '../listen-address.ts';
 
 /** The addresses and names that the generated files share. */
@@ -15,7 +15,7 @@ export interface Site {
 export function describeSite({ links, listen, sources }: Config): Site {
   const address = localAddressOf(listen);
   return {
-    cluster: links.cluster ?? ['lxd', 'incus'].find((name) => sources[name]) ?? 'rackwatch',
+    cluster: clusterLabelOf({ links, sources }),
     address,
     url: toBaseUrl(links.rackwatch?.href ?? `http://${address}`),
     grafanaUrl: links.grafana && toBaseUrl(links.grafana.href),

@@ -1,6 +1,7 @@
 import { dirname, join, resolve } from 'node:path';
 import { isMap, parseDocument } from 'yaml';
 import { loadConfig } from '../../config/load.ts';
+import { LOCAL_ALERTMANAGER } from '../../config/notify.ts';
 import type { Config } from '../../config/schema.ts';
 import { describeError } from '../../engine/errors.ts';
 import { insights } from '../../insights/index.ts';
@@ -32,7 +33,6 @@ import { testReceivers } from './test-message.ts';
 import { listOverrides, logCommand, restartUnit } from './units.ts';
 
 const programs = ['alertmanager', 'prometheus'] as const;
-const ALERTMANAGER_URL = `http://${addresses.alertmanager}`;
 const REQUEST_TIMEOUT_MS = 5000;
 
 export interface Monitoring {
@@ -88,7 +88,7 @@ function addLink(file: string): Config {
   const text = readText(file);
   const document = parseDocument(text);
   if (!isMap(document.get('links'))) document.set('links', document.createNode({}));
-  document.setIn(['links', 'alertmanager'], ALERTMANAGER_URL);
+  document.setIn(['links', 'alertmanager'], LOCAL_ALERTMANAGER);
   saveConfig(file, renderEdited(document, text));
   print(`Added to ${file}: links.alertmanager.`);
   const config = loadConfig(file, sources, insights);
@@ -108,7 +108,7 @@ export async function startMonitoring(file: string, config: Config, host: Host):
   const results: boolean[] = [];
   for (const key of programs) results.push(await restartUnit(host, packages[key], () => expectReady(addresses[key])));
   if (results.includes(false)) return false;
-  if (await testReceivers(listReceivers(config.notify), new Alertmanager(ALERTMANAGER_URL), host)) return true;
+  if (await testReceivers(listReceivers(config.notify), new Alertmanager(LOCAL_ALERTMANAGER), host)) return true;
   print(
     `  The receivers are in ${file}, which names the files with their URLs and passwords.`,
     `  The whole error: ${logCommand(packages.alertmanager)}`,
