@@ -9,7 +9,7 @@ import {
   missingIsNoFault,
   silenceIsNoFault,
 } from './clusters/missing.ts';
-import { anyClusterIsOk, faultIsTheCause, kindIsOk, type Property } from './clusters/properties.ts';
+import { anyClusterIsOk, faultIsTheCause, kindIsOk, type Property, switchHidesNoOther } from './clusters/properties.ts';
 import { sameFindings } from './clusters/same.ts';
 
 function expectProperty(name: string, property: Property, numRuns: number): void {
@@ -28,6 +28,10 @@ describe('a healthy cluster is ok', () => {
 
 describe('a fault is found once, as the cause', () => {
   for (const [name, inject] of Object.entries(faults)) expectProperty(name, faultIsTheCause(inject), 25);
+});
+
+describe('a fault that is switched off hides no other', () => {
+  for (const [name, inject] of Object.entries(faults)) expectProperty(name, switchHidesNoOther(inject), 3);
 });
 
 describe('missing information is unknown, neither ok nor a fault', () => {

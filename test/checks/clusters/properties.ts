@@ -1,6 +1,7 @@
 import fc, { type GeneratorValue } from 'fast-check';
 import type { WatchedTarget } from '../../../src/checks/check.ts';
 import type { DatedFinding } from '../../../src/checks/finding.ts';
+import { createLimits, defaultLimits } from '../../../src/checks/limits.ts';
 import { origins } from '../../../src/model/routes/announcements.ts';
 import { routeFaults } from '../../../src/model/routes.ts';
 import { listServices } from '../../../src/model/services.ts';
@@ -19,11 +20,16 @@ export type Property = (value: GeneratorValue) => readonly string[];
 const nowMs = NOW_SECONDS * 1000;
 
 /** Verdict for these facts, after all insights. */
-export function assess(observed: ObservedCluster, targets: readonly WatchedTarget[] = targetsOf(observed)): Verdict {
+export function assess(
+  observed: ObservedCluster,
+  targets: readonly WatchedTarget[] = targetsOf(observed),
+  limits = defaultLimits,
+): Verdict {
   const facts = viewOf(observed);
   return verdictOf(observed, {
     nowMs,
     targets,
+    limits,
     rows: listServices(facts, { nowMs }).rows,
     ...routeFaults(facts, { ignore: [], expect: [], origins: [...origins] }),
   });
@@ -63,4 +69,20 @@ export const faultIsTheCause =
       key !== expected || (state === 'info') !== infoAlerts.has(check);
     const others = causes.filter(isWrong).map(describe);
     return others.length === causes.length ? [...others, `${expected} is not a cause`] : others;
+  };
+
+/** The other findings remain, and none has it as its cause. */
+export const switchHidesNoOther =
+  (inject: Fault<Cluster>): Property =>
+  (value) => {
+    const dice = anyKind(value);
+    const cluster = createCluster(dice);
+    const expected = inject(cluster, dice);
+    const observed = observe(cluster);
+    const before = findingsOf(assess(observed));
+    const off = before.find(({ key }) => key === expected)?.check;
+    if (off === undefined) return [];
+    const after = findingsOf(assess(observed, undefined, createLimits({ [off]: false })));
+    const hidden = before.filter(({ check, key }) => check !== off && !after.some((other) => other.key === key));
+    return [...hidden, ...after.filter(({ cause, check }) => check === off || cause?.check === off)].map(describe);
   };

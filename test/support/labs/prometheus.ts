@@ -102,7 +102,7 @@ export async function startPrometheus(
     log: () => child.output(),
     stop: async () => {
       await child.stop();
-      rmSync(folder, { recursive: true });
+      rmSync(folder, { recursive: true, force: true });
     },
   };
 }
