@@ -2,6 +2,8 @@ import type { App } from '../app.ts';
 import { affectsState } from '../checks/finding.ts';
 import { createLimits } from '../checks/limits.ts';
 import { alertingInterrupted, notScraped } from '../checks/watching/interruptions.ts';
+import type { AlertmanagerLink } from '../delivery/alertmanager.ts';
+import { MAX_SCRAPE_GAP_MS } from '../delivery/watcher.ts';
 import { delay } from '../engine/clock.ts';
 import { describeError } from '../engine/errors.ts';
 import { formatLocalTime } from '../telemetry/local-time.ts';
@@ -12,8 +14,8 @@ import { toMs } from './rehearse/integrations.ts';
 
 const INTERVAL_MS = 20_000;
 
-/** The warning outlasts its delay by this time, so that a restart of rackwatch does not resolve it. */
-const RESTART_MS = 300_000;
+/** Long enough that a restart of rackwatch does not resolve the warning. */
+const LIFETIME_MS = 900_000;
 
 const { alert, name } = alertingInterrupted;
 
@@ -31,6 +33,7 @@ export async function watchDelivery(app: App, signal: AbortSignal): Promise<void
 export class ScrapeWarning {
   readonly #app: App;
   #posted: { readonly sinceMs: number; readonly site: Site } | undefined;
+  #hasTakenOver = false;
   #error: string | undefined;
 
   constructor(app: App) {
@@ -47,26 +50,41 @@ export class ScrapeWarning {
 
   async #post(nowMs: number): Promise<void> {
     const { config, delivery } = this.#app;
-    const { link, state, unscrapedMs } = delivery;
-    if (!link) return;
+    const { link, state } = delivery;
+    if (!link || !state || state.scrapes === 'waiting') return;
+    if (!this.#hasTakenOver) await this.#takeOver(link);
     const delayMs = toMs(createLimits(config.limits).delayOf(name) ?? alert.for?.[0] ?? '');
-    const isDue = state?.scrapes === 'missing' && unscrapedMs >= delayMs && this.#isReported();
-    if (isDue) this.#posted ??= { sinceMs: nowMs - unscrapedMs, site: describeSite(config) };
+    const outageMs = state.scrapes === 'missing' ? this.#measureOutage() : undefined;
+    const isDue = outageMs !== undefined && (outageMs >= delayMs || this.#posted !== undefined);
+    if (isDue) this.#posted ??= { sinceMs: nowMs - outageMs, site: describeSite(config) };
     if (!this.#posted) return;
     const { sinceMs, site } = this.#posted;
     await link.post({
       ...describeWarning(site, sinceMs, nowMs),
       startsAt: new Date(Math.min(sinceMs, nowMs)).toISOString(),
-      endsAt: new Date(isDue ? nowMs + delayMs + RESTART_MS : nowMs).toISOString(),
+      endsAt: new Date(isDue ? nowMs + LIFETIME_MS : nowMs).toISOString(),
     });
     if (!isDue) this.#posted = undefined;
   }
 
-  /** False if the fault is accepted or switched off. */
-  #isReported(): boolean {
-    return findingsOf(this.#app.verdict()).some(
-      (finding) => finding.check === name && finding.thing === notScraped.thing.id && affectsState(finding),
+  /** Continues the warning of the process before a restart. Only once, because a replica can post it too. */
+  async #takeOver(link: AlertmanagerLink): Promise<void> {
+    const site = describeSite(this.#app.config);
+    const earlier = (await link.find(name)).find(
+      ({ labels }) => labels['cluster'] === site.cluster && labels['name'] === notScraped.name,
     );
+    this.#posted = earlier && { sinceMs: earlier.startedAtMs, site };
+    this.#hasTakenOver = true;
+  }
+
+  /** The finding keeps its start across a restart. Undefined if it is accepted or switched off. */
+  #measureOutage(): number | undefined {
+    const verdict = this.#app.verdict();
+    const finding = findingsOf(verdict).find(
+      (one) => one.check === name && one.thing === notScraped.thing.id && affectsState(one),
+    );
+    if (!finding) return undefined;
+    return Math.max(this.#app.delivery.unscrapedMs, (verdict.atMs ?? 0) - finding.sinceMs + MAX_SCRAPE_GAP_MS);
   }
 }
 

@@ -50,15 +50,16 @@ export class AlertmanagerLink {
     }
   }
 
+  find(name: string): Promise<readonly FiringAlert[]> {
+    return this.#use((api, signal) => readOwnAlerts(api, name, signal));
+  }
+
   post(alert: object): Promise<void> {
     return this.#use((api, signal) => api.post('/api/v2/alerts', [alert], signal));
   }
 
   async #read(api: JsonApi, signal: AbortSignal): Promise<Reading> {
-    // Other rule sets have a Watchdog too. Ours counts even if it is silenced.
-    const watchdogs = (await readAlerts(api, 'filter=alertname%3DWatchdog', signal)).filter(
-      ({ labels }) => labels['alertname'] === 'Watchdog' && labels['component'] === 'rackwatch',
-    );
+    const watchdogs = await readOwnAlerts(api, 'Watchdog', signal);
     const isOfCluster = matchCluster(this.#getConfig(), watchdogs);
     const hasWatchdog = watchdogs.some(isOfCluster);
     this.#hasSeenWatchdog ||= hasWatchdog;
@@ -84,6 +85,12 @@ export class AlertmanagerLink {
     const api = new JsonApi(url ? { url, ...loadHttpOptions(links) } : { url: LOCAL_ALERTMANAGER });
     return request(api, AbortSignal.timeout(TIMEOUT_MS)).finally(() => api.close());
   }
+}
+
+/** Includes silenced and inhibited alerts, but none of other rule sets, which have a Watchdog too. */
+async function readOwnAlerts(api: JsonApi, name: string, signal: AbortSignal): Promise<readonly FiringAlert[]> {
+  const alerts = await readAlerts(api, `filter=alertname%3D${name}`, signal);
+  return alerts.filter(({ labels }) => labels['alertname'] === name && labels['component'] === 'rackwatch');
 }
 
 /** Without `links.cluster`, only the files of `configure` have a known label. Any other alert may be about this cluster. */

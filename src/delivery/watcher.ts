@@ -5,7 +5,7 @@ import type { ActiveAlert, Delivery } from '../model/delivery.ts';
 import { AlertmanagerLink, type Reading } from './alertmanager.ts';
 
 /** The rules support scrape intervals of up to two minutes. */
-const MAX_SCRAPE_GAP_MS = 135_000;
+export const MAX_SCRAPE_GAP_MS = 135_000;
 
 /** How long a failure must last. Prometheus repeats its alerts to a restarted Alertmanager within two minutes. */
 const delaysMs: Partial<Record<Delivery['alertmanager'], number>> = { silent: 30_000, 'no-watchdog': 150_000 };

@@ -31,8 +31,9 @@ export function describeWithoutFaults(
   const caveats: string[] = [];
   const unread = describeUnreadLayers(layers);
   if (unread) caveats.push(unread);
-  if (delivery?.scrapes === 'waiting' && !limits.isOff('AlertingInterrupted'))
-    caveats.push('notifications need Prometheus, which has not scraped rackwatch yet');
+  const scrapes = limits.isOff('AlertingInterrupted') ? undefined : delivery?.scrapes;
+  if (scrapes === 'waiting') caveats.push('notifications need Prometheus, which has not scraped rackwatch yet');
+  if (scrapes === 'unknown') caveats.push('no notification can arrive unless rackwatch runs and Prometheus scrapes it');
   const [first] = alerts;
   if (!first) return caveats.length === 0 ? 'All is well.' : `No fault was found, but ${caveats.join(', and ')}.`;
   const { alertname = '' } = first.labels;

@@ -110,7 +110,7 @@ function listUnprovedDelivery({ delivery }: CheckInput): readonly NotVerifiedIte
   if (delivery?.alertmanager === 'unknown')
     return item(
       delivery.reason ?? '',
-      'run Alertmanager with the files of `rackwatch configure`, and set `links.alertmanager` to an address that rackwatch can read',
+      'run Prometheus and Alertmanager with the current files of `rackwatch configure`, and check `links.alertmanager` and its login',
     );
   if (delivery?.scrapes === 'unknown')
     return item('only the running rackwatch knows whether Prometheus scrapes it', 'start rackwatch');

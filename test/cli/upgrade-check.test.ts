@@ -69,7 +69,9 @@ test('a rule file must be listed or match a pattern', () => {
   expect(check(groups, { patterns: ['/etc/other/*.yml'] })).toEqual([
     ['prometheus.yml: rule_files', '- /etc/rules/dns.yml'],
   ]);
-  const copied = [['/etc/rules/dns.yml', 'the file alerts/rules/dns.yml of this release']];
+  const copied = [
+    ['/etc/rules/dns.yml', 'the file alerts/rules/dns.yml of this release, or that of `rackwatch configure`'],
+  ];
   expect(check(groups, { patterns: ['/etc/rules/*.yml'] })).toEqual(copied);
 });
 

@@ -26,13 +26,12 @@ export async function createInstallation(settings: object) {
     expectations: { state_file: 'state.json' },
   };
   const { change, file } = createFolder({ ...common, ...settings }, sink.url);
-  return { file, port, sink, change: (next: object) => change({ ...common, ...next }) };
+  return { file, port, sink, time: { aheadMs: 0 }, change: (next: object) => change({ ...common, ...next }) };
 }
 
 /** Runs like `serve`, but `pass` moves its clock, and does what its timers would do. */
-export async function startService({ file, port }: { readonly file: string; readonly port: number }) {
-  let aheadMs = 0;
-  const clock = { now: () => Date.now() + aheadMs, monotonic: () => systemClock.monotonic() + aheadMs };
+export async function startService({ file, port, time }: Awaited<ReturnType<typeof createInstallation>>) {
+  const clock = { now: () => Date.now() + time.aheadMs, monotonic: () => systemClock.monotonic() + time.aheadMs };
   const config = loadConfig(file, sources, insights);
   const app = openApp(file, { config, configFile: file, clock, log: createLogger('silent'), writesStateFile: true });
   const server = buildServer(app);
@@ -52,8 +51,8 @@ export async function startService({ file, port }: { readonly file: string; read
     server,
     stop,
     async pass(seconds: number, scrapes: 'scraped' | 'unscraped' = 'scraped') {
-      for (const end = aheadMs + 1000 * seconds; aheadMs < end; ) {
-        aheadMs += STEP_MS;
+      for (const end = time.aheadMs + 1000 * seconds; time.aheadMs < end; ) {
+        time.aheadMs += STEP_MS;
         await step(scrapes === 'scraped');
       }
     },

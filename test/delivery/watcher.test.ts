@@ -177,6 +177,14 @@ test.each([
   expect([...linked.posts, ...onHost.posts]).toEqual([]);
 });
 
+test('a restart of rackwatch does not delay the warning', async () => {
+  const first = await setUp();
+  await first.pass(400, 'unscraped');
+  await first.stop();
+  await (await startService(first.installation)).pass(220, 'unscraped');
+  expect(first.linked.posts).not.toEqual([]);
+});
+
 describe('the headline', () => {
   test('names the worst alert without a check as text, and the state stays', async () => {
     const critical = alertOf('RackwatchDown', { severity: 'critical' }, '<b>\nbold.');

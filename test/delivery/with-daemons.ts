@@ -12,7 +12,7 @@ async function setUp(lab: AlertLab) {
   const folder = await install(lab, installation.file);
   const alertmanager = await startInstalled(lab, folder);
   installation.change({ links: { alertmanager: alertmanager.url } });
-  const service = await startService(installation);
+  let service = await startService(installation);
   const file = join(folder, 'prometheus.yml');
   editFile(file, (text) =>
     text
@@ -29,16 +29,22 @@ async function setUp(lab: AlertLab) {
     return prometheus;
   };
   const messages = () => installation.sink.requests.map(({ body }) => JSON.parse(body));
-  return { ...service, alertmanager, startScraping, messages };
+  const restart = async () => {
+    await service.stop();
+    service = await startService(installation);
+    return service;
+  };
+  return { ...service, restart, alertmanager, startScraping, messages };
 }
 
 export function testDelivery(lab: AlertLab): void {
-  test('a dead Prometheus causes one warning and one recovery, and a dead Alertmanager a finding', async () => {
-    const { alertmanager, faults, messages, pass, startScraping } = await setUp(lab);
+  test('a dead Prometheus causes one warning and one recovery, also across a restart; a dead Alertmanager is a finding', async () => {
+    const { alertmanager, messages, restart, startScraping, ...first } = await setUp(lab);
     await (await startScraping()).stop();
-    await pass(600, 'unscraped');
+    await first.pass(600, 'unscraped');
     await until(() => messages().length > 0, { what: 'the warning' });
-    await pass(200, 'unscraped');
+    await first.pass(200, 'unscraped');
+    const { faults, pass } = await restart();
     await startScraping();
     await pass(40);
     await until(() => messages().length > 1, { what: 'the recovery' });

@@ -108,7 +108,7 @@ const checkCopiedFiles = (files: readonly LocatedFile[], { patterns }: RunningPr
   return files
     .filter(({ missing }) => missing.length > 0)
     .map(({ missing, name, path }) => {
-      const lines = [`the file alerts/rules/${name} of this release`];
+      const lines = [`the file alerts/rules/${name} of this release, or that of \`rackwatch configure\``];
       if (path !== undefined)
         return {
           location: path,
