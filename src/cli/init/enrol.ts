@@ -74,10 +74,10 @@ async function findServer(endpoints: readonly string[], { addresses, fingerprint
     const reasons = errors.map((error) => `\n  ${describeError(error)}`).join('');
     const isLocal = addresses.length > 0 && addresses.every((address) => isLoopback(splitAddress(address).host));
     const advice = isLocal
-      ? 'The server only listens on loopback: run init there, or open it and create a new token.'
-      : 'If the server has another address, add --endpoint HOST:PORT.';
+      ? 'The server only listens on loopback: run init there, or open it and create a new token.\n'
+      : '';
     throw new Error(
-      `the server of the token was not found, and the token was not sent:${reasons}\n${advice}\n${listenHint}`,
+      `the server of the token was not found, and the token was not sent:${reasons}\n${advice}If the server has another address, add --endpoint HOST:PORT.\n${listenHint}`,
     );
   });
 }
