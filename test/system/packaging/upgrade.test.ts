@@ -23,7 +23,8 @@ const edit = (text: string): string => text.replace('repeat_interval: 12h', 'rep
 
 function install(program: string, { insights, sources }: DemoRack, newSources = {}): Installation {
   writeFileSync(join(folder, 'ntfy.url'), 'http://127.0.0.1:1/topic', { mode: 0o600 });
-  const config = { insights, sources: { ...sources, ...newSources }, notify: [{ ntfy: { url_file: 'ntfy.url' } }] };
+  const { node: _unknownToOldRelease, ...common } = sources;
+  const config = { insights, sources: { ...common, ...newSources }, notify: [{ ntfy: { url_file: 'ntfy.url' } }] };
   return new Installation({ main: program, startDemoRack }, stateFolder, config, join(folder, 'rackwatch.yaml'));
 }
 
