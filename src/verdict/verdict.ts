@@ -232,8 +232,8 @@ function describeCluster(verdict: Summary & Pick<Verdict, 'groups' | 'notVerifie
   const { layers, targets } = input;
   const only = (sentence: string) => ({ headline: sentence, sentence });
   if (targets.length === 0) return only('Nothing is watched.');
-  const unread = describeUnreadLayers(layers);
   if (verdict.state === 'ok') return only(describeWithoutFaults(input, listUnjudgedAlerts(input, verdict.notVerified)));
+  const unread = describeUnreadLayers(layers);
   const ofCluster = verdict.groups.filter(({ findings }) => findings.some(({ part }) => part !== 'watching'));
   const { headline, sentence } = describeFaults(verdict, ofCluster.length > 0 ? ofCluster : verdict.groups);
   return {

@@ -38,6 +38,9 @@ function listMemberFaults(facts: FactsView, reportsPowerOff: boolean): readonly 
 
 const memberFaults = oncePerView((facts: FactsView) => listMemberFaults(facts, true));
 
+/** If BmcPoweredOff is switched off, it must not take the place of MemberOffline. */
+const withoutPowerOff = oncePerView((facts: FactsView) => listMemberFaults(facts, false));
+
 /** A daemon that cannot write its database misses heartbeats, or exits. */
 function withDisk(fault: MemberFault, member: string, facts: FactsView): MemberFault {
   const disks = ['MemberOffline', 'MemberSilent'].includes(fault.check) ? blockedDatabaseDisks(facts, member) : [];
@@ -132,21 +135,18 @@ export const serversInMaintenance = (facts: FactsView, only?: 'running'): readon
 
 /** Reports the members whose worst fault belongs to the running check. */
 export const findMemberFaults: Find = ({ check, facts, limits, targets }) =>
-  // A fault that is switched off must not take the place of MemberOffline.
-  (limits.isOff('BmcPoweredOff') ? listMemberFaults(facts, false) : memberFaults(facts)).flatMap(
-    ({ check: name, ...fault }) => {
-      if (name !== check) return [];
-      const own = targets.find(
-        ({ profile, target }) => target === fault.name && profile.unreachableAlert(target) === check,
-      );
-      const tlsProblem = own && describeTlsError(own);
-      return [
-        {
-          ...fault,
-          part: 'members' as const,
-          ...(own?.timeout && { timeout: own.timeout }),
-          ...(tlsProblem && { text: `${fault.name} ${tlsProblem}` }),
-        },
-      ];
-    },
-  );
+  (limits.isOff('BmcPoweredOff') ? withoutPowerOff : memberFaults)(facts).flatMap(({ check: name, ...fault }) => {
+    if (name !== check) return [];
+    const own = targets.find(
+      ({ profile, target }) => target === fault.name && profile.unreachableAlert(target) === check,
+    );
+    const tlsProblem = own && describeTlsError(own);
+    return [
+      {
+        ...fault,
+        part: 'members' as const,
+        ...(own?.timeout && { timeout: own.timeout }),
+        ...(tlsProblem && { text: `${fault.name} ${tlsProblem}` }),
+      },
+    ];
+  });

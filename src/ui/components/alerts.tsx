@@ -1,4 +1,4 @@
-import { faults } from '../../checks/index.ts';
+import { faultsByName } from '../../checks/index.ts';
 import type { ActiveAlert } from '../../model/delivery.ts';
 import type { Look } from '../../verdict/states/looks.ts';
 import { usePage } from '../context.ts';
@@ -21,7 +21,7 @@ function Runbook({ annotations, labels }: ActiveAlert) {
         Runbook
       </a>
     );
-  return faults.some((fault) => fault.name === name) ? <RunbookLink check={name} /> : null;
+  return faultsByName.has(name) ? <RunbookLink check={name} /> : null;
 }
 
 /** The firing alerts with these labels, the most severe first. Nothing is rendered if there are none. */
