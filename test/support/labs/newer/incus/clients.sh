@@ -4,13 +4,7 @@
 #   bridged  on m1, on a bridge:                     forward 203.0.113.10 without ports, proxy device on port 8080 of m1
 #   routed   on OVN, not on the member of its gateway: forward 203.0.113.20:80, load balancer 203.0.113.30:80
 # clients.sh 106|107 cause|repair OUTAGE
-V=$1; set -eu; HERE=$(cd "$(dirname "$0")" && pwd); . "$HERE/lib.sh"
-incus() { inc m1 incus "$@"; }
-on() { nsenter --net="/run/netns/$NS-$1" -- "${@:2}"; }
-inside() { nsenter -n -p -t "$(incus query "/1.0/instances/$I-$1/state" | jq .pid)" -- "${@:2}"; }
-# The userspace datapath of Open vSwitch computes no checksums, and a veth ignores its MTU for offloaded segments.
-no_offload() { "${@:2}" ethtool -K "$1" tx off tso off gso off gro off > /dev/null; }
-start() { incus start "$I-$1"; no_offload eth0 inside "$1"; }
+V=$1; set -eu; HERE=$(cd "$(dirname "$0")" && pwd); . "$HERE/clients-lib.sh"
 readdress() { incus stop -f "$I-routed"; incus config device set "$I-routed" eth0 ipv4.address="$1"; start routed; }
 tunnel_mtu() { for m in m1 m2 m3; do on fab ip link set "u-$m" mtu "$1"; done; }
 at_provider() { vtysh --vty_socket "$LAB/ovn/internet" -c configure -c 'router bgp 64500' -c 'address-family ipv4' -c "$1"; }
@@ -56,11 +50,12 @@ for device in wan fab {u,v}-m{1,2,3}; do no_offload $device on fab; done
 for m in lan m1 m2 m3; do on $m sysctl -qw net.ipv4.conf.all.arp_ignore=1; no_offload eth0 on $m; done
 
 frr() { # NAMESPACE, with the configuration of bgpd on stdin
-  local d=$LAB/ovn/$1 daemon; mkdir -p "$d"; cat > "$d/bgpd.conf"; : > "$d/zebra.conf"; chown -R frr:frr "$d"
-  for daemon in zebra bgpd; do on "$1" /usr/lib/frr/$daemon -d -P 0 -f "$d/$daemon.conf" -i "$d/$daemon.pid" -z "$d/zserv" --vty_socket "$d"; done; }
+  local d=$LAB/ovn/$1; mkdir -p "$d"; cat > "$d/bgpd.conf"; : > "$d/zebra.conf"; chown -R frr:frr "$d"
+  start_frr "$1"; }
 frr fab <<END
 router bgp 65000
  bgp router-id 10.255.0.1
+ timers bgp 10 30
  no bgp ebgp-requires-policy
  bgp disable-ebgp-connected-route-check
  neighbor 192.0.2.1 remote-as 64500
@@ -84,7 +79,7 @@ router bgp 64500
   neighbor 192.0.2.2 default-originate
 ip prefix-list SOME permit 198.51.100.0/24
 END
-mkdir -p "$LAB/ovn/www"; echo ok > "$LAB/ovn/www/index.html"
+mkdir -p "$LAB/ovn/www"; seq 3000 > "$LAB/ovn/www/index.html"
 on internet busybox httpd -p 192.0.2.129:80 -h "$LAB/ovn/www"
 
 incus network set incbr8 ipv4.nat=true
@@ -92,15 +87,6 @@ incus network create ovn0 --type ovn network=UPLINK ipv4.address=10.94.0.1/24 ip
 # The chassis with the highest priority gets the gateway.
 chassis=$(ovn-nbctl --db="unix:$LAB/ovn/central/nb.sock" -f csv --no-headings -d bare --columns=priority,chassis_name list ha_chassis | sort -n | tail -1)
 gateway=$(ovn-sbctl --db="unix:$LAB/ovn/central/sb.sock" --bare --columns=hostname find chassis name="${chassis#*,}")
-web() { # NAME NETWORK ADDRESS MEMBER
-  incus -q init bb "$I-$1" --network "$2" --target "$4"
-  incus config device set "$I-$1" eth0 ipv4.address="$3"
-  incus file push - "$I-$1/etc/udhcpc" --mode 755 <<'END'
-#!/bin/sh
-[ "$1" = bound ] || exit 0
-ip addr add "$ip/$mask" dev eth0; ip route add default via "$router"; echo ok > /data/index.html; httpd -h /data
-END
-  start "$1"; }
 web bridged incbr8 "10.95.$V.2" m1
 web routed ovn0 10.94.0.2 "$([ "$gateway" = m2 ] && echo m3 || echo m2)"
 incus config device add "$I-bridged" http proxy listen=tcp:0.0.0.0:8080 connect=tcp:127.0.0.1:80

@@ -9,10 +9,10 @@ RW_OVN_LAB=$LAB/ovn RW_OVN_TREE=$TREE
 . "$SRC/ovn/env.sh"
 OVN=$RW_OVN_LAB LAB=$RW/incus$V CENTRAL=$RW_OVN_LAB/central
 
-daemon() { # FOLDER NAME COMMAND...
+daemon() { # FOLDER NAME COMMAND... : the folder has the name of the network namespace
   alive "$1/$2.pid" && return
   mkdir -p "$1"; rm -f "$1/$2.pid"
-  OVS_RUNDIR=$1 OVN_RUNDIR=$1 "${@:3}" $QUIET --detach --no-chdir --pidfile="$1/$2.pid" --log-file="$1/$2.log"; }
+  OVS_RUNDIR=$1 OVN_RUNDIR=$1 nsenter --net="/run/netns/$NS-${1##*/}" "${@:3}" $QUIET --detach --no-chdir --pidfile="$1/$2.pid" --log-file="$1/$2.log"; }
 database() { # FOLDER NAME SCHEMA
   mkdir -p "$1"; [ -s "$1/$2.db" ] || ovsdb-tool create "$1/$2.db" "$TREE/usr/share/$3"
   daemon "$1" "$2" ovsdb-server "$1/$2.db" --remote="punix:$1/$2.sock"; }
@@ -27,7 +27,7 @@ chassis() { # MEMBER
   vs --no-wait init -- set open_vswitch . external_ids:system-id="${SYSTEM_ID[${n#m}]}" external_ids:hostname="$n" \
     external_ids:ovn-remote="unix:$CENTRAL/sb.sock" external_ids:ovn-encap-type=geneve \
     external_ids:ovn-encap-ip="10.99.0.${n#m}" external_ids:ovn-bridge-datapath-type=netdev
-  daemon "$d" vswitchd nsenter --net="/run/netns/$NS-$n" ovs-vswitchd --disable-system "unix:$d/db.sock"
+  daemon "$d" vswitchd ovs-vswitchd --disable-system "unix:$d/db.sock"
   ip -n "$NS-$n" link show up0 > /dev/null 2>&1 || ip -n "$NS-fab" link add "u-$n" type veth peer name up0 netns "$NS-$n"
   ip -n "$NS-fab" link set "u-$n" master fab up; ip -n "$NS-$n" link set up0 up
   vs --may-exist add-br br-ex -- set bridge br-ex datapath_type=netdev -- --may-exist add-port br-ex up0 \
@@ -36,8 +36,8 @@ chassis() { # MEMBER
   controller "$n"
   inc "$n" incus config set network.ovs.connection="unix:$d/db.sock"; }
 
-router() {
-  local d=$OVN/router; alive "$d/bgpd.pid" && return
+router() { # unless clients.sh has replaced it
+  local d=$OVN/router; alive "$d/bgpd.pid" || [ -d "$OVN/fab" ] && return
   mkdir -p "$d"
   { printf '%s\n' 'router bgp 65000' ' bgp router-id 10.255.0.1' ' no bgp ebgp-requires-policy' ' bgp disable-ebgp-connected-route-check'
     for n in m1 m2 m3; do echo " neighbor $(addr $n) remote-as 65010"; done; } > "$d/bgpd.conf"
@@ -45,12 +45,15 @@ router() {
 
 [ $# = 1 ] || { "${@:2}"; exit; }
 bash "$HERE/up.sh" "$V" empty
+netns "$NS-central"
 database "$CENTRAL" nb ovn/ovn-nb.ovsschema
 database "$CENTRAL" sb ovn/ovn-sb.ovsschema
 northd
 router
 for n in m1 m2 m3; do chassis $n; done
-inc m1 incus config set network.ovn.northbound_connection="unix:$CENTRAL/nb.sock"
+# The usual names, by which `rackwatch init` finds the southbound database.
+for n in nb sb; do ln -sf $n.sock "$CENTRAL/ovn${n}_db.sock"; done
+inc m1 incus config set network.ovn.northbound_connection="unix:$CENTRAL/ovnnb_db.sock"
 if ! inc m1 incus network show UPLINK > /dev/null 2>&1; then
   for n in m1 m2 m3; do
     inc $n incus config set core.bgp_address="$(addr $n):179" core.bgp_routerid="$(addr $n)"
