@@ -39,6 +39,19 @@ const unit = {
 const emulatedAreas = ['guest', 'vm'];
 const filesOf = (area: string): string => `test/system/${area}/**/*.test.ts`;
 
+/** They take an hour and a half, so only `test:faults` runs them. */
+const GENERATED_FAULTS = 'test/explore/faults/**/*.test.ts';
+
+const generatedFaults = {
+  name: 'faults',
+  include: [GENERATED_FAULTS],
+  setupFiles,
+  testTimeout: 1_800_000,
+  hookTimeout: 900_000,
+  env: { RACKWATCH_TEST_TIER: 'explore' },
+  sequence: { groupOrder: 9 },
+};
+
 /**
  * Tests with other programs. Most of them wait, so more files than cores run concurrently, but only one per lab
  * (support/labs/lock.ts). Files in a folder `scenarios` use shortened intervals, which other tests must not delay. They
@@ -57,7 +70,7 @@ function labProjects(tier: 'labs' | 'system' | 'explore', groupOrder: number, ot
       ...common,
       name: tier,
       include: [`test/${tier}/**/*.test.ts`, ...otherFiles],
-      exclude: [...scenarios, ...emulatedAreas.map(filesOf)],
+      exclude: [...scenarios, ...emulatedAreas.map(filesOf), GENERATED_FAULTS],
       // Includes the workers that wait for a lab.
       maxWorkers: 9,
       sequence: { groupOrder },
@@ -99,6 +112,7 @@ export default defineConfig({
       ...labProjects('labs', 1),
       ...labProjects('system', 3),
       ...labProjects('explore', 7, withNewestPrograms),
+      generatedFaults,
     ].map((test) => ({ test })),
   },
 });

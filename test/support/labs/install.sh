@@ -37,7 +37,7 @@ newer_releases_of() {
     lxd) echo incus6 ;;
     ovn) echo ovn25 trixie incus6 incus7 ;;
     packaging) echo minimal12 minimal13 systemd13 bare12 bare13 npm13 incus6 trixie ;;
-    probes) echo ovn25 incus6 incus7 ;;
+    probes | faults*) echo ovn25 incus6 incus7 ;;
     services) echo services13 ;;
     vm) echo vm ;;
     # Only these parts of `.ci/run explore` use sid and experimental.

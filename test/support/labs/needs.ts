@@ -41,6 +41,7 @@ const binaries = {
   incus7: `${tree('incus7', 'usr/libexec/incus/incusd')} ${tree('ovn25', 'usr/bin/ovn-northd')} ovsdb-server ovs-vsctl`,
   incus75: tree('incus75', 'usr/libexec/incus/incusd'),
   'incus ovn': `${tree('incus6', 'usr/libexec/incus/incusd')} ${tree('incus7', 'usr/libexec/incus/incusd')} ${tree('ovn25', 'usr/bin/ovn-northd')} ovn-controller ovn-nbctl ovs-vsctl /usr/lib/frr/bgpd`,
+  faults: 'nft ovsdb-client dnsmasq busybox curl prometheus-node-exporter mkfs.ext4 e2fsck losetup socat',
   ceph18: tree('ceph18', 'usr/bin/ceph-mgr'),
   ceph20: tree('ceph20', 'usr/bin/ceph-mgr'),
   ceph: 'ceph ceph-mon ceph-mgr ceph-osd ceph-mds ceph-authtool monmaptool rbd',

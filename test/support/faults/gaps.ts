@@ -1,0 +1,10 @@
+import type { Miss } from './laws.ts';
+
+interface Gap {
+  readonly miss: Miss;
+  /** Words of its entry under "What is not verified" in docs/chains.md. */
+  readonly documented: string;
+}
+
+/** The faults that break a law. A fault fails its test if it is missing here, and if it no longer needs its entry. */
+export const gaps: Readonly<Record<string, Gap>> = {};

@@ -1,0 +1,55 @@
+import { expect, test } from 'vitest';
+import { hasName, isDecided, judge, type Sample } from './laws.ts';
+
+const paths = new Map([
+  ['web', ['www', 'm1']],
+  ['mail', ['smtp', 'm2']],
+]);
+
+type Story = (at: number) => Partial<Sample>;
+
+/** Samples every five seconds until the judgement is decided. */
+function play(story: Story) {
+  const samples: Sample[] = [];
+  for (let at = 0; !isDecided(samples, paths); at += 5)
+    samples.push({ at, lost: [], failed: [], state: 'ok', headline: 'All is well.', ...story(at) });
+  return [judge(samples, paths), samples.at(-1)?.at];
+}
+
+const broken = { state: 'broken', headline: 'www is down.' };
+const web = { lost: ['web'] };
+
+test.each<[string, Story, string | undefined, number]>([
+  ['nothing happens', () => ({}), undefined, 120],
+  ['a loss is reported', () => ({ ...web, ...broken }), undefined, 60],
+  ['it is reported just in time', (at) => ({ ...web, ...(at >= 180 && broken) }), undefined, 180],
+  ['it is reported too late', (at) => ({ ...web, ...(at > 180 && broken) }), 'unreported', 180],
+  ['the report ends before the loss', (at) => ({ ...web, ...(at < 30 && broken) }), 'unreported', 180],
+  ['the loss begins late', (at) => (at >= 100 ? web : {}), 'unreported', 280],
+  ['the headline names another path', () => ({ lost: ['mail'], ...broken }), 'unnamed', 180],
+  ['it names one of two paths', () => ({ lost: ['web', 'mail'], ...broken }), 'unnamed', 180],
+  ['a failover is not reported', (at) => (at < 20 ? web : {}), undefined, 120],
+  ['a failover is broken for a while', (at) => ({ ...(at < 20 && web), ...(at < 150 && broken) }), undefined, 150],
+  ['a failover stays broken', (at) => ({ ...(at < 20 && web), ...broken }), 'false alarm', 200],
+  ['nothing is lost, but the state is broken once', (at) => (at === 50 ? broken : {}), 'false alarm', 120],
+  ['nothing is lost, and the state is degraded', () => ({ state: 'degraded' }), undefined, 120],
+  ['only a server has failed', () => ({ failed: ['m1'], ...broken }), undefined, 120],
+  [
+    'a loss comes and goes',
+    (at) => (at % 20 > 0 || at < 130 ? { lost: [at % 10 ? 'web' : 'mail'] } : web),
+    undefined,
+    420,
+  ],
+])('%s', (_, story, miss, seconds) => {
+  expect(play(story)).toEqual([miss, seconds]);
+});
+
+test.each([
+  ['m1 is offline.', 'm1', true],
+  ['the instance default/n106-local is down', 'n106-local', true],
+  ['no route to 192.0.2.1.', '192.0.2.1', true],
+  ['http://192.0.2.129 does not connect', '192.0.2.1', false],
+  ['vm1 and u-m1 are down', 'm1', false],
+])('"%s" has the name %s: %s', (text, name, expected) => {
+  expect(hasName(text, name)).toBe(expected);
+});

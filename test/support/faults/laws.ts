@@ -1,0 +1,93 @@
+/** One round of all clients, and what rackwatch said at its end. */
+export interface Sample {
+  /** Seconds since the fault. */
+  readonly at: number;
+  /** Clients that got no answer. */
+  readonly lost: readonly string[];
+  /** Servers and quorums that gave none. */
+  readonly failed: readonly string[];
+  readonly state: string;
+  readonly headline: string;
+}
+
+/** What a client needs, by its name. */
+export type Paths = ReadonlyMap<string, readonly string[]>;
+
+/**
+ * - `unreported`: a client has lost something for good, and the state is ok.
+ * - `unnamed`: the state is not ok, but the headline names nothing on the path of such a client.
+ * - `false alarm`: the state is broken, although clients, servers and quorums have lost nothing.
+ * - `stuck`: the state does not return to ok after the repair.
+ */
+export type Miss = 'unreported' | 'unnamed' | 'false alarm' | 'stuck';
+
+/** In seconds. docs/chains.md promises the first two. */
+export const times = {
+  toReport: 180,
+  toRecover: 360,
+  /** A shorter loss is a failover. */
+  forGood: 60,
+  /** Four times the hold time of BGP in the lab, and longer than rackwatch waits before it confirms an outage. */
+  quiet: 120,
+  /** Ends the observation of a loss that comes and goes. */
+  longest: 420,
+};
+
+/** The clients that fail in the last sample, with the seconds for which they have failed without a break. */
+function listLosses(samples: readonly Sample[]): readonly { client: string; duration: number }[] {
+  const last = samples.at(-1);
+  return (last?.lost ?? []).map((client) => {
+    const first = samples[samples.findLastIndex(({ lost }) => !lost.includes(client)) + 1];
+    return { client, duration: (last?.at ?? 0) - (first?.at ?? 0) };
+  });
+}
+
+export const listLostForGood = (samples: readonly Sample[]): readonly string[] =>
+  listLosses(samples)
+    .filter(({ duration }) => duration >= times.forGood)
+    .map(({ client }) => client);
+
+/** `192.0.2.1` is not in `192.0.2.129`, nor `m1` in `vm1`. */
+export const hasName = (text: string, name: string): boolean =>
+  new RegExp(`(?<![\\w.-])${name.replaceAll('.', '\\.')}(?![\\w-]|\\.\\d)`).test(text);
+
+function judgeReport({ headline, state }: Sample, path: readonly string[] = []): Miss | undefined {
+  if (state === 'ok') return 'unreported';
+  return path.some((name) => hasName(headline, name)) ? undefined : 'unnamed';
+}
+
+/** Whether more samples could not change the judgement. */
+export function isDecided(samples: readonly Sample[], paths: Paths): boolean {
+  const last = samples.at(-1);
+  if (!last) return false;
+  if (last.at >= times.longest) return true;
+  const losses = listLosses(samples);
+  if (losses.length === 0) return last.at >= times.quiet && !mayStillRecover(samples);
+  return losses.every(
+    ({ client, duration }) => duration >= (judgeReport(last, paths.get(client)) ? times.toReport : times.forGood),
+  );
+}
+
+const findLastTrouble = (samples: readonly Sample[]) =>
+  samples.findLast(({ failed, lost }) => lost.length + failed.length > 0);
+
+/** The state is broken, and a short loss may still explain that. */
+function mayStillRecover(samples: readonly Sample[]): boolean {
+  const last = samples.at(-1);
+  const trouble = findLastTrouble(samples);
+  return (
+    last?.state === 'broken' && trouble !== undefined && trouble !== last && last.at <= trouble.at + times.toReport
+  );
+}
+
+/** Applies the first two laws to the samples from a fault until its repair. */
+export function judge(samples: readonly Sample[], paths: Paths): Miss | undefined {
+  const last = samples.at(-1);
+  if (!last) throw new Error('no samples');
+  const misses = listLostForGood(samples).map((client) => judgeReport(last, paths.get(client)));
+  if (misses.includes('unreported')) return 'unreported';
+  if (misses.includes('unnamed')) return 'unnamed';
+  const trouble = findLastTrouble(samples);
+  const calm = trouble ? samples.filter(({ at }) => at > trouble.at + times.toReport) : samples;
+  return calm.some(({ state }) => state === 'broken') ? 'false alarm' : undefined;
+}
