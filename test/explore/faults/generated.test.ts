@@ -46,7 +46,7 @@ async function recover(repair: () => Promise<unknown>): Promise<void> {
     expect([...(await generateFaults()).keys()]).toEqual(expect.arrayContaining([...listed]));
     await waitForLab(90_000);
   } catch (error) {
-    process.stdout.write(`rebooting the member: ${(error as Error).message.slice(0, 200)}\n`);
+    process.stdout.write(`rebooting the member: ${(error as Error).message.slice(-300)}\n`);
     await runLab('reboot');
     await waitForLab(180_000);
   }

@@ -53,6 +53,7 @@ reboot_m1() {
     timeout 60 sh -c 'while [ -n "$(losetup -j "$0")" ]; do sleep .1; done' "$image"
     e2fsck -fy "$image" || [ $? = 1 ]
   done
+  bash "$HERE/ovn-cluster.sh" $V chassis m1
   start_all; }
 
 up() {

@@ -2,7 +2,7 @@
 # ovn-cluster.sh 106|107 : a cluster of Incus 6 or 7 that creates its own networks and ports in OVN 25.03. Each member has
 # Open vSwitch with the userspace datapath, so tunnels, BFD and DHCP work without a kernel module. The members announce
 # their routes to a bgpd. Keeps running daemons, and restarts stopped ones.
-# ovn-cluster.sh 106|107 northd | controller MEMBER [old] : starts only this daemon. `old` is the release of Debian 12.
+# ovn-cluster.sh 106|107 northd | controller MEMBER [old] | chassis MEMBER : starts only this part. `old` is the release of Debian 12.
 V=$1; set -eu; HERE=$(cd "$(dirname "$0")" && pwd); . "$HERE/lib.sh"
 use_tree ovn25
 RW_OVN_LAB=$LAB/ovn RW_OVN_TREE=$TREE
@@ -33,8 +33,7 @@ chassis() { # MEMBER
   vs --may-exist add-br br-ex -- set bridge br-ex datapath_type=netdev -- --may-exist add-port br-ex up0 \
     -- --may-exist add-br br-int -- set bridge br-int datapath_type=netdev fail-mode=secure
   ip -n "$NS-$n" link set br-ex up; ip -n "$NS-$n" address replace "10.99.0.${n#m}/24" dev br-ex
-  controller "$n"
-  inc "$n" incus config set network.ovs.connection="unix:$d/db.sock"; }
+  controller "$n"; }
 
 router() { # unless clients.sh has replaced it
   local d=$OVN/router; alive "$d/bgpd.pid" || [ -d "$OVN/fab" ] && return
@@ -50,7 +49,7 @@ database "$CENTRAL" nb ovn/ovn-nb.ovsschema
 database "$CENTRAL" sb ovn/ovn-sb.ovsschema
 northd
 router
-for n in m1 m2 m3; do chassis $n; done
+for n in m1 m2 m3; do chassis $n; inc $n incus config set network.ovs.connection="unix:$OVN/$n/db.sock"; done
 # The usual names, by which `rackwatch init` finds the southbound database.
 for n in nb sb; do ln -sf $n.sock "$CENTRAL/ovn${n}_db.sock"; done
 inc m1 incus config set network.ovn.northbound_connection="unix:$CENTRAL/ovnnb_db.sock"
