@@ -73,9 +73,17 @@ const layers: Readonly<Record<string, readonly string[] | 'all earlier'>> = {
   'self-signed.ts': [],
   engine: ['foreign-errors.ts'],
   demo: ['self-signed.ts', 'engine'],
-  protocols: ['abort', 'clock', 'errors', 'event-loop', 'limited-file', 'merge', 'text/read-family'].map(
-    (name) => `engine/${name}.ts`,
-  ),
+  protocols: [
+    'abort',
+    'brackets',
+    'clock',
+    'errors',
+    'event-loop',
+    'limited-file',
+    'merge',
+    'text/read-family',
+    'units',
+  ].map((name) => `engine/${name}.ts`),
   config: ['foreign-errors.ts', 'engine', 'protocols'],
   sources: ['engine', 'protocols', 'config'],
   model: ['engine', 'config', FACTS],
@@ -83,14 +91,14 @@ const layers: Readonly<Record<string, readonly string[] | 'all earlier'>> = {
   checks: ['engine', 'config', FACTS, 'model'],
   rules: ['checks'],
   usage: ['engine', FACTS, 'model'],
-  archive: ['engine', 'checks/units.ts', 'usage'],
+  archive: ['engine', 'usage'],
   verdict: ['engine', 'config', FACTS, 'model', 'insights', 'checks', 'usage', 'archive'],
   report: ['engine', FACTS, 'model', 'checks', 'usage', 'archive', 'verdict'],
   telemetry: ['version.ts', 'engine', 'insights', 'checks', 'verdict'],
   delivery: ['engine', 'protocols/prometheus', 'config', 'model'],
   'app.ts': ['engine', 'config', 'model', 'delivery', 'insights', 'checks', 'verdict', 'telemetry'],
   ui: ['version.ts', 'engine', 'config', FACTS, 'model', 'checks', 'usage', 'archive', 'verdict', 'report', 'app.ts'],
-  browser: ['usage/measures.ts', 'ui/format.ts'],
+  browser: ['usage/measures.ts', 'usage/format.ts'],
   http: ['engine', 'protocols', 'config', 'checks', 'archive', 'verdict', 'report', 'app.ts', 'ui'],
   cli: 'all earlier',
   'main.ts': ['cli'],
@@ -107,12 +115,9 @@ const layers: Readonly<Record<string, readonly string[] | 'all earlier'>> = {
 
 /**
  * The keys of `limits:` are the names of the faults. The past of the demo simulates rackwatch, and no monitored system.
- * The report writes numbers as the pages do.
  */
 const isAgainstOrder = (file: string, path: string): boolean =>
-  (file === 'src/config/limits.ts' && path.startsWith('src/checks/')) ||
-  file.startsWith('src/demo/past/') ||
-  (file.startsWith('src/report/') && path === 'src/ui/format.ts');
+  (file === 'src/config/limits.ts' && path.startsWith('src/checks/')) || file.startsWith('src/demo/past/');
 
 /** Protocols that others are built on. */
 const baseProtocols = ['protocols/*.ts', 'protocols/http', 'protocols/tls', 'protocols/websocket'];

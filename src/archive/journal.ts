@@ -1,13 +1,12 @@
 import { join } from 'node:path';
 import { crc32 } from 'node:zlib';
-import { DAY_MS } from '../checks/units.ts';
 import { describeError } from '../engine/errors.ts';
 import { MIB } from '../engine/limited-file.ts';
+import { DAY_MS, WEEK_MS } from '../engine/units.ts';
 import type { Period } from './calendar.ts';
 import { disk, isNotFound, readBytes } from './disk.ts';
 import { archiveFile, createArchive } from './folder.ts';
 
-const WEEK_MS = 7 * DAY_MS;
 const ALWAYS: Period = { fromMs: 0, toMs: Number.POSITIVE_INFINITY };
 /** 13 months. */
 export const KEPT_MS = 397 * DAY_MS;

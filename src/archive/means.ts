@@ -1,4 +1,4 @@
-import { HOUR_MS, MINUTE_MS } from '../checks/units.ts';
+import { HOUR_MS, MINUTE_MS } from '../engine/units.ts';
 import type { Trace } from '../usage/ring.ts';
 import type { Period } from './calendar.ts';
 

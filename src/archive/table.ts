@@ -1,5 +1,5 @@
-import { DAY_MS } from '../checks/units.ts';
 import { groupBy } from '../engine/list-at.ts';
+import { DAY_MS } from '../engine/units.ts';
 import { overlapMs, type Period } from './calendar.ts';
 import { checksumOf, type Journal } from './journal.ts';
 

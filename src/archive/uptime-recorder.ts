@@ -1,4 +1,4 @@
-import { MINUTE_MS } from '../checks/units.ts';
+import { MINUTE_MS } from '../engine/units.ts';
 import { lastDays, type Period, unite } from './calendar.ts';
 import type { Journal } from './journal.ts';
 import {

@@ -1,5 +1,5 @@
-import { MINUTE_MS } from '../checks/units.ts';
 import { groupBy } from '../engine/list-at.ts';
+import { MINUTE_MS } from '../engine/units.ts';
 import { daysOf, overlapMs, type Period, unite } from './calendar.ts';
 import { type Journal, startOfWeek } from './journal.ts';
 import { type Rows, Table } from './table.ts';

@@ -1,4 +1,4 @@
-import { HOUR_MS, MINUTE_MS } from '../checks/units.ts';
+import { HOUR_MS, MINUTE_MS } from '../engine/units.ts';
 import { graphedMeasures, type Measure } from '../usage/measures.ts';
 import { isInMemory, type RangeName, ranges, type Trace } from '../usage/ring.ts';
 import type { Usage } from '../usage/usage.ts';

@@ -1,4 +1,4 @@
-import { formatTime, formatValue } from '../ui/format.ts';
+import { formatTime, formatValue } from '../usage/format.ts';
 import type { Unit } from '../usage/measures.ts';
 import { localTime } from './times.ts';
 

@@ -1,4 +1,4 @@
-import { formatDuration, formatTime, type TimeStyle } from '../ui/format.ts';
+import { formatDuration, formatTime, type TimeStyle } from '../usage/format.ts';
 
 export const localTime = (style: TimeStyle, atMs: number): string =>
   formatTime(style, atMs, Date.now(), (ms) => new Date(ms).getTimezoneOffset());

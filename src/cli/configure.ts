@@ -2,7 +2,6 @@ import { dirname, resolve } from 'node:path';
 import { loadConfig } from '../config/load.ts';
 import type { Config } from '../config/schema.ts';
 import { insights } from '../insights/index.ts';
-import { readText } from '../protocols/text-file.ts';
 import { sources } from '../sources/index.ts';
 import { configureDebian, restartCommand } from './configure/debian.ts';
 import { configureFolder } from './configure/folder.ts';
@@ -12,6 +11,7 @@ import { describeDeadLinks } from './configure/links.ts';
 import { describeReceivers, listReceivers } from './configure/receivers.ts';
 import { describeOutcomes, type Outcomes } from './configure/written-files.ts';
 import type { CliOptions } from './options.ts';
+import { findOwnCertificate } from './own-certificate.ts';
 import { findOwnPassword } from './own-login.ts';
 
 interface Result {
@@ -62,6 +62,7 @@ export async function configure({ config: file = '', for: setup = 'compose' }: C
 /** The written jobs only know the login that `init` creates. */
 function describeMissingAccess({ web_config_file: file }: Config): readonly string[] {
   if (file === undefined) return [];
-  const isComplete = findOwnPassword(file) && !readText(file).includes('tls_server_config');
+  const { pin, unknown } = findOwnCertificate(file);
+  const isComplete = findOwnPassword(file) && !pin && !unknown;
   return isComplete ? [] : ['! web_config_file is set: add its TLS and password to the jobs in prometheus.yml'];
 }

@@ -26,11 +26,11 @@ import {
 import { type Host, systemHost } from './init/host.ts';
 import { describeOpenListeners } from './init/listeners.ts';
 import { describeLogin, offerLogin } from './init/login.ts';
+import { type Lookups, systemLookups } from './init/lookups.ts';
 import { mergeConfig } from './init/merge.ts';
 import { askForOwnAddress } from './init/own-address.ts';
 import { setPendingKey } from './init/pending-key.ts';
 import { endWith, print } from './init/print.ts';
-import { type Probes, systemProbes } from './init/probes.ts';
 import { acceptDefaults, askUser, type Prompt } from './init/prompt.ts';
 import { type Discovery, renderConfig, type Settings } from './init/render.ts';
 import { describeStart, findServiceObstacle, mentionService } from './init/service.ts';
@@ -43,20 +43,20 @@ import { suggestCommand } from './suggest-command.ts';
 export async function init(options: CliOptions): Promise<number> {
   const prompt = (options.yes ? acceptDefaults : askUser)(process.stdin, process.stdout);
   try {
-    return await setUp(options, prompt, systemProbes, systemHost);
+    return await setUp(options, prompt, systemLookups, systemHost);
   } finally {
     prompt.close();
   }
 }
 
 /** @returns the exit code */
-export async function setUp(options: CliOptions, prompt: Prompt, probes: Probes, host: Host): Promise<number> {
+export async function setUp(options: CliOptions, prompt: Prompt, lookups: Lookups, host: Host): Promise<number> {
   const file = options.config ?? configOfInit();
   const isRequested = options.start === true;
   const obstacle = isRequested && findServiceObstacle(file, host);
   if (obstacle) throw new Error(`--start is not possible, and nothing was changed: ${obstacle}`);
   if (options.config === undefined) mentionService();
-  const { config, endpoint, isPortNew } = await createConfig(file, options, prompt, probes);
+  const { config, endpoint, isPortNew } = await createConfig(file, options, prompt, lookups);
   const { url } = describeSite(config);
   let next = [...describeStart(file, endpoint), `Then open ${url}/`];
   const onRunning = () => {
@@ -73,7 +73,7 @@ export async function setUp(options: CliOptions, prompt: Prompt, probes: Probes,
 }
 
 /** Writes or extends the configuration, and prints its summary. */
-async function createConfig(file: string, options: CliOptions, prompt: Prompt, probes: Probes) {
+async function createConfig(file: string, options: CliOptions, prompt: Prompt, lookups: Lookups) {
   const folder = dirname(resolve(file));
   checkWritable(file);
   // The service has its own user, which a strict umask of root would lock out. Secrets have their own mode.
@@ -81,13 +81,13 @@ async function createConfig(file: string, options: CliOptions, prompt: Prompt, p
   const old = existsSync(file) ? loadConfig(file, sources, insights) : undefined;
   const bmcAddresses = options.bmc === undefined ? [] : expandAddressRange(options.bmc);
   const access = await chooseAccess(options, prompt, folder, old);
-  let discovery = await discover({ access, bmcAddresses, folder, probes });
+  let discovery = await discover({ access, bmcAddresses, folder, lookups });
   discovery = await preferAuthority(discovery);
   if (!old?.sources['ovn']) discovery = await offerOvnKeys(discovery, prompt, folder);
   if (!old?.sources['frr']) discovery = await offerRoles(discovery, prompt);
   const needsStateFile = !old || (access.isNew && old.expectations.state_file === undefined);
   const settings = {
-    ...(await askForNotifications(prompt, probes, folder, old)),
+    ...(await askForNotifications(prompt, lookups, folder, old)),
     ...(needsStateFile && { expectations: { state_file: prepareStateFile(folder) } }),
   };
   const result = await writeConfig(file, copyKeys(discovery, folder), settings, prompt, old);
@@ -101,7 +101,7 @@ async function createConfig(file: string, options: CliOptions, prompt: Prompt, p
 
 async function askForNotifications(
   prompt: Prompt,
-  probes: Probes,
+  lookups: Lookups,
   folder: string,
   old: Config | undefined,
 ): Promise<Settings> {
@@ -109,7 +109,7 @@ async function askForNotifications(
   const notify = await askForReceivers(prompt, (name, value) => saveSecret(folder, name, value));
   if (notify.length === 0) return {};
   if (old?.links.rackwatch !== undefined) return { notify };
-  const address = await askForOwnAddress(prompt, probes, old);
+  const address = await askForOwnAddress(prompt, lookups, old);
   return { ...address, ...(address.listen && (await offerLogin(prompt, folder, old?.web_config_file))), notify };
 }
 

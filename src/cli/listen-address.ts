@@ -1,5 +1,6 @@
 import { BlockList, isIP } from 'node:net';
 import { networkInterfaces } from 'node:os';
+import { bracketIPv6, stripBrackets } from '../engine/brackets.ts';
 
 export const DEFAULT_LISTEN = '127.0.0.1:9947';
 
@@ -11,15 +12,10 @@ loopback.addSubnet('127.0.0.0', 8);
 
 export const isLoopback = (host: string): boolean => /^localhost$/i.test(host) || loopback.check(host, familyOf(host));
 
-/** Removes the brackets around an IPv6 address. Other hosts are returned unchanged. */
-export const stripBrackets = (host: string): string => host.replace(/^\[|\]$/g, '');
-
 export function splitAddress(address: string): { host: string; port: number } {
   const colon = address.lastIndexOf(':');
   return { host: stripBrackets(address.slice(0, colon)), port: Number(address.slice(colon + 1)) };
 }
-
-export const bracketIPv6 = (host: string): string => (host.includes(':') ? `[${host}]` : host);
 
 /** `HOST:PORT` at which a program on this machine reaches a server that listens on `listen`. */
 export function localAddressOf(listen: string): string {

@@ -1,5 +1,5 @@
-import { DAY_MS } from '../checks/units.ts';
 import { plainText } from '../engine/plain-text.ts';
+import { DAY_MS } from '../engine/units.ts';
 import type { ReportResponse } from '../http/responses/report.ts';
 import type { Section } from '../report/sections.ts';
 import { findWeek, WEEK_HINT } from '../report/weeks.ts';

@@ -9,6 +9,7 @@ import { loadConfig } from '../config/load.ts';
 import { wantsWeeklyReport } from '../config/notify.ts';
 import { parseConfig } from '../config/problems.ts';
 import { type Config, listenAddress } from '../config/schema.ts';
+import { bracketIPv6 } from '../engine/brackets.ts';
 import { describeError } from '../engine/errors.ts';
 import { buildServer } from '../http/server.ts';
 import { loadWebConfig } from '../http/web-config.ts';
@@ -95,9 +96,9 @@ export async function listenOn(app: App, address: string, config: Config): Promi
 export const parseListen = (text: string): string => parseConfig(listenAddress, JSON.stringify(text), '--listen');
 
 export function serverUrl(server: FastifyInstance): string {
-  const { address, family, port } = server.server.address() as AddressInfo;
+  const { address, port } = server.server.address() as AddressInfo;
   const scheme = 'setSecureContext' in server.server ? 'https' : 'http';
-  return `${scheme}://${family === 'IPv6' ? `[${address}]` : address}:${port}`;
+  return `${scheme}://${bracketIPv6(address)}:${port}`;
 }
 
 export function waitForStopSignal(): Promise<void> {

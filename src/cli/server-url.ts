@@ -1,4 +1,4 @@
-import { basic } from '../protocols/http/authorization.ts';
+import { WebUrl } from '../protocols/http/web-url.ts';
 
 export interface ServerUrl {
   /** Without credentials, for requests and messages. */
@@ -12,13 +12,7 @@ export interface ServerUrl {
  * @throws an error that does not quote the URL, because the URL can contain a password
  */
 export function splitUrlCredentials(text: string): ServerUrl {
-  if (!text.includes('@')) return { url: text, authorization: undefined };
-  try {
-    const { password, username } = new URL(text);
-    if (username === '' && password === '') return { url: text, authorization: undefined };
-    const [user = '', secret = ''] = [username, password].map(decodeURIComponent);
-    return { url: text.replace(/\/\/[^/]*@/, '//'), authorization: basic(user, secret) };
-  } catch {
-    throw new Error('encode special characters in the user and password of an address: %2F for /, %25 for %');
-  }
+  const parsed = text.includes('@') ? new WebUrl(text) : undefined;
+  const authorization = parsed?.authorization?.();
+  return { url: parsed && authorization ? parsed.href : text, authorization };
 }

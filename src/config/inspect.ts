@@ -2,6 +2,7 @@ import { X509Certificate } from 'node:crypto';
 import { accessSync, constants } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import { describeError } from '../engine/errors.ts';
+import { DAY_MS } from '../engine/units.ts';
 import { describeInvalidHost } from '../foreign-errors.ts';
 import { parseMonitor, readMonHost, splitMonitors } from '../protocols/ceph/monitor/address.ts';
 import { readKeyring } from '../protocols/ceph-monitor/key.ts';
@@ -117,7 +118,6 @@ function inspectValidity(key: string, file: string, text: string, nowMs: number,
   if (message !== undefined) report(isUnusable ? 'problems' : 'warnings', key, `${file} ${message}`);
 }
 
-const DAY_MS = 86_400_000;
 const EXPIRY_WARNING_DAYS = 14;
 
 /** Checks the validity period of a certificate. `message` is absent if there is nothing to report. */

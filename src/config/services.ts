@@ -1,5 +1,6 @@
 import { isIPv4 } from 'node:net';
 import * as z from 'zod';
+import { bracketIPv6 } from '../engine/brackets.ts';
 import { SourceError } from '../engine/errors.ts';
 import { gauge } from '../engine/metric.ts';
 import type { Collector, DiscoveredAddress, OpenSource, TargetSpec } from '../engine/source.ts';
@@ -170,7 +171,7 @@ export class ServiceDiscovery {
     return this.#instances.flatMap(({ addresses, member, name, project }) => {
       const address = addresses.find(isIPv4) ?? addresses[0];
       if (address === undefined) return [];
-      return [{ address: isIPv4(address) ? address : `[${address}]`, member, instance: { project, name } }];
+      return [{ address: bracketIPv6(address), member, instance: { project, name } }];
     });
   }
 

@@ -1,3 +1,4 @@
+import { DAY_MS } from '../engine/units.ts';
 import { type DemoInstance, instances, isStandalone, members, osds } from './rack.ts';
 import type { RackState } from './state.ts';
 import { sumOf } from './sum.ts';
@@ -5,7 +6,6 @@ import { fractionOf, rateAt, totalOver, type Wave } from './wave.ts';
 
 const GIB = 2 ** 30;
 const MIB = 2 ** 20;
-const DAY_MS = 86_400_000;
 
 export const hostCpu = isStandalone
   ? { model: 'D-1541', megahertz: 2100, sockets: 1, coresPerSocket: 8, threadsPerCore: 2, threads: 16 }

@@ -1,4 +1,5 @@
 import type { WallClock } from '../engine/clock.ts';
+import { HOUR_MS } from '../engine/units.ts';
 import { noFaults } from './faults.ts';
 import { Outages, type Span } from './outages.ts';
 import { type Placement, Placements } from './placements.ts';
@@ -27,7 +28,6 @@ interface MemberState {
   readonly powered: boolean;
 }
 
-const HOUR_MS = 3_600_000;
 const MOVE_MS_PER_INSTANCE = 2000;
 
 /**

@@ -9,7 +9,7 @@ const read = (path: string): string => readFileSync(new URL(`../../${path}`, imp
 
 const stylesheets = ['base', 'menus', 'layout', 'cards', 'tables', 'drawings', 'rack', 'week', 'narrow'];
 const scripts = [
-  'ui/format',
+  'usage/format',
   ...['main', 'charts', 'forms', 'live', 'search', 'times'].map((name) => `browser/${name}`),
 ];
 

@@ -1,4 +1,5 @@
 import type { Service } from '../config/services.ts';
+import { bracketIPv6 } from '../engine/brackets.ts';
 import type { FactsView } from '../engine/insight.ts';
 import { groupBy } from '../engine/list-at.ts';
 import { type BackendServer, haproxyFacts } from '../sources/haproxy/facts.ts';
@@ -6,7 +7,6 @@ import type { InstanceFacts } from '../sources/lxd/facts.ts';
 import { homeMemberOf, instanceName, instancesByAddress, instancesByName } from './index-of-instances.ts';
 import { seemsToRun } from './index-of-members.ts';
 import { oncePerView } from './once-per-view.ts';
-import { hostInUrl } from './routes/prefix.ts';
 
 /** A backend of one load balancer, or of several that share its servers. */
 export interface Backend {
@@ -115,7 +115,7 @@ function groupServers(servers: readonly BackendServer[]): ReadonlyMap<string, re
 
 const nameOf = ({ name }: BackendServer): string => name;
 const addressOf = ({ address, port }: BackendServer): string =>
-  hostInUrl(address) + (port === undefined ? '' : `:${port}`);
+  bracketIPv6(address) + (port === undefined ? '' : `:${port}`);
 
 /** Whether servers with the same key have different values. */
 const hasConflicts = (

@@ -10,7 +10,7 @@ import type {
 import { lxdFacts } from '../sources/lxd/facts.ts';
 import { isRunning } from './cluster-view.ts';
 import { instanceName, knownInstances, knowsAllDevices } from './index-of-instances.ts';
-import { networksByName } from './index-of-networks.ts';
+import { networkOfNic } from './index-of-networks.ts';
 import type { Inventory } from './inventories/things.ts';
 import { currentList, knownList } from './known-list.ts';
 import { oncePerView } from './once-per-view.ts';
@@ -43,12 +43,11 @@ const keyOf = ({ name, project }: NetworkFacts): string => `${project}/${name}`;
 
 /** Networks can have the same subnet, so an address only counts on its own network. */
 const attachmentsByNetwork = oncePerView((facts): ReadonlyMap<string, readonly Attachment[]> => {
-  const networks = networksByName(facts);
   const attachments = new Map<string, Attachment[]>();
   for (const instance of knownInstances(facts) ?? [])
     for (const nic of instance.nics) {
-      const own = `${instance.project}/${nic.network}`;
-      listAt(attachments, networks.has(own) ? own : `default/${nic.network}`).push({ instance, nic });
+      const network = networkOfNic(facts, instance, nic);
+      if (network) listAt(attachments, keyOf(network)).push({ instance, nic });
     }
   return attachments;
 });

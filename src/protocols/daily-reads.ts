@@ -1,7 +1,7 @@
 import type { MonotonicMs } from '../engine/clock.ts';
 import { codeOf } from '../engine/errors.ts';
+import { DAY_MS } from '../engine/units.ts';
 import type { Unread } from './drive.ts';
-import { DAY_MS } from './drive.ts';
 import { withTimeout } from './with-timeout.ts';
 
 export interface DailyResult<T> {

@@ -1,3 +1,5 @@
+import { DAY_MS } from '../engine/units.ts';
+
 /** Sources omit what they do not know. */
 type Optional<T> = { readonly [K in keyof T]?: T[K] | undefined };
 
@@ -67,7 +69,6 @@ export type Smart = Optional<{
   trend: readonly number[];
 }>;
 
-export const DAY_MS = 86_400_000;
 const GROWTH_DAYS = 30;
 
 export function sumErrors({ errors = {} }: Smart = {}): number | undefined {

@@ -1,8 +1,8 @@
 import { overlapMs } from '../archive/calendar.ts';
 import { uptimePercent } from '../archive/uptime.ts';
 import { capitalized, enumerate, plural } from '../checks/finding.ts';
-import { DAY_MS, HOUR_MS, MINUTE_MS } from '../checks/units.ts';
-import { formatDuration, formatValue } from '../ui/format.ts';
+import { DAY_MS, HOUR_MS, MINUTE_MS } from '../engine/units.ts';
+import { formatDuration, formatValue } from '../usage/format.ts';
 import { MAX_LISTED } from '../verdict/incident-archive.ts';
 import type { Records } from '../verdict/records.ts';
 import { hasRecentSnapshot, type Report, type ReportedIncident, reportOf } from './report.ts';

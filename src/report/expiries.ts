@@ -1,5 +1,5 @@
 import { describeCertificates } from '../checks/members/certificates.ts';
-import { DAY_MS } from '../checks/units.ts';
+import { DAY_MS } from '../engine/units.ts';
 import { listServedCertificates } from '../model/served-certificates.ts';
 import type { LatestResult } from '../verdict/records.ts';
 import type { Look } from '../verdict/states/looks.ts';

@@ -1,8 +1,8 @@
 import { coveredMs } from '../archive/calendar.ts';
 import { plural } from '../checks/finding.ts';
-import { MINUTE_MS } from '../checks/units.ts';
 import { groupBy } from '../engine/list-at.ts';
-import { formatDuration } from '../ui/format.ts';
+import { MINUTE_MS } from '../engine/units.ts';
+import { formatDuration } from '../usage/format.ts';
 import type { Report, ReportedIncident } from './report.ts';
 
 /** An incident, or the first of several equal ones. */

@@ -2,8 +2,8 @@ import { addDays, coveredMs, lastDays, type Period } from '../archive/calendar.t
 import { keyOfSubject, MONITORING, type Subject, sumTimes, type Times, UptimeByDay } from '../archive/uptime.ts';
 import { hasLoneProject } from '../checks/lone-project.ts';
 import { listProbeTitles } from '../checks/probes/titles.ts';
-import { DAY_MS } from '../checks/units.ts';
 import { groupBy } from '../engine/list-at.ts';
+import { DAY_MS } from '../engine/units.ts';
 import { listDrives } from '../model/drives/drives.ts';
 import { type InstanceCopies, listCopies } from '../model/upkeep.ts';
 import { listVolumes } from '../model/volumes.ts';

@@ -1,8 +1,8 @@
 import { uptimePercent } from '../archive/uptime.ts';
 import { capitalized, enumerate, plural } from '../checks/finding.ts';
-import { DAY_MS, MINUTE_MS } from '../checks/units.ts';
 import { groupBy } from '../engine/list-at.ts';
-import { formatDuration } from '../ui/format.ts';
+import { DAY_MS, MINUTE_MS } from '../engine/units.ts';
+import { formatDuration } from '../usage/format.ts';
 import { stateWord } from '../verdict/describe.ts';
 import { type Line, lineOfIncident } from './digest.ts';
 import { describeTotal, listIncidentRows } from './incident-rows.ts';

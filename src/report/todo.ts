@@ -1,9 +1,9 @@
 import { affectsState, type DatedFinding, enumerate, type Finding } from '../checks/finding.ts';
 import { fillIn } from '../checks/index.ts';
-import { DAY_MS } from '../checks/units.ts';
 import type { FaultName } from '../engine/fault-names.ts';
 import type { FactsView } from '../engine/insight.ts';
 import { groupBy } from '../engine/list-at.ts';
+import { DAY_MS } from '../engine/units.ts';
 import { thingOf } from '../model/things.ts';
 import { listRebootNeeds } from '../model/upkeep.ts';
 import { formatDay } from '../verdict/acceptances/acceptance.ts';

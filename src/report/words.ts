@@ -2,8 +2,8 @@ import { localOffset, type Period } from '../archive/calendar.ts';
 import type { Subject } from '../archive/uptime.ts';
 import { enumerate, plural } from '../checks/finding.ts';
 import { withoutDefaultProject } from '../checks/lone-project.ts';
-import { DAY_MS, MINUTE_MS } from '../checks/units.ts';
-import { formatDuration, formatTime, formatValue } from '../ui/format.ts';
+import { DAY_MS, MINUTE_MS } from '../engine/units.ts';
+import { formatDuration, formatTime, formatValue } from '../usage/format.ts';
 import type { Affected } from '../verdict/affected.ts';
 import type { Outlook, Space } from './spaces.ts';
 

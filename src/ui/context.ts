@@ -9,6 +9,7 @@ import { isSingleServer } from '../model/extent.ts';
 import { hostSizes } from '../model/hosts.ts';
 import { membersByName } from '../model/index-of-members.ts';
 import { bmcFacts } from '../sources/bmc/facts.ts';
+import { formatDuration } from '../usage/format.ts';
 import { isInMemory, type RangeName, ranges } from '../usage/ring.ts';
 import type { Usage } from '../usage/usage.ts';
 import type { HistoryScope, Span } from '../verdict/history.ts';
@@ -17,7 +18,6 @@ import type { LatestResult, Records } from '../verdict/records.ts';
 import type { LastKnown } from '../verdict/states/last-known.ts';
 import type { States } from '../verdict/states/states.ts';
 import type { Verdict } from '../verdict/verdict.ts';
-import { formatDuration } from './format.ts';
 
 /** Data from Prometheus, if its address is configured. */
 export interface MonitoringData {

@@ -1,6 +1,6 @@
 import type { Period } from '../archive/calendar.ts';
 import { type Journal, startOfWeek } from '../archive/journal.ts';
-import { DAY_MS } from '../checks/units.ts';
+import { DAY_MS } from '../engine/units.ts';
 import { hasLastedIn, type LogEntry } from './log-entry.ts';
 import { SAME_EVENT_MS } from './start-times.ts';
 

@@ -1,6 +1,6 @@
 import { unite } from '../archive/calendar.ts';
 import { type Finding, isWorse } from '../checks/finding.ts';
-import { DAY_MS } from '../checks/units.ts';
+import { DAY_MS } from '../engine/units.ts';
 import { addAffected, joinAffected } from './affected.ts';
 import { type Incident, mergeIncidents } from './incidents.ts';
 import type { Interval, Observed } from './intervals.ts';

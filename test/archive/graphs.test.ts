@@ -1,7 +1,7 @@
 import fs, { mkdirSync, readFileSync, rmSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { DAY_MS } from '../../src/checks/units.ts';
+import { DAY_MS } from '../../src/engine/units.ts';
 import type { RangeName } from '../../src/usage/ring.ts';
 import { renderAt } from '../ui/render.ts';
 import { clusterWith, Serving, withMemory } from './serving.ts';

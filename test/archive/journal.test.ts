@@ -4,7 +4,7 @@ import fc from 'fast-check';
 import { expect, test, vi } from 'vitest';
 import { archiveLimits, Journal, KEPT_MS } from '../../src/archive/journal.ts';
 import { type SeriesId, ValueFiles } from '../../src/archive/values.ts';
-import { DAY_MS, HOUR_MS } from '../../src/checks/units.ts';
+import { DAY_MS, HOUR_MS } from '../../src/engine/units.ts';
 import { seed } from '../support/seed.ts';
 import { temporaryFile } from '../support/temporary.ts';
 

@@ -1,6 +1,6 @@
 import { onTestFinished, vi } from 'vitest';
 import { noTimes, type Subject } from '../../src/archive/uptime.ts';
-import { MINUTE_MS } from '../../src/checks/units.ts';
+import { MINUTE_MS } from '../../src/engine/units.ts';
 import { reportOf } from '../../src/report/report.ts';
 import { findWeek } from '../../src/report/weeks.ts';
 import type { LatestResult } from '../../src/verdict/records.ts';

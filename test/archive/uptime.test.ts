@@ -1,7 +1,7 @@
 import { cpSync, readFileSync, rmSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { uptimePercent } from '../../src/archive/uptime.ts';
-import { DAY_MS } from '../../src/checks/units.ts';
+import { DAY_MS } from '../../src/engine/units.ts';
 import type { LogEntry } from '../../src/verdict/log-entry.ts';
 import type { ObservedCluster } from '../insights/targets.ts';
 import { rowsOf } from '../ui/render.ts';

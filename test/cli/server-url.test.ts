@@ -7,6 +7,7 @@ import { runCommand } from './run-command.ts';
 test.each([
   ['http://127.0.0.1:9090', 'http://127.0.0.1:9090', undefined],
   ['https://me:pass%40word@example.net/prometheus/', 'https://example.net/prometheus/', 'me:pass@word'],
+  ['http://me:100%@127.0.0.1:9090', 'http://127.0.0.1:9090', 'me:100%'],
   ['nonsense', 'nonsense', undefined],
 ])('%s is split', (text, url, login) => {
   const authorization = login && `Basic ${Buffer.from(login).toString('base64')}`;
@@ -16,7 +17,7 @@ test.each([
 test.each([
   ['upgrade-check', '--prometheus', 'http://me:se/same@127.0.0.1:1', '--alertmanager', 'http://me:se/same@127.0.0.1:1'],
   ['rehearse', 'MemberOffline', '--alertmanager', 'http://me:se/same@127.0.0.1:1'],
-  ['preflight', 'abydos', '--url', 'http://me:se%same@127.0.0.1:1'],
+  ['preflight', 'abydos', '--url', 'http://me:se/same@127.0.0.1:1'],
 ])('%s explains how to write special characters, and does not print the password', async (...command) => {
   const { code, stderr } = await runCommand(...command);
   expect(code).toBe(1);

@@ -4,7 +4,7 @@ import { PassThrough, Readable } from 'node:stream';
 import type { DemoRack } from '../../src/demo/index.ts';
 import { createDebianRoot } from '../cli/configure/folder.ts';
 import { hostWithoutSystemd } from '../cli/init/fake-host.ts';
-import { fakeProbes } from '../cli/init/run-init.ts';
+import { fakeLookups } from '../cli/init/run-init.ts';
 import { temporaryFolder } from '../support/temporary.ts';
 import { modulesOf } from './modules.ts';
 import { interruptConfigure, interruptEnrolment } from './record-interrupted.ts';
@@ -39,7 +39,7 @@ export async function recordSetup(tree: string, rack: DemoRack, destination: str
     // Otherwise `init` creates a random password, which looks like a real secret.
     mkdirSync(join(folder, 'secrets'));
     writeFileSync(join(folder, 'secrets/web.password'), 'hunter2\n', { mode: 0o600 });
-    await setUp(options, prompt, fakeProbes({}, folder), hostWithoutSystemd);
+    await setUp(options, prompt, fakeLookups({}, folder), hostWithoutSystemd);
     configureDebian(loadConfig(config, sources, insights), root);
     // A private key does not belong in the repository.
     cpSync(folder, join(destination, 'setup'), { recursive: true, filter: (file) => !file.endsWith('.key') });

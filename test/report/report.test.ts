@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { Journal } from '../../src/archive/journal.ts';
 import { type SeriesId, ValueFiles } from '../../src/archive/values.ts';
-import { DAY_MS, HOUR_MS, MINUTE_MS } from '../../src/checks/units.ts';
 import { renderReport } from '../../src/cli/report.ts';
+import { DAY_MS, HOUR_MS, MINUTE_MS } from '../../src/engine/units.ts';
 import { toReportResponse } from '../../src/http/responses/report.ts';
 import { digestOf, weeklyDigest } from '../../src/report/digest.ts';
 import { weekAt, weekBefore } from '../../src/report/weeks.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { HOUR_MS } from '../../src/checks/units.ts';
+import { HOUR_MS } from '../../src/engine/units.ts';
 import { findWeek, weekAt } from '../../src/report/weeks.ts';
 import { useTimeZone } from '../archive/serving.ts';
 

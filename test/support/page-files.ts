@@ -13,7 +13,7 @@ export async function expectPagesWithFiles(get: (path: string) => Promise<string
     for (const [, imported = ''] of (await get(file)).matchAll(/^import .* from '(.+)';$/gm))
       files.add(posix.join(posix.dirname(file), imported));
   expect([...files]).toEqual(
-    expect.arrayContaining(['/assets/style.css', '/assets/idiomorph.js', '/assets/ui/format.js']),
+    expect.arrayContaining(['/assets/style.css', '/assets/idiomorph.js', '/assets/usage/format.js']),
   );
 }
 

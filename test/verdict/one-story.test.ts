@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { faults } from '../../src/checks/index.ts';
-import { DAY_MS } from '../../src/checks/units.ts';
+import { DAY_MS } from '../../src/engine/units.ts';
 import { toVerdictResponse } from '../../src/http/responses/verdict.ts';
 import { listDiagnoses } from '../../src/verdict/diagnoses.ts';
 import { computeVerdict, listLostInstances, type Verdict } from '../../src/verdict/verdict.ts';

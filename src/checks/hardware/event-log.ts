@@ -1,5 +1,6 @@
 import type { FactsView } from '../../engine/insight.ts';
 import { plainText } from '../../engine/plain-text.ts';
+import { HOUR_MS } from '../../engine/units.ts';
 import { viewCluster } from '../../model/cluster-view.ts';
 import { isHealed } from '../../model/healing.ts';
 import { reportedPhase } from '../../model/maintenance.ts';
@@ -11,7 +12,6 @@ import { ofMember } from '../finding.ts';
 import { amountLimit } from '../limit.ts';
 import { held, heldAs, heldFindings } from '../recordings.ts';
 import { cluster, promql, template } from '../template.ts';
-import { HOUR_MS } from '../units.ts';
 import type { Server } from './servers.ts';
 import { componentThing, fanIds, forEachServer, sensorThing, supplyIds } from './servers.ts';
 

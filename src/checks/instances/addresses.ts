@@ -1,3 +1,4 @@
+import { familyTitle } from '../../engine/units.ts';
 import { instanceName } from '../../model/index-of-instances.ts';
 import { ADDRESS, addressName, hasHadAddress } from '../../model/inventories/connectivity-things.ts';
 import { families } from '../../model/routes/announcements.ts';
@@ -9,7 +10,6 @@ import type { Fault } from '../finding.ts';
 import { fromFindings } from '../recordings.ts';
 import { ifItLasts } from '../settling.ts';
 import { template } from '../template.ts';
-import { familyTitle } from '../units.ts';
 import { networkIds, type PortFault, portThing, withSegmentFaults } from './port-faults.ts';
 
 /** A state that was read before DHCP had answered is cached for five minutes. */

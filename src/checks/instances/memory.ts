@@ -1,3 +1,4 @@
+import { percent } from '../../engine/units.ts';
 import { allInstances, instanceName, instancesByName } from '../../model/index-of-instances.ts';
 import { isIdle } from '../../model/instances.ts';
 import { lacksAgent, machinesWithoutAgent } from '../../model/machines.ts';
@@ -11,7 +12,6 @@ import { ratioLimit } from '../limit.ts';
 import { fromFindings, heldAs, lxdOrIncus } from '../recordings.ts';
 import { ifItLasts } from '../settling.ts';
 import { promql, template } from '../template.ts';
-import { percent } from '../units.ts';
 import { recentKills } from './usage-queries.ts';
 
 const maxMemoryUsed = ratioLimit(0.97, 'Used memory of an instance without its page cache, as a ratio of its limit.');

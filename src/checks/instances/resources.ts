@@ -1,4 +1,5 @@
 import { groupBy } from '../../engine/list-at.ts';
+import { DAY_MS, percent } from '../../engine/units.ts';
 import { instanceName } from '../../model/index-of-instances.ts';
 import { instanceDisks } from '../../model/instance-disks.ts';
 import { lacksAgent } from '../../model/machines.ts';
@@ -12,7 +13,6 @@ import { type Fault, ofMember } from '../finding.ts';
 import { amountLimit, ratioLimit } from '../limit.ts';
 import { heldAs, heldLxd, lxdOrIncus } from '../recordings.ts';
 import { cluster, promql, template } from '../template.ts';
-import { DAY_MS, percent } from '../units.ts';
 import { deviceUsed, filesystemUsed } from './disk-queries.ts';
 
 const maxImageDays = amountLimit(45, 'Maximum time since the server last updated its images, in days.');

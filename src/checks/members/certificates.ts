@@ -1,5 +1,6 @@
 import type { ClusterPart } from '../../engine/cluster-part.ts';
 import type { FactsOf } from '../../engine/insight.ts';
+import { DAY_MS } from '../../engine/units.ts';
 import { currentList } from '../../model/known-list.ts';
 import { thingOf } from '../../model/things.ts';
 import { bmcFacts } from '../../sources/bmc/facts.ts';
@@ -13,7 +14,6 @@ import { amountLimit, inWords } from '../limit.ts';
 import { oneOf } from '../pattern.ts';
 import { held, heldAs } from '../recordings.ts';
 import { promql, template } from '../template.ts';
-import { DAY_MS } from '../units.ts';
 
 const minDaysLeft = amountLimit(30, 'Minimum remaining validity of a certificate, in days.');
 

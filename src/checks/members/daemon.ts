@@ -1,3 +1,4 @@
+import { HOUR_MS } from '../../engine/units.ts';
 import { isRunning, viewCluster } from '../../model/cluster-view.ts';
 import { featureWarnings } from '../../model/events/lxd.ts';
 import { currentList } from '../../model/known-list.ts';
@@ -11,7 +12,6 @@ import { amountLimit } from '../limit.ts';
 import { oneOf } from '../pattern.ts';
 import { heldLxd } from '../recordings.ts';
 import { delay, promql, template } from '../template.ts';
-import { HOUR_MS } from '../units.ts';
 import { findWrongClocks } from './hosts.ts';
 import { poolFields } from './pools.ts';
 

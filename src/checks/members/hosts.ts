@@ -1,3 +1,4 @@
+import { percent } from '../../engine/units.ts';
 import { thingOf } from '../../model/things.ts';
 import { lxdFacts } from '../../sources/lxd/facts.ts';
 import { withSeveralServers } from '../applies.ts';
@@ -7,7 +8,6 @@ import type { Fault } from '../finding.ts';
 import { amountLimit, ratioLimit } from '../limit.ts';
 import { heldAs, lxdOrIncus } from '../recordings.ts';
 import { cluster, delay, promql, template } from '../template.ts';
-import { percent } from '../units.ts';
 
 const maxMemoryUsed = ratioLimit(0.95, 'Used memory of a host without caches, as a ratio.');
 

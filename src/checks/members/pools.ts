@@ -1,3 +1,4 @@
+import { percent } from '../../engine/units.ts';
 import { diskOfPool } from '../../model/hosts.ts';
 import { knownList } from '../../model/known-list.ts';
 import { thingId, thingOf } from '../../model/things.ts';
@@ -10,7 +11,6 @@ import { ratioLimit } from '../limit.ts';
 import { heldAs, heldLxd } from '../recordings.ts';
 import { afterAChange } from '../settling.ts';
 import { delay, type Limit, type Limits, promql, type Template, template } from '../template.ts';
-import { percent } from '../units.ts';
 
 /** The fields of a fault that identify a storage pool. Shared pools have no member. */
 export const poolFields = ({ member, name }: { readonly name: string; readonly member?: string }) => ({

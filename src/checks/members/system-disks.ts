@@ -1,3 +1,4 @@
+import { percent } from '../../engine/units.ts';
 import {
   answeringNodes,
   blockedDatabaseDisks,
@@ -13,7 +14,6 @@ import type { Fault } from '../finding.ts';
 import { ratioLimit } from '../limit.ts';
 import { fromFindings, heldPerInstance } from '../recordings.ts';
 import { promql, template } from '../template.ts';
-import { percent } from '../units.ts';
 import { orFromFindings } from './host-alerts.ts';
 
 /** Completes a sentence about a system disk. Undefined without a fault. */

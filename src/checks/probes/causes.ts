@@ -1,3 +1,4 @@
+import { bracketIPv6 } from '../../engine/brackets.ts';
 import type { FactsView } from '../../engine/insight.ts';
 import { isRunning } from '../../model/cluster-view.ts';
 import { isIdle } from '../../model/instances.ts';
@@ -6,7 +7,7 @@ import type { PathFaults } from '../../model/paths/path.ts';
 import { pathsToDisks } from '../../model/paths/to-disks.ts';
 import type { PlacedProbe } from '../../model/probes/probes.ts';
 import { mappingsOf } from '../../model/probes/published.ts';
-import { contains, hostInUrl, parsePrefix } from '../../model/routes/prefix.ts';
+import { contains, parsePrefix } from '../../model/routes/prefix.ts';
 import { servedCertificateThing } from '../../model/served-certificates.ts';
 import { type Thing, thingOf } from '../../model/things.ts';
 import { instanceThing, programThing } from '../../model/things-of-facts.ts';
@@ -98,7 +99,7 @@ function faultsOfAddress({ about, findings, paths }: Evidence, probe: PlacedProb
     ...(publication?.listener ? about(publication.listener.thing) : []).filter(({ items }) =>
       items?.some((item) => targets.includes(item)),
     ),
-    ...about(thingOf('balanced', `${hostInUrl(address)}:${port}/tcp`)),
+    ...about(thingOf('balanced', `${bracketIPv6(address)}:${port}/tcp`)),
   ];
   if (failure?.isRefused) return ofListener;
   const isOutside = !publication && instances.length === 0;

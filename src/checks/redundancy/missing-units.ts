@@ -1,4 +1,5 @@
 import type { ClusterPart } from '../../engine/cluster-part.ts';
+import { familyTitle } from '../../engine/units.ts';
 import { allAddressesOf } from '../../model/routes/prefix.ts';
 import type { RedundancyRow, ServiceRow } from '../../model/services/rows.ts';
 import { toleratedFailures } from '../../model/services/rows.ts';
@@ -17,7 +18,6 @@ import {
   memberSuffix,
 } from '../finding.ts';
 import { oneOf } from '../pattern.ts';
-import { familyTitle } from '../units.ts';
 import { explainMissingUnits } from './explain-units.ts';
 
 /** Components that each server has for itself. */

@@ -1,4 +1,5 @@
 import { groupBy } from '../../engine/list-at.ts';
+import { familyTitle } from '../../engine/units.ts';
 import {
   DEFAULT_ROUTE,
   hasDefaultRoute,
@@ -20,7 +21,6 @@ import type { Fault } from '../finding.ts';
 import { fromFindings } from '../recordings.ts';
 import { ifItLasts } from '../settling.ts';
 import { template } from '../template.ts';
-import { familyTitle } from '../units.ts';
 import { titleOf } from './sessions.ts';
 import { findPartlyWithdrawn, findWithdrawnPrefixes, listWithdrawals, outageThing } from './withdrawn-prefixes.ts';
 

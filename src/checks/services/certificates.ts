@@ -1,10 +1,10 @@
+import { DAY_MS, HOUR_MS } from '../../engine/units.ts';
 import { type CertificateInUse, listServedCertificates, validityOf } from '../../model/served-certificates.ts';
 import { defineFault, type FaultDefinition } from '../definition.ts';
 import { enumerate, type Fault, plural } from '../finding.ts';
 import { amountLimit, ratioLimit } from '../limit.ts';
 import { fromFindings } from '../recordings.ts';
 import { template } from '../template.ts';
-import { DAY_MS, HOUR_MS } from '../units.ts';
 
 const maxWarningDays = amountLimit(30, 'Earliest warning before a certificate of a service expires, in days.');
 

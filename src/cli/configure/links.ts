@@ -1,6 +1,7 @@
 import { isIP } from 'node:net';
 import type { Config } from '../../config/schema.ts';
-import { isLoopback, splitAddress, stripBrackets } from '../listen-address.ts';
+import { stripBrackets } from '../../engine/brackets.ts';
+import { isLoopback, splitAddress } from '../listen-address.ts';
 
 /** The addresses of the generated setups. These programs have no login, so no link opens them to the network. */
 export const addresses = { grafana: '127.0.0.1:3000', prometheus: '127.0.0.1:9090', alertmanager: '127.0.0.1:9093' };

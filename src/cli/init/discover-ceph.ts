@@ -1,7 +1,7 @@
 import { isIP } from 'node:net';
+import { bracketIPv6, stripBrackets } from '../../engine/brackets.ts';
 import { shortName } from '../../model/joins/match-members.ts';
-import { bracketIPv6, stripBrackets } from '../listen-address.ts';
-import type { Probes } from './probes.ts';
+import type { Lookups } from './lookups.ts';
 
 /** A member, or an instance that may run daemons of Ceph. */
 export interface Machine {
@@ -38,17 +38,17 @@ interface Answer {
 export async function discoverCeph(
   machines: readonly Machine[],
   isInUse: boolean,
-  probes: Probes,
+  lookups: Lookups,
   signal: AbortSignal,
 ): Promise<FoundCeph> {
   const apiHostOf = ({ host }: Machine) => (host === undefined ? [] : [host]);
-  const atApi = await askManagers(machines, apiHostOf, probes);
+  const atApi = await askManagers(machines, apiHostOf, lookups);
   const needsMore = isInUse && atApi.every(({ text }) => text === '');
   const silent = machines.filter((machine) => atApi.every((answer) => answer.machine !== machine));
-  const answers = [...atApi, ...(needsMore ? await askManagers(silent, (one) => one.otherAddresses, probes) : [])];
+  const answers = [...atApi, ...(needsMore ? await askManagers(silent, (one) => one.otherAddresses, lookups) : [])];
   const text = answers.map((answer) => answer.text).join('\n');
   const listed = unique(listDaemons(text, 'mon').flatMap(({ addresses }) => addresses));
-  const reachable = await probes.findMonitors(listed.length > 0 ? listed : machines.flatMap(apiHostOf), signal);
+  const reachable = await lookups.findMonitors(listed.length > 0 ? listed : machines.flatMap(apiHostOf), signal);
   return {
     managers: listManagers(machines, answers, text).map(managerUrl),
     // Includes a monitor that is down now.
@@ -64,11 +64,11 @@ const unique = (values: readonly string[]): readonly string[] => [...new Set(val
 async function askManagers(
   machines: readonly Machine[],
   addressesOf: (machine: Machine) => readonly string[],
-  probes: Probes,
+  lookups: Lookups,
 ): Promise<readonly Answer[]> {
   const ask = async (machine: Machine) => {
     const answers = addressesOf(machine).map(async (host) => {
-      const text = await probes.readManager(managerUrl(host));
+      const text = await lookups.readManager(managerUrl(host));
       return text === undefined ? [] : [{ machine, host, text }];
     });
     return (await Promise.all(answers)).flat().slice(0, 1);

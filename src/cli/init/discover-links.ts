@@ -1,6 +1,6 @@
+import { stripBrackets } from '../../engine/brackets.ts';
 import type { Topology } from '../../protocols/lxd/cluster.ts';
 import { type Network, type NetworkState, networkNamesOf } from '../../protocols/lxd/network-api.ts';
-import { stripBrackets } from '../listen-address.ts';
 import type { Read } from './progress.ts';
 import type { Host } from './propose-links.ts';
 

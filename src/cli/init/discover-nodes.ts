@@ -1,6 +1,6 @@
-import { bracketIPv6, stripBrackets } from '../listen-address.ts';
+import { bracketIPv6, stripBrackets } from '../../engine/brackets.ts';
 import type { FoundLxd } from './discover-lxd.ts';
-import type { Probes } from './probes.ts';
+import type { Lookups } from './lookups.ts';
 
 export const NODE_PORT = 9100;
 
@@ -13,13 +13,13 @@ export interface FoundNode {
  * Looks for node_exporter at the address of each member. IncusOS relays its own.
  * @param endpoint a standalone server is where this host has reached it, whatever it listens on
  */
-export async function discoverNodes(lxd: FoundLxd, endpoint: string, probes: Probes): Promise<readonly FoundNode[]> {
+export async function discoverNodes(lxd: FoundLxd, endpoint: string, lookups: Lookups): Promise<readonly FoundNode[]> {
   if (lxd.platform === 'IncusOS') return [];
   const ownHost = endpoint.startsWith('unix:') ? '127.0.0.1' : stripBrackets(new URL(endpoint).hostname);
   const found = lxd.members.map(async ({ host, name: member }) => {
     const address = lxd.clustered ? host : ownHost;
     const url = address && `http://${bracketIPv6(address)}:${NODE_PORT}`;
-    return url && (await probes.hasNodeExporter(url)) ? { member, url } : undefined;
+    return url && (await lookups.hasNodeExporter(url)) ? { member, url } : undefined;
   });
   return (await Promise.all(found)).filter((node) => node !== undefined);
 }

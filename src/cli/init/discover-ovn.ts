@@ -1,7 +1,7 @@
-import { bracketIPv6, stripBrackets } from '../listen-address.ts';
+import { bracketIPv6, stripBrackets } from '../../engine/brackets.ts';
 import type { Machine } from './discover-ceph.ts';
+import type { Lookups } from './lookups.ts';
 import { findOvnKeys, MICROOVN_DATA, type OvnKeys } from './ovn-keys.ts';
-import type { Probes } from './probes.ts';
 
 export interface FoundOvn {
   /** `ssl:HOST:PORT` of every server. */
@@ -32,13 +32,13 @@ export const needsKeys = ({ northbound, tls }: FoundOvn): boolean =>
   tls === undefined && northbound.some((remote) => remote.startsWith('ssl:'));
 
 /** Returns the northbound servers that LXD uses, and the southbound servers on the same hosts. */
-export async function discoverOvn(evidence: OvnEvidence, probes: Probes): Promise<FoundOvn> {
-  const northbound = await findNorthbound(evidence, probes);
+export async function discoverOvn(evidence: OvnEvidence, lookups: Lookups): Promise<FoundOvn> {
+  const northbound = await findNorthbound(evidence, lookups);
   const southboundCandidates = northbound.map((remote) =>
     remote.startsWith('unix:') ? remote.replace('ovnnb_db', 'ovnsb_db') : remote.replace(/\d+$/, `${SOUTHBOUND_PORT}`),
   );
   const filterAnswering = async (remotes: readonly string[]) => {
-    const results = await Promise.all(remotes.map((remote) => isAnswering(remote, probes)));
+    const results = await Promise.all(remotes.map((remote) => isAnswering(remote, lookups)));
     return remotes.filter((_, index) => results[index]);
   };
   const [north, south] = await Promise.all([
@@ -51,34 +51,34 @@ export async function discoverOvn(evidence: OvnEvidence, probes: Probes): Promis
     northbound,
     southbound: southboundCandidates.filter((remote, index) => south.includes(remote) || isDown(index)),
     answers: north.length > 0,
-    tls: northbound.some((remote) => remote.startsWith('ssl:')) ? findOvnKeys(evidence.folder, probes) : undefined,
+    tls: northbound.some((remote) => remote.startsWith('ssl:')) ? findOvnKeys(evidence.folder, lookups) : undefined,
   };
 }
 
 async function findNorthbound(
   { connection, isInUse, members }: OvnEvidence,
-  probes: Probes,
+  lookups: Lookups,
 ): Promise<readonly string[]> {
   if (!isInUse && connection === undefined) return [];
   // MicroOVN keeps this file up to date. The setting of LXD is outdated after a database has moved.
-  const ofMicroovn = /^OVN_NB_CONNECT="?([^"\n]+)/m.exec(probes.readFile(`${MICROOVN_DATA}/env/ovn.env`) ?? '')?.[1];
+  const ofMicroovn = /^OVN_NB_CONNECT="?([^"\n]+)/m.exec(lookups.readFile(`${MICROOVN_DATA}/env/ovn.env`) ?? '')?.[1];
   const listed = (ofMicroovn ?? connection ?? DEFAULT_SOCKET)
     .split(',')
     .map((text) => text.trim())
-    .filter((remote) => (remote.startsWith('unix:') ? probes.exists(socketOf(remote)) : splitRemote(remote)));
+    .filter((remote) => (remote.startsWith('unix:') ? lookups.exists(socketOf(remote)) : splitRemote(remote)));
   if (listed.length > 0) return listed;
-  const atApi = await searchMembers(members, ({ host }) => (host === undefined ? [] : [host]), probes);
-  return atApi.length > 0 ? atApi : searchMembers(members, ({ otherAddresses }) => otherAddresses, probes);
+  const atApi = await searchMembers(members, ({ host }) => (host === undefined ? [] : [host]), lookups);
+  return atApi.length > 0 ? atApi : searchMembers(members, ({ otherAddresses }) => otherAddresses, lookups);
 }
 
 /** The first address of each member at which a northbound server answers. */
 async function searchMembers(
   members: readonly Machine[],
   addressesOf: (member: Machine) => readonly string[],
-  probes: Probes,
+  lookups: Lookups,
 ): Promise<readonly string[]> {
   const tryAddress = async (host: string) => {
-    const scheme = await probes.findDatabase(host, NORTHBOUND_PORT);
+    const scheme = await lookups.findDatabase(host, NORTHBOUND_PORT);
     return scheme ? [`${scheme}:${bracketIPv6(host)}:${NORTHBOUND_PORT}`] : [];
   };
   const search = async (member: Machine) => (await Promise.all(addressesOf(member).map(tryAddress))).flat().slice(0, 1);
@@ -92,7 +92,9 @@ function splitRemote(remote: string): { readonly host: string; readonly port: nu
   return host === undefined || Number(port) > 65_535 ? undefined : { host: stripBrackets(host), port: Number(port) };
 }
 
-async function isAnswering(remote: string, probes: Probes): Promise<boolean> {
+async function isAnswering(remote: string, lookups: Lookups): Promise<boolean> {
   const server = splitRemote(remote);
-  return server ? (await probes.findDatabase(server.host, server.port)) !== undefined : probes.exists(socketOf(remote));
+  return server
+    ? (await lookups.findDatabase(server.host, server.port)) !== undefined
+    : lookups.exists(socketOf(remote));
 }

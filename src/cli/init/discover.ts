@@ -10,8 +10,8 @@ import { discoverLxd } from './discover-lxd.ts';
 import { discoverNodes } from './discover-nodes.ts';
 import { discoverOvn, needsKeys } from './discover-ovn.ts';
 import { saveOvnKeys } from './files.ts';
+import type { Lookups } from './lookups.ts';
 import type { LxdAccess } from './lxd-access.ts';
-import type { Probes } from './probes.ts';
 import { deadline, Progress } from './progress.ts';
 import type { Prompt } from './prompt.ts';
 import { proposeLinks } from './propose-links.ts';
@@ -25,10 +25,10 @@ export interface Search {
   readonly bmcAddresses: readonly string[];
   /** Folder of the configuration. */
   readonly folder: string;
-  readonly probes: Probes;
+  readonly lookups: Lookups;
 }
 
-export async function discover({ access, bmcAddresses, folder, probes }: Search): Promise<Discovery> {
+export async function discover({ access, bmcAddresses, folder, lookups }: Search): Promise<Discovery> {
   process.stdout.write(`Reading ${access.endpoint}.\n`);
   const progress = new Progress();
   const lxd = await discoverLxd(access, progress, bmcAddresses.length > 0).catch((error: unknown) => {
@@ -39,10 +39,10 @@ export async function discover({ access, bmcAddresses, folder, probes }: Search)
   const layers = listLayersOf(lxd.layerUsers, { notMonitored: [], sources: [] }).map(({ layer }) => layer);
   const signal = deadline(TIMEOUT_MS);
   const [ceph, ovn, bmcs, nodes] = await Promise.all([
-    progress.watch('Ceph', discoverCeph([...members, ...cephInstances], layers.includes('ceph'), probes, signal)),
-    progress.watch('OVN', discoverOvn({ connection, isInUse: layers.includes('ovn'), members, folder }, probes)),
+    progress.watch('Ceph', discoverCeph([...members, ...cephInstances], layers.includes('ceph'), lookups, signal)),
+    progress.watch('OVN', discoverOvn({ connection, isInUse: layers.includes('ovn'), members, folder }, lookups)),
     progress.watch('BMCs', discoverBmcs(bmcAddresses, lxd.membersByBoardUuid, signal)),
-    progress.watch('node_exporter', discoverNodes(lxd, access.endpoint, probes)),
+    progress.watch('node_exporter', discoverNodes(lxd, access.endpoint, lookups)),
   ]);
   const { missed } = progress;
   // Roles that are derived from a part of the devices can be wrong, and a later run would keep them.

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { faultOfCertificates, faultOfKey, faultOfPair } from '../../protocols/tls/pem.ts';
-import type { Probes } from './probes.ts';
+import type { Lookups } from './lookups.ts';
 
 /** The three parts of `tls:` in the source `ovn`, as paths or as PEM. */
 export interface OvnKeys {
@@ -37,8 +37,8 @@ export const copiesIn = (folder: string): OvnKeys => ({
 });
 
 /** The first complete and valid set of files: copies in `folder`, or those of a member if this host is one. */
-export function findOvnKeys(folder: string, probes: Probes): OvnKeys | undefined {
-  const ofIncusDeploy = probes.listFolder('/etc/ovn').flatMap((file) => {
+export function findOvnKeys(folder: string, lookups: Lookups): OvnKeys | undefined {
+  const ofIncusDeploy = lookups.listFolder('/etc/ovn').flatMap((file) => {
     const base = `/etc/ovn/${file.replace(/\.ca\.crt$/, '')}`;
     const keys = { authority: `${base}.ca.crt`, certificate: `${base}.server.crt`, key_file: `${base}.server.key` };
     return file.endsWith('.ca.crt') ? [keys] : [];
@@ -51,7 +51,7 @@ export function findOvnKeys(folder: string, probes: Probes): OvnKeys | undefined
     ...ofIncusDeploy,
   ];
   return candidates.find((files) => {
-    const [authority = '', certificate = '', key = ''] = ovnKeyParts.map((part) => probes.readFile(files[part]));
+    const [authority = '', certificate = '', key = ''] = ovnKeyParts.map((part) => lookups.readFile(files[part]));
     return areValid({ authority, certificate, key_file: key });
   });
 }

@@ -1,8 +1,9 @@
 import { BlockList, isIP } from 'node:net';
 import type { Config } from '../../config/schema.ts';
+import { bracketIPv6, stripBrackets } from '../../engine/brackets.ts';
 import { isWebUrl } from '../configure/integrations.ts';
-import { bracketIPv6, DEFAULT_LISTEN, isLoopback, splitAddress, stripBrackets } from '../listen-address.ts';
-import type { Probes } from './probes.ts';
+import { DEFAULT_LISTEN, isLoopback, splitAddress } from '../listen-address.ts';
+import type { Lookups } from './lookups.ts';
 import type { Prompt } from './prompt.ts';
 import type { Settings } from './render.ts';
 
@@ -17,19 +18,19 @@ for (const [network, bits] of [
   privateAddresses.addSubnet(network, bits);
 
 /** Never a public address, because the password would cross the internet without TLS. */
-const proposeHost = (probes: Probes): string =>
-  probes.listOwnAddresses().find((address) => privateAddresses.check(address)) ?? '127.0.0.1';
+const proposeHost = (lookups: Lookups): string =>
+  lookups.listOwnAddresses().find((address) => privateAddresses.check(address)) ?? '127.0.0.1';
 
 /** Asks for the base of the links in messages. @returns it, and the keys that make rackwatch answer there */
-export async function askForOwnAddress(prompt: Prompt, probes: Probes, old: Config | undefined): Promise<Settings> {
+export async function askForOwnAddress(prompt: Prompt, lookups: Lookups, old: Config | undefined): Promise<Settings> {
   const { host: listenHost, port } = splitAddress(old?.listen ?? DEFAULT_LISTEN);
   // A Prometheus may already scrape the address of an existing configuration, so the default keeps it.
-  const proposal = old && !['', '::', '0.0.0.0'].includes(listenHost) ? bracketIPv6(listenHost) : proposeHost(probes);
+  const proposal = old && !['', '::', '0.0.0.0'].includes(listenHost) ? bracketIPv6(listenHost) : proposeHost(lookups);
   const url = await askForUrl(prompt, proposal, port);
   const host = stripBrackets(url.hostname);
   // Any other scheme or port is that of a reverse proxy.
   const isDirect = url.protocol === 'http:' && Number(url.port) === port && !isLoopback(host);
-  const address = isDirect && isLoopback(listenHost) ? await chooseAddress(host, prompt, probes) : undefined;
+  const address = isDirect && isLoopback(listenHost) ? await chooseAddress(host, prompt, lookups) : undefined;
   const hosts = old?.hosts ?? [];
   const needsHostsEntry = isIP(host) === 0 && host.includes('.') && !hosts.includes(host);
   return {
@@ -51,13 +52,13 @@ async function askForUrl(prompt: Prompt, proposal: string, port: number): Promis
 }
 
 /** The address of this host that `host` stands for. Behind NAT, or without a DNS record, only the user knows it. */
-async function chooseAddress(host: string, prompt: Prompt, probes: Probes): Promise<string> {
-  const candidates = isIP(host) === 0 ? await probes.resolve(host) : [host];
-  const own = probes.listOwnAddresses().find((address) => candidates.includes(address));
+async function chooseAddress(host: string, prompt: Prompt, lookups: Lookups): Promise<string> {
+  const candidates = isIP(host) === 0 ? await lookups.resolve(host) : [host];
+  const own = lookups.listOwnAddresses().find((address) => candidates.includes(address));
   if (own) return own;
   for (;;) {
     const question = `  IP address of this host to listen on for ${host}, or 0.0.0.0 for all`;
-    const answer = stripBrackets(await prompt.ask(question, proposeHost(probes)));
+    const answer = stripBrackets(await prompt.ask(question, proposeHost(lookups)));
     if (isIP(answer) !== 0) return answer;
     process.stdout.write('  Not an IP address.\n');
   }

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
+import { bracketIPv6 } from '../../engine/brackets.ts';
 import { shellWord } from '../../verdict/acceptances/command.ts';
 import { SERVICE_FOLDER } from '../default-config.ts';
-import { bracketIPv6 } from '../listen-address.ts';
 import { sudo } from '../suggest-command.ts';
 import { MANAGER_PORT } from './discover-ceph.ts';
 import type { FoundLxd } from './discover-lxd.ts';

@@ -1,9 +1,9 @@
 import type { App } from '../../app.ts';
 import { disk } from '../../archive/disk.ts';
-import { DAY_MS } from '../../checks/units.ts';
 import { wantsWeeklyReport } from '../../config/notify.ts';
 import { delay } from '../../engine/clock.ts';
 import { describeError } from '../../engine/errors.ts';
+import { DAY_MS } from '../../engine/units.ts';
 import type { Digest } from '../../report/digest.ts';
 import { type Week, weekAt, weekBefore } from '../../report/weeks.ts';
 import { describeSite } from '../configure/site.ts';

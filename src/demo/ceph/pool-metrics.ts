@@ -1,3 +1,4 @@
+import { DAY_MS } from '../../engine/units.ts';
 import { type DemoOsd, members, osds } from '../rack.ts';
 import type { RackState } from '../state.ts';
 import { sumOf } from '../sum.ts';
@@ -99,8 +100,6 @@ export function writePoolMetrics(writer: MetricsWriter, cluster: CephCluster): v
   for (const unit of ['bytes', 'objects', 'keys']) writeGauge(`recovering_${unit}_per_sec`, () => 0);
   writePgs(writer, poolStates, state);
 }
-
-const DAY_MS = 86_400_000;
 
 /** Ratio of used space of a pool that is filling up; undefined for other pools. */
 function usedRatioOf({ name }: DemoPool, { clock, faults, speed }: RackState): number | undefined {

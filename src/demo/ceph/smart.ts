@@ -1,7 +1,6 @@
+import { DAY_MS } from '../../engine/units.ts';
 import { type DemoDrive, type DriveFault, drivesOf, nvmeHealthOf } from '../drives.ts';
 import type { RackState } from '../state.ts';
-
-const DAY_MS = 86_400_000;
 
 /** The answer to `ceph device get-health-metrics`: the JSON of smartctl from the last two midnights. */
 export function storedSamples({ clock, faults }: RackState, member: string, deviceId: string): string {

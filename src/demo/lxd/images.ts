@@ -1,4 +1,5 @@
 import { createHash } from 'node:crypto';
+import { DAY_MS } from '../../engine/units.ts';
 import type { RackState } from '../state.ts';
 import { allProjects, projectsWithImages } from './projects.ts';
 import { ApiError, type ApiRequest, formatTime, projectOf, urlOf } from './request.ts';
@@ -64,7 +65,6 @@ const updateSourceOf = (alias: string, image_type: DemoImage['type']) => ({
   image_type,
 });
 
-const DAY_MS = 86_400_000;
 const DOWNLOAD_TIME_OF_DAY_MS = 8 * 3_600_000;
 
 /** Ubuntu publishes images daily, and LXD downloads them at 08:00. */

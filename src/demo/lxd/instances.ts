@@ -1,3 +1,4 @@
+import { DAY_MS } from '../../engine/units.ts';
 import { usedDiskBytesOf, volumeOf } from '../load.ts';
 import type { Placement } from '../placements.ts';
 import { type DemoInstance, instances } from '../rack.ts';
@@ -9,7 +10,6 @@ import { ApiError, type ApiRequest, formatTime, isForAllProjects, projectOf, url
 import { mainPool, poolOf } from './storage.ts';
 import { snapshotSchedule, snapshotTimes } from './volumes.ts';
 
-const DAY_MS = 86_400_000;
 const BASE_IMAGE_FINGERPRINT = '4b8d7e1f0c2a96535e1d8f7a6b3c9024d5e6f7081928374655647382910abcde';
 
 /** `GET /1.0/instances` for one project or all projects. Supports all values of `recursion`. */

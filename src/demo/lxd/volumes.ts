@@ -1,10 +1,9 @@
+import { DAY_MS } from '../../engine/units.ts';
 import { VOLUME_GIB, volumeOf } from '../load.ts';
 import { instances, isStandalone } from '../rack.ts';
 import type { RackState } from '../state.ts';
 import { ApiError, type ApiRequest, formatTime, urlOf } from './request.ts';
 import { mainPool, storagePools } from './storage.ts';
-
-const DAY_MS = 86_400_000;
 
 export const snapshotSchedule = '0 3 * * *';
 

@@ -1,8 +1,8 @@
 import type { Period } from '../../archive/calendar.ts';
 import type { Subject } from '../../archive/uptime.ts';
-import { DAY_MS, HOUR_MS, MINUTE_MS } from '../../checks/units.ts';
 import { type ClusterPart, clusterParts } from '../../engine/cluster-part.ts';
 import type { FaultName } from '../../engine/fault-names.ts';
+import { DAY_MS, HOUR_MS, MINUTE_MS } from '../../engine/units.ts';
 import type { Measure } from '../../usage/measures.ts';
 import { addAffected } from '../../verdict/affected.ts';
 import type { Past } from '../../verdict/history.ts';

@@ -1,5 +1,5 @@
 import type { Period } from '../../archive/calendar.ts';
-import { DAY_MS, MINUTE_MS } from '../../checks/units.ts';
+import { DAY_MS, MINUTE_MS } from '../../engine/units.ts';
 import type { Measure } from '../../usage/measures.ts';
 import { dailyFactor, fractionOf } from '../wave.ts';
 

@@ -1,3 +1,4 @@
+import { HOUR_MS } from '../../engine/units.ts';
 import { type DemoInstance, instances } from '../rack.ts';
 import type { Scenario } from '../scenario.ts';
 import type { DemoWarning } from '../state.ts';
@@ -24,7 +25,6 @@ const cutLinks = (member: string, ...ports: readonly string[]) =>
     (state, port) => state.restoreLink(member, port),
   );
 
-const HOUR_MS = 3_600_000;
 const missingSource = 'Failed start validation for device "data": Missing source path "/srv/data" for disk "data"';
 const photosInstance = findInstance('home/photos');
 const poolWarning: DemoWarning = {

@@ -1,6 +1,7 @@
 import type { FactsView } from '../../engine/insight.ts';
 import { groupBy } from '../../engine/list-at.ts';
-import { DAY_MS, errorKinds, type Unread } from '../../sources/lxd/facts.ts';
+import { DAY_MS } from '../../engine/units.ts';
+import { errorKinds, type Unread } from '../../sources/lxd/facts.ts';
 import type { NotVerified } from '../not-verified/item.ts';
 import type { Drive } from './drives.ts';
 import { describeDrive, lacksWear, listDrives } from './drives.ts';

@@ -1,3 +1,4 @@
+import { bracketIPv6 } from '../../engine/brackets.ts';
 import type { FactsView, HasSeen } from '../../engine/insight.ts';
 import { groupBy } from '../../engine/list-at.ts';
 import { dnsFacts } from '../../sources/dns/facts.ts';
@@ -11,7 +12,7 @@ import { currentList } from '../known-list.ts';
 import { formerHolders } from '../listeners.ts';
 import type { NotVerified } from '../not-verified/item.ts';
 import { oncePerView } from '../once-per-view.ts';
-import { canonicalAddress, contains, hostInUrl, parsePrefix } from '../routes/prefix.ts';
+import { canonicalAddress, contains, parsePrefix } from '../routes/prefix.ts';
 import type { Thing } from '../things.ts';
 import { thingOf } from '../things.ts';
 import type { Publication } from './published.ts';
@@ -132,7 +133,7 @@ export interface Unprobed extends Candidate {
 export function listUnprobed(input: ProbeInput): readonly Unprobed[] {
   const probed = new Set([
     ...listProbes(input).flatMap(({ port, publication: one }) =>
-      one ? [one.address, `${hostInUrl(one.address)}:${port}`] : [],
+      one ? [one.address, `${bracketIPv6(one.address)}:${port}`] : [],
     ),
     ...input.facts.of(dnsFacts).map(({ facts: { server } }) => canonicalAddress(server?.name ?? '')),
   ]);
@@ -140,7 +141,7 @@ export function listUnprobed(input: ProbeInput): readonly Unprobed[] {
     .filter(({ name, obstacle }) => obstacle && !probed.has(name))
     .map((candidate) => {
       const { needsProbe, publication, target } = candidate;
-      const host = isRoutable(publication.address) ? hostInUrl(publication.address) : 'ADDRESS';
+      const host = isRoutable(publication.address) ? bracketIPv6(publication.address) : 'ADDRESS';
       return { ...candidate, line: needsProbe ? `- tcp://${host}:${target?.port ?? 'PORT'}` : undefined };
     });
 }

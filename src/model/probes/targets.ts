@@ -1,3 +1,4 @@
+import { bracketIPv6 } from '../../engine/brackets.ts';
 import type { FactsView } from '../../engine/insight.ts';
 import { groupBy, listAt } from '../../engine/list-at.ts';
 import { type InstanceFacts, lxdFacts, type NetworkFacts, type PortRange } from '../../sources/lxd/facts.ts';
@@ -15,7 +16,7 @@ import { isIdle } from '../instances.ts';
 import { completeList, knownList } from '../known-list.ts';
 import { projectsWithoutAddress } from '../listeners.ts';
 import { oncePerView } from '../once-per-view.ts';
-import { canonicalAddress, contains, hostInUrl, parsePrefix } from '../routes/prefix.ts';
+import { canonicalAddress, contains, parsePrefix } from '../routes/prefix.ts';
 import { isGatewayOf } from '../segments.ts';
 import { partOf, thingId } from '../things.ts';
 import { instanceThing } from '../things-of-facts.ts';
@@ -89,7 +90,7 @@ function describePort(facts: FactsView, publication: Publication, port: number):
   const mappings = mappingsOf(publication, port);
   const targetPorts = mappings.map((mapping) => targetPortOf(mapping, port));
   const [protocol = 'tcp', other] = new Set(targetPorts.map((one) => protocols[one] ?? 'tcp'));
-  const name = `${hostInUrl(host)}:${port}`;
+  const name = `${bracketIPv6(host)}:${port}`;
   const candidate = {
     publication,
     name,
@@ -102,8 +103,7 @@ function describePort(facts: FactsView, publication: Publication, port: number):
   if (host === '0.0.0.0' || host === '::')
     return { ...candidate, obstacle: 'its server reports no address: set core.https_address', needsProbe: true };
   if (!isRoutable(host)) return { ...candidate, obstacle: 'it is a local address' };
-  const isStopped = (one: InstanceFacts) => isIdle(one);
-  const isClosed = kind === 'proxy device' && mappings.every(({ instances }) => instances.every(isStopped));
+  const isClosed = kind === 'proxy device' && mappings.every(({ instances }) => instances.every(isIdle));
   if (isClosed) return { ...candidate, obstacle: 'its instance is stopped' };
   if (!isProxied || listensOnItsServer(facts, publication, name)) return candidate;
   return {
@@ -133,7 +133,7 @@ export function matchesTarget(pattern: string, { name, publication: { address } 
     .toLowerCase()
     .replace(/^\[(.+)\]/, (_, inner: string) => `[${canonicalAddress(inner) ?? inner}]`);
   // An IPv6 address can end like a port.
-  const spellings = text.startsWith('*:') ? [name] : [name, address, hostInUrl(address)];
+  const spellings = text.startsWith('*:') ? [name] : [name, address, bracketIPv6(address)];
   return spellings.some((one) => matchesWildcard(text, one)) || contains(parsePrefix(text), parsePrefix(address));
 }
 

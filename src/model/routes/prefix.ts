@@ -1,4 +1,4 @@
-import { isIP, isIPv4, isIPv6 } from 'node:net';
+import { isIP, isIPv4 } from 'node:net';
 
 /** A normalized prefix. */
 export interface Prefix {
@@ -63,8 +63,6 @@ export function coveredBy(prefixes: readonly Prefix[]): (prefix: Prefix) => bool
 }
 
 export const familyOf = (prefix: string): Prefix['family'] => (prefix.includes(':') ? 'ipv6' : 'ipv4');
-
-export const hostInUrl = (address: string): string => (isIPv6(address) ? `[${address}]` : address);
 
 /** Whether `inner` is within or equal to `outer`. */
 export const contains = (outer: Prefix | undefined, inner: Prefix | undefined): boolean =>

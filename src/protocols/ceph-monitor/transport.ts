@@ -1,6 +1,7 @@
 import { lookup } from 'node:dns/promises';
 import { once } from 'node:events';
-import { connect, isIPv6, type Socket } from 'node:net';
+import { connect, type Socket } from 'node:net';
+import { bracketIPv6 } from '../../engine/brackets.ts';
 import { codeOf, SourceError } from '../../engine/errors.ts';
 
 /** Address of a monitor for messenger v2. */
@@ -24,5 +25,4 @@ export async function dialTcp({ host, port }: MonitorEndpoint, signal: AbortSign
   }
 }
 
-export const formatEndpoint = ({ host, port }: MonitorEndpoint): string =>
-  `${isIPv6(host) ? `[${host}]` : host}:${port}`;
+export const formatEndpoint = ({ host, port }: MonitorEndpoint): string => `${bracketIPv6(host)}:${port}`;

@@ -1,3 +1,4 @@
+import { bracketIPv6 } from '../../engine/brackets.ts';
 import { codeOf } from '../../engine/errors.ts';
 import { maxAge } from './ages.ts';
 import type { LxdCluster } from './cluster.ts';
@@ -124,5 +125,4 @@ async function readPool({ config, name }: LoadBalancerPool, read: ReadResource):
   }));
 }
 
-const formatEndpoint = (address: string, port: number | string): string =>
-  `${address.includes(':') ? `[${address}]` : address}:${port}`;
+const formatEndpoint = (address: string, port: number | string): string => `${bracketIPv6(address)}:${port}`;

@@ -1,9 +1,9 @@
+import { DAY_MS } from '../../engine/units.ts';
 import { parseTimestamp } from './limits.ts';
 
 type Config = Readonly<Record<string, string>>;
 
 const MINUTES_PER_DAY = 1440;
-const DAY_MS = 86_400_000;
 
 /** Omits `@startup` and `@never`, which have no interval. */
 const aliases: Readonly<Record<string, string>> = {

@@ -1,5 +1,6 @@
 import snmp, { type Session, type SocketModule, type Varbind } from 'net-snmp';
 import { raceAbort } from '../../engine/abort.ts';
+import { bracketIPv6 } from '../../engine/brackets.ts';
 import { SourceError } from '../../engine/errors.ts';
 import { isOutsideTimeWindow, isTimeout, isTooBig, toSourceError, UnreadableCredentialsError } from './errors.ts';
 import { connectSocket } from './socket.ts';
@@ -55,7 +56,7 @@ export class SnmpClient {
 
   constructor(options: SnmpOptions) {
     this.#options = options;
-    this.#address = `${options.host.includes(':') ? `[${options.host}]` : options.host}:${options.port}`;
+    this.#address = `${bracketIPv6(options.host)}:${options.port}`;
   }
 
   /** Returns the values in the order of `oids`; undefined if the agent has none or denies access. */

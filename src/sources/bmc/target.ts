@@ -1,4 +1,5 @@
 import { loadTrustOptions } from '../../config/http-access.ts';
+import { bracketIPv6 } from '../../engine/brackets.ts';
 import type { Clock } from '../../engine/clock.ts';
 import type { CollectInput, Collector } from '../../engine/source.ts';
 import type { InventoryPool } from '../../protocols/ipmi/inventory.ts';
@@ -101,7 +102,7 @@ function openIpmi(login: Login, { clock, pool }: SharedContext): Bmc {
 }
 
 function openRedfish(login: Login, { clock, cycleMs, minAgeMs }: SharedContext): Bmc {
-  const host = login.address.includes(':') ? `[${login.address}]` : login.address;
+  const host = bracketIPv6(login.address);
   const port = login.port === undefined ? '' : `:${login.port}`;
   return new RedfishBmc({
     origin: `${login.plain_http ? 'http' : 'https'}://${host}${port}`,

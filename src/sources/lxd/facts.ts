@@ -12,7 +12,6 @@ import type { NetworkFacts, NetworkPeerFacts } from './network-facts.ts';
 import type { UpkeepFacts } from './upkeep-facts.ts';
 
 export {
-  DAY_MS,
   type DriveReport,
   errorKinds,
   isDrive,

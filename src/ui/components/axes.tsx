@@ -1,7 +1,7 @@
 import { daysOf, localOffset } from '../../archive/calendar.ts';
-import { DAY_MS, HOUR_MS, MINUTE_MS } from '../../checks/units.ts';
+import { DAY_MS, HOUR_MS, MINUTE_MS } from '../../engine/units.ts';
+import { formatTime, formatValue, type TimeStyle } from '../../usage/format.ts';
 import type { Unit } from '../../usage/measures.ts';
-import { formatTime, formatValue, type TimeStyle } from '../format.ts';
 
 export const valueAxis = (unit: Unit, top: number) =>
   [0, 0.5, 1].map((share) => (

@@ -1,8 +1,8 @@
 import type { ComponentChildren, JSX } from 'preact';
+import { formatDuration, formatTime, formatValue, type TimeStyle } from '../../usage/format.ts';
 import type { Unit } from '../../usage/measures.ts';
 import type { Look } from '../../verdict/states/looks.ts';
 import { useVisit } from '../context.ts';
-import { formatDuration, formatTime, formatValue, type TimeStyle } from '../format.ts';
 import { wordOf } from '../looks.ts';
 import { relativeTo } from '../urls.ts';
 

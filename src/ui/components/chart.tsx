@@ -1,9 +1,9 @@
 import { gridUntil } from '../../archive/means.ts';
-import { HOUR_MS } from '../../checks/units.ts';
+import { HOUR_MS } from '../../engine/units.ts';
+import { formatTime, roundUp } from '../../usage/format.ts';
 import { type Measure, PARTIAL, type Unit, units, WHOLE } from '../../usage/measures.ts';
 import { type RangeName, ranges, type Trace } from '../../usage/ring.ts';
 import { type Page, rangeOf, usePage } from '../context.ts';
-import { formatTime, roundUp } from '../format.ts';
 import { timeAxis, valueAxis } from './axes.tsx';
 import { Card, type Children, showValue } from './basics.tsx';
 import { HEIGHT, highestOf, shapesOf } from './sparkline.tsx';

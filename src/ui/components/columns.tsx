@@ -1,7 +1,7 @@
+import { formatValue } from '../../usage/format.ts';
 import { type Measure, units } from '../../usage/measures.ts';
 import { type Look, rankOfLook } from '../../verdict/states/looks.ts';
 import type { Page } from '../context.ts';
-import { formatValue } from '../format.ts';
 import { urlOf } from '../urls.ts';
 import { Bar, Link, Name, State, showValue } from './basics.tsx';
 import { halved, sparkline } from './sparkline.tsx';

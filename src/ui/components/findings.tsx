@@ -1,11 +1,11 @@
 import type { DatedFinding } from '../../checks/finding.ts';
 import { findingKey, titleOf } from '../../checks/finding.ts';
 import { groupBy } from '../../engine/list-at.ts';
+import { formatDuration } from '../../usage/format.ts';
 import { formatDay } from '../../verdict/acceptances/acceptance.ts';
 import { acceptCommand, suggestedDay } from '../../verdict/acceptances/command.ts';
 import { lookOf } from '../../verdict/states/looks.ts';
 import { usePage } from '../context.ts';
-import { formatDuration } from '../format.ts';
 import { relativeTo, urlOf, urlOfThing } from '../urls.ts';
 import { Card, joined, Link, Mark, Since } from './basics.tsx';
 

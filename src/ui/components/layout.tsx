@@ -1,10 +1,10 @@
 import { inWordsOf } from '../../report/words.ts';
+import { formatDuration } from '../../usage/format.ts';
 import { listUnjudgedAlerts } from '../../verdict/caveats.ts';
 import type { Look } from '../../verdict/states/looks.ts';
 import { isFine, lookOf } from '../../verdict/states/looks.ts';
 import { version } from '../../version.ts';
 import { type Content, type Page, useVisit } from '../context.ts';
-import { formatDuration } from '../format.ts';
 import { wordOf } from '../looks.ts';
 import { listTabs } from '../tabs.ts';
 import { changeQuery, relativeTo } from '../urls.ts';

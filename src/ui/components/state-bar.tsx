@@ -1,8 +1,8 @@
 import { overlapMs, type Period } from '../../archive/calendar.ts';
 import { plural } from '../../checks/finding.ts';
+import { formatDuration, formatTime } from '../../usage/format.ts';
 import type { Span } from '../../verdict/history.ts';
 import { lookOf, rankOfLook } from '../../verdict/states/looks.ts';
-import { formatDuration, formatTime } from '../format.ts';
 import { wordOf } from '../looks.ts';
 
 /** In percent of the bar: a few pixels on a phone. */

@@ -1,6 +1,6 @@
 import type { ComponentChildren } from 'preact';
+import { formatCount } from '../../usage/format.ts';
 import { type Page, usePage, type Visit } from '../context.ts';
-import { formatCount } from '../format.ts';
 import { changeQuery } from '../urls.ts';
 import { Card, Link, Unknown } from './basics.tsx';
 

@@ -1,8 +1,8 @@
 import { plural } from '../../checks/finding.ts';
 import { hostSizes, systemDisksOf } from '../../model/hosts.ts';
+import { formatCount, formatValue, splitValue } from '../../usage/format.ts';
 import { type Measure, units, WHOLE } from '../../usage/measures.ts';
 import { type Page, usePage } from '../context.ts';
-import { formatCount, formatValue, splitValue } from '../format.ts';
 import { countUnmeasured, cpuTitle } from '../tables/servers.tsx';
 import { Link, Unknown } from './basics.tsx';
 import { readLine } from './chart.tsx';

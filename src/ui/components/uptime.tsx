@@ -9,13 +9,13 @@ import {
 } from '../../archive/uptime.ts';
 import { UPTIME_DAYS } from '../../archive/uptime-recorder.ts';
 import { plural } from '../../checks/finding.ts';
-import { DAY_MS, MINUTE_MS } from '../../checks/units.ts';
+import { DAY_MS, MINUTE_MS } from '../../engine/units.ts';
 import { describeNoData, formatDate, formatUptime } from '../../report/words.ts';
+import { formatDuration } from '../../usage/format.ts';
 import { type Affected, lossesOf } from '../../verdict/affected.ts';
 import type { LogEntry } from '../../verdict/log-entry.ts';
 import type { Look } from '../../verdict/states/looks.ts';
 import { type Page, usePage } from '../context.ts';
-import { formatDuration } from '../format.ts';
 import { entryColumns } from '../tables/entries.tsx';
 import { withQuery } from '../urls.ts';
 import { More } from './basics.tsx';

@@ -5,6 +5,7 @@ import { groupBy } from '../../engine/list-at.ts';
 import { nameWithBay } from '../../model/drives/drives.ts';
 import { drivesNotVerified } from '../../model/drives/health.ts';
 import { copiesWithout } from '../../model/services/pools.ts';
+import { formatCount, formatDuration, formatValue } from '../../usage/format.ts';
 import { worstLook } from '../../verdict/states/looks.ts';
 import { Card, Empty, Link, Mark, markedLine, Since, State } from '../components/basics.tsx';
 import { Accept, RunbookLink } from '../components/findings.tsx';
@@ -13,7 +14,6 @@ import { sparkline } from '../components/sparkline.tsx';
 import { containsAll, searchWords } from '../components/table.tsx';
 import type { Page, View } from '../context.ts';
 import { useVisit } from '../context.ts';
-import { formatCount, formatDuration, formatValue } from '../format.ts';
 import type { DriveRow } from '../tables/drives.tsx';
 import { DriveTable, driveRows, driveUrl, showModel, textOfDrive, usersOf } from '../tables/drives.tsx';
 

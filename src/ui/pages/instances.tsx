@@ -9,6 +9,7 @@ import { listVolumes } from '../../model/volumes.ts';
 import { listOutlooks } from '../../report/spaces.ts';
 import { describeOutlook } from '../../report/words.ts';
 import type { InstanceFacts } from '../../sources/lxd/facts.ts';
+import { formatCount, formatDuration, formatValue } from '../../usage/format.ts';
 import { describeCounts } from '../../verdict/describe.ts';
 import { countInstances } from '../../verdict/states/counts.ts';
 import { Alerts } from '../components/alerts.tsx';
@@ -21,7 +22,6 @@ import { Paths } from '../components/path.tsx';
 import { type Column, searchWords, Table } from '../components/table.tsx';
 import { NO_UPTIME, Uptime, uptimeColumns } from '../components/uptime.tsx';
 import { lastSeen, type Page, projectNote, serverNote, type View } from '../context.ts';
-import { formatCount, formatDuration, formatValue } from '../format.ts';
 import { copyColumns, describeCopiesOf } from '../tables/copies.tsx';
 import {
   addressesOfInstance,

@@ -6,6 +6,7 @@ import type { SourceSettings } from '../../engine/source.ts';
 import { listUnprobed, type ProbeCondition } from '../../model/probes/probes.ts';
 import { servedCertificateThing } from '../../model/served-certificates.ts';
 import { inWordsOf } from '../../report/words.ts';
+import { formatDuration } from '../../usage/format.ts';
 import { describeLostInstances } from '../../verdict/description.ts';
 import type { LogEntry } from '../../verdict/log-entry.ts';
 import { isFine, rankOfLook, worstLook } from '../../verdict/states/looks.ts';
@@ -17,7 +18,6 @@ import { ProbeCard } from '../components/probe-card.tsx';
 import { Table } from '../components/table.tsx';
 import { NO_UPTIME, Uptime, uptimeLegend } from '../components/uptime.tsx';
 import type { Page, View } from '../context.ts';
-import { formatDuration } from '../format.ts';
 import { isOfProbes } from '../looks.ts';
 import { entryColumns } from '../tables/entries.tsx';
 import {

@@ -4,6 +4,7 @@ import { currentNodeFacts, type HostSize, systemDisksOf } from '../../model/host
 import { membersByName } from '../../model/index-of-members.ts';
 import { listRebootNeeds } from '../../model/upkeep.ts';
 import { lxdFacts } from '../../sources/lxd/facts.ts';
+import { formatDuration, formatValue } from '../../usage/format.ts';
 import { WHOLE } from '../../usage/measures.ts';
 import { listSamples } from '../../usage/samples.ts';
 import { Alerts } from '../components/alerts.tsx';
@@ -15,7 +16,6 @@ import { Filter, Heading, Ranges } from '../components/heading.tsx';
 import { Reboot } from '../components/reboot.tsx';
 import { Table } from '../components/table.tsx';
 import type { Content, Page, View } from '../context.ts';
-import { formatDuration, formatValue } from '../format.ts';
 import { hardwareItems } from '../rack/hardware-items.ts';
 import { DriveTable, driveRows } from '../tables/drives.tsx';
 import { Arrays, Filesystems } from '../tables/hosts.tsx';

@@ -1,6 +1,6 @@
+import { formatValue } from '../../usage/format.ts';
 import { isFine, looks, rankOfLook } from '../../verdict/states/looks.ts';
 import { Link, Mark, State } from '../components/basics.tsx';
-import { formatValue } from '../format.ts';
 import { itemUrl } from '../tables/items.tsx';
 import { urlOf, withQuery } from '../urls.ts';
 import type { Card, Item, ItemKind, ItemRow, Rack, Server } from './item.ts';

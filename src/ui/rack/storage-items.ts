@@ -1,7 +1,7 @@
 import type { FactsView } from '../../engine/insight.ts';
 import { thingOf } from '../../model/things.ts';
 import { type CephFacts, type CephMonitorFacts, type CephOsdFacts, cephFacts } from '../../sources/ceph/facts.ts';
-import { formatValue } from '../format.ts';
+import { formatValue } from '../../usage/format.ts';
 import type { StatelessItem } from './item.ts';
 
 /** An item and the member on which it is drawn. `member` is empty if it is unknown. */

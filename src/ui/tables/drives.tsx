@@ -5,12 +5,12 @@ import { lacksWear, listDrives, wearOf } from '../../model/drives/drives.ts';
 import { whyUnverified } from '../../model/drives/health.ts';
 import { listMissingDrives } from '../../model/inventories/drive-things.ts';
 import { sumErrors } from '../../sources/lxd/facts.ts';
+import { formatCount, formatDuration } from '../../usage/format.ts';
 import { Bar, joined, Link, State, showValue, Unknown } from '../components/basics.tsx';
 import { nameColumn, type Status, serverColumn, stateColumn } from '../components/columns.tsx';
 import { type Column, naturalKey, Table } from '../components/table.tsx';
 import type { Page } from '../context.ts';
 import { usePage } from '../context.ts';
-import { formatCount, formatDuration } from '../format.ts';
 import { urlOf, withQuery } from '../urls.ts';
 
 export interface DriveRow extends Drive {

@@ -1,14 +1,14 @@
 import type { Subject } from '../../archive/uptime.ts';
 import { listProbeTitles } from '../../checks/probes/titles.ts';
-import { MINUTE_MS } from '../../checks/units.ts';
+import { MINUTE_MS } from '../../engine/units.ts';
 import { describeAffected, inWordsOf } from '../../report/words.ts';
+import { formatDuration } from '../../usage/format.ts';
 import type { LogEntry } from '../../verdict/log-entry.ts';
 import { lookOf } from '../../verdict/states/looks.ts';
 import { Link, Time } from '../components/basics.tsx';
 import { stateColumn } from '../components/columns.tsx';
 import type { Column } from '../components/table.tsx';
 import type { Page } from '../context.ts';
-import { formatDuration } from '../format.ts';
 import { wordOf } from '../looks.ts';
 import { urlOf } from '../urls.ts';
 

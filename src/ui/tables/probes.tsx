@@ -12,13 +12,13 @@ import { mappingsOf } from '../../model/probes/published.ts';
 import { servedCertificateThing } from '../../model/served-certificates.ts';
 import { inWordsOf } from '../../report/words.ts';
 import { caveatOf } from '../../sources/probes/facts.ts';
+import { formatDuration } from '../../usage/format.ts';
 import { isFine, type Look } from '../../verdict/states/looks.ts';
 import { Name, State } from '../components/basics.tsx';
 import { graphColumn, type Status, stateColumn } from '../components/columns.tsx';
 import type { Column } from '../components/table.tsx';
 import { uptimeColumns } from '../components/uptime.tsx';
 import type { Page } from '../context.ts';
-import { formatDuration } from '../format.ts';
 import { probeUrl, withQuery } from '../urls.ts';
 import { dnsRows } from './services.tsx';
 

@@ -2,13 +2,13 @@ import { fanThing, sensorThing } from '../../checks/hardware/servers.ts';
 import { groupBy } from '../../engine/list-at.ts';
 import { bmcFacts } from '../../sources/bmc/facts.ts';
 import type { SwitchFacts } from '../../sources/switch/facts.ts';
+import { formatCount } from '../../usage/format.ts';
 import { listSamples } from '../../usage/samples.ts';
 import { isFine, rankOfLook } from '../../verdict/states/looks.ts';
 import { Bar, State } from '../components/basics.tsx';
 import { type Status, stateColumn } from '../components/columns.tsx';
 import { type Column, Table } from '../components/table.tsx';
 import type { Page } from '../context.ts';
-import { formatCount } from '../format.ts';
 
 const formatCelsius = (value: number) => `${Math.round(value)} °C`;
 

@@ -5,6 +5,7 @@ import { type CertificateInUse, validityOf } from '../../model/served-certificat
 import { thingOf } from '../../model/things.ts';
 import { dnsThing } from '../../model/things-of-facts.ts';
 import { dnsFacts } from '../../sources/dns/facts.ts';
+import { formatDuration } from '../../usage/format.ts';
 import { serviceSources, WHOLE } from '../../usage/measures.ts';
 import { listSamples } from '../../usage/samples.ts';
 import type { Look } from '../../verdict/states/looks.ts';
@@ -14,7 +15,6 @@ import type { Line } from '../components/chart.tsx';
 import { countColumn, graphColumn, type Status, serverColumn, stateColumn } from '../components/columns.tsx';
 import type { Column } from '../components/table.tsx';
 import type { Page } from '../context.ts';
-import { formatDuration } from '../format.ts';
 import { instanceUrl } from '../urls.ts';
 import { listInstances } from './instances.tsx';
 import { snapshotOf } from './sensors.tsx';

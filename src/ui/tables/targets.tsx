@@ -3,12 +3,12 @@ import { groupBy } from '../../engine/list-at.ts';
 import { countSeries } from '../../engine/snapshot.ts';
 import type { TargetView } from '../../engine/target.ts';
 import { titleOnSingleServer } from '../../model/extent.ts';
+import { formatCount, formatDuration } from '../../usage/format.ts';
 import { rankOfLook } from '../../verdict/states/looks.ts';
 import { showValue } from '../components/basics.tsx';
 import { type Status, stateColumn } from '../components/columns.tsx';
 import { type Column, Table } from '../components/table.tsx';
 import { usePage } from '../context.ts';
-import { formatCount, formatDuration } from '../format.ts';
 
 function statusOf({ isOutdated, lastCycle, up }: TargetView): Status {
   if (!lastCycle) return { look: 'unknown', word: 'not read yet' };

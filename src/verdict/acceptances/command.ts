@@ -1,8 +1,7 @@
 import { resolve } from 'node:path';
 import type { FindingId } from '../../checks/finding.ts';
+import { WEEK_MS } from '../../engine/units.ts';
 import { formatDay } from './acceptance.ts';
-
-const WEEK_MS = 7 * 24 * 3_600_000;
 
 /** The date that suggested commands have. */
 export const suggestedDay = (nowMs: number): string => formatDay(nowMs + WEEK_MS);

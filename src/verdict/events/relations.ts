@@ -1,6 +1,6 @@
 import type { DatedFinding } from '../../checks/finding.ts';
-import { DAY_MS } from '../../checks/units.ts';
 import type { FactsView } from '../../engine/insight.ts';
+import { DAY_MS } from '../../engine/units.ts';
 import type { SystemEvent } from '../../model/events/event.ts';
 import { isChangeByUser } from '../../model/events/lxd.ts';
 import type { Incident } from '../incidents.ts';

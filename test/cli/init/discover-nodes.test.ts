@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { FoundLxd } from '../../../src/cli/init/discover-lxd.ts';
 import { discoverNodes } from '../../../src/cli/init/discover-nodes.ts';
 import { apiHosts, members, startPlatform } from './fake-platform.ts';
-import { fakeProbes, runInit } from './run-init.ts';
+import { fakeLookups, runInit } from './run-init.ts';
 
 const INSTALL = 'apt install --no-install-recommends prometheus-node-exporter';
 
@@ -24,7 +24,7 @@ test.each([
   ['https://[2001:db8::1]:8443', 'http://[2001:db8::1]:9100'],
 ])('finds that of the standalone server at %s, unless it is IncusOS', async (endpoint, url) => {
   const lxd = { clustered: false, members: [{ name: 'home', host: '0.0.0.0' }] } as unknown as FoundLxd;
-  const probes = fakeProbes({ nodes: [url] });
+  const probes = fakeLookups({ nodes: [url] });
   expect(await discoverNodes(lxd, endpoint, probes)).toEqual([{ member: 'home', url }]);
   expect(await discoverNodes({ ...lxd, platform: 'IncusOS' }, endpoint, probes)).toEqual([]);
 });

@@ -4,7 +4,7 @@ import { PassThrough, Readable } from 'node:stream';
 import { vi } from 'vitest';
 import { parse } from 'yaml';
 import type { Host } from '../../../src/cli/init/host.ts';
-import type { Probes } from '../../../src/cli/init/probes.ts';
+import type { Lookups } from '../../../src/cli/init/lookups.ts';
 import { acceptDefaults, askUser, type Prompt } from '../../../src/cli/init/prompt.ts';
 import { setUp } from '../../../src/cli/init.ts';
 import type { CliOptions } from '../../../src/cli/options.ts';
@@ -30,8 +30,8 @@ export interface Surroundings {
   readonly isTerminal?: boolean;
 }
 
-/** Probes that open no connection, and read real files only in `folder`. */
-export const fakeProbes = (
+/** Lookups that open no connection, and read real files only in `folder`. */
+export const fakeLookups = (
   {
     databases = {},
     files = {},
@@ -42,7 +42,7 @@ export const fakeProbes = (
     ownAddresses = ['10.0.0.5'],
   }: Surroundings,
   folder = '/nowhere',
-): Probes => ({
+): Lookups => ({
   readManager: async (url) => managers[url],
   hasNodeExporter: async (url) => nodes.includes(url),
   findMonitors: async (hosts) => hosts.filter((host) => monitors.includes(host)),
@@ -66,9 +66,9 @@ function tryRead(file: string): string | undefined {
 /** Runs `init` in this process. Without `answers`, it runs as with --yes. */
 export async function runInit(options: CliOptions, surroundings: Surroundings = {}, answers?: readonly string[]) {
   const file = options.config ?? temporaryFile('rackwatch.yaml');
-  const probes = fakeProbes(surroundings, dirname(file));
+  const lookups = fakeLookups(surroundings, dirname(file));
   const { host = hostWithoutSystemd, isTerminal } = surroundings;
-  const run = (prompt: Prompt) => setUp({ ...options, config: file }, prompt, probes, host);
+  const run = (prompt: Prompt) => setUp({ ...options, config: file }, prompt, lookups, host);
   const { output, result: code } = await converse(answers, run, isTerminal);
   const text = readFileSync(file, 'utf8');
   return { file, folder: dirname(file), text, config: parse(text), output, code };

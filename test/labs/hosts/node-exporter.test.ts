@@ -1,7 +1,7 @@
 import { cpus, totalmem } from 'node:os';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { systemProbes } from '../../../src/cli/init/probes.ts';
-import { formatValue } from '../../../src/ui/format.ts';
+import { systemLookups } from '../../../src/cli/init/lookups.ts';
+import { formatValue } from '../../../src/usage/format.ts';
 import { emptyDisk, fillDisk, setArray, setZpool, startHost, systemDisk } from '../../support/labs/host.ts';
 import { describeLab, run } from '../../support/labs/lab.ts';
 import { type Rackwatch, startRackwatch } from '../../support/labs/rackwatch.ts';
@@ -28,8 +28,8 @@ describeLab('hosts', () => {
     expect.poll(() => rackwatch.scrape().then(async () => (await rackwatch.verdict()).sentence), { timeout: 60_000 });
 
   test('init recognises it, and no other exporter', async () => {
-    expect(await systemProbes.hasNodeExporter(host.url)).toBe(true);
-    expect(await systemProbes.hasNodeExporter(rackwatch.url)).toBe(false);
+    expect(await systemLookups.hasNodeExporter(host.url)).toBe(true);
+    expect(await systemLookups.hasNodeExporter(rackwatch.url)).toBe(false);
   });
 
   test('the page has the values of the kernel and of df, and /metrics has none of them', async () => {

@@ -2,7 +2,7 @@ import { renameSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { App } from '../../../src/app.ts';
-import { systemProbes } from '../../../src/cli/init/probes.ts';
+import { systemLookups } from '../../../src/cli/init/lookups.ts';
 import { parseConfig } from '../../../src/config/problems.ts';
 import { configSchema } from '../../../src/config/schema.ts';
 import { sources } from '../../../src/sources/index.ts';
@@ -53,10 +53,10 @@ describeLab(['ovsdb', 'key tools'], () => {
     await issue('client', '/O=MicroOVN/OU=client/CN=m1', 730);
     await issue('server', '/O=MicroOVN/OU=ovnnb/CN=m1', 20);
     const { plainPort, tlsPort } = await startServer();
-    await until(async () => (await systemProbes.findDatabase('127.0.0.1', plainPort)) === 'tcp', {
+    await until(async () => (await systemLookups.findDatabase('127.0.0.1', plainPort)) === 'tcp', {
       what: 'plain port',
     });
-    expect(await systemProbes.findDatabase('127.0.0.1', tlsPort)).toBe('ssl');
+    expect(await systemLookups.findDatabase('127.0.0.1', tlsPort)).toBe('ssl');
     const tls = { authority: path('ca.crt'), certificate: path('client.crt'), key_file: path('client.key') };
     const ovn = { northbound: [`ssl:127.0.0.1:${tlsPort}`], tls, min_age: '0s' };
     const config = parseConfig(configSchema(sources), JSON.stringify({ sources: { ovn } }), 'test');

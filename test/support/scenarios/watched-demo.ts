@@ -1,10 +1,10 @@
 import { App } from '../../../src/app.ts';
 import type { Finding } from '../../../src/checks/finding.ts';
-import { DAY_MS } from '../../../src/checks/units.ts';
 import { parseConfig } from '../../../src/config/problems.ts';
 import { configSchema } from '../../../src/config/schema.ts';
 import { startDemoRack } from '../../../src/demo/index.ts';
 import type { LxdFlavor, RackState } from '../../../src/demo/state.ts';
+import { DAY_MS } from '../../../src/engine/units.ts';
 import { insights } from '../../../src/insights/index.ts';
 import { sources, sourcesOn } from '../../../src/sources/index.ts';
 import { createLogger } from '../../../src/telemetry/logger.ts';

@@ -1,4 +1,5 @@
 import { isIPv6 } from 'node:net';
+import { bracketIPv6 } from '../../../engine/brackets.ts';
 import { readSections } from '../../ceph-conf.ts';
 import type { Messenger } from './banner.ts';
 
@@ -82,4 +83,4 @@ function messengerOfPort(port: number): Messenger | undefined {
 }
 
 export const formatAddress = ({ host, port, messenger }: MonitorAddress): string =>
-  `${messenger ? `${messenger}:` : ''}${host.includes(':') ? `[${host}]` : host}:${port}`;
+  `${messenger ? `${messenger}:` : ''}${bracketIPv6(host)}:${port}`;

@@ -1,6 +1,7 @@
 import type { Clock } from '../../../engine/clock.ts';
 import { codeOf, describeError } from '../../../engine/errors.ts';
 import { groupBy } from '../../../engine/list-at.ts';
+import { DAY_MS } from '../../../engine/units.ts';
 import type { Cluster } from '../../../protocols/ceph/manager/cluster.ts';
 import type { DeviceHealth } from '../../../protocols/ceph-monitor/answers/device-health.ts';
 import { decodeDeviceHealth } from '../../../protocols/ceph-monitor/answers/device-health.ts';
@@ -10,7 +11,7 @@ import { deviceHealthCommand, remedyForOldKey } from '../../../protocols/ceph-mo
 import type { DailyResult } from '../../../protocols/daily-reads.ts';
 import { DailyReads, notReadYet } from '../../../protocols/daily-reads.ts';
 import type { DriveReport, Unread } from '../../../protocols/drive.ts';
-import { DAY_MS, isDrive, percentToRatio, possibleAtaWear } from '../../../protocols/drive.ts';
+import { isDrive, percentToRatio, possibleAtaWear } from '../../../protocols/drive.ts';
 import { KEYRING_REMEDY } from '../facts.ts';
 import type { MonitorData } from './reader.ts';
 

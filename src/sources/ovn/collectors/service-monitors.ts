@@ -1,3 +1,4 @@
+import { bracketIPv6 } from '../../../engine/brackets.ts';
 import { emitState, gauge } from '../../../engine/metric.ts';
 import type { OvnCollector } from '../client.ts';
 import type { BackendFacts } from '../facts.ts';
@@ -41,4 +42,4 @@ export const serviceMonitors: OvnCollector = {
 
 /** Formats address and port as in the column `vips` of Load_Balancer. */
 export const backendOf = ({ ip, port }: { readonly ip: string; readonly port: number }): string =>
-  `${ip.includes(':') ? `[${ip}]` : ip}:${port}`;
+  `${bracketIPv6(ip)}:${port}`;

@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import { type AddressInfo, createServer, type Server, type Socket } from 'node:net';
 import { createServer as createTlsServer } from 'node:tls';
 import { expect, onTestFinished, test } from 'vitest';
-import { systemProbes } from '../../../src/cli/init/probes.ts';
+import { systemLookups } from '../../../src/cli/init/lookups.ts';
 import { createIdentity } from '../../../src/self-signed.ts';
 import { startFakeManager } from '../../support/fakes/ceph-manager.ts';
 
@@ -25,7 +25,7 @@ test.each<readonly [string, () => Server, string | undefined]>([
   const server = create().listen(0, '127.0.0.1');
   await once(server, 'listening');
   onTestFinished(() => void server.close());
-  expect(await systemProbes.findDatabase('127.0.0.1', (server.address() as AddressInfo).port)).toBe(scheme);
+  expect(await systemLookups.findDatabase('127.0.0.1', (server.address() as AddressInfo).port)).toBe(scheme);
 });
 
 test.each([
@@ -34,5 +34,5 @@ test.each([
 ])('takes only the page of Ceph for a manager: %j', async (body, expected) => {
   const { close, url } = await startFakeManager({ kind: 'active', body });
   onTestFinished(close);
-  expect(await systemProbes.readManager(url)).toBe(expected);
+  expect(await systemLookups.readManager(url)).toBe(expected);
 });

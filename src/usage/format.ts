@@ -1,5 +1,5 @@
 // The browser loads this module as well, so it imports only types.
-import type { Unit } from '../usage/measures.ts';
+import type { Unit } from './measures.ts';
 
 interface Scale {
   /** Converts the stored value to the first symbol. */

@@ -10,7 +10,7 @@ import { fetchUrl } from '../../protocols/http/fetch.ts';
 import { packageFolder } from '../configure/shipped.ts';
 
 /** All that `init` tries on its own: default ports on the addresses of the cluster, and files of this host. */
-export interface Probes {
+export interface Lookups {
   /** The metrics of a Ceph manager: empty for a standby, undefined if no manager answers. */
   readManager(url: string): Promise<string | undefined>;
   hasNodeExporter(url: string): Promise<boolean>;
@@ -51,7 +51,7 @@ async function readMetrics(url: string): Promise<string | undefined> {
   }
 }
 
-export const systemProbes: Probes = {
+export const systemLookups: Lookups = {
   async readManager(url) {
     const body = await readMetrics(url);
     return body === '' || body?.includes('ceph_health_status') ? body : undefined;

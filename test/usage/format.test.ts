@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { shapesOf } from '../../src/ui/components/sparkline.tsx';
-import { formatDuration, formatTime, formatValue, roundUp } from '../../src/ui/format.ts';
+import { formatDuration, formatTime, formatValue, roundUp } from '../../src/usage/format.ts';
 
 test.each([
   ['bytes', 768 * 2 ** 20, '768 MiB'],
