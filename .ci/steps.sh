@@ -1,3 +1,4 @@
+# shellcheck shell=bash
 # Runs the steps of .ci/run, and counts their results.
 work=$(mktemp -d)
 running=
@@ -65,6 +66,14 @@ test_with_seed() {
   mapfile -t files < <(printf "/%s'\n" "${users[@]##*/}" | git grep -lFf - -- 'test/*.test.ts')
   step "short tier with RACKWATCH_SEED=$1" env RACKWATCH_SEED="$1" npm test -- "${users[@]}" "${files[@]}"
   step "test/system with RACKWATCH_SEED=$1" env RACKWATCH_SEED="$1" npm run test:system -- "${users[@]}" "${files[@]}"
+}
+
+# Finds the scripts by their first line, because some have no extension.
+lint_shell_scripts() {
+  local scripts
+  mapfile -t scripts < <(git grep -nE '^#(!.*[/ ](ba)?sh$| shellcheck shell=)' | sed -n 's/:1:#.*//p'; git ls-files '*.sh')
+  mapfile -t scripts < <(printf '%s\n' "${scripts[@]}" | sort -u)
+  step 'shell scripts' shellcheck --external-sources --source-path=SCRIPTDIR --severity=warning "${scripts[@]}"
 }
 
 # Prints the failures and the totals, and exits with 0 only if nothing has failed.

@@ -1,3 +1,4 @@
+# shellcheck shell=bash disable=SC2034
 # Sourced by tarball.sh and deb.sh.
 set -euo pipefail
 shopt -s inherit_errexit

@@ -1,3 +1,4 @@
+# shellcheck shell=bash
 # Shared by the labs with emulated servers, guest/ and vm/. They define TREE, TREE_ENV, STATE and `rack`.
 
 say() { printf '%4ds %s\n' "$SECONDS" "$*"; }

@@ -14,7 +14,7 @@ packages=(
   frr frr-pythontools gobgpd iproute2 ethtool openssh-client prometheus-frr-exporter
   openipmi socat ipmitool freeipmi-tools
   prometheus prometheus-node-exporter prometheus-alertmanager
-  git procps systemd binutils
+  git procps systemd binutils shellcheck
 )
 system_packages=(
   mmdebstrap gpg gpgv debian-archive-keyring

@@ -60,7 +60,7 @@ export interface Annotation {
 export interface PageOptions {
   readonly dashboard: Dashboard;
   /** Replaces the start of the time range: `now-20m`. */
-  readonly from?: string;
+  readonly from?: string | undefined;
   /** Parameters of the URL: `var-member`, `viewPanel`. */
   readonly parameters: Readonly<Record<string, string>>;
   /** Whether to open collapsed rows. */

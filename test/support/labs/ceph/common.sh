@@ -1,3 +1,4 @@
+# shellcheck shell=bash disable=SC2034
 # Sourced by the other scripts. Defines paths and how daemons are started.
 # CEPH_RELEASE=18 or 20 selects a separate cluster of that release, from a tree of newer/tree.sh.
 set -euo pipefail

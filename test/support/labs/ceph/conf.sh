@@ -1,3 +1,4 @@
+# shellcheck shell=bash
 # Sourced by up.sh. Configuration of the cluster, with short intervals for fast tests.
 # Ports are below the ephemeral range and that of test/support/free-port.ts.
 mon_address() { # index

@@ -1,3 +1,4 @@
+# shellcheck shell=bash disable=SC2034
 # Sourced by the other scripts. There is one lab per version of FRR: $1 is 8 (8.4.4 of Debian 12, installed on the
 # host), 10 (10.3 of Debian 13) or 107 (10.7 of sid), the last two from trees of newer/tree.sh. State is in $LAB, and
 # namespaces are named frr8-* etc.

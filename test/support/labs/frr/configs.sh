@@ -1,3 +1,4 @@
+# shellcheck shell=bash
 # Sourced. Configurations of the routers with all special cases of the tests: a description that contains JSON, a
 # session that is shut down with a message, an unreachable peer, passive and dynamic peers, a password, an exceeded
 # prefix limit, a wrong AS, no common address family, unnumbered sessions, and IPv4 routes with IPv6 next hops (RFC

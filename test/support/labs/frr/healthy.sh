@@ -1,3 +1,4 @@
+# shellcheck shell=bash disable=SC2034
 # Sourced by up.sh after configs.sh: routers without faults and special cases. Each has sessions with both providers, with
 # the two other routers, and with the three members of the LXD lab after these have started to announce routes.
 sessions=4

@@ -7,7 +7,7 @@ neighbours=${2:-200} ipv4=${3:-50000} ipv6=${4:-10000}
 for name in s t; do
   kill_netns "$ns-$name"
   ip netns del "$ns-$name" 2>/dev/null || true
-  rm -rf --one-file-system "$LAB"/{run,etc,lib,log}/$name
+  rm -rf --one-file-system "${LAB:?}"/{run,etc,lib,log}/"$name"
   mkdir -p "$LAB"/{run,etc,lib,log}/$name
   ip netns add "$ns-$name"
   ip -n "$ns-$name" link set lo up

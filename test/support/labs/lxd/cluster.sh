@@ -26,7 +26,7 @@ cluster: {server_name: $(name_of m1), enabled: true}
 PRESEED
 for member in ${members#m1 }; do
   is_clustered $member && continue
-  token=$(on m1 lxc cluster add $(name_of $member) -q | tail -1)
+  token=$(on m1 lxc cluster add "$(name_of $member)" -q | tail -1)
   on $member lxd init --preseed <<PRESEED
 cluster:
   enabled: true

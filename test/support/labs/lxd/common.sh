@@ -1,3 +1,4 @@
+# shellcheck shell=bash disable=SC2034
 # Sourced by the other scripts. Each LXD server runs in its own network namespace, connected by one bridge:
 #   s1          10.199.0.10  standalone server
 #   m1 m2 m3    10.199.0.11 … 13  a cluster

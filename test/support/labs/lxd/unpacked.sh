@@ -1,3 +1,4 @@
+# shellcheck shell=bash
 # Sourced. Functions to unpack a container image, add files of this machine, and pack it again.
 export LC_ALL=C
 work=$(mktemp -d)

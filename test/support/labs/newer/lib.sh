@@ -1,3 +1,4 @@
+# shellcheck shell=bash disable=SC2034
 # Sourced by scripts of labs with newer releases. RACKWATCH_NEWER contains their state and trees.
 NEWER=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd); SRC=$(dirname "$NEWER")
 RW=${RACKWATCH_NEWER:-${TMPDIR:-/tmp}/rackwatch-lab/newer}; export RACKWATCH_NEWER=$RW

@@ -24,7 +24,7 @@ start_server() { # host nb|sb
       ovsdb-tool -vconsole:off join-cluster "$d/$2.db" $name "tcp:$address:$raft" "tcp:$NET.1:$raft"
     fi
   fi
-  [ "$TLS" = 1 ] && tls=(--remote=pssl:1$port:$address --private-key="$PKI/h$1-key.pem" \
+  [ "$TLS" = 1 ] && tls=(--remote="pssl:1$port:$address" --private-key="$PKI/h$1-key.pem" \
     --certificate="$PKI/h$1-cert.pem" --ca-cert="$PKI/switchca-cert.pem")
   OVS_RUNDIR=$d ovsdb-server $QUIET --detach --no-chdir --pidfile="$d/$2.pid" --log-file="$d/$2.log" \
     --unixctl="$d/$2.ctl" --remote=punix:"$d/$2.sock" --remote=ptcp:$port:$address "${tls[@]}" "$d/$2.db"

@@ -1,3 +1,4 @@
+# shellcheck shell=bash disable=SC2034
 # Sourced by the other scripts. Defines paths, names and addresses.
 # RW_OVN_LAB overrides the directory; RW_OVN_NET the first three numbers of the loopback addresses.
 LAB=${RW_OVN_LAB:-${TMPDIR:-/tmp}/rackwatch-lab/ovn}

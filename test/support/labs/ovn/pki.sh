@@ -38,4 +38,4 @@ authority foreignca
 for name in h1 h2 h3 client; do sign "$name" switchca 20200101000000Z 20400101000000Z; done
 sign expired switchca 20200101000000Z 20210101000000Z
 sign foreign foreignca 20200101000000Z 20400101000000Z
-touch done
+touch 'done'

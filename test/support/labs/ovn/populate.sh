@@ -1,4 +1,5 @@
 #!/bin/bash
+# shellcheck disable=SC2046,SC2206,SC2207 # names and UUIDs of OVN have no spaces
 # Creates three networks (one with SMALL=1) like LXD (names, external_ids and priorities as in
 # lxd/network/driver_ovn.go), a router, and some objects that LXD does not create. Does nothing if they exist. With
 # hypervisors, also connects ports.
@@ -33,7 +34,7 @@ net() {
   nb lr-policy-add $LR 600 "(inport == \"$LR-lrp-int\" && ip4 && ip4.src == \$${PG}_routes_ip4)" allow -- lr-policy-add $LR 500 "(inport == \"$LR-lrp-int\")" drop
   # DHCP options
   d4=$(nb create dhcp_option external_ids:lxd_switch=$INT cidr=10.$N.0.0/24)
-  nb dhcp-options-set-options $d4 server_id=10.$N.0.1 server_mac=00:16:3e:00:0$N:01 lease_time=3600 router=10.$N.0.1 dns_server={192.0.2.1} domain_name='"lxd"' mtu=1442
+  nb dhcp-options-set-options $d4 server_id=10.$N.0.1 server_mac=00:16:3e:00:0$N:01 lease_time=3600 router=10.$N.0.1 dns_server='{192.0.2.1}' domain_name='"lxd"' mtu=1442
   d6=$(nb create dhcp_option external_ids:lxd_switch=$INT "cidr=\"fd42:$N::/64\"")
   nb dhcp-options-set-options $d6 server_id=00:16:3e:00:0$N:01 domain_search='"lxd"'
   # baseline switch ACLs

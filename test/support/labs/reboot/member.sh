@@ -50,6 +50,7 @@ stop() {
   end "$STATE/$number"/{dns,web}.pid
   "$BASE/frr/8/in-r$number" /usr/lib/frr/frrinit.sh stop
   end "$hypervisor"/{controller,vswitchd,ovsdb}.pid "$databases"/{northd,nb,sb}.pid
+  # shellcheck disable=SC2046 # one argument per file
   end $(ceph_daemons | sed "s|\(.*\) \(.*\)|$BASE/ceph/run/\1.\2.pid|")
 }
 

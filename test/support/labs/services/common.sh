@@ -1,3 +1,4 @@
+# shellcheck shell=bash
 # Sourced by the other scripts. State is in $LAB, which is also visible to daemons in Debian 13's tree.
 set -eu
 . "$(dirname "${BASH_SOURCE[0]}")/../newer/lib.sh"

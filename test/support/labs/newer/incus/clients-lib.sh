@@ -1,3 +1,4 @@
+# shellcheck shell=bash
 # Sourced by clients.sh and faults.sh.
 . "$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)/lib.sh"
 incus() { inc m1 incus "$@"; }

@@ -5,6 +5,7 @@
 # ovn-cluster.sh 106|107 northd | controller MEMBER [old] | chassis MEMBER : starts only this part. `old` is the release of Debian 12.
 V=$1; set -eu; HERE=$(cd "$(dirname "$0")" && pwd); . "$HERE/lib.sh"
 use_tree ovn25
+# shellcheck disable=SC2034 # env.sh reads them
 RW_OVN_LAB=$LAB/ovn RW_OVN_TREE=$TREE
 . "$SRC/ovn/env.sh"
 OVN=$RW_OVN_LAB LAB=$RW/incus$V CENTRAL=$RW_OVN_LAB/central
