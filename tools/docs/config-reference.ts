@@ -23,12 +23,10 @@ const schema = () =>
 /** For editors: `# yaml-language-server: $schema=…`. */
 export const jsonSchema = (): string => `${JSON.stringify(schema(), null, 2)}\n`;
 
-/** A table of every key with its meaning, type and default. */
+/** Tables of all keys with their meaning, type and default. */
 export function describeConfig(): string {
-  const rows = [...listKeys(schema(), '')].map(
-    ({ node, path, required }) =>
-      `| \`${path}\` | ${describeType(node)} | ${describeDefault(node, required)} | ${(node.description ?? '').replaceAll('|', '\\|')} |`,
-  );
+  const keys = [...listKeys(schema(), '')];
+  const keysBySource = new Map(sources.map(({ name }) => [name, listKeysBelow(keys, `sources.${name}`)]));
   return [
     '# Configuration',
     '',
@@ -40,11 +38,85 @@ export function describeConfig(): string {
     'A boolean can also be `yes`, `no`, `on` or `off`. A list of one text or number needs no brackets.',
     'Secrets are read from files (`*_file`) or from the environment (`{ env: NAME }`), never written here.',
     '',
-    '| key | value | default | meaning |',
-    '|---|---|---|---|',
-    ...rows,
-    '',
+    ...renderTable(keys.filter(({ path }) => !path.startsWith('sources.'))),
+    ...describeSources(keys, keysBySource),
   ].join('\n');
+}
+
+const describeKey = ({ node, required }: Key): readonly string[] => [
+  describeType(node),
+  describeDefault(node, required),
+  (node.description ?? '').replaceAll('|', '\\|'),
+];
+
+const renderRows = (rows: readonly (readonly string[])[]): readonly string[] => {
+  const [head = '', ...body] = rows.map((cells) => `| ${cells.join(' | ')} |`);
+  return [head, `|${'---|'.repeat(rows[0]?.length ?? 0)}`, ...body, ''];
+};
+
+const HEAD = ['key', 'value', 'default', 'meaning'];
+
+const renderTable = (keys: readonly Key[]): readonly string[] =>
+  renderRows([HEAD, ...keys.map((key) => [`\`${key.path}\``, ...describeKey(key)])]);
+
+/** With paths that start below `prefix`. */
+const listKeysBelow = (keys: readonly Key[], prefix: string): readonly Key[] =>
+  keys
+    .filter(({ path }) => path.startsWith(`${prefix}.`))
+    .map((key) => ({ ...key, path: key.path.slice(prefix.length + 1) }));
+
+const hasSameMeaning = (a: Key, b: Key): boolean => a.path === b.path && a.node.description === b.node.description;
+
+const isSame = (a: Key, b: Key): boolean => a.path === b.path && `${describeKey(a)}` === `${describeKey(b)}`;
+
+type KeysBySource = ReadonlyMap<string, readonly Key[]>;
+
+/** The keys that all sources share stand once, with a table of the defaults that differ. */
+function describeSources(keys: readonly Key[], keysBySource: KeysBySource): readonly string[] {
+  const lists = [...keysBySource.values()];
+  const ofLxd = keysBySource.get('lxd') ?? [];
+  const shared = ofLxd.filter((key) => lists.every((list) => list.some((other) => hasSameMeaning(key, other))));
+  const varying = shared.filter((key) => lists.some((list) => !list.some((other) => isSame(key, other))));
+  const defaultsOf = (list: readonly Key[]) =>
+    list.filter((key) => varying.some(({ path }) => path === key.path)).map((key) => describeDefault(key.node, false));
+  const lines = [
+    '## All sources',
+    '',
+    'These keys and those of the following sections stand below `sources.NAME`.',
+    '',
+    ...renderRows([
+      HEAD,
+      ...shared.map((key) => [
+        `\`${key.path}\``,
+        ...describeKey(key).with(1, varying.includes(key) ? 'below' : describeDefault(key.node, key.required)),
+      ]),
+    ]),
+    ...renderRows([
+      ['source', ...varying.map(({ path }) => `\`${path}\``)],
+      ...[...keysBySource].map(([name, list]) => [`\`${name}\``, ...defaultsOf(list)]),
+    ]),
+  ];
+  for (const [name, list] of keysBySource) {
+    const own = list.filter((key) => !shared.some(({ path }) => path === key.path));
+    const description = keys.find(({ path }) => path === `sources.${name}`)?.node.description ?? '';
+    lines.push(
+      `## ${name}`,
+      '',
+      description,
+      '',
+      ...(name === 'incus' ? describeIncus(own, ofLxd, list) : renderTable(own)),
+    );
+  }
+  return lines;
+}
+
+function describeIncus(own: readonly Key[], ofLxd: readonly Key[], all: readonly Key[]): readonly string[] {
+  const lacking = ofLxd.filter((key) => !all.some(({ path }) => path === key.path));
+  if (lacking.length > 0)
+    throw new Error(`incus lacks ${lacking.map(({ path }) => path).join(', ')}: say so in the reference`);
+  const different = own.filter((key) => !ofLxd.some((other) => isSame(key, other)));
+  if (different.length === 0) return ['It has the same keys as [`lxd`](#lxd).', ''];
+  return ['It has the keys of [`lxd`](#lxd), with these differences:', '', ...renderTable(different)];
 }
 
 interface Key {
