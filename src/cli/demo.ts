@@ -141,7 +141,7 @@ const describeDemo = (url: string, inventory: string): string => `
 rackwatch monitors ${inventory}.
 Everything runs in this process and listens on loopback only.
 
-  Status page     ${url}/
+  Overview        ${url}/
   The week        ${url}/week
   Metrics         ${url}/metrics
 

@@ -28,7 +28,7 @@ async function drawDemo(
 ): Promise<readonly string[]> {
   const executablePath = findChromium();
   const demo = startProgram(process.execPath, ['dist/main.js', 'demo', '--listen', '127.0.0.1:0', ...options], root);
-  const findUrl = () => /Status page +(\S+)\//.exec(demo.output())?.[1];
+  const findUrl = () => /Overview +(\S+)\//.exec(demo.output())?.[1];
   const isSettled = async () => isReady((await (await fetch(`${findUrl()}/api/verdict`)).json()) as VerdictResponse);
   await Promise.race([waitUntil('the demo has settled', 300, isSettled), demo.failed]);
   // Chromium's sandbox does not work as root.
