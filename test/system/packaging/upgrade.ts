@@ -1,10 +1,8 @@
 import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect } from 'vitest';
 import { type DemoRack, startDemoRack } from '../../../src/demo/index.ts';
 import { listFiles } from '../../cli/configure/folder.ts';
-import { main } from '../../cli/program.ts';
-import { buildCommit } from '../../released/build-commit.ts';
 import { Installation, type Server } from '../../released/installation.ts';
 import { readEverything } from '../../released/situations.ts';
 import { until } from '../../support/eventually.ts';
@@ -12,23 +10,29 @@ import { temporaryFolder } from '../../support/temporary.ts';
 
 // The steps of docs/upgrading.md with both real programs. installations.test.ts covers their packages.
 
-const [folder, stateFolder] = [temporaryFolder(), temporaryFolder()];
-const alertmanagerFile = join(folder, 'alerts/alertmanager.yml');
+export const [folder, stateFolder] = [temporaryFolder(), temporaryFolder()];
+export const alertmanagerFile = join(folder, 'alerts/alertmanager.yml');
 
 type Fields = Readonly<Record<string, unknown>>;
 
-const read = (file: string): string => readFileSync(file, 'utf8');
-const readFolder = (path: string) => Object.fromEntries(listFiles(path).map((file) => [file, read(join(path, file))]));
-const edit = (text: string): string => text.replace('repeat_interval: 12h', 'repeat_interval: 7h');
+export const read = (file: string): string => readFileSync(file, 'utf8');
+export const readFolder = (path: string) =>
+  Object.fromEntries(listFiles(path).map((file) => [file, read(join(path, file))]));
+export const edit = (text: string): string => text.replace('repeat_interval: 12h', 'repeat_interval: 7h');
 
-function install(program: string, { insights, sources }: DemoRack, newSources = {}): Installation {
+export function install(program: string, { insights, sources }: DemoRack, newSources = {}): Installation {
   writeFileSync(join(folder, 'ntfy.url'), 'http://127.0.0.1:1/topic', { mode: 0o600 });
   const { node: _unknownToOldRelease, ...common } = sources;
   const config = { insights, sources: { ...common, ...newSources }, notify: [{ ntfy: { url_file: 'ntfy.url' } }] };
   return new Installation({ main: program, startDemoRack }, stateFolder, config, join(folder, 'rackwatch.yaml'));
 }
 
-async function expectCode(code: number, installation: Installation, command: string, ...args: readonly string[]) {
+export async function expectCode(
+  code: number,
+  installation: Installation,
+  command: string,
+  ...args: readonly string[]
+) {
   const result = await installation.run(command, ...args);
   expect(result.code, result.stdout + result.stderr).toBe(code);
 }
@@ -39,7 +43,7 @@ function expectSecrets(): void {
 }
 
 /** Runs `configure`, which must keep the edited file, and then takes over the changes. */
-async function reconfigure(installation: Installation, { keepsSecrets = true } = {}): Promise<void> {
+export async function reconfigure(installation: Installation, { keepsSecrets = true } = {}): Promise<void> {
   const edited = read(alertmanagerFile);
   await expectCode(0, installation, 'check');
   await expectCode(1, installation, 'configure');
@@ -71,7 +75,7 @@ function untilIncident({ scrape }: Server, id: string, event: 'begins' | 'ends')
 }
 
 /** Runs `serve`, and returns its last findings, and the ended incidents that it has written at its exit. */
-async function watch(installation: Installation, act?: (server: Server) => Promise<unknown>) {
+export async function watch(installation: Installation, act?: (server: Server) => Promise<unknown>) {
   const findings = await installation.serve([], async (server) => {
     await readEverything(server);
     await act?.(server);
@@ -82,7 +86,7 @@ async function watch(installation: Installation, act?: (server: Server) => Promi
 }
 
 /** A server overheats and cools down. Then its supply fails, which is accepted, as is a worn drive. */
-async function watchFaults(installation: Installation, { state: { faults } }: DemoRack, member: string) {
+export async function watchFaults(installation: Installation, { state: { faults } }: DemoRack, member: string) {
   const [sensor, supply] = [`sensor.${member}.CPU1 Temp.1`, `supply.${member}.10.2`];
   const result = await watch(installation, async (server) => {
     faults.readings.set(`${member}/CPU1 Temp`, 91);
@@ -100,52 +104,12 @@ async function watchFaults(installation: Installation, { state: { faults } }: De
   return result;
 }
 
-const accepted = (fields: Fields) => expect.objectContaining({ ...fields, acceptedUntilMs: expect.any(Number) });
+export const accepted = (fields: Fields) => expect.objectContaining({ ...fields, acceptedUntilMs: expect.any(Number) });
 
-function expectKept(now: Awaited<ReturnType<typeof watch>>, { ended, findings }: typeof now): void {
+export function expectKept(now: Awaited<ReturnType<typeof watch>>, { ended, findings }: typeof now): void {
   const supplies = findings.filter(({ check }) => check === 'BmcPsuFailed');
   expect(now.findings).toEqual(expect.arrayContaining(supplies));
   expect(now.ended).toEqual(expect.arrayContaining(ended));
   expect(now.findings.map(({ check }) => check)).not.toContain('ExpectedMissing');
   expect(listFiles(stateFolder).filter((file) => file.includes('.unreadable-'))).toEqual([]);
 }
-
-test('0.4.0 upgrades, rolls back and upgrades again with its edits, acceptances and history', async () => {
-  const released = buildCommit('cb10dc5', temporaryFolder());
-  const rack = await startDemoRack();
-  onTestFinished(rack.close);
-
-  let installation = install(released, rack);
-  await expectCode(0, installation, 'configure');
-  writeFileSync(alertmanagerFile, edit(read(alertmanagerFile)));
-  const files = readFolder(folder);
-  const before = await watchFaults(installation, rack, 'abydos');
-
-  await reconfigure(install(main, rack));
-  // A source and a check that 0.4.0 does not know.
-  const [endpoint = ''] = (rack.sources['lxd'] as { endpoints: readonly string[] }).endpoints;
-  installation = install(main, rack, { probes: { targets: [endpoint.replace('https:', 'tcp:')] } });
-  await expectCode(0, installation, 'configure');
-  rack.state.faults.smartFaults.set('orilla/Disk.Bay.2', 'worn');
-  const upgraded = await watchFaults(installation, rack, 'langara');
-  expectKept(upgraded, before);
-  const archive = readFolder(join(stateFolder, 'state.json.archive'));
-  for (const { thing } of upgraded.ended) expect(Object.values(archive).join()).toContain(thing);
-
-  installation = install(released, rack);
-  // 0.4.0 deletes the copies of secrets that only the edited file names.
-  await reconfigure(installation, { keepsSecrets: false });
-  const rolledBack = await watch(installation, async (server) => {
-    await expectCode(0, installation, 'accept', '--name', 'probes');
-    await readEverything(server);
-    expect(await (await server.get('/api/verdict')).text()).not.toContain('BgpTransitWithoutRoutes');
-  });
-  expectKept(rolledBack, upgraded);
-  // The checksums have another order.
-  expect(readFolder(folder)).toEqual({ ...files, '.checksums.json': expect.any(String) });
-  expect(readFolder(join(stateFolder, 'state.json.archive'))).toEqual(archive);
-
-  const again = await watch(install(main, rack));
-  expectKept(again, rolledBack);
-  expect(again.findings).toContainEqual(accepted({ check: 'DriveWornOut' }));
-});
