@@ -22,6 +22,7 @@ const web = { lost: ['web'] };
 test.each<[string, Story, string | undefined, number]>([
   ['nothing happens', () => ({}), undefined, 120],
   ['a loss is reported', () => ({ ...web, ...broken }), undefined, 60],
+  ['it is only unknown', () => ({ ...web, state: 'unknown', headline: 'm1 does not answer.' }), undefined, 180],
   ['it is reported just in time', (at) => ({ ...web, ...(at >= 180 && broken) }), undefined, 180],
   ['it is reported too late', (at) => ({ ...web, ...(at > 180 && broken) }), 'unreported', 180],
   ['the report ends before the loss', (at) => ({ ...web, ...(at < 30 && broken) }), 'unreported', 180],

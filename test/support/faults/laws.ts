@@ -63,9 +63,9 @@ export function isDecided(samples: readonly Sample[], paths: Paths): boolean {
   if (last.at >= times.longest) return true;
   const losses = listLosses(samples);
   if (losses.length === 0) return last.at >= times.quiet && !mayStillRecover(samples);
-  return losses.every(
-    ({ client, duration }) => duration >= (judgeReport(last, paths.get(client)) ? times.toReport : times.forGood),
-  );
+  // An unknown state is often the first of several.
+  const isReported = (client: string) => last.state !== 'unknown' && !judgeReport(last, paths.get(client));
+  return losses.every(({ client, duration }) => duration >= (isReported(client) ? times.forGood : times.toReport));
 }
 
 const findLastTrouble = (samples: readonly Sample[]) =>

@@ -64,7 +64,9 @@ up() {
   create_procfs
   bash "$HERE/clients.sh" $V
   ip link delete "$NS"
-  on internet ip route add "$(addr m1)" via 192.0.2.2
+  # The outside client reaches the proxy device. Replies to other private addresses still need the NAT of the router.
+  on internet ip route add "$(addr m1)" via 192.0.2.2 table 8080
+  on internet ip rule add ipproto tcp dport 8080 table 8080
   on internet dnsmasq --conf-file=/dev/null --pid-file= --no-resolv --no-hosts --bind-interfaces --listen-address=$OUTSIDE \
     --local=/example.net/ --host-record=www.example.net,$OUTSIDE
   for name in bridged routed; do incus stop -f "$I-$name"; done
