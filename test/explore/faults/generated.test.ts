@@ -96,6 +96,8 @@ describeLab(['incus ovn', 'faults'], () => {
     const repair = await cause();
     const samples = await observe(rackwatch, (taken) => isDecided(taken, paths));
     const verdict = await rackwatch.verdict();
+    // In case the lab does not recover.
+    saveResult(name, { miss: judge(samples, paths), samples, verdict, afterRepair: undefined });
     await recover(repair);
     const isOver = ({ at, state }: Sample) => state === 'ok' || at >= times.toRecover;
     const afterRepair = (await observe(rackwatch, (taken) => taken.some(isOver))).at(-1);

@@ -9,6 +9,10 @@ no_offload() { "${@:2}" ethtool -K "$1" tx off tso off gso off gro off > /dev/nu
 start() { incus start "$I-$1"; no_offload eth0 inside "$1"; }
 start_frr() { # NAMESPACE
   local d=$LAB/ovn/$1 daemon
+  # As watchfrr does: bgpd does not send its routes to a new zebra.
+  if ! alive "$d/zebra.pid" && alive "$d/bgpd.pid"; then
+    kill "$(cat "$d/bgpd.pid")"; while alive "$d/bgpd.pid"; do sleep .1; done
+  fi
   for daemon in zebra bgpd; do
     alive "$d/$daemon.pid" || on "$1" /usr/lib/frr/$daemon -d -P 0 -f "$d/$daemon.conf" -i "$d/$daemon.pid" -z "$d/zserv" --vty_socket "$d"
   done; }
