@@ -1,6 +1,6 @@
 import { afterAll, beforeEach, expect, onTestFinished, test } from 'vitest';
 import { choosePieces, listFile, readList, renderList, selectFaults } from '../../support/faults/choice.ts';
-import { askAll, clients } from '../../support/faults/clients.ts';
+import { askAll, clients, paths } from '../../support/faults/clients.ts';
 import { gaps } from '../../support/faults/gaps.ts';
 import { generateFaults } from '../../support/faults/generate.ts';
 import { runLab } from '../../support/faults/lab.ts';
@@ -15,7 +15,6 @@ import { seed } from '../../support/seed.ts';
 const listed = readList();
 const pieces = choosePieces(listed, seed);
 const selected = selectFaults(process.env.RACKWATCH_FAULTS ?? '', listed, pieces);
-const paths = new Map(clients.map(({ name, path }) => [name, path]));
 
 /** Asks the clients and rackwatch until the samples suffice. */
 async function observe(rackwatch: Rackwatch, isDone: (samples: readonly Sample[]) => boolean) {
@@ -39,16 +38,25 @@ async function waitForLab(timeoutMs: number): Promise<void> {
   await until(isWhole, { what: 'all clients and servers answer', everyMs: 1000, timeoutMs });
 }
 
+async function expectAllKinds(): Promise<void> {
+  const faults = await generateFaults();
+  expect(
+    listed.filter((name) => !faults.has(name)),
+    'missing in the lab',
+  ).toEqual([]);
+}
+
 /** Incus does not start a lost child again. Like an operator, this reboots the member if the repair does not help. */
 async function recover(repair: () => Promise<unknown>): Promise<void> {
   try {
     await repair();
-    expect([...(await generateFaults()).keys()]).toEqual(expect.arrayContaining([...listed]));
+    await expectAllKinds();
     await waitForLab(90_000);
   } catch (error) {
     process.stdout.write(`rebooting the member: ${(error as Error).message.slice(-300)}\n`);
     await runLab('reboot');
     await waitForLab(180_000);
+    await expectAllKinds();
   }
 }
 
@@ -97,14 +105,14 @@ describeLab(['incus ovn', 'faults'], () => {
     const samples = await observe(rackwatch, (taken) => isDecided(taken, paths));
     const verdict = await rackwatch.verdict();
     // In case the lab does not recover.
-    saveResult(name, { miss: judge(samples, paths), samples, verdict, afterRepair: undefined });
+    saveResult(name, { samples, verdict, afterRepair: undefined });
     await recover(repair);
     const isOver = ({ at, state }: Sample) => state === 'ok' || at >= times.toRecover;
     const afterRepair = (await observe(rackwatch, (taken) => taken.some(isOver))).at(-1);
     isLabWhole = afterRepair?.state === 'ok';
 
     const miss = afterRepair?.state === 'ok' ? judge(samples, paths) : 'stuck';
-    saveResult(name, { miss, samples, verdict, afterRepair });
+    saveResult(name, { samples, verdict, afterRepair });
     const story = `${describeSamples(samples)}\nafter the repair: ${describeSamples(afterRepair ? [afterRepair] : [])}`;
     process.stdout.write(`${name}: ${miss ?? 'right'}\n${story}\n`);
     expect(miss, `differs from its entry in gaps.ts\n${story}`).toBe(gaps[name]?.miss);

@@ -69,6 +69,8 @@ function clientsOf({ member, name, network, services }: Instance): readonly Clie
 
 export const clients: readonly Client[] = instances.flatMap(clientsOf);
 
+export const paths = new Map(clients.map(({ name, path }) => [name, path]));
+
 /** Each daemon must list the members for a peer, which needs the quorum. Each database of OVN has one server. */
 const servers: readonly Question[] = [
   ...[1, 2, 3].map((number) => ({

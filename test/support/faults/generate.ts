@@ -1,6 +1,5 @@
 import { writeFileSync } from 'node:fs';
 import { run } from '../labs/lab.ts';
-import { isAlive } from '../labs/process.ts';
 import {
   type Disk,
   type Link,
@@ -14,7 +13,7 @@ import {
   type Table,
   vsctl,
 } from './inventory.ts';
-import { runIn, runLab } from './lab.ts';
+import { pidsIn, runIn, runLab } from './lab.ts';
 
 type Repair = () => Promise<unknown>;
 
@@ -32,7 +31,7 @@ export async function generateFaults(): Promise<ReadonlyMap<string, Cause>> {
       for (const [action, cause] of Object.entries(causes))
         if (cause) faults.set(`${action}-${place.name}-${kind}`, cause);
     };
-    for (const one of listProcesses(place)) add(one.kind, { kill: () => kill(one), freeze: () => freeze(one) });
+    for (const one of listProcesses(place)) add(one.kind, { kill: () => kill(one), freeze: () => freeze(place, one) });
     for (const link of await listLinks(place))
       add(link.kind, {
         down: () => setDown(place, link),
@@ -53,9 +52,9 @@ async function kill({ pid }: Process): Promise<Repair> {
   return () => runLab('start');
 }
 
-async function freeze({ pid }: Process): Promise<Repair> {
+async function freeze({ namespace }: Place, { pid }: Process): Promise<Repair> {
   process.kill(pid, 'SIGSTOP');
-  return async () => isAlive(pid) && process.kill(pid, 'SIGCONT');
+  return async () => pidsIn(namespace).includes(pid) && process.kill(pid, 'SIGCONT');
 }
 
 /** The kernel deletes the routes of the link. It restores its own, and zebra those of BGP. */

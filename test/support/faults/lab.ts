@@ -20,10 +20,6 @@ export const namespaceOf = (name: string): string => `/run/netns/${namespaceName
 export const runLab = (step: 'up' | 'start' | 'reboot') =>
   script('newer/incus', 'faults.sh', { args: [step], timeoutMs: 600_000 });
 
-/** @param namespace file of a network namespace. If it does not exist, the command does not run. */
-export const runIn = (namespace: string, ...command: readonly string[]) =>
-  run('nsenter', [`--net=${namespace}`, '--', ...command]);
-
 /** Empty if the process has ended. */
 export function readProc(pid: number, file: string): string {
   try {
@@ -41,14 +37,23 @@ function inodeOf(path: string): number | undefined {
   }
 }
 
-/**
- * The processes in a network namespace, which are the only ones that a fault may touch.
- * @throws for the namespace of the machine
- */
+/** The file of a namespace can be that of a process, whose pid may have been reused. */
+function refuseMachine(namespace: string): void {
+  if (inodeOf(namespace) === inodeOf('/proc/self/ns/net'))
+    throw new Error(`${namespace} is not a namespace of the lab`);
+}
+
+/** @param namespace file of a network namespace. If it does not exist, the command does not run. */
+export async function runIn(namespace: string, ...command: readonly string[]): Promise<string> {
+  refuseMachine(namespace);
+  return run('nsenter', [`--net=${namespace}`, '--', ...command]);
+}
+
+/** The processes in a network namespace, which are the only ones that a fault may touch. */
 export function pidsIn(namespace: string): readonly number[] {
+  refuseMachine(namespace);
   const inode = inodeOf(namespace);
   if (inode === undefined) return [];
-  if (inode === inodeOf('/proc/self/ns/net')) throw new Error(`${namespace} is not a namespace of the lab`);
   const pids = readdirSync('/proc').map(Number).filter(Number.isInteger);
   return pids.filter((pid) => inodeOf(`/proc/${pid}/ns/net`) === inode).sort((a, b) => a - b);
 }

@@ -35,12 +35,9 @@ test.each<[string, Story, string | undefined, number]>([
   ['nothing is lost, but the state is broken once', (at) => (at === 50 ? broken : {}), 'false alarm', 120],
   ['nothing is lost, and the state is degraded', () => ({ state: 'degraded' }), undefined, 120],
   ['only a server has failed', () => ({ failed: ['m1'], ...broken }), undefined, 120],
-  [
-    'a loss comes and goes',
-    (at) => (at % 20 > 0 || at < 130 ? { lost: [at % 10 ? 'web' : 'mail'] } : web),
-    undefined,
-    420,
-  ],
+  ['a later timeout follows it', (at) => (at === 50 ? broken : at === 90 ? web : {}), 'false alarm', 120],
+  ['nine of ten requests are lost', (at) => (at % 50 === 45 ? {} : web), 'unreported', 180],
+  ['two clients lose requests in turn', (at) => ({ lost: [at % 40 < 20 ? 'web' : 'mail'] }), undefined, 420],
 ])('%s', (_, story, miss, seconds) => {
   expect(play(story)).toEqual([miss, seconds]);
 });

@@ -33,12 +33,14 @@ export const times = {
   longest: 420,
 };
 
-/** The clients that fail in the last sample, with the seconds for which they have failed without a break. */
+/** The clients that have lost something at the end, and for how many seconds. Only two answers in a row end a loss. */
 function listLosses(samples: readonly Sample[]): readonly { client: string; duration: number }[] {
-  const last = samples.at(-1);
-  return (last?.lost ?? []).map((client) => {
-    const first = samples[samples.findLastIndex(({ lost }) => !lost.includes(client)) + 1];
-    return { client, duration: (last?.at ?? 0) - (first?.at ?? 0) };
+  const endAt = samples.at(-1)?.at ?? 0;
+  const clients = new Set(samples.slice(-2).flatMap(({ lost }) => lost));
+  return [...clients].map((client) => {
+    const isLostAt = (index: number) => samples[index]?.lost.includes(client);
+    const lastGood = samples.findLastIndex((_, index) => !isLostAt(index) && !isLostAt(index - 1));
+    return { client, duration: endAt - (samples[lastGood + 1]?.at ?? 0) };
   });
 }
 
@@ -62,32 +64,27 @@ export function isDecided(samples: readonly Sample[], paths: Paths): boolean {
   if (!last) return false;
   if (last.at >= times.longest) return true;
   const losses = listLosses(samples);
-  if (losses.length === 0) return last.at >= times.quiet && !mayStillRecover(samples);
+  if (losses.length === 0) return last.at >= times.quiet && !mayStillRecover(last, samples);
   // An unknown state is often the first of several.
   const isReported = (client: string) => last.state !== 'unknown' && !judgeReport(last, paths.get(client));
   return losses.every(({ client, duration }) => duration >= (isReported(client) ? times.forGood : times.toReport));
 }
 
-const findLastTrouble = (samples: readonly Sample[]) =>
-  samples.findLast(({ failed, lost }) => lost.length + failed.length > 0);
+/** A loss or a failure explains the state `broken` for as long as its report may take. */
+const isExplained = ({ at }: Sample, samples: readonly Sample[]): boolean =>
+  samples.some((one) => one.lost.length + one.failed.length > 0 && one.at <= at && at <= one.at + times.toReport);
 
-/** The state is broken, and a short loss may still explain that. */
-function mayStillRecover(samples: readonly Sample[]): boolean {
-  const last = samples.at(-1);
-  const trouble = findLastTrouble(samples);
-  return (
-    last?.state === 'broken' && trouble !== undefined && trouble !== last && last.at <= trouble.at + times.toReport
-  );
-}
+/** The state is still broken after a short loss. */
+const mayStillRecover = (last: Sample, samples: readonly Sample[]): boolean =>
+  last.state === 'broken' && last.failed.length === 0 && isExplained(last, samples);
 
 /** Applies the first two laws to the samples from a fault until its repair. */
 export function judge(samples: readonly Sample[], paths: Paths): Miss | undefined {
   const last = samples.at(-1);
   if (!last) throw new Error('no samples');
-  const misses = listLostForGood(samples).map((client) => judgeReport(last, paths.get(client)));
+  const overdue = listLosses(samples).filter(({ duration }) => duration >= times.toReport);
+  const misses = overdue.map(({ client }) => judgeReport(last, paths.get(client)));
   if (misses.includes('unreported')) return 'unreported';
   if (misses.includes('unnamed')) return 'unnamed';
-  const trouble = findLastTrouble(samples);
-  const calm = trouble ? samples.filter(({ at }) => at > trouble.at + times.toReport) : samples;
-  return calm.some(({ state }) => state === 'broken') ? 'false alarm' : undefined;
+  return samples.some((one) => one.state === 'broken' && !isExplained(one, samples)) ? 'false alarm' : undefined;
 }

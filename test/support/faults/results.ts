@@ -1,14 +1,14 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { logFolder } from '../labs/lab.ts';
-import { listLostForGood, type Miss, type Sample } from './laws.ts';
+import { paths } from './clients.ts';
+import { judge, listLostForGood, type Miss, type Sample } from './laws.ts';
 
 export interface Result {
-  readonly miss: Miss | undefined;
   readonly samples: readonly Sample[];
   /** The body of `/api/verdict` before the repair. */
   readonly verdict: unknown;
-  /** The last sample after the repair. */
+  /** The last sample after the repair. Undefined if the lab has not recovered. */
   readonly afterRepair: Sample | undefined;
 }
 
@@ -35,15 +35,15 @@ export function countResults(names: readonly string[]): string {
   const results = names
     .filter((name) => existsSync(fileOf(name)))
     .map((name): Result => JSON.parse(readFileSync(fileOf(name), 'utf8')));
-  const noticed = results.filter(({ samples }) => listLostForGood(samples).length > 0);
-  const reported = noticed.filter(({ miss }) => miss !== 'unreported');
-  const count = (wanted: Miss) => results.filter(({ miss }) => miss === wanted).length;
+  const noticed = results.filter(({ samples }) => listLostForGood(samples).length > 0).length;
+  const count = (miss: Miss) => results.filter(({ samples }) => judge(samples, paths) === miss).length;
+  const reported = noticed - count('unreported');
   return [
     `${results.length} faults`,
-    `${noticed.length} noticed by clients`,
-    `${reported.length} reported`,
-    `${reported.length - count('unnamed')} with the right cause`,
+    `${noticed} noticed by clients`,
+    `${reported} reported`,
+    `${reported - count('unnamed')} with the right cause`,
     `${count('false alarm')} false alarms`,
-    `${count('stuck')} stuck`,
+    `${results.filter(({ afterRepair }) => afterRepair?.state === 'ok').length} ok after the repair`,
   ].join(', ');
 }

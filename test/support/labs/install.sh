@@ -56,7 +56,7 @@ fi
 
 [ $# -eq 0 ] || packages+=("${system_packages[@]}")
 [[ " $* " != *' guest '* ]] || packages+=(qemu-system-x86 qemu-utils e2fsprogs)
-[[ " $* " != *' vm '* ]] || packages+=(e2fsprogs)
+[[ " $* " != *' vm '* && $* != *faults* ]] || packages+=(e2fsprogs)
 apt=(apt-get -qq -o Acquire::Retries=3 -o Dpkg::Use-Pty=0)
 "${apt[@]}" update
 "${apt[@]}" install -y --no-install-recommends "${packages[@]}" >/dev/null

@@ -43,7 +43,7 @@ start_all() {
 reboot_m1() {
   local monitor image
   # As at a loss of power, Incus does not see its instances end.
-  ! alive "$LAB/run/m1.pid" || kill -KILL "$(cat "$LAB/run/m1.pid")"
+  ip netns pids "$NS-m1" | grep -xFf "$LAB/run/m1.pid" | xargs -r kill -KILL
   for monitor in $(grep -lsa "^\[lxc monitor\] $LAB/m1/" /proc/[0-9]*/cmdline | cut -d/ -f3); do
     cat "/proc/$monitor/task/"*/children | xargs -r kill -KILL || true
   done
