@@ -1,7 +1,7 @@
 import type { FactsView } from '../../engine/insight.ts';
 import { instanceName } from '../../model/index-of-instances.ts';
 import { memberThatMoves } from '../../model/maintenance.ts';
-import { instancesByPrefix } from '../../model/routes/plan.ts';
+import { announcersByPrefix, instancesByPrefix } from '../../model/routes/plan.ts';
 import { thingId, thingOf } from '../../model/things.ts';
 import type { CheckInput } from '../check.ts';
 import { defineFault, type FaultDefinition } from '../definition.ts';
@@ -94,18 +94,19 @@ const prefixUnreachable = defineFault({
 const listMovingMembers = (facts: FactsView, prefix: string): readonly string[] =>
   (instancesByPrefix(facts).get(prefix) ?? []).flatMap((instance) => memberThatMoves(facts, instance) ?? []);
 
-/** Names the instances that have the prefix. Its possible causes are bgpd of the routers, and their silent members. */
+/** Names the instances that have the prefix. Its possible causes are bgpd of the routers, and the members that announce it. */
 function describeOrigins(facts: FactsView, prefix: string, missingRoutes: CheckInput['missingRoutes']) {
   const instances = instancesByPrefix(facts).get(prefix) ?? [];
   const routers = missingRoutes.filter((route) => route.prefix === prefix).map(({ router }) => router);
   const members = instances.flatMap(({ configUnknown, member }) => (configUnknown ? [member] : []));
+  const announcers = announcersByPrefix(facts).get(prefix) ?? [];
   const moving = listMovingMembers(facts, prefix);
   const isPlanned = moving.length > 0 && moving.length === instances.length;
   return {
     ...(isPlanned && { state: 'degraded' as const }),
     dependsOn: [
       ...routers.map((name) => thingId('daemon', name, 'bgpd')),
-      ...[...members, ...moving].map((name) => thingId('server', name)),
+      ...[...members, ...announcers, ...moving].map((name) => thingId('server', name)),
     ],
     ...(instances.length > 0 && { details: [`It belongs to ${enumerate(instances.map(instanceName))}.`] }),
   };

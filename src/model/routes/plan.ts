@@ -133,6 +133,17 @@ export const instancesByPrefix = oncePerView((facts): ReadonlyMap<string, readon
   return byPrefix;
 });
 
+/** The members that announce each listen address of a bridge. All members announce those of OVN. */
+export const announcersByPrefix = oncePerView((facts): ReadonlyMap<string, readonly string[]> => {
+  const byPrefix = new Map<string, string[]>();
+  for (const { forwards = [] } of knownList(facts, lxdFacts, 'networks') ?? [])
+    for (const { address, member } of forwards) {
+      const prefix = parsePrefix(address);
+      if (prefix && member !== undefined) listAt(byPrefix, prefix.text).push(member);
+    }
+  return byPrefix;
+});
+
 /**
  * Announcements of each instance, in the order of `instancesOf`. Undefined while the instances are unknown.
  */

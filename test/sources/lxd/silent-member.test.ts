@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { measureJoins } from '../../../src/model/joins/misses.ts';
 import { routeFaults } from '../../../src/model/routes.ts';
-import { type InstanceFacts, lxdFacts } from '../../../src/sources/lxd/facts.ts';
+import { type InstanceFacts, lxdFacts, type NetworkFacts } from '../../../src/sources/lxd/facts.ts';
 import { verdictOf } from '../../checks/judging.ts';
 import { type ObservedCluster, viewOf } from '../../insights/targets.ts';
 import { family, network, uplink } from '../../model/routes/audited.ts';
@@ -29,6 +29,7 @@ async function instancesAfter(...states: readonly string[]): Promise<readonly In
 function clusterOf(
   instances: readonly InstanceFacts[],
   routes: Readonly<Record<string, readonly string[]>>,
+  bridges: readonly NetworkFacts[] = [],
 ): ObservedCluster {
   const ovn = (project: string, name: string, nexthop: string) => network(name, { project, ipv4: family({ nexthop }) });
   const networks = [uplink, ovn('default', 'core', CORE), ovn('dns', 'default', DNS), ovn('web', 'default', WEB)];
@@ -48,14 +49,14 @@ function clusterOf(
     instanceUuid: 'df527ac3-1693-4e4e-b46a-756ba97931d1',
   };
   return {
-    lxd: [{ target: 'cluster', facts: { members, networks, instances, maintenance: [] } }],
+    lxd: [{ target: 'cluster', facts: { members, networks: [...networks, ...bridges], instances, maintenance: [] } }],
     frr: [{ target: 'frr01', facts: { routes: table } }],
     ovn: [{ facts: { ports: [port] } }],
   };
 }
 
 const routeFaultsOf = (observed: ObservedCluster) =>
-  routeFaults(viewOf(observed), { ignore: ['::/0'], expect: [], origins: ['instance'] });
+  routeFaults(viewOf(observed), { ignore: ['::/0'], expect: [], origins: ['instance', 'forward'] });
 const missedPorts = (observed: ObservedCluster) =>
   measureJoins(viewOf(observed)).find(({ join }) => join === 'instance_port')?.missed;
 const allRoutes = { [ANYCAST]: [CORE, DNS], [WWW1]: [WEB] };
@@ -82,6 +83,17 @@ test('a lost address is named with its instance, and explained by the member', a
     { check: 'PrefixUnreachable', name: WWW1, details: ['It belongs to web/www1.'], cause },
     { check: 'RouteMissing', name: `${WWW1} of frr01`, cause },
   ]);
+});
+
+test.each([
+  ['langara', { check: 'MemberOffline', thing: 'server.langara' }],
+  ['orilla', undefined],
+])('the lost route of a forward on the bridge of %s has the cause %j', (member, cause) => {
+  const forwards = [{ address: '203.0.113.10', member }];
+  const observed = clusterOf([], {}, [network('incusbr0', { kind: 'bridge', hasBgpPeers: true, forwards })]);
+  const findings = verdictOf(observed, routeFaultsOf(observed)).parts.flatMap((part) => part.findings);
+  const lost = findings.filter(({ check }) => check === 'PrefixUnreachable');
+  expect(lost.map((finding) => [finding.name, finding.cause])).toEqual([['203.0.113.10/32', cause]]);
 });
 
 test('without known devices, no route is unexpected, and no port lacks its instance', async () => {
