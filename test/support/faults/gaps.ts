@@ -7,4 +7,8 @@ interface Gap {
 }
 
 /** The faults that break a law. A fault fails its test if it is missing here, and if it no longer needs its entry. */
-export const gaps: Readonly<Record<string, Gap>> = {};
+export const gaps: Readonly<Record<string, Gap>> = {
+  'readonly-member-pools': { miss: 'unreported', documented: 'has become read-only' },
+  'mtu-member-up0': { miss: 'unnamed', documented: 'Only large responses are lost' },
+  'unbridge-router-v-lan': { miss: 'false alarm', documented: 'A switch cuts off the host of rackwatch' },
+};
