@@ -119,7 +119,11 @@ describeLab(['incus ovn', 'faults'], () => {
   }
 
   test('the listed faults are those of the lab', async () => {
-    await expect(renderList([...(await generateFaults()).keys()])).toMatchFileSnapshot(listFile);
+    const render = async () => renderList([...(await generateFaults()).keys()]);
+    const isListed = async () => (await render()) === renderList(listed);
+    // Helpers of Incus outlive the setup for a few seconds. After a timeout, the snapshot shows the difference.
+    await until(isListed, { what: 'the list', everyMs: 1000 }).catch(() => undefined);
+    await expect(await render()).toMatchFileSnapshot(listFile);
   });
 
   test.each(selected)('%s', breakAndRepair);
