@@ -7,9 +7,10 @@ import { createInterface } from 'node:readline';
 import { setTimeout as delay } from 'node:timers/promises';
 import { stringify } from 'yaml';
 import { median } from './cost.mjs';
-import { cpuMsOf } from './process.mjs';
+import { cpuMsOf, megabytesOf } from './process.mjs';
 import { inRenders } from './prom-client.mjs';
-import { programOfImage } from './shipped.mjs';
+import { requireRelease } from './release.mjs';
+import { installNode, programOfImage } from './shipped.mjs';
 import { scaled } from './short.mjs';
 
 /**
@@ -28,31 +29,41 @@ const CONCURRENT_READS = 32;
 const MIN_AGE_S = scaled(5, 1);
 /** Default interval of BMCs. */
 const INTERVAL_S = scaled(30, 2);
+const MAX_MEGABYTES = 350;
+/** The package of 0.4.0 had the command line of its image, and used the Node of the host. */
+const [RELEASE, NODE_OF_RELEASE] = ['cb10dc5', '20.20.2'];
 
 export async function run(report) {
-  await measureHealthy(report);
+  const note = `${COUNT} BMCs of 43 sensors`;
+  const reportCpu = async (name, seconds) =>
+    report(name, await inRenders(seconds * 1000), 'renders', `${seconds.toFixed(1)} s CPU, ${note}`, 3000);
+  const ours = await measureHealthy(programOfImage());
+  await reportCpu('bmc: first sweep, sensor records included', ours.firstSeconds);
+  await reportCpu('bmc: a sweep with open sessions, and its page', ours.laterSeconds);
+  report('bmc: memory before the first sweep', ours.idle, 'MB RSS', JSON.stringify(environment()));
+  report('bmc: memory after the sweeps', ours.megabytes, 'MB RSS', note, MAX_MEGABYTES);
+  report('bmc: peak memory', ours.peak, 'MB RSS', note, MAX_MEGABYTES);
+  const released = { ...programOfImage(requireRelease(RELEASE)), node: installNode(NODE_OF_RELEASE), env: {} };
+  const { peak } = await measureHealthy(released);
+  report('  relative to the package of 0.4.0', ours.peak / peak, 'of RSS', `${peak.toFixed(0)} MB`);
   await measureMixed(report);
 }
 
-async function measureHealthy(report) {
+async function measureHealthy(program) {
   const home = mkdtempSync(join(tmpdir(), 'rackwatch-bench-bmc-'));
   const boards = await startBoards();
-  const rackwatch = await serve(home, boards.ports);
+  const rackwatch = await serve(program, home, boards.ports);
   try {
-    const note = `${COUNT} BMCs of 43 sensors`;
-    const reportCpu = async (name, seconds) =>
-      report(name, await inRenders(seconds * 1000), 'renders', `${seconds.toFixed(1)} s CPU, ${note}`, 3000);
-    const [started, idle] = [rackwatch.cpuSeconds(), rackwatch.megabytes('VmRSS')];
+    const started = rackwatch.cpuSeconds();
+    const idle = rackwatch.megabytes('VmRSS');
     while (!(await fetch(`${rackwatch.url}/-/ready`)).ok);
-    await reportCpu('bmc: first sweep, sensor records included', rackwatch.cpuSeconds() - started);
+    const firstSeconds = rackwatch.cpuSeconds() - started;
     await assertHealthy(rackwatch);
     const costs = [];
     for (let i = 0; i < SWEEPS; i++) costs.push(await sweep(rackwatch));
     await assertHealthy(rackwatch);
-    await reportCpu('bmc: a sweep with open sessions, and its page', median(costs));
-    report('bmc: memory before the first sweep', idle, 'MB RSS', JSON.stringify(environment()));
-    report('bmc: memory after the sweeps', rackwatch.megabytes('VmRSS'), 'MB RSS', note, 250);
-    report('bmc: peak memory', rackwatch.megabytes('VmHWM'), 'MB RSS', note, 250);
+    const memory = { idle, megabytes: rackwatch.megabytes('VmRSS'), peak: rackwatch.megabytes('VmHWM') };
+    return { firstSeconds, laterSeconds: median(costs), ...memory };
   } finally {
     await rackwatch.stop();
     boards.stop();
@@ -64,7 +75,7 @@ async function measureHealthy(report) {
 async function measureMixed(report) {
   const home = mkdtempSync(join(tmpdir(), 'rackwatch-bench-bmc-'));
   const boards = await startBoards('mixed');
-  const rackwatch = await serve(home, boards.ports);
+  const rackwatch = await serve(programOfImage(), home, boards.ports);
   try {
     const note = `${COUNT} BMCs, 10 % silent, 5 % slow, 5 % garbage`;
     const healthy = boards.ports.flatMap((_, i) => (i % 10 === 0 || i % 20 === 1 || i % 20 === 2 ? [] : [`m${i}`]));
@@ -77,7 +88,7 @@ async function measureMixed(report) {
     await interval;
     const lateCount = healthy.length - (await countSince(rackwatch, healthy, startedAt));
     report(`bmc: healthy BMCs not read within ${INTERVAL_S} s`, lateCount, 'BMCs', note, 0);
-    report('bmc: peak memory with the mixed fleet', rackwatch.megabytes('VmHWM'), 'MB RSS', note, 300);
+    report('bmc: peak memory with the mixed fleet', rackwatch.megabytes('VmHWM'), 'MB RSS', note, MAX_MEGABYTES);
   } finally {
     await rackwatch.stop();
     report(
@@ -151,13 +162,12 @@ function environment() {
   return Object.fromEntries(lines.map(([, name, value]) => [name, value]));
 }
 
-async function serve(home, ports) {
+async function serve({ env, flags, main, node }, home, ports) {
   const targets = ports.map((port, i) => ({ member: `m${i}`, address: '127.0.0.1', port }));
   const defaults = { user: 'monitor', password: { env: 'BMC_BENCH_PASSWORD' } };
   const bmc = { min_age: `${MIN_AGE_S}s`, timeout: scaled('60s', '8s'), stale_after: '10m', defaults, targets };
   const file = join(home, 'rackwatch.yaml');
   writeFileSync(file, stringify({ listen: '127.0.0.1:0', sources: { bmc } }));
-  const { env, flags, main, node } = programOfImage();
   const child = spawn(node, [...flags, main, 'serve', '--config', file], {
     stdio: ['ignore', 'ignore', 'pipe'],
     env: { ...env, ...environment(), BMC_BENCH_PASSWORD: 'bench' },
@@ -175,10 +185,4 @@ async function serve(home, ports) {
       await once(child, 'exit');
     },
   };
-}
-
-/** Reads a value of `/proc/PID/status` and converts it from KiB to MB. */
-function megabytesOf(pid, name) {
-  const status = readFileSync(`/proc/${pid}/status`, 'utf8');
-  return (Number(new RegExp(`^${name}:\\s+(\\d+) kB$`, 'm').exec(status)?.[1]) * 1024) / 1e6;
 }

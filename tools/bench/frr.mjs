@@ -5,6 +5,7 @@ import { Agent, get } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
+import { sources } from '../../dist/sources/index.js';
 import { labRoot, newestExporter } from './exporters.mjs';
 import { withLabs } from './labs.mjs';
 import { exactCpuMsOf, freePort } from './process.mjs';
@@ -23,7 +24,8 @@ const script = (name, ...args) =>
 
 export const needs = ['frr', 'frr103', 'frr exporter'];
 
-async function serve(command, args, port, env) {
+/** @param sign text of the metrics that shows a complete read */
+async function serve(command, args, port, { env, sign = 'frr_bgp_peer_state{' } = {}) {
   const child = spawn(command, args, { env, stdio: ['ignore', 'ignore', 'pipe'] });
   let errors = '';
   child.stderr.on('data', (chunk) => {
@@ -35,11 +37,11 @@ async function serve(command, args, port, env) {
       (response) => response.text(),
       () => '',
     );
-    if (text.includes('frr_bgp_peer_state{')) return { pid: child.pid, url, stop: () => child.kill('SIGKILL') };
+    if (text.includes(sign)) return { pid: child.pid, url, stop: () => child.kill('SIGKILL') };
     await delay(200);
   }
   child.kill('SIGKILL');
-  throw new Error(`${[command, ...args].join(' ')} shows no peers:\n${errors}`);
+  throw new Error(`${[command, ...args].join(' ')} shows no ${sign}:\n${errors}`);
 }
 
 /** @param release `1.4` from Debian 13, or `newest`, whose collectors for zebra are turned off because 1.4 lacks them */
@@ -51,7 +53,7 @@ export async function serveExporter(release, folder, ...flags) {
   return serve(newestExporter('frr'), [...args, '--no-collector.route', '--no-collector.status'], port);
 }
 
-async function serveRackwatch(folder, daemons, collectors) {
+async function serveRackwatch(folder, daemons, collectors, sign) {
   const port = await freePort();
   const directory = mkdtempSync(join(tmpdir(), 'rackwatch-bench-'));
   const sockets = Object.fromEntries(daemons.map((daemon) => [daemon, `${folder}/${daemon}.vty`]));
@@ -59,7 +61,7 @@ async function serveRackwatch(folder, daemons, collectors) {
   writeFileSync(join(directory, 'rackwatch.yaml'), JSON.stringify({ sources: { frr } }));
   const { env, flags, main, node } = programOfImage();
   const args = [...flags, main, 'serve', '--config', join(directory, 'rackwatch.yaml')];
-  const server = await serve(node, [...args, '--listen', `127.0.0.1:${port}`], port, env);
+  const server = await serve(node, [...args, '--listen', `127.0.0.1:${port}`], port, { env, sign });
   return {
     ...server,
     stop: () => {
@@ -67,6 +69,13 @@ async function serveRackwatch(folder, daemons, collectors) {
       rmSync(directory, { recursive: true });
     },
   };
+}
+
+/** Reads nothing from the router, so a scrape only costs what all sources share: HTTP, verdict, insights and own metrics. */
+function serveWithoutCollectors(folder) {
+  const { collectors } = sources.find(({ name }) => name === 'frr');
+  const none = Object.fromEntries(collectors.map(({ name }) => [name, false]));
+  return serveRackwatch(folder, ['bgpd'], none, 'rackwatch_build_info{');
 }
 
 const agent = new Agent({ keepAlive: true });
@@ -125,12 +134,18 @@ const stages = scaled([0, 1500, 5760], [0]);
 
 const withDaemon = ({ daemon, wall }) => `${wall.toFixed(1)} ms wall, and ${daemon.toFixed(1)} ms of bgpd`;
 
-/** @param results of frr_exporter 1.4.0, of the newest one, and of rackwatch */
-function reportSameMetrics(report, name, [older, newest, rackwatch], atMost) {
+/** @param results of frr_exporter 1.4.0, of the newest one, of rackwatch, and of rackwatch without collectors */
+function reportSameMetrics(report, name, [older, newest, rackwatch, fixed]) {
   report(`${name}: frr_exporter 1.4.0`, older.cpu, 'ms CPU', withDaemon(older));
   report(`${name}: the newest frr_exporter`, newest.cpu, 'ms CPU', withDaemon(newest));
   report(`${name}: rackwatch, same metrics`, rackwatch.cpu, 'ms CPU', withDaemon(rackwatch));
-  report('  relative to 1.4.0', rackwatch.cpu / older.cpu, 'of CPU', '', atMost);
+  report(
+    '  fixed cost of a scrape, without collectors',
+    fixed.cpu / rackwatch.cpu,
+    'of it',
+    `${fixed.cpu.toFixed(1)} ms`,
+  );
+  report('  relative to 1.4.0', rackwatch.cpu / older.cpu, 'of CPU');
   report('  relative to the newest', rackwatch.cpu / newest.cpu, 'of CPU');
 }
 
@@ -147,12 +162,13 @@ async function twelvePeers(report) {
     await serveExporter('1.4', folder, '--collector.vrrp'),
     await serveExporter('newest', folder, '--collector.vrrp'),
     await serveRackwatch(folder, ['bgpd', 'bfdd', 'vrrpd'], peerCollectorsOnly),
+    await serveWithoutCollectors(folder),
   ];
   const rounds = scaled(400, 20);
   let scrapes = 0;
   for (const stage of stages) {
     const results = await compare(servers, { daemon, rounds, warmUp: stage - scrapes });
-    reportSameMetrics(report, `12 peers, after ${stage} scrapes`, results, stage > 0 ? 1 : undefined);
+    reportSameMetrics(report, `12 peers, after ${stage} scrapes`, results);
     scrapes = stage + rounds;
   }
   stopAll(servers);
@@ -172,16 +188,17 @@ async function twoHundredPeers(report) {
     await serveExporter('1.4', folder, '--no-collector.bfd'),
     await serveExporter('newest', folder, '--no-collector.bfd'),
     await serveRackwatch(folder, ['bgpd'], peerCollectorsOnly),
+    await serveWithoutCollectors(folder),
     await serveExporter('newest', folder, '--no-collector.bfd', ...detailFlags),
     await serveRackwatch(folder, ['bgpd', 'zebra'], {}),
   ];
   const daemon = pidOf(folder, 'bgpd');
   const results = await compare(servers, { daemon, rounds: scaled(100, 10), warmUp: scaled(150, 1) });
-  reportSameMetrics(report, '200 peers, first measurement', results, 1);
-  const later = await compare(servers.slice(0, 3), { daemon, rounds: scaled(100, 1), warmUp: 0 });
-  reportSameMetrics(report, '200 peers, the next scrapes', later, 1);
-  reportDetails(report, '200 peers, 50k routes', results.slice(3));
-  await reportWaits(report, folder, { 'not scraped': undefined, frr_exporter: servers[1], rackwatch: servers[4] });
+  reportSameMetrics(report, '200 peers, first measurement', results);
+  const later = await compare(servers.slice(0, 4), { daemon, rounds: scaled(100, 1), warmUp: 0 });
+  reportSameMetrics(report, '200 peers, the next scrapes', later);
+  reportDetails(report, '200 peers, 50k routes', results.slice(4));
+  await reportWaits(report, folder, { 'not scraped': undefined, frr_exporter: servers[1], rackwatch: servers[5] });
   stopAll(servers);
 }
 

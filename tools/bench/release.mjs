@@ -1,25 +1,48 @@
 import { execFileSync } from 'node:child_process';
-import { existsSync, mkdirSync } from 'node:fs';
+import { existsSync, mkdirSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { labRoot } from './exporters.mjs';
 
 export const root = join(import.meta.dirname, '../..');
 
 /**
- * Compiles a release once, in a folder from which it finds the dependencies of this checkout.
- * Returns undefined if the history of the checkout lacks it.
+ * Builds a release once, with the dependencies of this checkout. Returns its folder, or undefined if the history of the
+ * checkout lacks it.
  */
 export function buildRelease(commit) {
-  const folder = join(root, 'node_modules/.cache', commit);
-  if (existsSync(join(folder, 'dist/main.js'))) return folder;
-  let input;
+  // Not below node_modules, where esbuild would ignore tsconfig.json.
+  const folder = join(labRoot, 'releases', commit);
+  if (!existsSync(join(folder, 'built'))) {
+    const input = archiveOf(commit);
+    if (!input) return undefined;
+    mkdirSync(folder, { recursive: true });
+    execFileSync('tar', ['x'], { cwd: folder, input });
+  }
+  rmSync(join(folder, 'node_modules'), { force: true });
+  symlinkSync(join(root, 'node_modules'), join(folder, 'node_modules'));
+  if (!existsSync(join(folder, 'built'))) compile(folder);
+  return folder;
+}
+
+function archiveOf(commit) {
+  const options = { cwd: root, maxBuffer: 2 ** 28, stdio: ['ignore', 'pipe', 'ignore'] };
   try {
-    const archive = ['archive', commit, 'src', 'Dockerfile', 'package.json', 'tsconfig.json'];
-    input = execFileSync('git', archive, { cwd: root, maxBuffer: 2 ** 28, stdio: ['ignore', 'pipe', 'ignore'] });
+    return execFileSync('git', ['archive', commit], options);
   } catch {
     return undefined;
   }
-  mkdirSync(folder, { recursive: true });
-  execFileSync('tar', ['x'], { cwd: folder, input });
-  execFileSync(process.execPath, [join(root, 'node_modules/typescript/bin/tsc'), '--noCheck'], { cwd: folder });
+}
+
+function compile(cwd) {
+  execFileSync(process.execPath, ['node_modules/typescript/bin/tsc', '--noCheck'], { cwd });
+  // Releases before 0.5.0 have no bundle.
+  if (existsSync(join(cwd, 'packaging/bundle.mjs'))) execFileSync(process.execPath, ['packaging/bundle.mjs'], { cwd });
+  writeFileSync(join(cwd, 'built'), '');
+}
+
+/** Like `buildRelease`, for a benchmark that cannot run without the release. */
+export function requireRelease(commit) {
+  const folder = buildRelease(commit);
+  if (!folder) throw new Error(`the history of this checkout lacks ${commit}: run git fetch --unshallow`);
   return folder;
 }
