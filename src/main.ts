@@ -4,6 +4,8 @@ const [major = 0, minor = 0] = process.versions.node.split('.').map(Number);
 if (major > 20 || (major === 20 && minor >= 19)) {
   // Node exits with this code if the event loop is empty before the command has ended.
   process.exitCode = 1;
+  // Each small buffer keeps its whole pool alive, and Node 24.21 has pools of 64 kB (nodejs/node#63597).
+  Buffer.poolSize = 8192;
   const sighupSetup = process.argv[2] === 'serve' ? import('./cli/sighup.ts') : Promise.resolve();
   void sighupSetup
     .then(() => import('./cli/run.ts'))
