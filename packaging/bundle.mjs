@@ -36,9 +36,18 @@ const { outputFiles } = await build({
   plugins: [keepUrls],
 });
 
+/**
+ * V8 keeps the source text, with two bytes per character if any is beyond Latin-1. esbuild only leaves such characters
+ * in comments and regular expressions, where an escape means the same.
+ */
+const toLatin1 = (text) =>
+  text.replace(/[\u0100-\uffff]/g, (one) => `\\u${one.charCodeAt(0).toString(16).padStart(4, '0')}`);
+
 // Unchanged files stay, because a running program loads some of them later.
 mkdirSync(chunks, { recursive: true });
-for (const { contents, path } of outputFiles)
-  if (!existsSync(path) || !readFileSync(path).equals(contents)) writeFileSync(path, contents);
+for (const { path, text } of outputFiles) {
+  const contents = toLatin1(text);
+  if (!existsSync(path) || readFileSync(path, 'utf8') !== contents) writeFileSync(path, contents);
+}
 for (const name of readdirSync(chunks))
   if (!outputFiles.some(({ path }) => path === join(chunks, name))) rmSync(join(chunks, name));

@@ -43,7 +43,8 @@ export function readYaml(text: string, file: string): YamlFile {
 
 /** @param value validated instead of `yaml.value`, such as after a migration. @throws ConfigError with every problem */
 export function validate<S extends z.ZodType>(schema: S, yaml: YamlFile, value = yaml.value): z.output<S> {
-  const parsed = schema.safeParse(value ?? {}, { error: describeIssue });
+  // A compiled parser would run once, and keep 1 MB.
+  const parsed = schema.safeParse(value ?? {}, { error: describeIssue, jitless: true });
   if (parsed.success) return parsed.data;
   const problems = parsed.error.issues.flatMap((issue) => problemsOfIssue(issue, schema));
   throw new ConfigError(formatProblems(yaml, withoutFollowUpErrors(problems)));
