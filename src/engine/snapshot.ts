@@ -25,7 +25,7 @@ export interface Failure {
 export const isExposed = ({ failure, partial }: CollectorOutcome): boolean => !failure || partial === true;
 
 /** Stands for all items of a collector that has failed. */
-export const ALL_ITEMS = '*';
+const ALL_ITEMS = '*';
 
 /** What one collector has read in one cycle, and what not. */
 export interface CollectorRead {

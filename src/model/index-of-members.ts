@@ -1,3 +1,4 @@
+import { stripBrackets } from '../engine/brackets.ts';
 import type { FactsView } from '../engine/insight.ts';
 import { bmcFacts } from '../sources/bmc/facts.ts';
 import { cephFacts } from '../sources/ceph/facts.ts';
@@ -35,7 +36,7 @@ export const onlineMembers = oncePerView((facts): readonly KnownMember[] =>
 
 /** Host name or address of the member's API; empty if its URL is invalid. */
 export const apiHostOf = ({ url }: MemberFacts): string =>
-  URL.canParse(url) ? new URL(url).hostname.replace(/^\[(.*)\]$/, '$1') : '';
+  URL.canParse(url) ? stripBrackets(new URL(url).hostname) : '';
 
 /** Last measurements of each host, by member. */
 export const hostsByMember = (facts: FactsView): ReadonlyMap<string, HostFacts> =>

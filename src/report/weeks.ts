@@ -1,4 +1,5 @@
 import { addDays, type Period, startOfDay } from '../archive/calendar.ts';
+import { DAY_MS } from '../engine/units.ts';
 
 /** A week of ISO 8601, from Monday to Sunday in the time zone of the process. */
 export interface Week extends Period {
@@ -12,7 +13,7 @@ export function weekAt(atMs: number): Week {
   // A week belongs to the year of its Thursday.
   const thursday = new Date(addDays(fromMs, 3));
   const year = thursday.getFullYear();
-  const daysBefore = (Date.UTC(year, thursday.getMonth(), thursday.getDate()) - Date.UTC(year, 0, 1)) / 86_400_000;
+  const daysBefore = (Date.UTC(year, thursday.getMonth(), thursday.getDate()) - Date.UTC(year, 0, 1)) / DAY_MS;
   const number = 1 + Math.floor(daysBefore / 7);
   return { id: `${year}-W${String(number).padStart(2, '0')}`, number, fromMs, toMs: addDays(fromMs, 7) };
 }

@@ -18,7 +18,7 @@ const lookWords: Readonly<Record<Look, string>> = {
 
 export const wordOf = (look: Look): string => lookWords[look];
 
-export const partNames: Readonly<Record<ClusterPart, string>> = {
+const partNames: Readonly<Record<ClusterPart, string>> = {
   members: 'servers',
   hardware: 'hardware',
   storage: 'storage',

@@ -1,12 +1,13 @@
 import { type FactsView, factsView } from '../engine/insight.ts';
 import type { Snapshot } from '../engine/snapshot.ts';
 import type { TargetView } from '../engine/target.ts';
+import { DAY_MS } from '../engine/units.ts';
 import { instanceName, knownInstances } from '../model/index-of-instances.ts';
 import { hasGraph, type Measure } from './measures.ts';
 import { recordVolumes } from './read-lxd.ts';
 import { readers } from './readers.ts';
 import type { Recording } from './recording.ts';
-import { type RangeInMemory, ranges, type Trace } from './ring.ts';
+import type { RangeInMemory, Trace } from './ring.ts';
 import { Series } from './series.ts';
 import { recordTotals } from './totals.ts';
 
@@ -18,7 +19,6 @@ interface Round {
   readonly series: Series[];
 }
 
-const DAY_MS = ranges.day.steps * ranges.day.stepMs;
 const PRUNE_INTERVAL_MS = 600_000;
 const TOTALS = 'totals';
 

@@ -1,9 +1,10 @@
 import { groupBy } from '../../engine/list-at.ts';
 import { systemMessage } from '../../engine/plain-text.ts';
+import { DAY_MS } from '../../engine/units.ts';
 import { bmcFacts } from '../../sources/bmc/facts.ts';
 import type { Message, SystemEvent } from './event.ts';
 
-export const MAX_EVENT_AGE_MS = 30 * 86_400_000;
+export const MAX_EVENT_AGE_MS = 30 * DAY_MS;
 /** For each source and level, so that a flood of warnings displaces no error. */
 const MAX_EVENTS = 100;
 const MAX_EVENTS_OF_THING = 20;

@@ -1,4 +1,5 @@
 import { isIPv6 } from 'node:net';
+import { stripBrackets } from '../../engine/brackets.ts';
 import type { FactsView } from '../../engine/insight.ts';
 import { lxdFacts } from '../../sources/lxd/facts.ts';
 import { ovnFacts } from '../../sources/ovn/facts.ts';
@@ -57,4 +58,4 @@ function knownAddresses(facts: FactsView): readonly MemberAddress[] {
 
 /** Removes the port from `10.0.0.11:6641` and `[2001:db8::11]:6641`. */
 export const hostOf = (server: string): string =>
-  isIPv6(server) ? server : server.replace(/:\d+$/, '').replace(/^\[(.*)\]$/, '$1');
+  isIPv6(server) ? server : stripBrackets(server.replace(/:\d+$/, ''));

@@ -1,7 +1,8 @@
 import { X509Certificate } from 'node:crypto';
+import { DAY_MS } from '../../engine/units.ts';
 import type { ServerInfo } from './api.ts';
 
-const MAX_ACME_LIFETIME_MS = 100 * 86_400_000;
+const MAX_ACME_LIFETIME_MS = 100 * DAY_MS;
 
 /** A cluster certificate with such a short lifetime is assumed to be renewed by ACME. */
 export const hasAcmeLifetime = ({ validFrom, validTo }: Pick<X509Certificate, 'validFrom' | 'validTo'>): boolean =>

@@ -1,6 +1,7 @@
 import type { Duplex } from 'node:stream';
 import { delay } from '../../engine/clock.ts';
 import { codeOf, SourceError } from '../../engine/errors.ts';
+import { DAY_MS } from '../../engine/units.ts';
 import { readCertificate, type ServerCertificate } from '../tls/server-certificate.ts';
 import { withTimeout } from '../with-timeout.ts';
 import { isObject } from './messages.ts';
@@ -34,7 +35,7 @@ const IDLE_MS = 5_000;
 const MIN_RETRY_MS = 250;
 const MAX_RETRY_MS = 8_000;
 const CERTIFICATE_MAX_AGE_MS = 30 * 60_000;
-const CERTIFICATE_WATCH_MS = 90 * 86_400_000;
+const CERTIFICATE_WATCH_MS = 90 * DAY_MS;
 
 /** Connection to one database server. Keeps a session open, reconnects, and monitors the `_Server` database. */
 export class ServerConnection {

@@ -6,7 +6,7 @@ import type { States } from './states.ts';
 export interface InstanceCounts {
   readonly running: number;
   readonly total: number;
-  /** Those of `running` that have lost a service. Undefined if there are none. */
+  /** Those of `running` that have lost a service, unless that is accepted. Undefined if there are none. */
   readonly affected?: number | undefined;
 }
 

@@ -36,9 +36,9 @@ export function fileWith(content: string): string {
 }
 
 /** One attempt of a configured probe, in real time. */
-export function attemptOnce(target: object, network = systemNetwork) {
+export function attemptOnce(target: object) {
   const [config] = probesConfig.parse({ targets: [target] }).targets;
-  return attempt(planConfigured(config as ProbeConfig).request(), network, 60_000, new AbortController().signal);
+  return attempt(planConfigured(config as ProbeConfig).request(), systemNetwork, 60_000, new AbortController().signal);
 }
 
 export const parseProbes = (probes: object) =>

@@ -17,6 +17,7 @@ test.for<readonly [string, string, string?]>([
   ['incus-6.0.4/poweroff-inside', ENDED],
   ['incus-6.0.4/reboot-inside', 'All is well.'],
   ['incus-6.0.4/paused', 'All is well.', 'A user has paused the instance'],
+  ['incus-6.0.4/resumed', 'All is well.'],
   ['incus-6.0.4/stop', ...STOPPED],
   ['incus-6.0.4/stop-force', ...STOPPED],
   ['lxd-5.0.2/stop', ...STOPPED],

@@ -1,3 +1,4 @@
+import { stripBrackets } from '../../../engine/brackets.ts';
 import { indexBy, toBoolean } from './lookup.ts';
 import type { Sample, Samples } from './samples.ts';
 
@@ -63,7 +64,7 @@ const daemonOfSocket = (socket: string): string =>
   socket.replace(/^ceph-/, '').replace(/^(client\..+?)\.\d+\.\d+$/, '$1');
 
 export const publicAddressOf = (labels: Sample['labels'] | undefined): string | undefined =>
-  labels?.['public_addr']?.replace(/^\[(.*)\]$/, '$1') || undefined;
+  stripBrackets(labels?.['public_addr'] ?? '') || undefined;
 
 function metadataOf(samples: Samples, kind: 'mon' | 'mgr' | 'mds') {
   return (samples.get(`ceph_${kind}_metadata`) ?? []).flatMap(({ labels }) => {

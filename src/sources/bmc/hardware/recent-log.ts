@@ -1,4 +1,5 @@
 import type { Clock, MonotonicMs } from '../../../engine/clock.ts';
+import { DAY_MS } from '../../../engine/units.ts';
 
 /** Why a server has stopped. */
 const stopCauses = ['power_loss', 'overheating', 'watchdog', 'panic'] as const;
@@ -18,7 +19,7 @@ export interface JudgedEntry {
 export type DatedEntry = JudgedEntry & { readonly atMs: number };
 
 const FAULT_MS = 3_600_000;
-const MAX_AGE_MS = 86_400_000;
+const MAX_AGE_MS = DAY_MS;
 /** For each fault and level, so that a storm of corrected errors displaces no panic. */
 const MAX_ENTRIES = 64;
 

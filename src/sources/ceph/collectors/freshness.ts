@@ -1,3 +1,4 @@
+import { stripBrackets } from '../../../engine/brackets.ts';
 import { type Emit, emitKnown, emitState, gauge, type Metric } from '../../../engine/metric.ts';
 import type { CertificateFacts } from '../../../protocols/tls/certificate-facts.ts';
 import { shortFingerprint } from '../../../protocols/tls/fingerprint.ts';
@@ -119,7 +120,7 @@ function exporterFacts(reading: Reading, config: CephSettings): Partial<CephFact
 
 /** Finds the member of an exporter through the monitor that has the same address as the exporter's URL. */
 function exporterMember({ lastCluster }: Reading, config: CephSettings, url: string): string {
-  const host = new URL(url).hostname.replace(/^\[(.*)\]$/, '$1');
+  const host = stripBrackets(new URL(url).hostname);
   return memberOf(config, lastCluster?.daemons.mons.find(({ address }) => address === host)?.host);
 }
 
