@@ -1,4 +1,5 @@
 import { Gauge, Registry } from 'prom-client';
+import { faultsForPaths } from '../../dist/checks/path-faults.js';
 import { factsView } from '../../dist/engine/insight.js';
 import { expose } from '../../dist/engine/text/exposition.js';
 import { insights } from '../../dist/insights/index.js';
@@ -91,8 +92,9 @@ function scrape(rack, selectedInsights) {
   const started = process.cpuUsage();
   const facts = factsView(Object.entries(factsBySource).flatMap(([source, targets]) => targets.map(viewOf(source))));
   const nowMs = Date.now();
+  const pathFaults = faultsForPaths([], () => []);
   const results = selectedInsights.map((insight) =>
-    runInsight(insight, { facts, nowMs, config: configs.get(insight) }),
+    runInsight(insight, { facts, nowMs, pathFaults, config: configs.get(insight) }),
   );
   const cpuMs = cpuMsSince(started);
   let series = 0;
