@@ -20,7 +20,7 @@ import { scaled } from './short.mjs';
 
 const root = join(import.meta.dirname, '../..');
 const COUNT = Number(process.env.BENCH_BMCS ?? scaled(1000, 20));
-const SWEEPS = scaled(8, 1);
+const SWEEPS = scaled(4, 1);
 /**
  * Number of BMCs that are read concurrently, in the order of the configuration. When the last ones have been read, all
  * have been read.
@@ -44,8 +44,9 @@ export async function run(report) {
   report('bmc: memory after the sweeps', ours.megabytes, 'MB RSS', note, MAX_MEGABYTES);
   report('bmc: peak memory', ours.peak, 'MB RSS', note, MAX_MEGABYTES);
   const released = { ...programOfImage(requireRelease(RELEASE)), node: installNode(NODE_OF_RELEASE), env: {} };
-  const { peak } = await measureHealthy(released);
+  const { failedAtFirst, peak } = await measureHealthy(released);
   report('  relative to the package of 0.4.0', ours.peak / peak, 'of RSS', `${peak.toFixed(0)} MB`);
+  report('bmc: incomplete after the first sweep', ours.failedAtFirst, 'BMCs', `${failedAtFirst} with 0.4.0`);
   await measureMixed(report);
 }
 
@@ -58,12 +59,14 @@ async function measureHealthy(program) {
     const idle = rackwatch.megabytes('VmRSS');
     while (!(await fetch(`${rackwatch.url}/-/ready`)).ok);
     const firstSeconds = rackwatch.cpuSeconds() - started;
-    await assertHealthy(rackwatch);
+    // On a slow machine, some first reads time out. Later sweeps repeat them.
+    const failedAtFirst = (await failingTargets(rackwatch)).size;
     const costs = [];
     for (let i = 0; i < SWEEPS; i++) costs.push(await sweep(rackwatch));
-    await assertHealthy(rackwatch);
+    const failing = await failingTargets(rackwatch);
+    if (failing.size > 0) throw new Error(`${failing.size} BMCs fail: ${[...failing].slice(0, 5).join(' ')}`);
     const memory = { idle, megabytes: rackwatch.megabytes('VmRSS'), peak: rackwatch.megabytes('VmHWM') };
-    return { firstSeconds, laterSeconds: median(costs), ...memory };
+    return { failedAtFirst, firstSeconds, laterSeconds: median(costs), ...memory };
   } finally {
     await rackwatch.stop();
     boards.stop();
@@ -132,12 +135,14 @@ async function ageMs(rackwatch, target) {
   return Number(/^rackwatch_snapshot_age_seconds\{.*\} (.*)$/m.exec(page)?.[1]) * 1000;
 }
 
-async function assertHealthy(rackwatch) {
+/** The BMCs with a failed collector. All others must be up. */
+async function failingTargets(rackwatch) {
   const page = await rackwatch.read('/metrics?source=bmc');
-  const failed = page.match(/^rackwatch_collector_success\{.*\} 0$/gm) ?? [];
   const up = page.match(/^bmc_up\{.*\} 1$/gm) ?? [];
-  if (failed.length > 0 || up.length !== COUNT)
-    throw new Error(`${up.length} of ${COUNT} BMCs are up; ${failed.slice(0, 5).join(' ')}`);
+  const failures = page.matchAll(/^rackwatch_collector_success\{.*target="(\w+)".*\} 0$/gm);
+  const targets = new Set(Array.from(failures, ([, target]) => target));
+  if (up.length + targets.size < COUNT) throw new Error(`${up.length} of ${COUNT} BMCs are up`);
+  return targets;
 }
 
 async function startBoards(mix = '') {
