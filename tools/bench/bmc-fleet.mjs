@@ -20,7 +20,7 @@ import { scaled } from './short.mjs';
 
 const root = join(import.meta.dirname, '../..');
 const COUNT = Number(process.env.BENCH_BMCS ?? scaled(1000, 20));
-const SWEEPS = scaled(4, 1);
+const SWEEPS = scaled(8, 1);
 /**
  * Number of BMCs that are read concurrently, in the order of the configuration. When the last ones have been read, all
  * have been read.
@@ -46,7 +46,7 @@ export async function run(report) {
   const released = { ...programOfImage(requireRelease(RELEASE)), node: installNode(NODE_OF_RELEASE), env: {} };
   const { failedAtFirst, peak } = await measureHealthy(released);
   report('  relative to the package of 0.4.0', ours.peak / peak, 'of RSS', `${peak.toFixed(0)} MB`);
-  report('bmc: incomplete after the first sweep', ours.failedAtFirst, 'BMCs', `${failedAtFirst} with 0.4.0`);
+  report('bmc: incomplete after the first sweep', ours.failedAtFirst, 'BMCs', `${failedAtFirst} with 0.4.0`, 0);
   await measureMixed(report);
 }
 
