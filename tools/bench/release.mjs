@@ -1,4 +1,4 @@
-import { execFileSync } from 'node:child_process';
+import { execFileSync, spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { labRoot } from './exporters.mjs';
@@ -12,25 +12,22 @@ export const root = join(import.meta.dirname, '../..');
 export function buildRelease(commit) {
   // Not below node_modules, where esbuild would ignore tsconfig.json.
   const folder = join(labRoot, 'releases', commit);
-  if (!existsSync(join(folder, 'built'))) {
-    const input = archiveOf(commit);
-    if (!input) return undefined;
-    mkdirSync(folder, { recursive: true });
-    execFileSync('tar', ['x'], { cwd: folder, input });
-  }
+  const isBuilt = existsSync(join(folder, 'built'));
+  if (!isBuilt && !unpack(commit, folder)) return undefined;
+  // Another checkout may have built it.
   rmSync(join(folder, 'node_modules'), { force: true });
   symlinkSync(join(root, 'node_modules'), join(folder, 'node_modules'));
-  if (!existsSync(join(folder, 'built'))) compile(folder);
+  if (!isBuilt) compile(folder);
   return folder;
 }
 
-function archiveOf(commit) {
-  const options = { cwd: root, maxBuffer: 2 ** 28, stdio: ['ignore', 'pipe', 'ignore'] };
-  try {
-    return execFileSync('git', ['archive', commit], options);
-  } catch {
-    return undefined;
-  }
+/** Returns false if the history lacks the commit. */
+function unpack(commit, folder) {
+  const { status, stdout } = spawnSync('git', ['archive', commit], { cwd: root, maxBuffer: 2 ** 28 });
+  if (status !== 0) return false;
+  mkdirSync(folder, { recursive: true });
+  execFileSync('tar', ['x'], { cwd: folder, input: stdout });
+  return true;
 }
 
 function compile(cwd) {
