@@ -1,5 +1,12 @@
-/** Time without progress after which a BMC loses its slot. */
-const STALL_TIMEOUT_MS = 100;
+import { performance } from 'node:perf_hooks';
+
+const CHECK_INTERVAL_MS = 100;
+
+/**
+ * Idle time of the event loop without progress, after which a BMC loses its slot. Wall time would include the time in
+ * which rackwatch is too busy to read the answers, and each further BMC would make it busier.
+ */
+const STALL_IDLE_MS = 50;
 
 /**
  * Limits the number of BMCs that are read concurrently, because a running cycle needs much more memory than its result.
@@ -8,10 +15,13 @@ const STALL_TIMEOUT_MS = 100;
  */
 export class Admission {
   readonly #waiting: (() => void)[] = [];
+  readonly #idleMs: () => number;
   #freeSlots: number;
 
-  constructor(slots: number) {
+  /** @param idleMs returns the total time that the event loop has waited */
+  constructor(slots: number, idleMs = () => performance.eventLoopUtilization().idle) {
     this.#freeSlots = slots;
+    this.#idleMs = idleMs;
   }
 
   /**
@@ -21,7 +31,7 @@ export class Admission {
   async enter(progress: () => number): Promise<() => void> {
     if (this.#freeSlots > 0) this.#freeSlots--;
     else await new Promise<void>((resolve) => this.#waiting.push(resolve));
-    let lastProgress = progress();
+    let last = { progress: progress(), idleMs: this.#idleMs() };
     let hasSlot = true;
     const release = () => {
       clearInterval(timer);
@@ -29,10 +39,10 @@ export class Admission {
       hasSlot = false;
     };
     const timer = setInterval(() => {
-      const currentProgress = progress();
-      if (currentProgress === lastProgress) release();
-      lastProgress = currentProgress;
-    }, STALL_TIMEOUT_MS).unref();
+      const now = { progress: progress(), idleMs: this.#idleMs() };
+      if (now.progress !== last.progress) last = now;
+      else if (now.idleMs - last.idleMs >= STALL_IDLE_MS) release();
+    }, CHECK_INTERVAL_MS).unref();
     return release;
   }
 
