@@ -1,4 +1,11 @@
-import { createCipheriv, createDecipheriv, createHmac, randomBytes } from 'node:crypto';
+import {
+  createCipheriv,
+  createDecipheriv,
+  createHmac,
+  createSecretKey,
+  type KeyObject,
+  randomBytes,
+} from 'node:crypto';
 import { sumOf } from '../sum.ts';
 import type { RunCommand } from './commands.ts';
 
@@ -39,10 +46,16 @@ interface ServerSession {
   /** Privilege level that RAKP 1 requested. The session starts at the level USER. */
   maxPrivilege: number;
   privilege: number;
-  signingKey: Buffer | undefined;
-  cipherKey: Buffer;
+  /** Set at the end of the login. */
+  keys?: SessionKeys;
   sequence: number;
   lastUseMs: number;
+}
+
+/** With buffers as keys, a response takes three times as long on Node 24. */
+interface SessionKeys {
+  readonly signing: KeyObject;
+  readonly cipher: KeyObject;
 }
 
 /** Hash function and length of the truncated authentication code, by authentication algorithm. */
@@ -120,8 +133,6 @@ export class RmcpServer {
       bmcRandom: empty,
       roleAndName: empty,
       password: empty,
-      signingKey: undefined,
-      cipherKey: empty,
     });
     return Buffer.concat([Buffer.from([tag, 0, 4, 0]), le32(consoleId), le32(id), payload.subarray(8, 32)]);
   }
@@ -169,8 +180,10 @@ export class RmcpServer {
     const { bmcKey, guid } = this.#options;
     const loginKey = bmcKey === undefined ? password : padKey(bmcKey);
     const sessionKey = digest(session, loginKey, consoleRandom, bmcRandom, roleAndName);
-    session.signingKey = digest(session, sessionKey, Buffer.alloc(20, 1));
-    session.cipherKey = digest(session, sessionKey, Buffer.alloc(20, 2)).subarray(0, 16);
+    session.keys = {
+      signing: createSecretKey(digest(session, sessionKey, Buffer.alloc(20, 1))),
+      cipher: createSecretKey(digest(session, sessionKey, Buffer.alloc(20, 2)).subarray(0, 16)),
+    };
     const code = digest(session, sessionKey, consoleRandom, le32(id), guid).subarray(0, hashOf(session).codeBytes);
     return Buffer.concat([Buffer.from([tag, 0, 0, 0]), le32(consoleId), code]);
   }
@@ -178,18 +191,19 @@ export class RmcpServer {
   #answerInSession(datagram: Buffer, payload: Buffer): Buffer | undefined {
     this.#expireSessions();
     const session = this.#sessions.get(datagram.readUInt32LE(6));
-    if (!session?.signingKey || payload.length < 32) return undefined;
+    if (!session?.keys || payload.length < 32) return undefined;
+    const { keys } = session;
     const { codeBytes } = hashOf(session);
-    const expectedCode = digest(session, session.signingKey, datagram.subarray(4, -codeBytes)).subarray(0, codeBytes);
+    const expectedCode = digest(session, keys.signing, datagram.subarray(4, -codeBytes)).subarray(0, codeBytes);
     if (!datagram.subarray(-codeBytes).equals(expectedCode)) return undefined;
     session.lastUseMs = this.#now();
-    const message = decrypt(session.cipherKey, payload);
+    const message = decrypt(keys.cipher, payload);
     const [netFn, command] = [(message[1] as number) >> 2, message[5] as number];
     const data = message.subarray(6, -1);
     const isClosing = netFn === 6 && command === 0x3c;
     if (isClosing) this.#sessions.delete(session.id);
     const result = isClosing ? [0] : this.#run(session, netFn, command, data);
-    return encryptAndSign(session, buildResponse(message, result));
+    return encryptAndSign(session, keys, buildResponse(message, result));
   }
 
   /** Handles Set Session Privilege Level (§22.18), and passes all other commands to `options.run`. */
@@ -214,7 +228,7 @@ export class RmcpServer {
 
 const hashOf = ({ algorithm }: ServerSession) => hashes[algorithm] as { name: string; codeBytes: number };
 
-function digest(session: ServerSession, key: Buffer, ...chunks: Buffer[]): Buffer {
+function digest(session: ServerSession, key: Buffer | KeyObject, ...chunks: Buffer[]): Buffer {
   return createHmac(hashOf(session).name, key).update(Buffer.concat(chunks)).digest();
 }
 
@@ -234,18 +248,18 @@ function buildResponse(request: Buffer, data: readonly number[]): Buffer {
   return Buffer.from([...header, checksum(header), ...body, checksum(body)]);
 }
 
-function decrypt(key: Buffer, payload: Buffer): Buffer {
+function decrypt(key: KeyObject, payload: Buffer): Buffer {
   const cipher = createDecipheriv('aes-128-cbc', key, payload.subarray(0, 16)).setAutoPadding(false);
   const plain = cipher.update(payload.subarray(16));
   return plain.subarray(0, plain.length - 1 - (plain.at(-1) as number));
 }
 
-function encryptAndSign(session: ServerSession, message: Buffer): Buffer {
+function encryptAndSign(session: ServerSession, keys: SessionKeys, message: Buffer): Buffer {
   const paddingLength = (16 - ((message.length + 1) % 16)) % 16;
   const padding = Array.from({ length: paddingLength }, (_, index) => index + 1);
   const plain = Buffer.from([...message, ...padding, paddingLength]);
   const iv = randomBytes(16);
-  const cipher = createCipheriv('aes-128-cbc', session.cipherKey, iv).setAutoPadding(false);
+  const cipher = createCipheriv('aes-128-cbc', keys.cipher, iv).setAutoPadding(false);
   const payload = Buffer.concat([iv, cipher.update(plain)]);
   session.sequence++;
   const signed = Buffer.concat([
@@ -257,6 +271,6 @@ function encryptAndSign(session: ServerSession, message: Buffer): Buffer {
     // Two pad bytes, the pad length and the next header field make the signed length a multiple of four.
     Buffer.from([0xff, 0xff, 2, 7]),
   ]);
-  const code = digest(session, session.signingKey as Buffer, signed).subarray(0, hashOf(session).codeBytes);
+  const code = digest(session, keys.signing, signed).subarray(0, hashOf(session).codeBytes);
   return Buffer.concat([Buffer.from([6, 0, 0xff, 7]), signed, code]);
 }
