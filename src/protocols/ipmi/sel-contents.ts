@@ -12,7 +12,7 @@ export interface SelGroup extends Pick<SelEntry, 'kind' | 'severity'> {
 export class SelContents {
   /** Each entry is stored as an index into this list. One byte is enough, as there are fewer than 256 combinations. */
   readonly #groups: Pick<SelEntry, 'kind' | 'severity'>[] = [];
-  #olderEntries = Buffer.alloc(0);
+  #olderEntries: Uint8Array = Buffer.alloc(0);
   #newerEntries = Buffer.alloc(0);
 
   /** Adds an entry that was written after the log was first read. */
@@ -33,7 +33,8 @@ export class SelContents {
   /** Counts the last `size` entries by group, and drops earlier entries, which the BMC has overwritten. */
   countLatest(size: number): readonly SelGroup[] {
     const allEntries = Buffer.concat([this.#olderEntries, this.#newerEntries]);
-    this.#olderEntries = allEntries.subarray(Math.max(0, allEntries.length - size));
+    // A copy, because a slice would keep a whole block of Node's pool alive.
+    this.#olderEntries = new Uint8Array(allEntries.subarray(Math.max(0, allEntries.length - size)));
     this.#newerEntries = Buffer.alloc(0);
     const counts = this.#groups.map(() => 0);
     for (const index of this.#olderEntries) counts[index] = (counts[index] ?? 0) + 1;

@@ -8,7 +8,8 @@ export type StoredEntry = Awaited<ReturnType<typeof readEntry>>;
 /** Returns an entry, its undecoded record, and the id of the next entry. */
 async function readEntry(ask: Ask, id: number) {
   const data = await ask(getSelEntry(id));
-  return { ...decodeSelEntry(data), record: Buffer.from(data.subarray(2, 18)) };
+  // `Buffer.from` would keep a whole block of Node's pool alive.
+  return { ...decodeSelEntry(data), record: Buffer.alloc(16, data.subarray(2, 18)) };
 }
 
 /** Whether the error only concerns one entry. */
