@@ -189,8 +189,8 @@ export class App {
   }
 
   /** Returns the latest result of each target without starting a new read. */
-  views(): readonly TargetView[] {
-    return this.#pool.views();
+  views(filter?: TargetFilter): readonly TargetView[] {
+    return this.#pool.views(filter);
   }
 
   /** For `doctor`: reads the version, clock offset and recommended fixes of each reachable target (1 or 2 requests). */

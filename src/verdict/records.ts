@@ -34,13 +34,16 @@ export interface Result extends Evaluation {
   readonly events?: readonly SystemEvent[];
 }
 
-export interface LatestResult extends Result {
+/** Has no views, because their samples would stay in memory beside those of the next read. */
+export interface LatestResult extends Omit<Result, 'views'> {
+  /** When most targets were read. Slow ones, such as switches, have their own ages on the page `monitoring`. */
+  readonly readAtMs: number;
   /** Causes first. */
   readonly findings: readonly DatedFinding[];
   readonly states: States;
 }
 
-/** The last result, and what is kept of the earlier ones. The pages read nothing else. */
+/** The last result, and what is kept of the earlier ones. Apart from single samples, the pages read nothing else. */
 export class Records {
   history = new VerdictHistory();
   readonly usage = new Usage();
@@ -172,11 +175,13 @@ export class Records {
     this.history.restore(past);
   }
 
-  #setLatest(result: Result): LatestResult {
+  #setLatest({ views, ...result }: Result): LatestResult {
     const { input, verdict } = result;
+    const ages = views.flatMap(({ ageSeconds, up }) => (up && ageSeconds !== undefined ? ageSeconds : []));
+    const readAtMs = input.nowMs - 1000 * (ages.sort((a, b) => a - b)[ages.length >> 1] ?? 0);
     const findings = findingsOf(verdict).toSorted(causesFirst);
     verdict.states.addUnread(listUnmeasuredPools(input.facts, this.usage));
-    this.latest = { ...result, findings, states: verdict.states };
+    this.latest = { ...result, readAtMs, findings, states: verdict.states };
     return this.latest;
   }
 

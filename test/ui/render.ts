@@ -1,6 +1,7 @@
 import type { CheckInput } from '../../src/checks/check.ts';
 import type { FactsView } from '../../src/engine/insight.ts';
 import type { TargetView } from '../../src/engine/target.ts';
+import type { TargetFilter } from '../../src/engine/target-pool.ts';
 import type { SystemEvent } from '../../src/model/events/event.ts';
 import type { FailureImpact } from '../../src/model/next-failure/next-failure.ts';
 import type { ServerMembers } from '../../src/model/survival/server-members.ts';
@@ -50,7 +51,10 @@ export function renderRecords(url: string, records: Records, given: Given = {}):
     assessment: { records, serverMembers: {}, failureImpact: () => impact },
     config: { sources: {}, links: {}, expectations: {} },
     dashboards: {},
-    views: () => targets,
+    views: (filter?: TargetFilter) =>
+      targets.filter(
+        ({ source, target }) => !filter || (filter.sources.includes(source) && filter.targets.includes(target)),
+      ),
   } as unknown as Visit['app'];
   const { pathname, searchParams: query } = new URL(url, 'http://localhost');
   const { params, view } = findRoute(pathname);

@@ -1,5 +1,5 @@
 import { eventsOfIncident, unexplainedErrors } from '../../verdict/events/relations.ts';
-import type { Result } from '../../verdict/records.ts';
+import type { LatestResult } from '../../verdict/records.ts';
 
 /** An entry of `events` in the body of `/api/events`. Times are Unix milliseconds. */
 export interface EventResponse {
@@ -27,7 +27,7 @@ export interface EventsResponse {
 
 const MAX_INCIDENTS = 50;
 
-export function toEventsResponse(result: Result | undefined): EventsResponse {
+export function toEventsResponse(result: LatestResult | undefined): EventsResponse {
   const { events = [], input, verdict } = result ?? {};
   const related = (verdict?.incidents ?? []).slice(0, MAX_INCIDENTS).map((incident) => ({
     key: incident.key,

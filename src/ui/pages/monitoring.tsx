@@ -40,12 +40,6 @@ export function listGaps({ verdict }: Page): readonly Gap[] {
 
 const withCode = (text: string) => text.split('`').map((piece, index) => (index % 2 ? <code>{piece}</code> : piece));
 
-/** When the targets were last read. Slow ones, such as switches, have their own ages on the page `monitoring`. */
-export function lastReadMs({ atMs, result }: Page): number {
-  const ages = result.views.flatMap(({ ageSeconds, up }) => (up && ageSeconds !== undefined ? ageSeconds : []));
-  return ages.length === 0 ? atMs : atMs - 1000 * (ages.toSorted((a, b) => a - b)[ages.length >> 1] ?? 0);
-}
-
 const list = (look: Look, items: readonly (readonly [ComponentChildren, ComponentChildren?])[]) => (
   <ul class="rows compact">{items.map(([text, second]) => markedLine(look, text, second))}</ul>
 );

@@ -23,7 +23,7 @@ import { type InstanceRow, instanceColumns, instanceRows, listInstances, toInsta
 import { serverColumns, serverRows } from '../tables/servers.tsx';
 import { requestLines } from '../tables/services.tsx';
 import { poolColumns, poolRows } from '../tables/storage.tsx';
-import { lastReadMs, listGaps } from './monitoring.tsx';
+import { listGaps } from './monitoring.tsx';
 import { describeUptime } from './servers.tsx';
 
 const MAX_SERVERS = 8;
@@ -55,7 +55,7 @@ export function headline(page: Page) {
     <Link to="monitoring#verified">What was verified</Link>,
     gapCount > 0 && <Link to="monitoring#gaps">What is not monitored ({gapCount})</Link>,
     <span class="since">
-      read <Age atMs={lastReadMs(page)} /> ago
+      read <Age atMs={page.result.readAtMs} /> ago
     </span>,
   ];
   return { look, title: page.isOutdated ? `Last known: ${text}` : text, facts };

@@ -3,7 +3,7 @@ import { groupBy } from '../../engine/list-at.ts';
 import { bmcFacts } from '../../sources/bmc/facts.ts';
 import type { SwitchFacts } from '../../sources/switch/facts.ts';
 import { formatCount } from '../../usage/format.ts';
-import { listSamples } from '../../usage/samples.ts';
+import { listSamples, type Texts } from '../../usage/samples.ts';
 import { isFine, rankOfLook } from '../../verdict/states/looks.ts';
 import { Bar, State } from '../components/basics.tsx';
 import { type Status, stateColumn } from '../components/columns.tsx';
@@ -35,8 +35,11 @@ interface SensorRow {
 export const bmcOf = ({ facts }: Page, member: string) =>
   facts.of(bmcFacts).find((bmc) => bmc.up && (bmc.facts.member || bmc.target) === member);
 
-export const snapshotOf = ({ result }: Page, source: string | undefined, target: string | undefined) =>
-  result.views.find((view) => view.source === source && view.target === target)?.snapshot ?? { texts: [] };
+/** The last samples of a target, even if nobody has read it for long. */
+export function snapshotOf({ app }: Page, source = '', target = ''): Texts {
+  const [view] = app.views({ sources: [source], targets: [target] });
+  return view?.snapshot ?? view?.lastCycle ?? { texts: [] };
+}
 
 export function serverSensorRows(page: Page, member: string): readonly SensorRow[] {
   const bmc = bmcOf(page, member);

@@ -2,7 +2,15 @@ import { type Evidence, needsEvidence } from '../../checks/evidence.ts';
 import { type DatedFinding, type Finding, findingKey, isWorse, type OldEvidence } from '../../checks/finding.ts';
 import type { TargetView } from '../../engine/target.ts';
 import { gapsAfterRestart } from './after-restart.ts';
-import { type Gap, hasGap, type Profiles, type Variant, withLostFacts, withoutOldFacts } from './gaps.ts';
+import {
+  type Gap,
+  hasGap,
+  type Profiles,
+  type Variant,
+  withLostFacts,
+  withoutOldFacts,
+  withoutSamples,
+} from './gaps.ts';
 
 /** For each finding, by its key, the targets with the facts from which it followed. */
 export type Sightings = ReadonlyMap<string, readonly TargetView[]>;
@@ -63,12 +71,18 @@ export class EvidenceOfReads implements Evidence {
   sightingsOf(findings: readonly DatedFinding[]): Sightings {
     const sightings = new Map<string, readonly TargetView[]>();
     const { views } = this.#input;
+    // Findings with the same views share the copy, and so one run of the checks.
+    const copies = new Map<readonly TargetView[], readonly TargetView[]>();
     // After a pause, checks do not see the targets that have not been asked again.
     const isResuming = views.some(({ isOutdated }) => isOutdated);
     for (const { key, oldEvidence } of findings.filter(needsEvidence)) {
       const isKept = oldEvidence && !this.#foundOnOldFacts.has(key);
       const variant = isKept || isResuming ? this.#variantFor(key) : undefined;
-      if (variant || !isKept) sightings.set(key, variant?.views ?? views);
+      if (isKept && !variant) continue;
+      const seen = variant?.views ?? views;
+      const copy = copies.get(seen) ?? seen.map(withoutSamples);
+      copies.set(seen, copy);
+      sightings.set(key, copy);
     }
     return sightings;
   }

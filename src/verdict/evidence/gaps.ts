@@ -1,6 +1,6 @@
 import type { SourceProfile } from '../../engine/cluster-part.ts';
 import type { FactsView } from '../../engine/insight.ts';
-import { type CollectorRead, hasFailed, withReads } from '../../engine/snapshot.ts';
+import { type CollectorRead, hasFailed, type Snapshot, withReads } from '../../engine/snapshot.ts';
 import { ageMsOf, type TargetView } from '../../engine/target.ts';
 import { thingId } from '../../model/things.ts';
 
@@ -47,6 +47,23 @@ export function withoutOldFacts(views: readonly TargetView[]): Variant {
   };
   return { views: views.map(strip), gaps };
 }
+
+/** For views that outlive their cycles. Checks need no samples, which take most of the memory. */
+export function withoutSamples(view: TargetView): TargetView {
+  const { lastCycle, snapshot } = view;
+  return {
+    ...view,
+    ...(lastCycle && { lastCycle: onlyFacts(lastCycle) }),
+    ...(snapshot && { snapshot: onlyFacts(snapshot) }),
+  };
+}
+
+const onlyFacts = ({ reads, ...snapshot }: Snapshot): Snapshot => ({
+  ...snapshot,
+  texts: [],
+  keptTexts: [],
+  ...(reads && { reads: reads.map(({ families: _, ...read }) => read) }),
+});
 
 /** The current facts, and the earlier ones of the targets and collectors that have lost some since. */
 export function withLostFacts(

@@ -1,8 +1,6 @@
 import fs from 'node:fs';
 import { join } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
-import { setFlagsFromString } from 'node:v8';
-import { runInNewContext } from 'node:vm';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { disk } from '../../../src/archive/disk.ts';
 import { archiveLimits, Journal } from '../../../src/archive/journal.ts';
@@ -13,6 +11,7 @@ import { graphedMeasures } from '../../../src/usage/measures.ts';
 import { addAffected } from '../../../src/verdict/affected.ts';
 import type { LatestResult, Records } from '../../../src/verdict/records.ts';
 import { listAvailability } from '../../../src/verdict/states/availability.ts';
+import { collectGarbage } from '../../support/collect-garbage.ts';
 import { renderRecords } from '../../ui/render.ts';
 import { watchRack } from '../../verdict/watched-rack.ts';
 
@@ -62,8 +61,7 @@ async function simulate({ archive, latest, usage }: Records, stateFile: string, 
 }
 
 async function usedMemory(): Promise<number> {
-  setFlagsFromString('--expose-gc');
-  for (let round = 0; round < 3; round++) await setImmediate(runInNewContext('gc')());
+  for (let round = 0; round < 3; round++) await setImmediate(collectGarbage());
   const { arrayBuffers, heapUsed } = process.memoryUsage();
   return heapUsed + arrayBuffers;
 }

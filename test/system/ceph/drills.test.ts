@@ -1,10 +1,9 @@
 import { randomUUID } from 'node:crypto';
 import { writeFileSync } from 'node:fs';
-import { setFlagsFromString } from 'node:v8';
-import { runInNewContext } from 'node:vm';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { Page, WatchedCeph } from '../../sources/ceph/page.ts';
 import { watchCeph } from '../../sources/ceph/page.ts';
+import { collectGarbage } from '../../support/collect-garbage.ts';
 import {
   adminSockets,
   cephCommand,
@@ -23,9 +22,6 @@ import { describeLab, run, until } from '../../support/labs/lab.ts';
 import { start } from '../../support/labs/process.ts';
 import { openClient } from './monitor-client.ts';
 import { testMonitorKey } from './monitor-key.ts';
-
-setFlagsFromString('--expose-gc');
-const collectGarbage = runInNewContext('gc') as () => void;
 
 /**
  * Causes faults in a real cluster and tests the page. They start harmless and get worse, and each leaves the cluster in

@@ -1,0 +1,34 @@
+import { setImmediate } from 'node:timers/promises';
+import { expect, test } from 'vitest';
+import type { Assessment } from '../../src/verdict/assessment.ts';
+import { collectGarbage } from '../support/collect-garbage.ts';
+import { watchRack } from './watched-rack.ts';
+
+test('the last result and the evidence of a fault keep no samples in memory', async () => {
+  const { app, faults, scrapeUntil } = await watchRack('bmc');
+  faults.failedSupplies.add('abydos/PS2');
+  await scrapeUntil((findings) => expect(findings).not.toEqual([]));
+  const { records } = app.assessment;
+
+  // The targets keep their own samples, so the assessment gets copies.
+  const updateWithCopies = () => {
+    const views = app.views().map((view) => {
+      const copy = view.snapshot && structuredClone(view.snapshot);
+      const texts = view.snapshot?.texts.map((families) => new Map(families)) ?? [];
+      return copy ? { ...view, snapshot: { ...copy, texts }, lastCycle: copy } : view;
+    });
+    (app.assessment as Assessment).update(views, Date.now());
+    const samples = views.flatMap(({ lastCycle, snapshot }) => [
+      ...(lastCycle?.texts ?? []),
+      ...(snapshot?.texts ?? []),
+    ]);
+    return samples.map((families) => new WeakRef(families));
+  };
+  const samples = updateWithCopies();
+  await setImmediate();
+  collectGarbage();
+
+  expect(records.latest?.findings).not.toEqual([]);
+  expect(samples.length).toBeGreaterThan(0);
+  expect(samples.filter((one) => one.deref())).toEqual([]);
+});
