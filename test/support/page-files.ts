@@ -12,8 +12,9 @@ export async function expectPagesWithFiles(get: (path: string) => Promise<string
   for (const file of files)
     for (const [, imported = ''] of (await get(file)).matchAll(/^import .* from '(.+)';$/gm))
       files.add(posix.join(posix.dirname(file), imported));
-  expect([...files]).toEqual(
-    expect.arrayContaining(['/assets/style.css', '/assets/idiomorph.js', '/assets/usage/format.js']),
+  // Only another module imports format.js. Its folder differs between releases.
+  expect([...files].map((file) => posix.basename(file))).toEqual(
+    expect.arrayContaining(['style.css', 'idiomorph.js', 'format.js']),
   );
 }
 
