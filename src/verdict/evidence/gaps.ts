@@ -95,6 +95,8 @@ export function withLostFacts(
 /** An item that was already unreadable has not contributed to a finding, unless its last facts were kept then. */
 function hasLostFacts(read: CollectorRead, old: CollectorRead): boolean {
   if (read.unread.length === 0) return false;
+  // A failed read keeps all facts. One that only lacks items keeps the lists whose entries have keys.
+  if (old.keptAt !== undefined && hasFailed(old) && !hasFailed(read)) return true;
   if (old.keptAt !== undefined && old.keptAt !== read.keptAt)
     return hasFailed(old) || read.unread.length >= old.unread.length;
   return !hasFailed(old) && read.unread.some((item) => !old.unread.includes(item));

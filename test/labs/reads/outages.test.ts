@@ -24,11 +24,11 @@ async function watch(...only: string[]) {
       findingsOf(demo.app.verdict()).find((one) => one.check === check && one.subject.kind !== 'collector'),
     page: (path: string) => textOf(renderRecords(path, demo.app.assessment.records)),
     /** Reads a minute later, and returns the metrics. @param kind the requests that time out */
-    async read(kind?: string, times = 1) {
+    async read(kind?: string, times = 1, pauseMs = 62_000) {
       requests.disturbance = kind === undefined ? undefined : { kind, failure: 'is too late' };
       let metrics = '';
       for (let count = 0; count < times; count++) {
-        await passTimeTo(Date.now() + 62_000);
+        await passTimeTo(Date.now() + pauseMs);
         metrics = await demo.scrape();
       }
       return metrics;
@@ -94,6 +94,23 @@ test('a fault of Ceph stays if every third read fails, and is unknown if all do'
   await read('GET /metrics', 4);
   expect(finding('CephOsdDown')).toMatchObject({ state: 'unknown', sinceMs });
   expect(demo.app.verdict().state).toBe('unknown');
+});
+
+test('a fault stays if a failed read is followed by one that lacks its sensor', async () => {
+  const { demo, finding, play, read } = await watch('bmc');
+  play('too-warm');
+  await read();
+  const { sinceMs } = finding('BmcSensorWarning') ?? {};
+  await read('IPMI 4h 2dh');
+  // The scan goes on after the timeout of the cycle, and the next cycle gets what it could read.
+  await read(undefined, 1, 35_000);
+  expect(demo.app.views().find(({ target }) => target === 'langara')?.lastCycle?.facts).toMatchObject({
+    unreadSensors: expect.arrayContaining(['System Temp']),
+  });
+  expect(finding('BmcSensorWarning')).toMatchObject({ state: 'degraded', sinceMs });
+  demo.state.resetAll();
+  await read();
+  expect(finding('BmcSensorWarning')).toBeUndefined();
 });
 
 test('a failing probe stays while the forwards cannot be listed, also after a restart', async () => {
