@@ -90,7 +90,8 @@ export async function watchDemo({
           .filter(({ source }) => some?.includes(source) ?? true)
           .every(({ lastCycle }) => lastCycle && lastCycle.takenAt >= startedAt && lastCycle.takenAt <= untilMs);
       const text = await (some ? render(some) : finish(app.read(app.deadline())));
-      if (text && isRead(startedAt)) return text;
+      // A scrape does not wait for BMCs and switches, so its text has their previous cycle.
+      if (text && isRead(startedAt) && !some?.some((source) => ['bmc', 'switch'].includes(source))) return text;
       await passTimeUntil(isRead);
       return render(some);
     },

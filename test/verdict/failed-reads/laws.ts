@@ -43,7 +43,9 @@ const familyOf = (series: string): string => series.replace(/\{.*/, '');
 /** The series that the alert of a fault reads about its thing. A gap in one restarts its delay. */
 function seriesOfAlert(fault: DatedFinding, families: ReadonlyMap<string, readonly string[]>): readonly string[] {
   const names = metricNamesIn(expressionOf(fault.check));
-  const labels = Object.entries({ member: fault.member, ...labelSetsOf(fault)[0] }).filter(([, value]) => value);
+  const own: Record<string, string | undefined> = { member: fault.member, ...labelSetsOf(fault)[0] };
+  // Alerts use the label `component` for their routing, and rename that of the redundancy to `part`.
+  const labels = Object.entries({ ...own, component: own.part }).filter(([, value]) => value);
   const isOfThing = (series: string) => {
     const shared = labels.filter(([label]) => series.includes(`{${label}=`) || series.includes(`,${label}=`));
     return (
