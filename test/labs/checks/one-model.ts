@@ -5,7 +5,7 @@ import { serviceLosses } from '../../../src/model/services/losses.ts';
 import { toleratedFailures } from '../../../src/model/services/rows.ts';
 import { renderPage } from '../../../src/ui/render.tsx';
 import { preparePreflight } from '../../../src/verdict/preflight/preflight.ts';
-import type { Result } from '../../../src/verdict/records.ts';
+import type { LatestResult } from '../../../src/verdict/records.ts';
 import { findRoute } from '../../ui/render.ts';
 
 export function render(app: App, url: string): string {
@@ -64,7 +64,7 @@ export const countCompared = (app: App, section: string): number => {
 
 /** Expects that spare units, losses and preflight agree. In the demo, a member has one unit of each of these services. */
 export function expectOneRedundancy(app: App): void {
-  const { input } = app.assessment.records.latest as Result;
+  const { input } = app.assessment.records.latest as LatestResult;
   const losses = serviceLosses(input.facts, input.services.all).filter(({ resource }) => resource !== 'backend');
   const askAbout = preparePreflight(input);
   for (const { member, name, resource } of losses.filter(({ survives }) => !survives)) {
