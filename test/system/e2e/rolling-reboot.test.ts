@@ -49,8 +49,9 @@ describeLab(['lxd', 'ceph', 'ovn', 'ovn25', 'frr', 'reboot'], () => {
   test('the loop stops before the next server if another fault occurs', async () => {
     const [first, ...otherServers] = servers;
     const bootIds = otherServers.map(bootIdOf);
-    const run = runOutside(loop, rackwatch.url, '20s');
-    await until(() => bootIdOf(first) === undefined, { what: `${first} is off`, timeoutMs: 120_000 });
+    // The limit also applies to the evacuation and the restore, which take half a minute beside other labs.
+    const run = runOutside(loop, rackwatch.url, `${Math.round(120 * slowdown)}s`);
+    await until(() => bootIdOf(first) === undefined, { what: `${first} is off`, timeoutMs: 300_000 });
     await killDaemon('mon.c', 'SIGTERM');
     expect(await run.ended, run.output()).toBe(1);
     const findings = (await rackwatch.verdict()).parts.flatMap((part) => part.findings);
