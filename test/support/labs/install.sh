@@ -1,11 +1,10 @@
 #!/bin/bash
-# Installs the programs of the labs, as root on Debian 12. Skips installed ones.
-#   install.sh           the packages for `npm test`
+# Installs the programs of the labs, as root on Debian 12. docs/testing.md lists what it changes on the machine.
+#   install.sh           the packages for `npm run test:labs`
 #   install.sh AREA...   also those of test/system, and the newer releases that these areas of .ci/run need, in
 #                        ${TMPDIR:-/tmp}/rackwatch-lab
 set -euo pipefail
 cd "$(dirname "$0")"
-export DEBIAN_FRONTEND=noninteractive
 
 packages=(
   lxd lxd-client lxcfs squashfs-tools busybox-static nftables dnsmasq-base attr rsync jq curl openssl
@@ -22,7 +21,7 @@ system_packages=(
   python3-pyghmi victoria-metrics
   unbound nsd haproxy dnsperf bind9-dnsutils gcc libc6-dev
   snmp snmpd snmpsim
-  chromium debhelper lintian
+  chromium debhelper
 )
 
 # Trees of newer/tree.sh, and suites of newest.sh.
@@ -36,7 +35,7 @@ newer_releases_of() {
     incus | reboot) echo incus6 incus7 ovn25 ;;
     lxd) echo incus6 ;;
     ovn) echo ovn25 trixie incus6 incus7 ;;
-    packaging) echo minimal12 minimal13 systemd13 bare12 bare13 npm13 incus6 trixie ;;
+    packaging) echo lintian12 minimal12 minimal13 systemd13 bare12 bare13 npm13 incus6 trixie ;;
     probes | faults*) echo ovn25 incus6 incus7 ;;
     services) echo services13 ;;
     vm) echo vm ;;
@@ -46,27 +45,11 @@ newer_releases_of() {
   esac
 }
 
-# Prevents packages from starting daemons, because the labs start them and there may be no init system.
-policy=/usr/sbin/policy-rc.d
-if [ ! -e "$policy" ]; then
-  trap 'rm -f "$policy"' EXIT
-  printf '#!/bin/sh\nexit 101\n' >"$policy"
-  chmod +x "$policy"
-fi
-
 [ $# -eq 0 ] || packages+=("${system_packages[@]}")
 [[ " $* " != *' guest '* ]] || packages+=(qemu-system-x86 qemu-utils e2fsprogs)
 [[ " $* " != *' vm '* && $* != *faults* ]] || packages+=(e2fsprogs)
-apt=(apt-get -qq -o Acquire::Retries=3 -o Dpkg::Use-Pty=0)
-"${apt[@]}" update
-"${apt[@]}" install -y --no-install-recommends "${packages[@]}" >/dev/null
+bash add-packages.sh "${packages[@]}"
 [ $# -gt 0 ] || exit 0
-
-# When LXD starts a network, it kills whichever process has the pid of its last dnsmasq. Without systemd, which sets
-# this limit at boot, there may be only 32,768 pids, and the labs reuse them within two minutes.
-pid_max=4194304
-[ "$(cat /proc/sys/kernel/pid_max)" -ge $pid_max ] || echo $pid_max >/proc/sys/kernel/pid_max ||
-  echo "kernel.pid_max is below $pid_max, so a lab may kill an unrelated process" >&2
 
 DEBIAN_MIRROR=$(bash mirror.sh)
 export DEBIAN_MIRROR

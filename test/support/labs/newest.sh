@@ -14,11 +14,13 @@ if [ "$suite" = sid ]; then
   programs+=(usr/bin/prometheus-{blackbox,frr,ipmi,snmp}-exporter)
 fi
 
+mkdir -p "${newest%/*}"
+exec 9>"$newest.lock"
+flock 9
 if (cd "$newest/bin" && ls "${programs[@]##*/}") &>/dev/null; then
   cat "$newest/versions"
   exit 0
 fi
-mkdir -p "${newest%/*}"
 work=$(mktemp -d "$newest.XXXXXX")
 trap 'rm -rf "$work"' EXIT
 

@@ -1,11 +1,12 @@
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { copyFileSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { oneSource } from '../../cli/program.ts';
 import { block } from '../../docs/recipes.ts';
 import { secretPaths } from '../../packaging/checkout.ts';
 import { FakeCluster } from '../../reboot/fake-cluster.ts';
 import { installPrograms } from '../../reboot/fake-programs.ts';
-import { describeLab, run, until } from '../../support/labs/lab.ts';
+import { describeLab, run, script, until } from '../../support/labs/lab.ts';
+import { treeOf } from '../../support/labs/needs.ts';
 import { expectPagesWithFiles } from '../../support/page-files.ts';
 import { type BootedDebian, bootDebian } from './booted-debian.ts';
 import { buildPackages } from './packages.ts';
@@ -135,7 +136,10 @@ describeLab('debian package', () => {
   });
 
   test('lintian finds no error', { timeout: 400_000 }, async () => {
-    const output = await run('lintian', ['--allow-root', '--fail-on', 'none', file], { timeoutMs: 380_000 });
+    const tree = treeOf('lintian12');
+    copyFileSync(file, `${tree}/tmp/rackwatch.deb`);
+    const args = ['-', 'lintian', '--allow-root', '--fail-on', 'none', '/tmp/rackwatch.deb'];
+    const output = await script('newer', 'enter.sh', { args, env: { TREE: tree }, timeoutMs: 380_000 });
     expect(output.split('\n').filter((line) => line.startsWith('E: '))).toEqual([]);
   });
 });

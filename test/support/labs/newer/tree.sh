@@ -7,15 +7,16 @@
 #   systemd13                    Debian 13 (systemd 257) with Node 20.19, which the package of 0.4.0 needs
 #   bare12 bare13                minimal12 and minimal13 with sudo. apt can install the packages of the README without a network
 #   npm13                        the same with Node
+#   lintian12                    Debian 12 with lintian, whose modules could require an upgrade of the host's Perl
 #   incus7                       Debian 13 with backports (Incus 7.0.2)
 #   incus75                      the same with Incus of experimental (last tested: 7.5.1)
 #   guest6 guest7                Incus 6.0.4 or 7.0.2 with Ceph, OVN, FRR, snmpd and the kernel of Debian 13, for the guests
 #   vm                           Incus 7.0.2 and LXD 5.0.2 with their agents, QEMU and the kernel of Debian 13
 #   ceph20 frr107                sid (last tested: Ceph 20.2.4, FRR 10.7.1; the script prints the installed versions)
-. "$(cd "$(dirname "$0")" && pwd)/lib.sh"
 set -euo pipefail
-export DEBIAN_FRONTEND=noninteractive
-trees=$RW/trees
+[ "$EUID" = 0 ] || { echo 'root is needed' >&2; exit 1; }
+export DEBIAN_FRONTEND=noninteractive PATH=/usr/sbin:/usr/bin:/sbin:/bin
+trees=${RACKWATCH_NEWER:-${TMPDIR:-/tmp}/rackwatch-lab/newer}/trees
 mkdir -p "$trees"
 
 # Labs read no documentation or translations. Not in the configuration of the trees, where labs install our own package.
@@ -109,6 +110,7 @@ create() {
     frr103) copy_tree base-trixie; install_packages frr frr-pythontools openssh-server prometheus-frr-exporter ;;
     frr107) copy_tree base-sid; install_packages frr frr-pythontools ;;
     services13) copy_tree base-trixie; install_packages unbound nsd haproxy ;;
+    lintian12) copy_tree base-bookworm; install_packages lintian ;;
     minimal12) copy_tree base-bookworm; install_packages systemd systemd-sysv ;;
     minimal13) copy_tree base-trixie; install_packages systemd systemd-sysv ;;
     systemd13) copy_tree minimal13; install_packages nodejs man-db bash-completion ;;
@@ -123,7 +125,7 @@ build() ( # NAME
   exec 9>"$root.lock"
   flock 9
   [ ! -e "$root/.done" ] || exit 0
-  mirror=$(bash "$SRC/mirror.sh")
+  mirror=$(bash "$(dirname "$0")/../mirror.sh")
   rm -rf --one-file-system "$root"
   create
   rm -f "$root"/var/cache/apt/archives/*.deb
@@ -137,5 +139,5 @@ for tree in "$@"; do
   # dpkg-query fails for the packages of other trees.
   versions=$(chroot "$trees/$tree" dpkg-query -W -f '${Package} ${Version} ' \
     incus-base ceph-mon ovn-central frr unbound nsd haproxy 2>/dev/null || true)
-  say "$tree: $trees/$tree $versions"
+  echo "$tree: $trees/$tree $versions"
 done
