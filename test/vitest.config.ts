@@ -16,6 +16,10 @@ delete process.env.NODE_EXTRA_CA_CERTS;
 
 const pathOf = (file: string): string => fileURLToPath(new URL(file, import.meta.url));
 const setupFiles = [pathOf('support/set-up.ts')];
+const labSetupFiles = [pathOf('support/labs/set-up.ts'), ...setupFiles];
+
+/** A larger young generation needs fewer garbage collections. */
+const execArgv = ['--min-semi-space-size=32', '--max-semi-space-size=64'];
 
 /** Tests that only need Node. */
 const unit = {
@@ -30,8 +34,7 @@ const unit = {
   maxWorkers: 3,
   // Workers load modules once, so test files must restore changed globals and modules.
   isolate: false,
-  // A larger young generation needs fewer garbage collections.
-  execArgv: ['--min-semi-space-size=32', '--max-semi-space-size=64'],
+  execArgv,
   env: { TMPDIR: process.env.RACKWATCH_TEST_FOLDER },
 };
 
@@ -45,7 +48,7 @@ const GENERATED_FAULTS = 'test/explore/faults/**/*.test.ts';
 const generatedFaults = {
   name: 'faults',
   include: [GENERATED_FAULTS],
-  setupFiles,
+  setupFiles: labSetupFiles,
   testTimeout: 1_800_000,
   hookTimeout: 900_000,
   env: { RACKWATCH_TEST_TIER: 'explore' },
@@ -64,7 +67,7 @@ function labProjects(tier: 'labs' | 'system' | 'explore', groupOrder: number, ot
   ];
   // Only for hanging tests: each wait and each program has a timeout of its own, whose error names the cause.
   const timeout = 900_000 * slowdown;
-  const common = { setupFiles, testTimeout: timeout, hookTimeout: timeout, env: { RACKWATCH_TEST_TIER: tier } };
+  const common = { execArgv, setupFiles: labSetupFiles, testTimeout: timeout, hookTimeout: timeout, env: { RACKWATCH_TEST_TIER: tier } };
   return [
     {
       ...common,
@@ -98,7 +101,7 @@ const withNewestPrograms = readdirSync(pathOf('system'), { recursive: true, enco
   .filter((file) => file.endsWith('.test.ts') && readFileSync(pathOf(`system/${file}`), 'utf8').includes("'newest "))
   .map((file) => `test/system/${file}`);
 
-/** The folder of a test decides its tier: test/system and test/explore have their own scripts, and `npm test` the rest. */
+/** The folder of a test decides its tier: test/labs, test/system and test/explore have their own scripts, and `npm test` the rest. */
 export default defineConfig({
   test: {
     root: pathOf('..'),

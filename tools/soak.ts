@@ -10,8 +10,11 @@ import { NODE_FLAGS } from '../src/cli/configure/node-flags.ts';
 import { startDemoRack } from '../src/demo/index.ts';
 import { ScenarioRunner } from '../src/demo/scenario-runner.ts';
 import { scenarios } from '../src/demo/scenarios/index.ts';
+import { requireIsolation } from '../test/support/labs/isolation.ts';
 import { Page } from '../test/support/labs/page.ts';
 import { startRackwatch } from '../test/support/labs/rackwatch.ts';
+
+requireIsolation('npm run soak');
 
 const printLine = (line: string): boolean => process.stdout.write(`${line}\n`);
 

@@ -12,7 +12,7 @@ jobs:
   test:
     uses: ./.github/workflows/test.yml
     with:
-      tiers: '["full", "full guest", "full vm", "explore releases"]'
+      tiers: '["full", "full reads", "full guest", "full vm", "explore releases"]'
     permissions:
       contents: read
 
@@ -32,7 +32,7 @@ jobs:
       - run: sudo apt-get update && sudo apt-get install -y --no-install-recommends debhelper
       - run: npm ci
       # The packages include this release of Node, which can be newer than those of the job `test`.
-      - run: npm run test:unit
+      - run: npm test
       - run: packaging/download-node.sh "https://nodejs.org/dist/$(node --version)" "$RUNNER_TEMP/node"
       - run: npm run package -- out "$RUNNER_TEMP"/node/*
         env:

@@ -28,7 +28,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        tier: ${{ fromJSON(inputs.tiers || (github.event_name == 'schedule' || github.event_name == 'workflow_dispatch') && '["full", "full guest", "full vm", "explore"]' || '[""]') }}
+        tier: ${{ fromJSON(inputs.tiers || (github.event_name == 'schedule' || github.event_name == 'workflow_dispatch') && '["full", "full reads", "full guest", "full vm", "explore"]' || '[""]') }}
     steps:
       - uses: actions/checkout@v4
         with:

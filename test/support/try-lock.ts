@@ -1,7 +1,7 @@
 import { createServer, type Server } from 'node:net';
 
 /**
- * Reserves a name on this machine; returns nothing if another process has it. The lock is a socket in Linux's abstract
+ * Reserves a name in this network namespace; returns nothing if another process has it. The lock is a socket in Linux's abstract
  * namespace, which the kernel closes when the process ends.
  */
 export function tryLock(name: string): Promise<Server | undefined> {

@@ -10,7 +10,7 @@ import { median } from './cost.mjs';
 import { cpuMsOf, megabytesOf } from './process.mjs';
 import { inRenders } from './prom-client.mjs';
 import { requireRelease } from './release.mjs';
-import { installNode, programOfImage } from './shipped.mjs';
+import { installNode, NODE_OF_RELEASE, programOfImage } from './shipped.mjs';
 import { scaled } from './short.mjs';
 
 /**
@@ -31,7 +31,7 @@ const MIN_AGE_S = scaled(5, 1);
 const INTERVAL_S = scaled(30, 2);
 const MAX_MEGABYTES = 350;
 /** The package of 0.4.0 had the command line of its image, and used the Node of the host. */
-const [RELEASE, NODE_OF_RELEASE] = ['cb10dc5', '20.20.2'];
+const RELEASE = 'cb10dc5';
 
 export async function run(report) {
   const note = `${COUNT} BMCs of 43 sensors`;

@@ -10,8 +10,8 @@ import { scaled } from './short.mjs';
 
 /**
  * Measures the latency of real DNS servers while their control channels are queried every two seconds, which is more
- * often than rackwatch does. Client and server run with real-time priority, so that other processes do not affect the
- * result. Needs root and the packages of the lab. `ROUNDS=4 npm run bench control` is faster.
+ * often than rackwatch does. With `CI=true`, client and server have real-time priority, so that other processes do not
+ * affect the result. Needs root and the packages of the lab. `ROUNDS=4 npm run bench control` is faster.
  */
 
 /** Two seconds without a query, then two seconds with one. */
@@ -25,7 +25,7 @@ export const run = (report) =>
   withServices(async ({ folder }, load) => {
     const { channelOf, programOf } = await load('polls');
     const { underLoad } = await load('dns-load');
-    prioritizeAll(folder);
+    if (process.env.CI) prioritizeAll(folder);
     for (const program of ['unbound', 'nsd']) {
       const channels = [
         ['its port', 1, channelOf(program, 1)],

@@ -1,23 +1,21 @@
 import { execFileSync, spawnSync } from 'node:child_process';
-import { existsSync, mkdirSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { labRoot } from './exporters.mjs';
 
 export const root = join(import.meta.dirname, '../..');
 
 /**
- * Builds a release once, with the dependencies of this checkout. Returns its folder, or undefined if the history of the
+ * Builds a release once for each run, with the dependencies of this checkout. Returns its folder, or undefined if the history of the
  * checkout lacks it.
  */
 export function buildRelease(commit) {
   // Not below node_modules, where esbuild would ignore tsconfig.json.
   const folder = join(labRoot, 'releases', commit);
-  const isBuilt = existsSync(join(folder, 'built'));
-  if (!isBuilt && !unpack(commit, folder)) return undefined;
-  // Another checkout may have built it.
-  rmSync(join(folder, 'node_modules'), { force: true });
+  if (existsSync(join(folder, 'built'))) return folder;
+  if (!unpack(commit, folder)) return undefined;
   symlinkSync(join(root, 'node_modules'), join(folder, 'node_modules'));
-  if (!isBuilt) compile(folder);
+  compile(folder);
   return folder;
 }
 

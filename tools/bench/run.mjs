@@ -51,6 +51,8 @@ function failAfterTimeout(area) {
 }
 
 async function runOne(area) {
+  const { requireIsolation } = await loadLab('isolation');
+  requireIsolation('npm run bench');
   if (isShort) failAfterTimeout(area);
   const { missingFor } = await loadLab('needs');
   const { needs = [], run } = await import(`./${area}.mjs`);

@@ -3,7 +3,12 @@ import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { root } from './release.mjs';
 
-/** Downloads a version of Node once, and returns the path of its program. */
+/** The Node with which the package of 0.4.0 runs. */
+export const NODE_OF_RELEASE = '20.20.2';
+
+export const nodeVersionOfImage = () => /^FROM node:(.+)-slim$/m.exec(readFileSync(join(root, 'Dockerfile'), 'utf8'))[1];
+
+/** Downloads a version of Node once, and returns the path of its program. download.mjs calls it before the isolation. */
 export function installNode(version) {
   const [folder, name] = [join(root, 'node_modules/.cache', `node-${version}`), `node-linux-${process.arch}`];
   const program = join(folder, 'node_modules', name, 'bin/node');
@@ -14,12 +19,12 @@ export function installNode(version) {
   return program;
 }
 
-/** The Node, the command line and the environment of the image, for the build in a folder. */
+/** The command line and the environment of the image, for the build in a folder, with the Node of today's image. */
 export function programOfImage(folder = root) {
   const dockerfile = readFileSync(join(folder, 'Dockerfile'), 'utf8');
   const [, ...args] = JSON.parse(/^ENTRYPOINT (.+)$/m.exec(dockerfile)[1]);
   return {
-    node: installNode(/^FROM node:(.+)-slim$/m.exec(dockerfile)[1]),
+    node: installNode(nodeVersionOfImage()),
     flags: args.slice(0, -1),
     main: join(folder, args.at(-1).slice('/app'.length)),
     env: Object.fromEntries([...dockerfile.matchAll(/^ENV (\w+)=(.+)$/gm)].map(([, name, value]) => [name, value])),

@@ -2,6 +2,7 @@ import { mkdtempSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, relative, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
+import { requireIsolation } from '../../test/support/labs/isolation.ts';
 import { root } from '../docs/generated-files.ts';
 import { findProgram, runProgram } from '../preview/programs.ts';
 import { drawDashboards } from './dashboards.ts';
@@ -25,6 +26,7 @@ function temporaryFolder(): string {
 async function main(only: string | undefined, data: string | undefined): Promise<void> {
   if (only !== undefined && only !== 'pages' && only !== 'dashboards')
     throw new Error(`--only must be pages or dashboards: ${only}`);
+  requireIsolation('npm run pictures');
   const pngquant = findProgram(['pngquant'], 'apt-get install pngquant');
   const shrink = async (paths: readonly string[]) => {
     // A palette makes a screenshot about a third of its size.

@@ -1,11 +1,12 @@
-import { existsSync, mkdirSync, mkdtempSync, rmSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { dashboards } from '../../dashboards/src/index.ts';
+import { requireIsolation } from '../../test/support/labs/isolation.ts';
 import { type History, openHistory } from './history.ts';
 import { type Options, readOptions, usage } from './options.ts';
-import { findChromium, runProgram } from './programs.ts';
+import { findChromium } from './programs.ts';
 
 const folder = fileURLToPath(new URL('.', import.meta.url));
 const log = (line: string) => process.stdout.write(`${line}\n`);
@@ -13,13 +14,9 @@ const log = (line: string) => process.stdout.write(`${line}\n`);
 async function main(options: Options): Promise<void> {
   const selectedDashboards = selectDashboards(options.only);
   const chromium = findChromium();
-  if (!existsSync(join(folder, 'node_modules', '@grafana', 'prometheus'))) {
-    log('installing Grafana’s components, only before the first use: about 600 MB in tools/preview/node_modules');
-    await runProgram('npm', ['ci'], folder);
-  }
   const history = await historyOf(options);
   try {
-    // Imported after the packages were installed.
+    // These need the packages that run.sh installs, and the help does not.
     const { buildPage } = await import('./bundle.ts');
     const { renderAll } = await import('./pictures.ts');
     const out = resolve(options.out ?? join(folder, 'out'));
@@ -36,6 +33,7 @@ async function main(options: Options): Promise<void> {
 async function historyOf(options: Options): Promise<History> {
   const { data, last, minutes, prometheus } = options;
   if (prometheus !== undefined) return { prometheus, minutes: last ?? minutes, stop: async () => undefined };
+  requireIsolation('npm run dashboards:preview');
   if (data !== undefined) return openHistory(resolve(data), options, log);
   const temporary = mkdtempSync(join(tmpdir(), 'rackwatch-preview-'));
   process.on('exit', () => rmSync(temporary, { recursive: true, force: true }));

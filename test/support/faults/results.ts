@@ -1,6 +1,5 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { logFolder } from '../labs/lab.ts';
 import { paths } from './clients.ts';
 import { judge, listLostForGood, type Miss, type Sample } from './laws.ts';
 
@@ -12,7 +11,8 @@ export interface Result {
   readonly afterRepair: Sample | undefined;
 }
 
-const folder = join(logFolder, 'faults');
+/** In the checkout, because the files of a run end with it. */
+const folder = join(import.meta.dirname, '../../explore/faults/results');
 const fileOf = (name: string): string => join(folder, `${name}.json`);
 
 export function saveResult(name: string, result: Result): void {

@@ -12,8 +12,8 @@ import { slowdown } from './slowdown.ts';
 /** Each lab has its files in `<labRoot>/<area>`. */
 export const labRoot = join(process.env.TMPDIR ?? tmpdir(), 'rackwatch-lab');
 
-/** Only root can write to `labRoot`. */
-export const logFolder = process.getuid?.() === 0 ? join(labRoot, 'logs') : `${labRoot}-logs-${process.getuid?.()}`;
+/** isolate.sh keeps this folder if the run fails. */
+export const logFolder = join(labRoot, 'logs');
 
 declare module 'vitest' {
   interface TaskMeta {
@@ -32,6 +32,8 @@ const MAX_WAIT_MS = 40 * 60_000;
  */
 export function describeLab(needs: LabName | readonly LabName[], suite: () => void): void {
   const labs = [needs].flat();
+  if (process.env.RACKWATCH_TEST_TIER === undefined)
+    throw new Error(`${suiteName(labs)} needs more than Node: move the test to test/labs`);
   if (process.env.RACKWATCH_TEST_TIER === 'labs' && labs.some(needsNewerRelease))
     throw new Error(`${suiteName(labs)} needs programs that are not in Debian 12: move the test to test/system`);
   if (process.env.RACKWATCH_TEST_TIER === 'system' && labs.some((lab) => unstableLabs.includes(lab)))

@@ -1,5 +1,6 @@
 #!/bin/bash
 # console.sh ADDRESS COMMAND...: sends commands to a running simulator, such as 'sensor_set_value 0x20 0 1 0x2f 0'.
+. "$(dirname "${BASH_SOURCE[0]}")/../isolation/require.sh" || exit 2
 set -eu
 export LC_ALL=C
 exec {console}<>"/dev/tcp/$1/9630"

@@ -1,5 +1,6 @@
 #!/bin/bash
 # Stops the simulators that up.sh started, by pid after checking the command line.
+. "$(dirname "${BASH_SOURCE[0]}")/../isolation/require.sh" || exit 2
 run=${TMPDIR:-/tmp}/rackwatch-lab/bmc
 for file in "$run"/*/pid; do
   [ -f "$file" ] || continue

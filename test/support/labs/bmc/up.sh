@@ -1,14 +1,11 @@
 #!/bin/bash
 # up.sh [COUNT=1]: starts simulated BMCs (Debian's ipmi_sim) on 127.0.62.1.., UDP 9623, console TCP 9630.
 # With POWERED=1, their servers are on. Restarts running ones. Prints name, address and pid of each.
+. "$(dirname "${BASH_SOURCE[0]}")/../isolation/require.sh" || exit 2
 set -euo pipefail
 here=$(cd "$(dirname "$0")" && pwd)
 count=${1:-1}
 run=${TMPDIR:-/tmp}/rackwatch-lab/bmc
-if ! command -v ipmi_sim >/dev/null || ! command -v socat >/dev/null; then
-  apt-get update -qq >/dev/null
-  DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends openipmi socat >/dev/null
-fi
 "$here/down.sh" >/dev/null
 mkdir -p "$run"
 

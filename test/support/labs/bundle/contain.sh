@@ -3,6 +3,7 @@
 # Runs a command like a container with `network_mode: host`, `read_only` and `tmpfs: [/tmp]`: in the network namespace
 # of PID, with a separate root that contains /usr and /etc/ssl of this machine and the mounts. MOUNT is SOURCE:TARGET or
 # SOURCE:TARGET:ro. All mounts are in a private namespace and disappear with the command, which keeps this process id.
+. "$(dirname "${BASH_SOURCE[0]}")/../isolation/require.sh" || exit 2
 set -euo pipefail
 pid=$1
 if [ -z "${CONTAIN_INSIDE:-}" ]; then

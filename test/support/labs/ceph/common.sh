@@ -1,6 +1,7 @@
 # shellcheck shell=bash disable=SC2034
 # Sourced by the other scripts. Defines paths and how daemons are started.
 # CEPH_RELEASE=18 or 20 selects a separate cluster of that release, from a tree of newer/tree.sh.
+. "$(dirname "${BASH_SOURCE[0]}")/../isolation/require.sh" || exit 2
 set -euo pipefail
 RELEASE=${CEPH_RELEASE:-}
 if [ -z "$RELEASE" ]; then

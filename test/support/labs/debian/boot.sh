@@ -1,6 +1,7 @@
 #!/bin/bash
 # boot.sh TREE FOLDER: boots a Debian tree with its own systemd, without network, and prints the id of that systemd.
 # Changes are written to FOLDER. Everything stops with the process in FOLDER/pid.
+. "$(dirname "${BASH_SOURCE[0]}")/../isolation/require.sh" || exit 2
 set -euo pipefail
 tree=$1 folder=$2
 mkdir -p "$folder"/{upper,work,root}

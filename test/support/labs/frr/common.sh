@@ -2,6 +2,7 @@
 # Sourced by the other scripts. There is one lab per version of FRR: $1 is 8 (8.4.4 of Debian 12, installed on the
 # host), 10 (10.3 of Debian 13) or 107 (10.7 of sid), the last two from trees of newer/tree.sh. State is in $LAB, and
 # namespaces are named frr8-* etc.
+. "$(dirname "${BASH_SOURCE[0]}")/../isolation/require.sh" || exit 2
 set -eu
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 version=${1:-8}

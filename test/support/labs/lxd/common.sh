@@ -6,6 +6,7 @@
 # API on port 8443, metrics on 8444. State is in $LAB/<name>, which is its LXD_DIR.
 # With DEBIAN=13, uses LXD of Debian 13 from a tree of newer/tree.sh: a cluster of two with separate addresses and names, which can
 # run at the same time.
+. "$(dirname "${BASH_SOURCE[0]}")/../isolation/require.sh" || exit 2
 set -eu
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 if [ "${DEBIAN:-12}" = 13 ]; then

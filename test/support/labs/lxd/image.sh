@@ -1,5 +1,6 @@
 #!/bin/bash
 # image.sh OUT.tar.gz: creates a container image of 1 MB with busybox and DHCP.
+. "$(dirname "${BASH_SOURCE[0]}")/../isolation/require.sh" || exit 2
 set -eu
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT

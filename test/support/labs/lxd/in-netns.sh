@@ -1,6 +1,7 @@
 #!/bin/bash
-# in-netns.sh NETNS COMMAND…: runs a command with the namespace's /sys and the host's cgroups. `ip netns exec` would
+# in-netns.sh NETNS COMMAND…: runs a command with the namespace's /sys and the run's cgroups. `ip netns exec` would
 # hide /sys/fs/cgroup, and `nsenter --net` would show /sys/class/net of the host.
+. "$(dirname "${BASH_SOURCE[0]}")/../isolation/require.sh" || exit 2
 ns=$1
 shift
 exec nsenter --net="/run/netns/$ns" -- unshare -m --propagation private bash -c '
@@ -12,6 +13,4 @@ exec nsenter --net="/run/netns/$ns" -- unshare -m --propagation private bash -c 
   mount -t sysfs sysfs /sys
   mount --rbind "$keep" /sys/fs/cgroup
   umount -l "$keep"
-  # LXD looks up its image server at each start. That query must stay in the namespace.
-  mount --bind /dev/null /etc/resolv.conf
   exec "$@"' in-netns "$@"

@@ -1,6 +1,7 @@
 #!/bin/bash
 # systemd-image.sh PLAIN.tar.gz TREE OUT.tar: an image of a Debian tree, with the metadata of the image of image.sh.
 # Its address is fixed, because the lab has no DHCP. It has no sources for apt.
+. "$(dirname "${BASH_SOURCE[0]}")/../isolation/require.sh" || exit 2
 set -eu
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT

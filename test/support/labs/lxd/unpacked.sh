@@ -1,5 +1,6 @@
 # shellcheck shell=bash
 # Sourced. Functions to unpack a container image, add files of this machine, and pack it again.
+. "$(dirname "${BASH_SOURCE[0]}")/../isolation/require.sh" || exit 2
 export LC_ALL=C
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT

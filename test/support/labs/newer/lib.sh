@@ -1,5 +1,6 @@
 # shellcheck shell=bash disable=SC2034
 # Sourced by scripts of labs with newer releases. RACKWATCH_NEWER contains their state and trees.
+. "$(dirname "${BASH_SOURCE[0]}")/../isolation/require.sh" || exit 2
 NEWER=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd); SRC=$(dirname "$NEWER")
 RW=${RACKWATCH_NEWER:-${TMPDIR:-/tmp}/rackwatch-lab/newer}; export RACKWATCH_NEWER=$RW
 export PATH=/usr/sbin:/usr/bin:/sbin:/bin
@@ -9,8 +10,9 @@ mkdir -p "$RW"
 # `kill -0` also succeeds for zombies, so this checks the process state
 alive() { [ -s "$1" ] && case "$(sed 's/.*) //' "/proc/$(cat "$1")/stat" 2>/dev/null | cut -c1)" in ''|Z|X) return 1;; esac; }
 T0=$(date +%s.%N); say() { awk -v a="$(date +%s.%N)" -v b="$T0" -v m="$*" 'BEGIN{printf "%6.1fs %s\n", a-b, m}'; }
-# tree of NAME: $TREE_NAME if set, otherwise built once by tree.sh
-use_tree() { local v=TREE_${1^^}; TREE=${!v:-$RW/trees/$1}; export TREE; [ -n "${!v:-}" ] || [ -e "$TREE/.done" ] || "$NEWER/tree.sh" "$1" || exit 1; }
+# tree of NAME: $TREE_NAME if set, otherwise that of tree.sh
+use_tree() { local v=TREE_${1^^}; TREE=${!v:-$RW/trees/$1}; export TREE; [ -n "${!v:-}" ] || [ -e "$TREE/.done" ] ||
+  { echo "no tree $1: run \`$NEWER/tree.sh $1\` before isolate.sh" >&2; exit 1; }; }
 netns() { [ -e "/run/netns/$1" ] || ip netns add "$1"; ip -n "$1" link set lo up; }
 # stops all processes in our namespaces, first with SIGTERM, then with SIGKILL
 empty_netns() { local s p; for s in TERM KILL; do

@@ -1,6 +1,7 @@
 # shellcheck shell=bash disable=SC2034
 # Sourced by the other scripts. Defines paths, names and addresses.
 # RW_OVN_LAB overrides the directory; RW_OVN_NET the first three numbers of the loopback addresses.
+. "$(dirname "${BASH_SOURCE[0]}")/../isolation/require.sh" || exit 2
 LAB=${RW_OVN_LAB:-${TMPDIR:-/tmp}/rackwatch-lab/ovn}
 NET=${RW_OVN_NET:-127.0.40}
 RUN=$LAB/run PKI=$LAB/pki

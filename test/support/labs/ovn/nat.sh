@@ -1,6 +1,7 @@
 #!/bin/bash
 # nat.sh CONNECTIONS: opens this many connections to one address through source NAT with ten ports, and prints the
 # conntrack metrics of node_exporter. Uses a temporary network namespace.
+. "$(dirname "${BASH_SOURCE[0]}")/../isolation/require.sh" || exit 2
 set -euo pipefail
 ns=rwovn-nat
 trap 'kill "${exporter:-}" 2>/dev/null; wait; ip netns del $ns' EXIT

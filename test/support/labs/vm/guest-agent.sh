@@ -1,5 +1,6 @@
 #!/bin/sh
 # agent start|stop: does the work of the agent's udev rule and systemd unit in the virtual machine.
+case $0 in *.sh) echo "$0: only its copy in an emulated machine may run" >&2; exit 2 ;; esac
 set -e
 if [ "$1" = stop ]; then
   [ ! -e /run/agent.pid ] || kill "$(cat /run/agent.pid)"

@@ -1,5 +1,6 @@
 #!/bin/sh
 # Runs in the virtual machine at boot.
+case $0 in *.sh) echo "$0: only its copy in an emulated machine may run" >&2; exit 2 ;; esac
 mount -t proc proc /proc
 mount -t sysfs sysfs /sys
 mount -t tmpfs tmpfs /run

@@ -1,5 +1,6 @@
 #!/bin/bash
 # Runs in the emulated server at boot, instead of systemd.
+case $0 in *.sh) echo "$0: only its copy in an emulated machine may run" >&2; exit 2 ;; esac
 export PATH=/usr/libexec/incus:/usr/sbin:/usr/bin HOME=/root LANG=C.UTF-8
 mount -t proc proc /proc
 mount -t sysfs sysfs /sys

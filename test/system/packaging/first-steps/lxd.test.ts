@@ -32,6 +32,8 @@ describeLab(['lxd', 'monitoring host'], () => {
         packInto(host.home);
         await host.run(block('sh', /^sudo npm install --global/m));
         const screen = await host.type(block('sh', /^mkdir .* rackwatch init$/m), dialogue);
+        // Other files wait for this lab. The test with Incus has the shipped delay.
+        await host.run("echo 'limits: { InstanceDown.for: 1m }' >>rackwatch.yaml", '~/rackwatch');
         host.start(block('sh', /^rackwatch serve$/m), '~/rackwatch');
         const startMonitoring = block('sh', /^sudo rackwatch configure --for debian$/m);
         for (const command of startMonitoring.trim().split('\n')) expect(screen).toContain(command);
