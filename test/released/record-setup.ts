@@ -1,8 +1,9 @@
-import { cpSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { cpSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { join, resolve } from 'node:path';
 import { PassThrough, Readable } from 'node:stream';
+import { checksumOf } from '../../src/cli/configure/checksums.ts';
 import type { DemoRack } from '../../src/demo/index.ts';
-import { createDebianRoot } from '../cli/configure/folder.ts';
+import { createDebianRoot, listFiles } from '../cli/configure/folder.ts';
 import { hostWithoutSystemd } from '../cli/init/fake-host.ts';
 import { fakeLookups } from '../cli/init/run-init.ts';
 import { temporaryFolder } from '../support/temporary.ts';
@@ -18,6 +19,21 @@ const answers = [
   // The login, probes and the weekly report.
   ...['yes', 'y', 'y'],
 ];
+
+/** Replaces temporary paths with those of an installation, and updates the checksums of the changed files. */
+function replacePaths(destination: string, paths: Readonly<Record<string, string>>): void {
+  const files = listFiles(resolve(destination)).map((file) => join(destination, file));
+  const replace = (pairs: readonly (readonly [string, string])[]) =>
+    files.flatMap((file) => {
+      const before = readFileSync(file, 'utf8');
+      const after = pairs.reduce((text, [from, to]) => text.replaceAll(from, to), before);
+      if (after === before) return [];
+      writeFileSync(file, after);
+      return [[checksumOf(before), checksumOf(after)] as const];
+    });
+  const changedChecksums = replace(Object.entries(paths));
+  replace(changedChecksums);
+}
 
 /**
  * Records the folder of `init` in `setup/`, and the files of `configure --for debian` in `etc/`. It calls the functions
@@ -39,7 +55,8 @@ export async function recordSetup(tree: string, rack: DemoRack, destination: str
     // Otherwise `init` creates a random password, which looks like a real secret.
     mkdirSync(join(folder, 'secrets'));
     writeFileSync(join(folder, 'secrets/web.password'), 'hunter2\n', { mode: 0o600 });
-    await setUp(options, prompt, fakeLookups({}, folder), hostWithoutSystemd);
+    const lookups = { ...fakeLookups({}, folder), hasNodeExporter: async () => true };
+    await setUp(options, prompt, lookups, hostWithoutSystemd);
     configureDebian(loadConfig(config, sources, insights), root);
     // A private key does not belong in the repository.
     cpSync(folder, join(destination, 'setup'), { recursive: true, filter: (file) => !file.endsWith('.key') });
@@ -49,6 +66,7 @@ export async function recordSetup(tree: string, rack: DemoRack, destination: str
     });
     await interruptConfigure(load, config, loadConfig(config, sources, insights), join(destination, 'interrupted'));
     await interruptEnrolment(load, join(destination, 'interrupted'));
+    replacePaths(destination, { [tree]: '/opt/rackwatch', [root]: '' });
   } finally {
     prompt.close();
     for (const path of [folder, root]) rmSync(path, { recursive: true });

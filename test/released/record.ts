@@ -16,6 +16,7 @@ import { parse, stringify } from 'yaml';
 import { buildCommit } from './build-commit.ts';
 import { listKeys } from './config-keys.ts';
 import { withRack } from './installation.ts';
+import { recordKilled, restartKilled } from './killed.ts';
 import { parseMetrics } from './metrics.ts';
 import { modulesOf } from './modules.ts';
 import { recordReboot } from './record-reboot.ts';
@@ -133,6 +134,14 @@ async function writeWeek(): Promise<void> {
   }
 }
 
+/** Writes the state folder of a killed process, and the responses of the next one. */
+async function writeKilled(): Promise<void> {
+  const stateFolder = join(folder, 'killed/state');
+  await recordKilled(tree, stateFolder);
+  const { responses } = await restartKilled(tree, stateFolder);
+  write('killed/responses.json', `${JSON.stringify(responses, null, 1)}\n`);
+}
+
 /** `ENTRY NAME` of each value that the package exports. */
 async function listExports(): Promise<string[]> {
   const entries = Object.entries<{ readonly default: string }>(JSON.parse(read('package.json')).exports);
@@ -146,6 +155,7 @@ try {
   buildCommit(commit, tree);
   rmSync(folder, { recursive: true, force: true });
   writeRules();
+  cpSync(join(tree, 'alerts/rules'), join(folder, 'shipped-rules'), { recursive: true });
   write('rackwatch.yaml', withoutComments(read('rackwatch.example.yaml')));
   write('keys.json', `${JSON.stringify(listKeys(JSON.parse(read('src/config/rackwatch.schema.json'))), null, 1)}\n`);
   for (const file of ['alertmanager.yml', 'prometheus.yml']) write(file, withoutComments(read(`alerts/${file}`)));
@@ -159,6 +169,7 @@ try {
   const interruptions = await recordReboot(modulesOf(tree));
   write('reboot.jsonl', interruptions.map((state) => `${JSON.stringify(state)}\n`).join(''));
   await writeWeek();
+  await writeKilled();
   await writeSituations();
 } finally {
   rmSync(tree, { recursive: true, force: true });

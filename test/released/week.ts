@@ -29,7 +29,7 @@ export const FAILED_INSTANCE = 'games/factorio';
 
 const MAX_MINUTES = 120;
 /** The simulated LXD sends its events at this interval of real time. */
-const EVENT_INTERVAL_MS = 250;
+export const EVENT_INTERVAL_MS = 250;
 
 async function startAlertmanager(tree: string) {
   const status = { config: { original: readFileSync(join(tree, 'alerts/alertmanager.yml'), 'utf8') } };
@@ -59,7 +59,7 @@ function settingsOf({ insights, probes, sources }: DemoRack, stateFile: string, 
 }
 
 /** Starts the simulated cluster of a build, an Alertmanager and the application. Nothing is read yet. */
-async function startSite(tree: string, stateFile: string) {
+export async function startSite(tree: string, stateFile: string) {
   const load = modulesOf(tree);
   const [{ App }, { startDemoRack }, { parseConfig }, { configSchema }, { sourcesOn }, { insights }] =
     await Promise.all(
@@ -100,7 +100,7 @@ export async function passUntil({ app, time }: Site, isDone: (minutes: number) =
   }
 }
 
-const pass = (site: Site, count: number) => passUntil(site, (minutes) => minutes === count);
+export const pass = (site: Site, count: number) => passUntil(site, (minutes) => minutes === count);
 
 export async function sendReport({ app, load }: Site, atMs: number): Promise<void> {
   const [{ ReportSender }, { weeklyDigest }] = await Promise.all(['cli/weekly/sender', 'report/digest'].map(load));

@@ -1,0 +1,89 @@
+import { cpSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { setTimeout } from 'node:timers/promises';
+import { MINUTE_MS } from '../../src/engine/units.ts';
+import type { PreflightResponse } from '../../src/http/responses/preflight.ts';
+import type { VerdictResponse } from '../../src/http/responses/verdict.ts';
+import { temporaryFolder } from '../support/temporary.ts';
+import { EVENT_INTERVAL_MS, pass, type Site, startSite } from './week.ts';
+
+// The state folder of a process that is killed during faults which a new process cannot detect without its files.
+
+export const CRASHED_INSTANCE = 'games/factorio';
+/** Both lose their IPv4 address. The process has stored the first acceptance, and has only begun to read the second. */
+export const WITHOUT_ADDRESS = ['lab/sandbox', 'lab/fuzz'] as const;
+const PAUSED_INSTANCE = 'lab/old';
+
+/** @param wait advances the clock, with or without reads */
+async function causeFaults({ instance, state }: Site, wait: (minutes: number) => unknown): Promise<void> {
+  await wait(6);
+  // The demo has no fault for a lost address. The restart makes rackwatch read the changed one.
+  for (const one of WITHOUT_ADDRESS.map(instance)) state.stop(Object.assign(one, { ipv4: one.ipv6 }));
+  await wait(1);
+  for (const one of WITHOUT_ADDRESS.map(instance)) state.start(one);
+  state.stop(instance(CRASHED_INSTANCE), { hasCrashed: true });
+  state.faults.readOnlySystemDisks.add('abydos');
+  state.faults.degradedArrays.add('orilla');
+  await wait(8);
+  state.evacuate('orilla');
+  // The simulated LXD must report the operation before the next minute ends it.
+  await setTimeout(4 * EVENT_INTERVAL_MS);
+  await wait(6);
+  // The degraded array can no longer be read.
+  state.kill('orilla');
+}
+
+async function withSite<T>(tree: string, folder: string, use: (site: Site) => Promise<T>): Promise<T> {
+  const site = await startSite(tree, join(folder, 'state.json'));
+  // All simulated clusters of a process share their instances.
+  const originals = WITHOUT_ADDRESS.map((key) => ({ ...site.instance(key) }));
+  try {
+    return await use(site);
+  } finally {
+    for (const original of originals) Object.assign(site.instance(original.key), original);
+    await site.close();
+  }
+}
+
+/** The simulated LXD cannot pause an instance, so this calls the writer of the release. */
+async function addPause({ instance, load, time }: Site, stateFile: string): Promise<void> {
+  const { stops } = JSON.parse(readFileSync(`${stateFile}.archive/stops.v1.json`, 'utf8'));
+  const { key, uuid } = instance(PAUSED_INSTANCE);
+  const pause = { instance: key, atMs: time.nowMs, reason: 'pause', uuid, noticedAtMs: time.nowMs };
+  (await load('verdict/events/file')).writeStops(stateFile, [...stops, pause]);
+}
+
+/** Copies the state folder of the running application. A placeholder replaces the host name in the lock. */
+export async function recordKilled(tree: string, destination: string): Promise<void> {
+  const [folder, copy] = [temporaryFolder(), join(destination, 'state.json')];
+  await withSite(tree, folder, async (site) => {
+    const { appendAcceptances } = await site.load('verdict/expectations/state-file');
+    const [stored, taken] = WITHOUT_ADDRESS.map((key) => [{ name: `${key} eth0 ipv4` }]);
+    await causeFaults(site, (minutes) => pass(site, minutes));
+    appendAcceptances(site.stateFile, stored);
+    await pass(site, 3);
+    cpSync(folder, destination, { recursive: true });
+    appendAcceptances(copy, taken);
+    renameSync(`${copy}.accept`, `${copy}.accept.taken`);
+    await addPause(site, copy);
+  });
+  const lock = JSON.parse(readFileSync(`${copy}.lock`, 'utf8'));
+  writeFileSync(`${copy}.lock`, JSON.stringify({ ...lock, host: 'rackwatch.example.org' }));
+  rmSync(folder, { recursive: true });
+}
+
+/** Starts with a copy of the files of `recordKilled`, on a cluster with the same faults. It gets none of their events. */
+export function restartKilled(tree: string, storedFolder: string) {
+  const folder = temporaryFolder();
+  cpSync(storedFolder, folder, { recursive: true });
+  return withSite(tree, folder, async (site) => {
+    const skip = (minutes: number) => (site.time.nowMs += minutes * MINUTE_MS);
+    await causeFaults(site, skip);
+    skip(3);
+    await pass(site, 4);
+    const get = async (path: string) => (await fetch(site.url + path)).json();
+    const verdict = (await get('/api/verdict')) as VerdictResponse;
+    const preflight = (await get('/api/preflight?member=orilla')) as PreflightResponse;
+    return { folder, responses: { verdict, preflight } };
+  });
+}
