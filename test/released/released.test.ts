@@ -6,6 +6,7 @@ import { renamedAlerts } from '../../src/cli/upgrade-check/old-names.ts';
 import { loadConfig } from '../../src/config/load.ts';
 import { insights } from '../../src/insights/index.ts';
 import { sources } from '../../src/sources/index.ts';
+import { readShippedRules } from '../alerts/rule-files.ts';
 import {
   alerts,
   alertsInMaintenance,
@@ -45,7 +46,7 @@ const OLD_KEYS = ['sources.frr.lxd.socket', 'sources.frr.routers[].lxd.socket'];
 const LABELS_OF_EXPRESSIONS = ['CephHealthReduced maintenance=expected'];
 
 test('each released commit has its files', () => {
-  expect(releases).toEqual(expect.arrayContaining(['50d1b83', 'c88e6a2', 'aac7411', 'cb10dc5', '7193db1']));
+  expect(releases).toEqual(expect.arrayContaining(['50d1b83', 'c88e6a2', 'aac7411', 'cb10dc5', '7193db1', '31d271f']));
 });
 
 describe.each(releases)('files of %s', (release) => {
@@ -117,6 +118,14 @@ test('the generated inhibition rules include all of cb10dc5', () => {
 test.each(releasesWith('recording-rules.txt'))('the recording rules of %s still exist', (release) => {
   const names = new Set(currentRules.map(({ record }) => record));
   expect(linesOf(release, 'recording-rules.txt').filter((name) => !names.has(name))).toEqual([]);
+});
+
+test.each(releasesWith('shipped-rules'))('the alert expressions of %s use existing metrics and labels', (release) => {
+  const rules = readShippedRules(pathOf(release, 'shipped-rules'))
+    .flatMap((group) => group.rules)
+    .filter(({ alert }) => alert);
+  expect(rules.length).toBeGreaterThan(100);
+  expect(rules.flatMap(({ expr }) => labelsOf(expr, catalogue).problems)).toEqual([]);
 });
 
 test.each(releasesWith('dashboards.txt'))('the dashboards of %s keep their UIDs', (release) => {

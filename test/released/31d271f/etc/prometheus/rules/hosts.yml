@@ -1,0 +1,110 @@
+# Written by `rackwatch configure` from rackwatch.yaml. If you edit this file, it is no longer updated.
+groups:
+  - name: hosts
+    rules:
+      - record: host:node_zfs_zpool_state:not_online
+        expr: max without (replica, job, state) (node_zfs_zpool_state{state!="online"}) or host:node_zfs_zpool_state:not_online and on (cluster, instance) max_over_time(up[5m]) > up
+      - record: hosts:rackwatch_scrapes:lost
+        expr: group by (cluster) (last_over_time({__name__=~"rackwatch_(build_info|target_up)"}[5m])) unless on (cluster) {__name__=~"rackwatch_(build_info|target_up)"}
+      - record: hosts:rackwatch_scrapes:down
+        expr: max by (cluster) (up{exporter="rackwatch"} or up{job="rackwatch"} or up and on (cluster, job, instance) last_over_time(rackwatch_build_info[1d])) == 0 unless on (cluster) (last_over_time(rackwatch_build_info[6m]) or last_over_time(hosts:rackwatch_scrapes:down[4m]))
+      - record: rackwatch_scrapes:hosts_finding
+        expr: max without (instance, replica, job) (max without (part, state) (rackwatch_finding{state!~"unknown|accepted"})) or rackwatch_scrapes:hosts_finding and on (cluster) hosts:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:hosts_finding[5m]) and on (cluster) hosts:rackwatch_scrapes:down
+      - record: rackwatch_scrapes:hosts_accepted
+        expr: max without (instance, replica, job) (rackwatch_alert_accepted_info) or rackwatch_scrapes:hosts_accepted and on (cluster) hosts:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:hosts_accepted[5m]) and on (cluster) hosts:rackwatch_scrapes:down
+      - record: hosts:rackwatch_utc_offset_seconds:last
+        expr: topk by (cluster) (1, max by (cluster, utc_offset) (rackwatch_utc_offset_seconds)) or on (cluster) hosts:rackwatch_utc_offset_seconds:last and on (cluster) up
+      - record: rackwatch_scrapes:hosts_period
+        expr: max without (instance, replica, job) ((rackwatch_alert_last_seen_timestamp_seconds{rule_file="hosts"} + clamp_max(idelta(rackwatch_alert_last_seen_timestamp_seconds{rule_file="hosts"}[5m]), 120) or rackwatch_alert_last_seen_timestamp_seconds{rule_file="hosts"}) + on (cluster) group_left (utc_offset) hosts:rackwatch_utc_offset_seconds:last) or rackwatch_scrapes:hosts_period and on (cluster) hosts:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:hosts_period[5m]) and on (cluster) hosts:rackwatch_scrapes:down
+      - record: host:node_timex_sync_status:newest
+        expr: max without (replica, job) (node_timex_sync_status) or host:node_timex_sync_status:newest and on (cluster, instance) max_over_time(up[5m]) > up
+      - record: host:node_timex_maxerror_seconds:newest
+        expr: max without (replica, job) (node_timex_maxerror_seconds) or host:node_timex_maxerror_seconds:newest and on (cluster, instance) max_over_time(up[5m]) > up
+      - record: host:node_md_disks:missing
+        expr: max without (replica, job) (node_md_disks_required - ignoring (state) node_md_disks{state="active"}) or host:node_md_disks:missing and on (cluster, instance) max_over_time(up[5m]) > up
+      - record: host:node_filesystem_used:ratio
+        expr: max without (replica, job) (1 - node_filesystem_avail_bytes{mountpoint=~"/|/var(/log|/lib|/lib/ceph|/snap|/snap/lxd|/snap/lxd/common)?|/var/(lib/lxd|lib/incus|snap/lxd/common/lxd)(/database)?", fstype!="tmpfs"} / (node_filesystem_size_bytes > 0)) or host:node_filesystem_used:ratio and on (cluster, instance) max_over_time(up[5m]) > up
+      - alert: HostZfsPoolUnhealthy
+        expr: (host:node_zfs_zpool_state:not_online == 1 or on (cluster, member, zpool) label_replace(rackwatch_scrapes:hosts_finding{check="HostZfsPoolUnhealthy"} == 1, "zpool", "$1", "name", "(.*) of .*")) unless on (cluster, member, zpool) rackwatch_scrapes:hosts_accepted{alert="HostZfsPoolUnhealthy"}
+        for: 5m
+        keep_firing_for: 5m
+        labels:
+          severity: warning
+          component: hardware
+        annotations:
+          summary: The ZFS pool {{ $labels.zpool }} of {{ or $labels.member $labels.instance }} is not online
+          description: "{{ range printf \"topk(1, rackwatch_alert_diagnosis_info{alert='HostZfsPoolUnhealthy', cluster=%q, member=%q, zpool=%q})\" $labels.cluster $labels.member $labels.zpool | query -}} {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}} The pool has lost a disk, and may not survive the loss of another one, or it serves no data at all. zpool status {{ $labels.zpool }} shows the disks."
+          runbook_url: http://rackwatch.example.org:9947/runbooks/HostZfsPoolUnhealthy.md
+          dashboard_url: http://rackwatch.example.org:9947/
+          dashboard_panel: "25210"
+          verdict: "{{ $cluster := $labels.cluster }}{{ range printf \"topk(1, rackwatch_verdict{cluster=%q, part='cluster'} == 1)\" $cluster | query -}} {{ if eq .Labels.state \"ok\" }}rackwatch finds no outage{{ else if eq .Labels.state \"unknown\" }}The overall state is unknown{{ else }}The overall state is {{ .Labels.state }} {{- range printf \"max(rackwatch_verdict_instances_down{cluster=%q}) > 0\" $cluster | query }}, with {{ .Value }} instance{{ if ne .Value 1.0 }}s{{ end }} down{{ end }} {{- range printf \"topk(1, count by (cause_thing) (rackwatch_finding_cause_info{cluster=%q, cause_thing=~'(server|instance|osd|link|supply)[.].+'} and on (cluster, check, thing) rackwatch_finding{state=%q}))\" $cluster .Labels.state | query }} {{- range printf \"topk(1, rackwatch_finding{cluster=%q, thing=%q})\" $cluster .Labels.cause_thing | query }}, mainly because of {{ if match \"Maintenance|Evacuated\" .Labels.check }}the maintenance of {{ end }}{{ reReplaceAll \"^default/\" \"\" .Labels.name }}{{ end }}{{ end }}{{ end }}. {{- end }}"
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + hosts:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: "{{ with printf \"rackwatch_scrapes:hosts_period{alert='HostZfsPoolUnhealthy', cluster=%q, member=%q, zpool=%q}\" $labels.cluster $labels.member $labels.zpool | query -}} {{ with sortByLabel \"since\" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}"
+      - alert: HostClockFree
+        expr: host:node_timex_sync_status:newest == 0 unless host:node_timex_maxerror_seconds:newest < 16
+        for: 15m
+        keep_firing_for: 5m
+        labels:
+          severity: warning
+          component: lxd
+        annotations:
+          summary: The clock of {{ or $labels.member $labels.instance }} is not synchronised
+          description: The kernel of {{ or $labels.member $labels.instance }} has reported for 15 minutes that its clock is not synchronised. It drifts by up to some seconds a day. chronyc sources on that server shows which time servers respond.
+          runbook_url: http://rackwatch.example.org:9947/runbooks/HostClockFree.md
+          dashboard_url: http://rackwatch.example.org:9947/
+          dashboard_panel: "92003"
+          verdict: "{{ $cluster := $labels.cluster }}{{ range printf \"topk(1, rackwatch_verdict{cluster=%q, part='cluster'} == 1)\" $cluster | query -}} {{ if eq .Labels.state \"ok\" }}rackwatch finds no outage{{ else if eq .Labels.state \"unknown\" }}The overall state is unknown{{ else }}The overall state is {{ .Labels.state }} {{- range printf \"max(rackwatch_verdict_instances_down{cluster=%q}) > 0\" $cluster | query }}, with {{ .Value }} instance{{ if ne .Value 1.0 }}s{{ end }} down{{ end }} {{- range printf \"topk(1, count by (cause_thing) (rackwatch_finding_cause_info{cluster=%q, cause_thing=~'(server|instance|osd|link|supply)[.].+'} and on (cluster, check, thing) rackwatch_finding{state=%q}))\" $cluster .Labels.state | query }} {{- range printf \"topk(1, rackwatch_finding{cluster=%q, thing=%q})\" $cluster .Labels.cause_thing | query }}, mainly because of {{ if match \"Maintenance|Evacuated\" .Labels.check }}the maintenance of {{ end }}{{ reReplaceAll \"^default/\" \"\" .Labels.name }}{{ end }}{{ end }}{{ end }}. {{- end }}"
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + hosts:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+      - alert: HostArrayDegraded
+        expr: (host:node_md_disks:missing > 0 or on (cluster, member, device) label_replace(rackwatch_scrapes:hosts_finding{check="HostArrayDegraded"} == 1, "device", "$1", "name", "(.*) of .*")) unless on (cluster, member, device) rackwatch_scrapes:hosts_accepted{alert="HostArrayDegraded"}
+        for: 5m
+        keep_firing_for: 5m
+        labels:
+          severity: warning
+          component: hardware
+        annotations:
+          summary: "{{ $labels.device }} of {{ or $labels.member $labels.instance }} {{ if $labels.check }}is degraded{{ else }}lacks {{ $value }} of its disks{{ end }}"
+          description: "{{ range printf \"topk(1, rackwatch_alert_diagnosis_info{alert='HostArrayDegraded', cluster=%q, member=%q, device=%q})\" $labels.cluster $labels.member $labels.device | query -}} {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}} This RAID array may not survive the loss of another disk. /proc/mdstat shows the missing disk, and whether the array is being rebuilt."
+          runbook_url: http://rackwatch.example.org:9947/runbooks/HostArrayDegraded.md
+          dashboard_url: http://rackwatch.example.org:9947/
+          dashboard_panel: "58320"
+          verdict: "{{ $cluster := $labels.cluster }}{{ range printf \"topk(1, rackwatch_verdict{cluster=%q, part='cluster'} == 1)\" $cluster | query -}} {{ if eq .Labels.state \"ok\" }}rackwatch finds no outage{{ else if eq .Labels.state \"unknown\" }}The overall state is unknown{{ else }}The overall state is {{ .Labels.state }} {{- range printf \"max(rackwatch_verdict_instances_down{cluster=%q}) > 0\" $cluster | query }}, with {{ .Value }} instance{{ if ne .Value 1.0 }}s{{ end }} down{{ end }} {{- range printf \"topk(1, count by (cause_thing) (rackwatch_finding_cause_info{cluster=%q, cause_thing=~'(server|instance|osd|link|supply)[.].+'} and on (cluster, check, thing) rackwatch_finding{state=%q}))\" $cluster .Labels.state | query }} {{- range printf \"topk(1, rackwatch_finding{cluster=%q, thing=%q})\" $cluster .Labels.cause_thing | query }}, mainly because of {{ if match \"Maintenance|Evacuated\" .Labels.check }}the maintenance of {{ end }}{{ reReplaceAll \"^default/\" \"\" .Labels.name }}{{ end }}{{ end }}{{ end }}. {{- end }}"
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + hosts:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: "{{ with printf \"rackwatch_scrapes:hosts_period{alert='HostArrayDegraded', cluster=%q, member=%q, device=%q}\" $labels.cluster $labels.member $labels.device | query -}} {{ with sortByLabel \"since\" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}"
+      - alert: HostDiskNearlyFull
+        expr: (host:node_filesystem_used:ratio > 0.9 or on (cluster, member, mountpoint) label_replace(rackwatch_scrapes:hosts_finding{check="HostDiskNearlyFull"} == 1, "mountpoint", "$1", "name", "(.*) of .*")) unless on (cluster, member, mountpoint) rackwatch_scrapes:hosts_accepted{alert="HostDiskNearlyFull"}
+        for: 5m
+        keep_firing_for: 5m
+        labels:
+          severity: warning
+          component: lxd
+        annotations:
+          summary: "{{ $labels.mountpoint }} of {{ or $labels.member $labels.instance }} is {{ if $labels.check }}nearly{{ else }}{{ $value | humanizePercentage }}{{ end }} full"
+          description: "{{ range printf \"topk(1, rackwatch_alert_diagnosis_info{alert='HostDiskNearlyFull', cluster=%q, member=%q, mountpoint=%q})\" $labels.cluster $labels.member $labels.mountpoint | query -}} {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}} When this disk is full, the log, the database of LXD or Incus and upgrades stop. du -xh -d2 {{ $labels.mountpoint }} shows the large directories, and df -i the inodes."
+          runbook_url: http://rackwatch.example.org:9947/runbooks/HostDiskNearlyFull.md
+          dashboard_url: http://rackwatch.example.org:9947/
+          dashboard_panel: "66429"
+          verdict: "{{ $cluster := $labels.cluster }}{{ range printf \"topk(1, rackwatch_verdict{cluster=%q, part='cluster'} == 1)\" $cluster | query -}} {{ if eq .Labels.state \"ok\" }}rackwatch finds no outage{{ else if eq .Labels.state \"unknown\" }}The overall state is unknown{{ else }}The overall state is {{ .Labels.state }} {{- range printf \"max(rackwatch_verdict_instances_down{cluster=%q}) > 0\" $cluster | query }}, with {{ .Value }} instance{{ if ne .Value 1.0 }}s{{ end }} down{{ end }} {{- range printf \"topk(1, count by (cause_thing) (rackwatch_finding_cause_info{cluster=%q, cause_thing=~'(server|instance|osd|link|supply)[.].+'} and on (cluster, check, thing) rackwatch_finding{state=%q}))\" $cluster .Labels.state | query }} {{- range printf \"topk(1, rackwatch_finding{cluster=%q, thing=%q})\" $cluster .Labels.cause_thing | query }}, mainly because of {{ if match \"Maintenance|Evacuated\" .Labels.check }}the maintenance of {{ end }}{{ reReplaceAll \"^default/\" \"\" .Labels.name }}{{ end }}{{ end }}{{ end }}. {{- end }}"
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + hosts:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: "{{ with printf \"rackwatch_scrapes:hosts_period{alert='HostDiskNearlyFull', cluster=%q, member=%q, mountpoint=%q}\" $labels.cluster $labels.member $labels.mountpoint | query -}} {{ with sortByLabel \"since\" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}"
+      - alert: HostDiskReadOnly
+        expr: rackwatch_scrapes:hosts_finding{check="HostDiskReadOnly"} == 1
+        for: 5m
+        keep_firing_for: 5m
+        labels:
+          severity: critical
+          component: hardware
+        annotations:
+          summary: The system disk {{ reReplaceAll "(^| )default/" "$1" $labels.name }} has become read-only
+          description: "{{ range printf \"topk(1, rackwatch_alert_diagnosis_info{alert='HostDiskReadOnly', cluster=%q, thing=%q})\" $labels.cluster $labels.thing | query -}} {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}} The kernel does this after an error of the file system or its disk. Logs and the database of LXD or Incus cannot be written, and the server may not boot again. Read dmesg on {{ $labels.member }} before you reboot it."
+          runbook_url: http://rackwatch.example.org:9947/runbooks/HostDiskReadOnly.md
+          dashboard_url: http://rackwatch.example.org:9947/
+          dashboard_panel: "59633"
+          verdict: "{{ $cluster := $labels.cluster }}{{ range printf \"topk(1, rackwatch_verdict{cluster=%q, part='cluster'} == 1)\" $cluster | query -}} {{ if eq .Labels.state \"ok\" }}rackwatch finds no outage{{ else if eq .Labels.state \"unknown\" }}The overall state is unknown{{ else }}The overall state is {{ .Labels.state }} {{- range printf \"max(rackwatch_verdict_instances_down{cluster=%q}) > 0\" $cluster | query }}, with {{ .Value }} instance{{ if ne .Value 1.0 }}s{{ end }} down{{ end }} {{- range printf \"topk(1, count by (cause_thing) (rackwatch_finding_cause_info{cluster=%q, cause_thing=~'(server|instance|osd|link|supply)[.].+'} and on (cluster, check, thing) rackwatch_finding{state=%q}))\" $cluster .Labels.state | query }} {{- range printf \"topk(1, rackwatch_finding{cluster=%q, thing=%q})\" $cluster .Labels.cause_thing | query }}, mainly because of {{ if match \"Maintenance|Evacuated\" .Labels.check }}the maintenance of {{ end }}{{ reReplaceAll \"^default/\" \"\" .Labels.name }}{{ end }}{{ end }}{{ end }}. {{- end }}"
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + hosts:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: "{{ with printf \"rackwatch_scrapes:hosts_period{alert='HostDiskReadOnly', cluster=%q, thing=%q}\" $labels.cluster $labels.thing | query -}} {{ with sortByLabel \"since\" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}"

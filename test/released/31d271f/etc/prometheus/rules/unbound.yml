@@ -1,0 +1,73 @@
+# Written by `rackwatch configure` from rackwatch.yaml. If you edit this file, it is no longer updated.
+groups:
+  - name: unbound
+    rules:
+      - record: unbound:rackwatch_scrapes:lost
+        expr: group by (cluster) (last_over_time({__name__=~"rackwatch_(build_info|target_up)"}[5m])) unless on (cluster) {__name__=~"rackwatch_(build_info|target_up)"}
+      - record: unbound:rackwatch_scrapes:down
+        expr: max by (cluster) (up{exporter="rackwatch"} or up{job="rackwatch"} or up and on (cluster, job, instance) last_over_time(rackwatch_build_info[1d])) == 0 unless on (cluster) (last_over_time(rackwatch_build_info[6m]) or last_over_time(unbound:rackwatch_scrapes:down[4m]))
+      - record: rackwatch_scrapes:unbound_up
+        expr: max without (instance, replica, job) (unbound_up) or rackwatch_scrapes:unbound_up and on (cluster) unbound:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:unbound_up[5m]) and on (cluster) unbound:rackwatch_scrapes:down
+      - record: rackwatch_scrapes:unbound_accepted
+        expr: max without (instance, replica, job) (rackwatch_alert_accepted_info) or rackwatch_scrapes:unbound_accepted and on (cluster) unbound:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:unbound_accepted[5m]) and on (cluster) unbound:rackwatch_scrapes:down
+      - record: unbound:rackwatch_utc_offset_seconds:last
+        expr: topk by (cluster) (1, max by (cluster, utc_offset) (rackwatch_utc_offset_seconds)) or on (cluster) unbound:rackwatch_utc_offset_seconds:last and on (cluster) up
+      - record: rackwatch_scrapes:unbound_period
+        expr: max without (instance, replica, job) ((rackwatch_alert_last_seen_timestamp_seconds{rule_file="unbound"} + clamp_max(idelta(rackwatch_alert_last_seen_timestamp_seconds{rule_file="unbound"}[5m]), 120) or rackwatch_alert_last_seen_timestamp_seconds{rule_file="unbound"}) + on (cluster) group_left (utc_offset) unbound:rackwatch_utc_offset_seconds:last) or rackwatch_scrapes:unbound_period and on (cluster) unbound:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:unbound_period[5m]) and on (cluster) unbound:rackwatch_scrapes:down
+      - record: unbound:queries_dropped:rate5m
+        expr: rate(unbound_request_list_exceeded_total[5m]) > 0 or rate(unbound_request_list_overwritten_total[5m]) > 0 or rate(unbound_queries_discard_timeout_total[5m]) > 0 or rate(unbound_queries_wait_limit_total[5m]) > 0 or rate(unbound_queries_replyaddr_limit_total[5m]) > 0 or rate(unbound_queries_ip_ratelimited_total[5m]) > 0 or rate(unbound_queries_timed_out_total[5m]) > 0
+      - record: rackwatch_scrapes:unbound_dropped
+        expr: max without (instance, replica, job) (unbound:queries_dropped:rate5m) or rackwatch_scrapes:unbound_dropped and on (cluster) unbound:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:unbound_dropped[5m]) and on (cluster) unbound:rackwatch_scrapes:down
+      - record: rackwatch_scrapes:unbound_answers
+        expr: max without (instance, replica, job) (rate(unbound_answer_rcodes_total[10m]) and unbound_answer_rcodes_total) or rackwatch_scrapes:unbound_answers and on (cluster) unbound:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:unbound_answers[5m]) and on (cluster) unbound:rackwatch_scrapes:down
+      - alert: UnboundDown
+        expr: (rackwatch_scrapes:unbound_up == 0) unless on (cluster, project, name) rackwatch_scrapes:unbound_accepted{alert="UnboundDown"}
+        for: 2m
+        keep_firing_for: 5m
+        labels:
+          severity: warning
+          component: services
+          absent: "{{ $labels.member }}"
+          scope: member
+        annotations:
+          summary: unbound in {{ $labels.name }} does not answer its control channel
+          description: "{{ range printf \"topk(1, rackwatch_alert_diagnosis_info{alert='UnboundDown', cluster=%q, project=%q, name=%q})\" $labels.cluster $labels.project $labels.name | query -}} {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}} {{ $labels.name }}{{ with $labels.member }} on {{ . }}{{ end }} runs, but unbound in it has stopped or hangs. If its control channel hangs, it does not answer DNS queries either. unbound-control status in the instance shows whether it has stopped or hangs."
+          runbook_url: http://rackwatch.example.org:9947/runbooks/UnboundDown.md
+          dashboard_url: http://rackwatch.example.org:9947/
+          dashboard_panel: "60459"
+          verdict: "{{ $cluster := $labels.cluster }}{{ range printf \"topk(1, rackwatch_verdict{cluster=%q, part='cluster'} == 1)\" $cluster | query -}} {{ if eq .Labels.state \"ok\" }}rackwatch finds no outage{{ else if eq .Labels.state \"unknown\" }}The overall state is unknown{{ else }}The overall state is {{ .Labels.state }} {{- range printf \"max(rackwatch_verdict_instances_down{cluster=%q}) > 0\" $cluster | query }}, with {{ .Value }} instance{{ if ne .Value 1.0 }}s{{ end }} down{{ end }} {{- range printf \"topk(1, count by (cause_thing) (rackwatch_finding_cause_info{cluster=%q, cause_thing=~'(server|instance|osd|link|supply)[.].+'} and on (cluster, check, thing) rackwatch_finding{state=%q}))\" $cluster .Labels.state | query }} {{- range printf \"topk(1, rackwatch_finding{cluster=%q, thing=%q})\" $cluster .Labels.cause_thing | query }}, mainly because of {{ if match \"Maintenance|Evacuated\" .Labels.check }}the maintenance of {{ end }}{{ reReplaceAll \"^default/\" \"\" .Labels.name }}{{ end }}{{ end }}{{ end }}. {{- end }}"
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + unbound:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: "{{ with printf \"rackwatch_scrapes:unbound_period{alert='UnboundDown', cluster=%q, project=%q, name=%q}\" $labels.cluster $labels.project $labels.name | query -}} {{ with sortByLabel \"since\" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}"
+      - alert: UnboundQueriesDropped
+        expr: max without (thread) (rackwatch_scrapes:unbound_dropped) > 0 and on (cluster, project, name) rackwatch_scrapes:unbound_up == 1
+        for: 5m
+        keep_firing_for: 5m
+        labels:
+          severity: warning
+          component: services
+        annotations:
+          summary: unbound in {{ $labels.name }} drops queries
+          description: Its request list is full, or queries exceed a limit, so some clients of {{ $labels.name }} get no response. Usually, the servers that it queries are slow or unreachable. Otherwise, its limits are too low for its load.
+          runbook_url: http://rackwatch.example.org:9947/runbooks/UnboundQueriesDropped.md
+          dashboard_url: http://rackwatch.example.org:9947/
+          dashboard_panel: "12507"
+          verdict: "{{ $cluster := $labels.cluster }}{{ range printf \"topk(1, rackwatch_verdict{cluster=%q, part='cluster'} == 1)\" $cluster | query -}} {{ if eq .Labels.state \"ok\" }}rackwatch finds no outage{{ else if eq .Labels.state \"unknown\" }}The overall state is unknown{{ else }}The overall state is {{ .Labels.state }} {{- range printf \"max(rackwatch_verdict_instances_down{cluster=%q}) > 0\" $cluster | query }}, with {{ .Value }} instance{{ if ne .Value 1.0 }}s{{ end }} down{{ end }} {{- range printf \"topk(1, count by (cause_thing) (rackwatch_finding_cause_info{cluster=%q, cause_thing=~'(server|instance|osd|link|supply)[.].+'} and on (cluster, check, thing) rackwatch_finding{state=%q}))\" $cluster .Labels.state | query }} {{- range printf \"topk(1, rackwatch_finding{cluster=%q, thing=%q})\" $cluster .Labels.cause_thing | query }}, mainly because of {{ if match \"Maintenance|Evacuated\" .Labels.check }}the maintenance of {{ end }}{{ reReplaceAll \"^default/\" \"\" .Labels.name }}{{ end }}{{ end }}{{ end }}. {{- end }}"
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + unbound:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+      - alert: UnboundServfail
+        expr: sum without (rcode) (rackwatch_scrapes:unbound_answers{rcode="SERVFAIL"}) / (sum without (rcode) (rackwatch_scrapes:unbound_answers) > 0.2) > 0.1
+        for: 10m
+        keep_firing_for: 5m
+        labels:
+          severity: warning
+          component: services
+        annotations:
+          summary: "{{ $value | humanizePercentage }} of the responses of unbound in {{ $labels.name }} are failures"
+          description: "{{ $labels.name }} answers with SERVFAIL, because other servers do not respond, or signatures are invalid. unbound_answers_bogus counts the latter. If it does not increase, check the external connection of the instance."
+          runbook_url: http://rackwatch.example.org:9947/runbooks/UnboundServfail.md
+          dashboard_url: http://rackwatch.example.org:9947/
+          dashboard_panel: "62408"
+          verdict: "{{ $cluster := $labels.cluster }}{{ range printf \"topk(1, rackwatch_verdict{cluster=%q, part='cluster'} == 1)\" $cluster | query -}} {{ if eq .Labels.state \"ok\" }}rackwatch finds no outage{{ else if eq .Labels.state \"unknown\" }}The overall state is unknown{{ else }}The overall state is {{ .Labels.state }} {{- range printf \"max(rackwatch_verdict_instances_down{cluster=%q}) > 0\" $cluster | query }}, with {{ .Value }} instance{{ if ne .Value 1.0 }}s{{ end }} down{{ end }} {{- range printf \"topk(1, count by (cause_thing) (rackwatch_finding_cause_info{cluster=%q, cause_thing=~'(server|instance|osd|link|supply)[.].+'} and on (cluster, check, thing) rackwatch_finding{state=%q}))\" $cluster .Labels.state | query }} {{- range printf \"topk(1, rackwatch_finding{cluster=%q, thing=%q})\" $cluster .Labels.cause_thing | query }}, mainly because of {{ if match \"Maintenance|Evacuated\" .Labels.check }}the maintenance of {{ end }}{{ reReplaceAll \"^default/\" \"\" .Labels.name }}{{ end }}{{ end }}{{ end }}. {{- end }}"
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + unbound:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'

@@ -1,0 +1,217 @@
+# Written by `rackwatch configure` from rackwatch.yaml. If you edit this file, it is no longer updated.
+groups:
+  - name: haproxy
+    rules:
+      - record: haproxy:rackwatch_scrapes:lost
+        expr: group by (cluster) (last_over_time({__name__=~"rackwatch_(build_info|target_up)"}[5m])) unless on (cluster) {__name__=~"rackwatch_(build_info|target_up)"}
+      - record: haproxy:rackwatch_scrapes:down
+        expr: max by (cluster) (up{exporter="rackwatch"} or up{job="rackwatch"} or up and on (cluster, job, instance) last_over_time(rackwatch_build_info[1d])) == 0 unless on (cluster) (last_over_time(rackwatch_build_info[6m]) or last_over_time(haproxy:rackwatch_scrapes:down[4m]))
+      - record: rackwatch_scrapes:haproxy_up
+        expr: max without (instance, replica, job) (haproxy_up) or rackwatch_scrapes:haproxy_up and on (cluster) haproxy:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:haproxy_up[5m]) and on (cluster) haproxy:rackwatch_scrapes:down
+      - record: rackwatch_scrapes:haproxy_accepted
+        expr: max without (instance, replica, job) (rackwatch_alert_accepted_info) or rackwatch_scrapes:haproxy_accepted and on (cluster) haproxy:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:haproxy_accepted[5m]) and on (cluster) haproxy:rackwatch_scrapes:down
+      - record: haproxy:rackwatch_utc_offset_seconds:last
+        expr: topk by (cluster) (1, max by (cluster, utc_offset) (rackwatch_utc_offset_seconds)) or on (cluster) haproxy:rackwatch_utc_offset_seconds:last and on (cluster) up
+      - record: rackwatch_scrapes:haproxy_period
+        expr: max without (instance, replica, job) ((rackwatch_alert_last_seen_timestamp_seconds{rule_file="haproxy"} + clamp_max(idelta(rackwatch_alert_last_seen_timestamp_seconds{rule_file="haproxy"}[5m]), 120) or rackwatch_alert_last_seen_timestamp_seconds{rule_file="haproxy"}) + on (cluster) group_left (utc_offset) haproxy:rackwatch_utc_offset_seconds:last) or rackwatch_scrapes:haproxy_period and on (cluster) haproxy:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:haproxy_period[5m]) and on (cluster) haproxy:rackwatch_scrapes:down
+      - record: rackwatch_scrapes:haproxy_finding
+        expr: max without (instance, replica, job) (max without (part, state) (rackwatch_finding{state!~"unknown|accepted"})) or rackwatch_scrapes:haproxy_finding and on (cluster) haproxy:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:haproxy_finding[5m]) and on (cluster) haproxy:rackwatch_scrapes:down
+      - record: rackwatch_scrapes:haproxy_frontend_current_sessions
+        expr: max without (instance, replica, job) (haproxy_frontend_current_sessions) or rackwatch_scrapes:haproxy_frontend_current_sessions and on (cluster) haproxy:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:haproxy_frontend_current_sessions[5m]) and on (cluster) haproxy:rackwatch_scrapes:down
+      - record: rackwatch_scrapes:haproxy_frontend_limit_sessions
+        expr: max without (instance, replica, job) (haproxy_frontend_limit_sessions) or rackwatch_scrapes:haproxy_frontend_limit_sessions and on (cluster) haproxy:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:haproxy_frontend_limit_sessions[5m]) and on (cluster) haproxy:rackwatch_scrapes:down
+      - record: rackwatch_scrapes:haproxy_process_current_connections
+        expr: max without (instance, replica, job) (haproxy_process_current_connections) or rackwatch_scrapes:haproxy_process_current_connections and on (cluster) haproxy:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:haproxy_process_current_connections[5m]) and on (cluster) haproxy:rackwatch_scrapes:down
+      - record: rackwatch_scrapes:haproxy_process_max_connections
+        expr: max without (instance, replica, job) (haproxy_process_max_connections) or rackwatch_scrapes:haproxy_process_max_connections and on (cluster) haproxy:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:haproxy_process_max_connections[5m]) and on (cluster) haproxy:rackwatch_scrapes:down
+      - record: rackwatch_scrapes:haproxy_failed_reloads
+        expr: max without (instance, replica, job) (haproxy_failed_reloads) or rackwatch_scrapes:haproxy_failed_reloads and on (cluster) haproxy:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:haproxy_failed_reloads[5m]) and on (cluster) haproxy:rackwatch_scrapes:down
+      - record: rackwatch_scrapes:haproxy_backend_status
+        expr: max without (instance, replica, job) (haproxy_backend_status) or rackwatch_scrapes:haproxy_backend_status and on (cluster) haproxy:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:haproxy_backend_status[5m]) and on (cluster) haproxy:rackwatch_scrapes:down
+      - record: rackwatch_scrapes:haproxy_backend_lost
+        expr: max without (instance, replica, job) (max without (part, state) (rackwatch_finding{check="HaproxyNoServers", state="broken"})) or rackwatch_scrapes:haproxy_backend_lost and on (cluster) haproxy:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:haproxy_backend_lost[5m]) and on (cluster) haproxy:rackwatch_scrapes:down
+      - record: rackwatch_scrapes:backend_servers_down
+        expr: max without (instance, replica, job) (rackwatch_backend_servers_down) or rackwatch_scrapes:backend_servers_down and on (cluster) haproxy:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:backend_servers_down[5m]) and on (cluster) haproxy:rackwatch_scrapes:down
+      - record: rackwatch_scrapes:haproxy_backend_agg_server_status
+        expr: max without (instance, replica, job) (haproxy_backend_agg_server_status) or rackwatch_scrapes:haproxy_backend_agg_server_status and on (cluster) haproxy:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:haproxy_backend_agg_server_status[5m]) and on (cluster) haproxy:rackwatch_scrapes:down
+      - record: rackwatch_scrapes:haproxy_frontend_http_responses_rate5m
+        expr: max without (instance, replica, job) (rate(haproxy_frontend_http_responses_total[5m]) and haproxy_frontend_http_responses_total) or rackwatch_scrapes:haproxy_frontend_http_responses_rate5m and on (cluster) haproxy:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:haproxy_frontend_http_responses_rate5m[5m]) and on (cluster) haproxy:rackwatch_scrapes:down
+      - record: rackwatch_scrapes:haproxy_backend_current_queue
+        expr: max without (instance, replica, job) (haproxy_backend_current_queue) or rackwatch_scrapes:haproxy_backend_current_queue and on (cluster) haproxy:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:haproxy_backend_current_queue[5m]) and on (cluster) haproxy:rackwatch_scrapes:down
+      - alert: HaproxyDown
+        expr: (rackwatch_scrapes:haproxy_up == 0) unless on (cluster, project, name) rackwatch_scrapes:haproxy_accepted{alert="HaproxyDown"}
+        for: 2m
+        keep_firing_for: 5m
+        labels:
+          severity: warning
+          component: services
+          absent: "{{ $labels.member }}"
+          scope: member
+        annotations:
+          summary: HAProxy in {{ $labels.name }} does not answer
+          description: "{{ range printf \"topk(1, rackwatch_alert_diagnosis_info{alert='HaproxyDown', cluster=%q, project=%q, name=%q})\" $labels.cluster $labels.project $labels.name | query -}} {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}} {{ $labels.name }}{{ with $labels.member }} on {{ . }}{{ end }} runs, but HAProxy in it does not respond at its socket. Clients of this load balancer get no response. Run systemctl status haproxy in the instance, and withdraw its address until it works."
+          runbook_url: http://rackwatch.example.org:9947/runbooks/HaproxyDown.md
+          dashboard_url: http://rackwatch.example.org:9947/
+          dashboard_panel: "87020"
+          verdict: "{{ $cluster := $labels.cluster }}{{ range printf \"topk(1, rackwatch_verdict{cluster=%q, part='cluster'} == 1)\" $cluster | query -}} {{ if eq .Labels.state \"ok\" }}rackwatch finds no outage{{ else if eq .Labels.state \"unknown\" }}The overall state is unknown{{ else }}The overall state is {{ .Labels.state }} {{- range printf \"max(rackwatch_verdict_instances_down{cluster=%q}) > 0\" $cluster | query }}, with {{ .Value }} instance{{ if ne .Value 1.0 }}s{{ end }} down{{ end }} {{- range printf \"topk(1, count by (cause_thing) (rackwatch_finding_cause_info{cluster=%q, cause_thing=~'(server|instance|osd|link|supply)[.].+'} and on (cluster, check, thing) rackwatch_finding{state=%q}))\" $cluster .Labels.state | query }} {{- range printf \"topk(1, rackwatch_finding{cluster=%q, thing=%q})\" $cluster .Labels.cause_thing | query }}, mainly because of {{ if match \"Maintenance|Evacuated\" .Labels.check }}the maintenance of {{ end }}{{ reReplaceAll \"^default/\" \"\" .Labels.name }}{{ end }}{{ end }}{{ end }}. {{- end }}"
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + haproxy:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: "{{ with printf \"rackwatch_scrapes:haproxy_period{alert='HaproxyDown', cluster=%q, project=%q, name=%q}\" $labels.cluster $labels.project $labels.name | query -}} {{ with sortByLabel \"since\" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}"
+      - alert: HaproxyFrontendStopped
+        expr: rackwatch_scrapes:haproxy_finding{check="HaproxyFrontendStopped"} == 1
+        for: 10m
+        keep_firing_for: 5m
+        labels:
+          severity: warning
+          component: services
+          absent: "{{ $labels.member }}"
+          scope: member
+        annotations:
+          summary: 'A frontend is stopped: {{ reReplaceAll "(^| )default/" "$1" $labels.name }}'
+          description: "{{ range printf \"topk(1, rackwatch_alert_diagnosis_info{alert='HaproxyFrontendStopped', cluster=%q, thing=%q})\" $labels.cluster $labels.thing | query -}} {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}} HAProxy rejects all clients of this frontend, although its servers may work. It was disabled at the socket of HAProxy. If it is paused, the command enable frontend NAME enables it again. If it is stopped, reload HAProxy."
+          runbook_url: http://rackwatch.example.org:9947/runbooks/HaproxyFrontendStopped.md
+          dashboard_url: http://rackwatch.example.org:9947/
+          dashboard_panel: "59633"
+          verdict: "{{ $cluster := $labels.cluster }}{{ range printf \"topk(1, rackwatch_verdict{cluster=%q, part='cluster'} == 1)\" $cluster | query -}} {{ if eq .Labels.state \"ok\" }}rackwatch finds no outage{{ else if eq .Labels.state \"unknown\" }}The overall state is unknown{{ else }}The overall state is {{ .Labels.state }} {{- range printf \"max(rackwatch_verdict_instances_down{cluster=%q}) > 0\" $cluster | query }}, with {{ .Value }} instance{{ if ne .Value 1.0 }}s{{ end }} down{{ end }} {{- range printf \"topk(1, count by (cause_thing) (rackwatch_finding_cause_info{cluster=%q, cause_thing=~'(server|instance|osd|link|supply)[.].+'} and on (cluster, check, thing) rackwatch_finding{state=%q}))\" $cluster .Labels.state | query }} {{- range printf \"topk(1, rackwatch_finding{cluster=%q, thing=%q})\" $cluster .Labels.cause_thing | query }}, mainly because of {{ if match \"Maintenance|Evacuated\" .Labels.check }}the maintenance of {{ end }}{{ reReplaceAll \"^default/\" \"\" .Labels.name }}{{ end }}{{ end }}{{ end }}. {{- end }}"
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + haproxy:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: "{{ with printf \"rackwatch_scrapes:haproxy_period{alert='HaproxyFrontendStopped', cluster=%q, thing=%q}\" $labels.cluster $labels.thing | query -}} {{ with sortByLabel \"since\" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}"
+      - alert: HaproxySessionsNearLimit
+        expr: (rackwatch_scrapes:haproxy_frontend_current_sessions / (rackwatch_scrapes:haproxy_frontend_limit_sessions > 0) > 0.9 or rackwatch_scrapes:haproxy_process_current_connections / (rackwatch_scrapes:haproxy_process_max_connections > 0) > 0.9) unless on (cluster, project, name, proxy) rackwatch_scrapes:haproxy_accepted{alert="HaproxySessionsNearLimit"}
+        for: 5m
+        keep_firing_for: 5m
+        labels:
+          severity: warning
+          component: services
+        annotations:
+          summary: "{{ with $labels.proxy }}{{ . }}{{ else }}HAProxy{{ end }}{{ with $labels.name }} in {{ . }}{{ end }} uses {{ $value | humanizePercentage }} of its allowed sessions"
+          description: "{{ range printf \"topk(1, rackwatch_alert_diagnosis_info{alert='HaproxySessionsNearLimit', cluster=%q, project=%q, name=%q, proxy=%q})\" $labels.cluster $labels.project $labels.name $labels.proxy | query -}} {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}} When {{ with $labels.proxy }}the frontend {{ . }}{{ else }}HAProxy{{ end }} reaches its limit, it accepts no more connections, and clients hang. Increase maxconn if there is enough memory, or find the clients with many sessions."
+          runbook_url: http://rackwatch.example.org:9947/runbooks/HaproxySessionsNearLimit.md
+          dashboard_url: http://rackwatch.example.org:9947/
+          dashboard_panel: "71525"
+          verdict: "{{ $cluster := $labels.cluster }}{{ range printf \"topk(1, rackwatch_verdict{cluster=%q, part='cluster'} == 1)\" $cluster | query -}} {{ if eq .Labels.state \"ok\" }}rackwatch finds no outage{{ else if eq .Labels.state \"unknown\" }}The overall state is unknown{{ else }}The overall state is {{ .Labels.state }} {{- range printf \"max(rackwatch_verdict_instances_down{cluster=%q}) > 0\" $cluster | query }}, with {{ .Value }} instance{{ if ne .Value 1.0 }}s{{ end }} down{{ end }} {{- range printf \"topk(1, count by (cause_thing) (rackwatch_finding_cause_info{cluster=%q, cause_thing=~'(server|instance|osd|link|supply)[.].+'} and on (cluster, check, thing) rackwatch_finding{state=%q}))\" $cluster .Labels.state | query }} {{- range printf \"topk(1, rackwatch_finding{cluster=%q, thing=%q})\" $cluster .Labels.cause_thing | query }}, mainly because of {{ if match \"Maintenance|Evacuated\" .Labels.check }}the maintenance of {{ end }}{{ reReplaceAll \"^default/\" \"\" .Labels.name }}{{ end }}{{ end }}{{ end }}. {{- end }}"
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + haproxy:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: "{{ with printf \"rackwatch_scrapes:haproxy_period{alert='HaproxySessionsNearLimit', cluster=%q, project=%q, name=%q, proxy=%q}\" $labels.cluster $labels.project $labels.name $labels.proxy | query -}} {{ with sortByLabel \"since\" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}"
+      - alert: HaproxyReloadFailed
+        expr: (rackwatch_scrapes:haproxy_failed_reloads > 0) unless on (cluster, project, name) rackwatch_scrapes:haproxy_accepted{alert="HaproxyReloadFailed"}
+        for: 2m
+        keep_firing_for: 5m
+        labels:
+          severity: warning
+          component: services
+        annotations:
+          summary: HAProxy in {{ $labels.name }} rejects its new configuration
+          description: "{{ range printf \"topk(1, rackwatch_alert_diagnosis_info{alert='HaproxyReloadFailed', cluster=%q, project=%q, name=%q})\" $labels.cluster $labels.project $labels.name | query -}} {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}} The last reload of HAProxy in {{ $labels.name }} has failed. It keeps its previous configuration, and would not start after a reboot. Run haproxy -c -f /etc/haproxy/haproxy.cfg in the instance to find the mistake."
+          runbook_url: http://rackwatch.example.org:9947/runbooks/HaproxyReloadFailed.md
+          dashboard_url: http://rackwatch.example.org:9947/
+          dashboard_panel: "46391"
+          verdict: "{{ $cluster := $labels.cluster }}{{ range printf \"topk(1, rackwatch_verdict{cluster=%q, part='cluster'} == 1)\" $cluster | query -}} {{ if eq .Labels.state \"ok\" }}rackwatch finds no outage{{ else if eq .Labels.state \"unknown\" }}The overall state is unknown{{ else }}The overall state is {{ .Labels.state }} {{- range printf \"max(rackwatch_verdict_instances_down{cluster=%q}) > 0\" $cluster | query }}, with {{ .Value }} instance{{ if ne .Value 1.0 }}s{{ end }} down{{ end }} {{- range printf \"topk(1, count by (cause_thing) (rackwatch_finding_cause_info{cluster=%q, cause_thing=~'(server|instance|osd|link|supply)[.].+'} and on (cluster, check, thing) rackwatch_finding{state=%q}))\" $cluster .Labels.state | query }} {{- range printf \"topk(1, rackwatch_finding{cluster=%q, thing=%q})\" $cluster .Labels.cause_thing | query }}, mainly because of {{ if match \"Maintenance|Evacuated\" .Labels.check }}the maintenance of {{ end }}{{ reReplaceAll \"^default/\" \"\" .Labels.name }}{{ end }}{{ end }}{{ end }}. {{- end }}"
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + haproxy:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: "{{ with printf \"rackwatch_scrapes:haproxy_period{alert='HaproxyReloadFailed', cluster=%q, project=%q, name=%q}\" $labels.cluster $labels.project $labels.name | query -}} {{ with sortByLabel \"since\" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}"
+      - alert: HaproxyOldWorkers
+        expr: rackwatch_scrapes:haproxy_finding{check="HaproxyOldWorkers"} == 1
+        for: 60m
+        keep_firing_for: 5m
+        labels:
+          severity: info
+          component: services
+          absent: "{{ $labels.member }}"
+          scope: member
+        annotations:
+          summary: 'HAProxy has many old workers: {{ reReplaceAll "(^| )default/" "$1" $labels.name }}'
+          description: "{{ range printf \"topk(1, rackwatch_alert_diagnosis_info{alert='HaproxyOldWorkers', cluster=%q, thing=%q})\" $labels.cluster $labels.thing | query -}} {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}} Each reload leaves a worker that serves its old connections with the old configuration, and keeps its memory. Set hard-stop-after in the section global, or reload less often."
+          runbook_url: http://rackwatch.example.org:9947/runbooks/HaproxyOldWorkers.md
+          dashboard_url: http://rackwatch.example.org:9947/
+          dashboard_panel: "59633"
+          verdict: "{{ $cluster := $labels.cluster }}{{ range printf \"topk(1, rackwatch_verdict{cluster=%q, part='cluster'} == 1)\" $cluster | query -}} {{ if eq .Labels.state \"ok\" }}rackwatch finds no outage{{ else if eq .Labels.state \"unknown\" }}The overall state is unknown{{ else }}The overall state is {{ .Labels.state }} {{- range printf \"max(rackwatch_verdict_instances_down{cluster=%q}) > 0\" $cluster | query }}, with {{ .Value }} instance{{ if ne .Value 1.0 }}s{{ end }} down{{ end }} {{- range printf \"topk(1, count by (cause_thing) (rackwatch_finding_cause_info{cluster=%q, cause_thing=~'(server|instance|osd|link|supply)[.].+'} and on (cluster, check, thing) rackwatch_finding{state=%q}))\" $cluster .Labels.state | query }} {{- range printf \"topk(1, rackwatch_finding{cluster=%q, thing=%q})\" $cluster .Labels.cause_thing | query }}, mainly because of {{ if match \"Maintenance|Evacuated\" .Labels.check }}the maintenance of {{ end }}{{ reReplaceAll \"^default/\" \"\" .Labels.name }}{{ end }}{{ end }}{{ end }}. {{- end }}"
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + haproxy:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: "{{ with printf \"rackwatch_scrapes:haproxy_period{alert='HaproxyOldWorkers', cluster=%q, thing=%q}\" $labels.cluster $labels.thing | query -}} {{ with sortByLabel \"since\" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}"
+      - alert: HaproxyNoServers
+        expr: '(min without (name, member, state) (rackwatch_scrapes:haproxy_backend_status{state="DOWN"}) == 1 or max without (check, member, thing, name) (label_replace(label_replace(rackwatch_scrapes:haproxy_backend_lost, "proxy", "$1", "name", "(?:.+/)?([^ /]+)(?: of .+)?"), "project", "$1", "name", "(.+)/.+")) == 1) unless on (cluster, project, proxy) rackwatch_scrapes:haproxy_accepted{alert="HaproxyNoServers"}'
+        for: 2m
+        keep_firing_for: 12m
+        labels:
+          severity: critical
+          component: services
+        annotations:
+          summary: No server of {{ $labels.proxy }} is available{{ with $labels.project }}{{ if ne . "default" }} ({{ . }}){{ end }}{{ end }}
+          description: "{{ range printf \"topk(1, rackwatch_alert_diagnosis_info{alert='HaproxyNoServers', cluster=%q, project=%q, proxy=%q})\" $labels.cluster $labels.project $labels.proxy | query -}} {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}} No load balancer reaches any server of the backend {{ $labels.proxy }}, so its users get errors. Check the servers first, then the network between them and the load balancer. show stat at the socket of HAProxy shows the result of each health check."
+          runbook_url: http://rackwatch.example.org:9947/runbooks/HaproxyNoServers.md
+          dashboard_url: http://rackwatch.example.org:9947/
+          dashboard_panel: "31682"
+          verdict: "{{ $cluster := $labels.cluster }}{{ range printf \"topk(1, rackwatch_verdict{cluster=%q, part='cluster'} == 1)\" $cluster | query -}} {{ if eq .Labels.state \"ok\" }}rackwatch finds no outage{{ else if eq .Labels.state \"unknown\" }}The overall state is unknown{{ else }}The overall state is {{ .Labels.state }} {{- range printf \"max(rackwatch_verdict_instances_down{cluster=%q}) > 0\" $cluster | query }}, with {{ .Value }} instance{{ if ne .Value 1.0 }}s{{ end }} down{{ end }} {{- range printf \"topk(1, count by (cause_thing) (rackwatch_finding_cause_info{cluster=%q, cause_thing=~'(server|instance|osd|link|supply)[.].+'} and on (cluster, check, thing) rackwatch_finding{state=%q}))\" $cluster .Labels.state | query }} {{- range printf \"topk(1, rackwatch_finding{cluster=%q, thing=%q})\" $cluster .Labels.cause_thing | query }}, mainly because of {{ if match \"Maintenance|Evacuated\" .Labels.check }}the maintenance of {{ end }}{{ reReplaceAll \"^default/\" \"\" .Labels.name }}{{ end }}{{ end }}{{ end }}. {{- end }}"
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + haproxy:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: "{{ with printf \"rackwatch_scrapes:haproxy_period{alert='HaproxyNoServers', cluster=%q, project=%q, proxy=%q}\" $labels.cluster $labels.project $labels.proxy | query -}} {{ with sortByLabel \"since\" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}"
+      - alert: HaproxyServerDown
+        expr: (label_replace(rackwatch_scrapes:backend_servers_down > 0, "absent", "$1", "member", "(.*)") or max without (name, member, state) (rackwatch_scrapes:haproxy_backend_agg_server_status{state="DOWN"}) > 0 unless on (cluster, project, proxy) rackwatch_scrapes:backend_servers_down) unless on (cluster, project, proxy) rackwatch_scrapes:haproxy_accepted{alert="HaproxyServerDown"}
+        for: 5m
+        keep_firing_for: 5m
+        labels:
+          severity: warning
+          component: services
+          maintenance: expected
+        annotations:
+          summary: '{{ $value }} of the servers of {{ $labels.proxy }} down{{ with $labels.member }} on {{ . }}{{ end }}{{ with $labels.project }}{{ if ne . "default" }} ({{ . }}){{ end }}{{ end }}'
+          description: "{{ range printf \"topk(1, rackwatch_alert_diagnosis_info{alert='HaproxyServerDown', cluster=%q, project=%q, proxy=%q})\" $labels.cluster $labels.project $labels.proxy | query -}} {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}} Load balancers do not reach {{ $value }} of the servers of the backend {{ $labels.proxy }}, and use the others. A load balancer that reaches none returns errors. The overview, and show stat at the socket of HAProxy, name the servers."
+          runbook_url: http://rackwatch.example.org:9947/runbooks/HaproxyServerDown.md
+          dashboard_url: http://rackwatch.example.org:9947/
+          dashboard_panel: "90238"
+          verdict: "{{ $cluster := $labels.cluster }}{{ range printf \"topk(1, rackwatch_verdict{cluster=%q, part='cluster'} == 1)\" $cluster | query -}} {{ if eq .Labels.state \"ok\" }}rackwatch finds no outage{{ else if eq .Labels.state \"unknown\" }}The overall state is unknown{{ else }}The overall state is {{ .Labels.state }} {{- range printf \"max(rackwatch_verdict_instances_down{cluster=%q}) > 0\" $cluster | query }}, with {{ .Value }} instance{{ if ne .Value 1.0 }}s{{ end }} down{{ end }} {{- range printf \"topk(1, count by (cause_thing) (rackwatch_finding_cause_info{cluster=%q, cause_thing=~'(server|instance|osd|link|supply)[.].+'} and on (cluster, check, thing) rackwatch_finding{state=%q}))\" $cluster .Labels.state | query }} {{- range printf \"topk(1, rackwatch_finding{cluster=%q, thing=%q})\" $cluster .Labels.cause_thing | query }}, mainly because of {{ if match \"Maintenance|Evacuated\" .Labels.check }}the maintenance of {{ end }}{{ reReplaceAll \"^default/\" \"\" .Labels.name }}{{ end }}{{ end }}{{ end }}. {{- end }}"
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + haproxy:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: "{{ with printf \"rackwatch_scrapes:haproxy_period{alert='HaproxyServerDown', cluster=%q, project=%q, proxy=%q}\" $labels.cluster $labels.project $labels.proxy | query -}} {{ with sortByLabel \"since\" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}"
+      - alert: HaproxyAgentSilent
+        expr: rackwatch_scrapes:haproxy_finding{check="HaproxyAgentSilent"} == 1
+        for: 10m
+        keep_firing_for: 5m
+        labels:
+          severity: warning
+          component: services
+          absent: "{{ $labels.member }}"
+          scope: member
+        annotations:
+          summary: 'HAProxy cannot reach agents of its servers: {{ reReplaceAll "(^| )default/" "$1" $labels.name }}'
+          description: "{{ range printf \"topk(1, rackwatch_alert_diagnosis_info{alert='HaproxyAgentSilent', cluster=%q, thing=%q})\" $labels.cluster $labels.thing | query -}} {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}} HAProxy keeps the last weight and state that the agent has returned. A drained server stays drained, and an overloaded one gets as many requests as before. Check the agent on the server."
+          runbook_url: http://rackwatch.example.org:9947/runbooks/HaproxyAgentSilent.md
+          dashboard_url: http://rackwatch.example.org:9947/
+          dashboard_panel: "59633"
+          verdict: "{{ $cluster := $labels.cluster }}{{ range printf \"topk(1, rackwatch_verdict{cluster=%q, part='cluster'} == 1)\" $cluster | query -}} {{ if eq .Labels.state \"ok\" }}rackwatch finds no outage{{ else if eq .Labels.state \"unknown\" }}The overall state is unknown{{ else }}The overall state is {{ .Labels.state }} {{- range printf \"max(rackwatch_verdict_instances_down{cluster=%q}) > 0\" $cluster | query }}, with {{ .Value }} instance{{ if ne .Value 1.0 }}s{{ end }} down{{ end }} {{- range printf \"topk(1, count by (cause_thing) (rackwatch_finding_cause_info{cluster=%q, cause_thing=~'(server|instance|osd|link|supply)[.].+'} and on (cluster, check, thing) rackwatch_finding{state=%q}))\" $cluster .Labels.state | query }} {{- range printf \"topk(1, rackwatch_finding{cluster=%q, thing=%q})\" $cluster .Labels.cause_thing | query }}, mainly because of {{ if match \"Maintenance|Evacuated\" .Labels.check }}the maintenance of {{ end }}{{ reReplaceAll \"^default/\" \"\" .Labels.name }}{{ end }}{{ end }}{{ end }}. {{- end }}"
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + haproxy:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: "{{ with printf \"rackwatch_scrapes:haproxy_period{alert='HaproxyAgentSilent', cluster=%q, thing=%q}\" $labels.cluster $labels.thing | query -}} {{ with sortByLabel \"since\" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}"
+      - alert: HaproxyErrors
+        expr: (sum without (name, member, code) (rackwatch_scrapes:haproxy_frontend_http_responses_rate5m{code="5xx"}) / (sum without (name, member, code) (rackwatch_scrapes:haproxy_frontend_http_responses_rate5m) > 0.2) > 0.05) unless on (cluster, project, proxy) rackwatch_scrapes:haproxy_accepted{alert="HaproxyErrors"}
+        for: 5m
+        keep_firing_for: 5m
+        labels:
+          severity: warning
+          component: services
+        annotations:
+          summary: '{{ $value | humanizePercentage }} of the responses of {{ $labels.proxy }} are errors{{ with $labels.project }}{{ if ne . "default" }} ({{ . }}){{ end }}{{ end }}'
+          description: "{{ range printf \"topk(1, rackwatch_alert_diagnosis_info{alert='HaproxyErrors', cluster=%q, project=%q, proxy=%q})\" $labels.cluster $labels.project $labels.proxy | query -}} {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}} More than 5 % of the responses of the frontend {{ $labels.proxy }} have a 5xx status. HAProxy itself returns 503 if no server is available, and 504 after a timeout. Other errors come from the servers; see their logs."
+          runbook_url: http://rackwatch.example.org:9947/runbooks/HaproxyErrors.md
+          dashboard_url: http://rackwatch.example.org:9947/
+          dashboard_panel: "88411"
+          verdict: "{{ $cluster := $labels.cluster }}{{ range printf \"topk(1, rackwatch_verdict{cluster=%q, part='cluster'} == 1)\" $cluster | query -}} {{ if eq .Labels.state \"ok\" }}rackwatch finds no outage{{ else if eq .Labels.state \"unknown\" }}The overall state is unknown{{ else }}The overall state is {{ .Labels.state }} {{- range printf \"max(rackwatch_verdict_instances_down{cluster=%q}) > 0\" $cluster | query }}, with {{ .Value }} instance{{ if ne .Value 1.0 }}s{{ end }} down{{ end }} {{- range printf \"topk(1, count by (cause_thing) (rackwatch_finding_cause_info{cluster=%q, cause_thing=~'(server|instance|osd|link|supply)[.].+'} and on (cluster, check, thing) rackwatch_finding{state=%q}))\" $cluster .Labels.state | query }} {{- range printf \"topk(1, rackwatch_finding{cluster=%q, thing=%q})\" $cluster .Labels.cause_thing | query }}, mainly because of {{ if match \"Maintenance|Evacuated\" .Labels.check }}the maintenance of {{ end }}{{ reReplaceAll \"^default/\" \"\" .Labels.name }}{{ end }}{{ end }}{{ end }}. {{- end }}"
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + haproxy:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+      - alert: HaproxyQueue
+        expr: max without (name, member) (rackwatch_scrapes:haproxy_backend_current_queue) > 0
+        for: 5m
+        keep_firing_for: 5m
+        labels:
+          severity: warning
+          component: services
+        annotations:
+          summary: Requests to {{ $labels.proxy }} wait for a server{{ with $labels.project }}{{ if ne . "default" }} ({{ . }}){{ end }}{{ end }}
+          description: All servers of the backend {{ $labels.proxy }} have reached maxconn, so {{ $value }} more requests wait at the load balancer. Users notice the delay. The usual cause is slow or missing servers, not more users.
+          runbook_url: http://rackwatch.example.org:9947/runbooks/HaproxyQueue.md
+          dashboard_url: http://rackwatch.example.org:9947/
+          dashboard_panel: "10887"
+          verdict: "{{ $cluster := $labels.cluster }}{{ range printf \"topk(1, rackwatch_verdict{cluster=%q, part='cluster'} == 1)\" $cluster | query -}} {{ if eq .Labels.state \"ok\" }}rackwatch finds no outage{{ else if eq .Labels.state \"unknown\" }}The overall state is unknown{{ else }}The overall state is {{ .Labels.state }} {{- range printf \"max(rackwatch_verdict_instances_down{cluster=%q}) > 0\" $cluster | query }}, with {{ .Value }} instance{{ if ne .Value 1.0 }}s{{ end }} down{{ end }} {{- range printf \"topk(1, count by (cause_thing) (rackwatch_finding_cause_info{cluster=%q, cause_thing=~'(server|instance|osd|link|supply)[.].+'} and on (cluster, check, thing) rackwatch_finding{state=%q}))\" $cluster .Labels.state | query }} {{- range printf \"topk(1, rackwatch_finding{cluster=%q, thing=%q})\" $cluster .Labels.cause_thing | query }}, mainly because of {{ if match \"Maintenance|Evacuated\" .Labels.check }}the maintenance of {{ end }}{{ reReplaceAll \"^default/\" \"\" .Labels.name }}{{ end }}{{ end }}{{ end }}. {{- end }}"
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + haproxy:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'

@@ -1,0 +1,340 @@
+# Written by `rackwatch configure` from rackwatch.yaml. If you edit this file, it is no longer updated.
+groups:
+  - name: insights
+    rules:
+      - record: insights:rackwatch_scrapes:lost
+        expr: group by (cluster) (last_over_time({__name__=~"rackwatch_(build_info|target_up)"}[5m])) unless on (cluster) {__name__=~"rackwatch_(build_info|target_up)"}
+      - record: insights:rackwatch_scrapes:down
+        expr: max by (cluster) (up{exporter="rackwatch"} or up{job="rackwatch"} or up and on (cluster, job, instance) last_over_time(rackwatch_build_info[1d])) == 0 unless on (cluster) (last_over_time(rackwatch_build_info[6m]) or last_over_time(insights:rackwatch_scrapes:down[4m]))
+      - record: rackwatch_scrapes:join_coverage_ratio
+        expr: max without (instance, replica, job) (rackwatch_join_coverage_ratio) or rackwatch_scrapes:join_coverage_ratio and on (cluster) insights:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:join_coverage_ratio[5m]) and on (cluster) insights:rackwatch_scrapes:down
+      - record: insights:rackwatch_utc_offset_seconds:last
+        expr: topk by (cluster) (1, max by (cluster, utc_offset) (rackwatch_utc_offset_seconds)) or on (cluster) insights:rackwatch_utc_offset_seconds:last and on (cluster) up
+      - record: rackwatch_scrapes:insights_finding
+        expr: max without (instance, replica, job) (max without (part, state) (rackwatch_finding{state!~"unknown|accepted"})) or rackwatch_scrapes:insights_finding and on (cluster) insights:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:insights_finding[5m]) and on (cluster) insights:rackwatch_scrapes:down
+      - record: rackwatch_scrapes:insights_period
+        expr: max without (instance, replica, job) ((rackwatch_alert_last_seen_timestamp_seconds{rule_file="insights"} + clamp_max(idelta(rackwatch_alert_last_seen_timestamp_seconds{rule_file="insights"}[5m]), 120) or rackwatch_alert_last_seen_timestamp_seconds{rule_file="insights"}) + on (cluster) group_left (utc_offset) insights:rackwatch_utc_offset_seconds:last) or rackwatch_scrapes:insights_period and on (cluster) insights:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:insights_period[5m]) and on (cluster) insights:rackwatch_scrapes:down
+      - record: rackwatch_scrapes:route_missing
+        expr: max without (instance, replica, job) (rackwatch_route_missing) or rackwatch_scrapes:route_missing and on (cluster) insights:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:route_missing[5m]) and on (cluster) insights:rackwatch_scrapes:down
+      - record: rackwatch_scrapes:insights_accepted
+        expr: max without (instance, replica, job) (rackwatch_alert_accepted_info) or rackwatch_scrapes:insights_accepted and on (cluster) insights:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:insights_accepted[5m]) and on (cluster) insights:rackwatch_scrapes:down
+      - record: rackwatch_scrapes:route_received
+        expr: max without (instance, replica, job) (rackwatch_route_received) or rackwatch_scrapes:route_received and on (cluster) insights:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:route_received[5m]) and on (cluster) insights:rackwatch_scrapes:down
+      - record: rackwatch_scrapes:route_unexpected
+        expr: max without (instance, replica, job) (rackwatch_route_unexpected) or rackwatch_scrapes:route_unexpected and on (cluster) insights:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:route_unexpected[5m]) and on (cluster) insights:rackwatch_scrapes:down
+      - record: rackwatch_scrapes:survives_member_loss
+        expr: max without (instance, replica, job) (rackwatch_survives_member_loss unless rackwatch_member_loss_by_design_info) or rackwatch_scrapes:survives_member_loss and on (cluster) insights:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:survives_member_loss[5m]) and on (cluster) insights:rackwatch_scrapes:down
+      - record: rackwatch_scrapes:survives_osd_loss
+        expr: max without (instance, replica, job) (rackwatch_survives_osd_loss) or rackwatch_scrapes:survives_osd_loss and on (cluster) insights:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:survives_osd_loss[5m]) and on (cluster) insights:rackwatch_scrapes:down
+      - record: rackwatch_scrapes:redundancy_faults_tolerated
+        expr: max without (instance, replica, job) (max without (component) (label_replace(rackwatch_redundancy_faults_tolerated, "part", "$1", "component", "(.*)"))) or rackwatch_scrapes:redundancy_faults_tolerated and on (cluster) insights:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:redundancy_faults_tolerated[5m]) and on (cluster) insights:rackwatch_scrapes:down
+      - record: rackwatch_scrapes:redundancy_designed
+        expr: max without (instance, replica, job) (max without (component) (label_replace(rackwatch_redundancy_expected - rackwatch_redundancy_minimum, "part", "$1", "component", "(.*)"))) or rackwatch_scrapes:redundancy_designed and on (cluster) insights:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:redundancy_designed[5m]) and on (cluster) insights:rackwatch_scrapes:down
+      - alert: JoinIncomplete
+        expr: rackwatch_scrapes:join_coverage_ratio < 1
+        for: 1h
+        keep_firing_for: 5m
+        labels:
+          severity: info
+          component: rackwatch
+          maintenance: expected
+        annotations:
+          summary: rackwatch cannot match all names for {{ $labels.join }} ({{ $value | humanizePercentage }})
+          description: Only {{ $value | humanizePercentage }} of {{ $labels.join }} can be matched, because the monitored systems use different names. Add the names under members in the configuration of rackwatch.
+          runbook_url: http://rackwatch.example.org:9947/runbooks/JoinIncomplete.md
+          dashboard_url: http://rackwatch.example.org:9947/
+          dashboard_panel: "61108"
+          verdict: "{{ $cluster := $labels.cluster }}{{ range printf \"topk(1, rackwatch_verdict{cluster=%q, part='cluster'} == 1)\" $cluster | query -}} {{ if eq .Labels.state \"ok\" }}rackwatch finds no outage{{ else if eq .Labels.state \"unknown\" }}The overall state is unknown{{ else }}The overall state is {{ .Labels.state }} {{- range printf \"max(rackwatch_verdict_instances_down{cluster=%q}) > 0\" $cluster | query }}, with {{ .Value }} instance{{ if ne .Value 1.0 }}s{{ end }} down{{ end }} {{- range printf \"topk(1, count by (cause_thing) (rackwatch_finding_cause_info{cluster=%q, cause_thing=~'(server|instance|osd|link|supply)[.].+'} and on (cluster, check, thing) rackwatch_finding{state=%q}))\" $cluster .Labels.state | query }} {{- range printf \"topk(1, rackwatch_finding{cluster=%q, thing=%q})\" $cluster .Labels.cause_thing | query }}, mainly because of {{ if match \"Maintenance|Evacuated\" .Labels.check }}the maintenance of {{ end }}{{ reReplaceAll \"^default/\" \"\" .Labels.name }}{{ end }}{{ end }}{{ end }}. {{- end }}"
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + insights:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+      - alert: DriveFailing
+        expr: rackwatch_scrapes:insights_finding{check="DriveFailing"} == 1
+        for: 5m
+        keep_firing_for: 7m
+        labels:
+          severity: warning
+          component: hardware
+        annotations:
+          summary: Drive {{ range printf "topk(1, group by (member, drive, serial, bay, daemons) (rackwatch_drive_info{cluster=%q, thing=%q}))" $labels.cluster $labels.thing | query }}{{ or .Labels.serial .Labels.drive }}{{ with .Labels.bay }} in {{ if not (match "(?i)bay|slot" .) }}bay {{ end }}{{ . }}{{ end }}{{ with .Labels.member }} of {{ . }}{{ end }}{{ with .Labels.daemons }} ({{ . }}){{ end }}{{ else }}{{ reReplaceAll "(^| )default/" "$1" $labels.name }}{{ end }} is failing
+          description: "{{ range printf \"topk(1, rackwatch_alert_diagnosis_info{alert='DriveFailing', cluster=%q, thing=%q})\" $labels.cluster $labels.thing | query -}} {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}} The SMART data of {{ reReplaceAll \"(^| )default/\" \"$1\" $labels.name }} shows unreadable sectors, new errors or a failed test or attribute, or its failure is predicted. The page Disks has the details. Move its data away, and replace it."
+          runbook_url: http://rackwatch.example.org:9947/runbooks/DriveFailing.md
+          dashboard_url: http://rackwatch.example.org:9947/
+          dashboard_panel: "59633"
+          verdict: "{{ $cluster := $labels.cluster }}{{ range printf \"topk(1, rackwatch_verdict{cluster=%q, part='cluster'} == 1)\" $cluster | query -}} {{ if eq .Labels.state \"ok\" }}rackwatch finds no outage{{ else if eq .Labels.state \"unknown\" }}The overall state is unknown{{ else }}The overall state is {{ .Labels.state }} {{- range printf \"max(rackwatch_verdict_instances_down{cluster=%q}) > 0\" $cluster | query }}, with {{ .Value }} instance{{ if ne .Value 1.0 }}s{{ end }} down{{ end }} {{- range printf \"topk(1, count by (cause_thing) (rackwatch_finding_cause_info{cluster=%q, cause_thing=~'(server|instance|osd|link|supply)[.].+'} and on (cluster, check, thing) rackwatch_finding{state=%q}))\" $cluster .Labels.state | query }} {{- range printf \"topk(1, rackwatch_finding{cluster=%q, thing=%q})\" $cluster .Labels.cause_thing | query }}, mainly because of {{ if match \"Maintenance|Evacuated\" .Labels.check }}the maintenance of {{ end }}{{ reReplaceAll \"^default/\" \"\" .Labels.name }}{{ end }}{{ end }}{{ end }}. {{- end }}"
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + insights:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: "{{ with printf \"rackwatch_scrapes:insights_period{alert='DriveFailing', cluster=%q, thing=%q}\" $labels.cluster $labels.thing | query -}} {{ with sortByLabel \"since\" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}"
+      - alert: DriveWornOut
+        expr: rackwatch_scrapes:insights_finding{check="DriveWornOut"} == 1
+        for: 15m
+        keep_firing_for: 5m
+        labels:
+          severity: warning
+          component: hardware
+        annotations:
+          summary: Drive {{ range printf "topk(1, group by (member, drive, serial, bay, daemons) (rackwatch_drive_info{cluster=%q, thing=%q}))" $labels.cluster $labels.thing | query }}{{ or .Labels.serial .Labels.drive }}{{ with .Labels.bay }} in {{ if not (match "(?i)bay|slot" .) }}bay {{ end }}{{ . }}{{ end }}{{ with .Labels.member }} of {{ . }}{{ end }}{{ with .Labels.daemons }} ({{ . }}){{ end }}{{ else }}{{ reReplaceAll "(^| )default/" "$1" $labels.name }}{{ end }} is wearing out
+          description: "{{ range printf \"topk(1, rackwatch_alert_diagnosis_info{alert='DriveWornOut', cluster=%q, thing=%q})\" $labels.cluster $labels.thing | query -}} {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}} {{ reReplaceAll \"(^| )default/\" \"$1\" $labels.name }} has used more than 90 % of its rated writes, or reports their end, and may become read-only. Order a replacement, and check the other drives of the same age on the page Disks."
+          runbook_url: http://rackwatch.example.org:9947/runbooks/DriveWornOut.md
+          dashboard_url: http://rackwatch.example.org:9947/
+          dashboard_panel: "59633"
+          verdict: "{{ $cluster := $labels.cluster }}{{ range printf \"topk(1, rackwatch_verdict{cluster=%q, part='cluster'} == 1)\" $cluster | query -}} {{ if eq .Labels.state \"ok\" }}rackwatch finds no outage{{ else if eq .Labels.state \"unknown\" }}The overall state is unknown{{ else }}The overall state is {{ .Labels.state }} {{- range printf \"max(rackwatch_verdict_instances_down{cluster=%q}) > 0\" $cluster | query }}, with {{ .Value }} instance{{ if ne .Value 1.0 }}s{{ end }} down{{ end }} {{- range printf \"topk(1, count by (cause_thing) (rackwatch_finding_cause_info{cluster=%q, cause_thing=~'(server|instance|osd|link|supply)[.].+'} and on (cluster, check, thing) rackwatch_finding{state=%q}))\" $cluster .Labels.state | query }} {{- range printf \"topk(1, rackwatch_finding{cluster=%q, thing=%q})\" $cluster .Labels.cause_thing | query }}, mainly because of {{ if match \"Maintenance|Evacuated\" .Labels.check }}the maintenance of {{ end }}{{ reReplaceAll \"^default/\" \"\" .Labels.name }}{{ end }}{{ end }}{{ end }}. {{- end }}"
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + insights:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: "{{ with printf \"rackwatch_scrapes:insights_period{alert='DriveWornOut', cluster=%q, thing=%q}\" $labels.cluster $labels.thing | query -}} {{ with sortByLabel \"since\" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}"
+      - alert: DriveTooHot
+        expr: rackwatch_scrapes:insights_finding{check="DriveTooHot"} == 1
+        for: 15m
+        keep_firing_for: 5m
+        labels:
+          severity: warning
+          component: hardware
+        annotations:
+          summary: Drive {{ range printf "topk(1, group by (member, drive, serial, bay, daemons) (rackwatch_drive_info{cluster=%q, thing=%q}))" $labels.cluster $labels.thing | query }}{{ or .Labels.serial .Labels.drive }}{{ with .Labels.bay }} in {{ if not (match "(?i)bay|slot" .) }}bay {{ end }}{{ . }}{{ end }}{{ with .Labels.member }} of {{ . }}{{ end }}{{ with .Labels.daemons }} ({{ . }}){{ end }}{{ else }}{{ reReplaceAll "(^| )default/" "$1" $labels.name }}{{ end }} is too hot
+          description: "{{ range printf \"topk(1, rackwatch_alert_diagnosis_info{alert='DriveTooHot', cluster=%q, thing=%q})\" $labels.cluster $labels.thing | query -}} {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}} The last SMART sample of {{ reReplaceAll \"(^| )default/\" \"$1\" $labels.name }} shows a temperature beyond the limit of the drive. Check the fans and the airflow of its server."
+          runbook_url: http://rackwatch.example.org:9947/runbooks/DriveTooHot.md
+          dashboard_url: http://rackwatch.example.org:9947/
+          dashboard_panel: "59633"
+          verdict: "{{ $cluster := $labels.cluster }}{{ range printf \"topk(1, rackwatch_verdict{cluster=%q, part='cluster'} == 1)\" $cluster | query -}} {{ if eq .Labels.state \"ok\" }}rackwatch finds no outage{{ else if eq .Labels.state \"unknown\" }}The overall state is unknown{{ else }}The overall state is {{ .Labels.state }} {{- range printf \"max(rackwatch_verdict_instances_down{cluster=%q}) > 0\" $cluster | query }}, with {{ .Value }} instance{{ if ne .Value 1.0 }}s{{ end }} down{{ end }} {{- range printf \"topk(1, count by (cause_thing) (rackwatch_finding_cause_info{cluster=%q, cause_thing=~'(server|instance|osd|link|supply)[.].+'} and on (cluster, check, thing) rackwatch_finding{state=%q}))\" $cluster .Labels.state | query }} {{- range printf \"topk(1, rackwatch_finding{cluster=%q, thing=%q})\" $cluster .Labels.cause_thing | query }}, mainly because of {{ if match \"Maintenance|Evacuated\" .Labels.check }}the maintenance of {{ end }}{{ reReplaceAll \"^default/\" \"\" .Labels.name }}{{ end }}{{ end }}{{ end }}. {{- end }}"
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + insights:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: "{{ with printf \"rackwatch_scrapes:insights_period{alert='DriveTooHot', cluster=%q, thing=%q}\" $labels.cluster $labels.thing | query -}} {{ with sortByLabel \"since\" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}"
+      - alert: RouteMissing
+        expr: (max without (router) (rackwatch_scrapes:route_missing) == 1) unless on (cluster, prefix) rackwatch_scrapes:insights_accepted{alert="RouteMissing"}
+        for: 5m
+        keep_firing_for: 5m
+        labels:
+          severity: warning
+          component: routes
+        annotations:
+          summary: The route to {{ $labels.prefix }} via {{ $labels.nexthop }} is missing
+          description: "{{ range printf \"topk(1, rackwatch_alert_diagnosis_info{alert='RouteMissing', cluster=%q, prefix=%q})\" $labels.cluster $labels.prefix | query -}} {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}} {{ $labels.prefix }} via {{ $labels.nexthop }} should be announced, but a router lacks it. Other next hops may carry the traffic. rackwatch_route_missing names the router. Compare lxc (or incus) network get NETWORK bgp.ipv4.nexthop with vtysh -c 'show bgp {{ if match `:` $labels.prefix }}ipv6{{ else }}ipv4{{ end }} unicast {{ $labels.prefix }}'."
+          runbook_url: http://rackwatch.example.org:9947/runbooks/RouteMissing.md
+          dashboard_url: http://rackwatch.example.org:9947/
+          dashboard_panel: "24079"
+          verdict: "{{ $cluster := $labels.cluster }}{{ range printf \"topk(1, rackwatch_verdict{cluster=%q, part='cluster'} == 1)\" $cluster | query -}} {{ if eq .Labels.state \"ok\" }}rackwatch finds no outage{{ else if eq .Labels.state \"unknown\" }}The overall state is unknown{{ else }}The overall state is {{ .Labels.state }} {{- range printf \"max(rackwatch_verdict_instances_down{cluster=%q}) > 0\" $cluster | query }}, with {{ .Value }} instance{{ if ne .Value 1.0 }}s{{ end }} down{{ end }} {{- range printf \"topk(1, count by (cause_thing) (rackwatch_finding_cause_info{cluster=%q, cause_thing=~'(server|instance|osd|link|supply)[.].+'} and on (cluster, check, thing) rackwatch_finding{state=%q}))\" $cluster .Labels.state | query }} {{- range printf \"topk(1, rackwatch_finding{cluster=%q, thing=%q})\" $cluster .Labels.cause_thing | query }}, mainly because of {{ if match \"Maintenance|Evacuated\" .Labels.check }}the maintenance of {{ end }}{{ reReplaceAll \"^default/\" \"\" .Labels.name }}{{ end }}{{ end }}{{ end }}. {{- end }}"
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + insights:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: "{{ with printf \"rackwatch_scrapes:insights_period{alert='RouteMissing', cluster=%q, prefix=%q}\" $labels.cluster $labels.prefix | query -}} {{ with sortByLabel \"since\" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}"
+      - alert: PrefixUnreachable
+        expr: (max without (router, nexthop) (rackwatch_scrapes:route_received) == 0) unless on (cluster, prefix) rackwatch_scrapes:insights_accepted{alert="PrefixUnreachable"}
+        for: 3m
+        keep_firing_for: 7m
+        labels:
+          severity: critical
+          component: routes
+        annotations:
+          summary: No router has a route to {{ $labels.prefix }}
+          description: "{{ range printf \"topk(1, rackwatch_alert_diagnosis_info{alert='PrefixUnreachable', cluster=%q, prefix=%q})\" $labels.cluster $labels.prefix | query -}} {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}} {{ $labels.prefix }} should be announced, but no responding router has a route to it. Its service is not reachable from the internet. Run vtysh -c 'show bgp {{ if match `:` $labels.prefix }}ipv6{{ else }}ipv4{{ end }} unicast {{ $labels.prefix }}' on a router, then check the instance or network of this prefix."
+          runbook_url: http://rackwatch.example.org:9947/runbooks/PrefixUnreachable.md
+          dashboard_url: http://rackwatch.example.org:9947/
+          dashboard_panel: "44667"
+          verdict: "{{ $cluster := $labels.cluster }}{{ range printf \"topk(1, rackwatch_verdict{cluster=%q, part='cluster'} == 1)\" $cluster | query -}} {{ if eq .Labels.state \"ok\" }}rackwatch finds no outage{{ else if eq .Labels.state \"unknown\" }}The overall state is unknown{{ else }}The overall state is {{ .Labels.state }} {{- range printf \"max(rackwatch_verdict_instances_down{cluster=%q}) > 0\" $cluster | query }}, with {{ .Value }} instance{{ if ne .Value 1.0 }}s{{ end }} down{{ end }} {{- range printf \"topk(1, count by (cause_thing) (rackwatch_finding_cause_info{cluster=%q, cause_thing=~'(server|instance|osd|link|supply)[.].+'} and on (cluster, check, thing) rackwatch_finding{state=%q}))\" $cluster .Labels.state | query }} {{- range printf \"topk(1, rackwatch_finding{cluster=%q, thing=%q})\" $cluster .Labels.cause_thing | query }}, mainly because of {{ if match \"Maintenance|Evacuated\" .Labels.check }}the maintenance of {{ end }}{{ reReplaceAll \"^default/\" \"\" .Labels.name }}{{ end }}{{ end }}{{ end }}. {{- end }}"
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + insights:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: "{{ with printf \"rackwatch_scrapes:insights_period{alert='PrefixUnreachable', cluster=%q, prefix=%q}\" $labels.cluster $labels.prefix | query -}} {{ with sortByLabel \"since\" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}"
+      - alert: RouteUnexpected
+        expr: (max without (router) (rackwatch_scrapes:route_unexpected) == 1) unless on (cluster, prefix, nexthop) rackwatch_scrapes:insights_accepted{alert="RouteUnexpected"}
+        for: 15m
+        keep_firing_for: 5m
+        labels:
+          severity: warning
+          component: routes
+        annotations:
+          summary: "{{ $labels.prefix }} is unexpectedly announced via {{ $labels.nexthop }}"
+          description: "{{ range printf \"topk(1, rackwatch_alert_diagnosis_info{alert='RouteUnexpected', cluster=%q, prefix=%q, nexthop=%q})\" $labels.cluster $labels.prefix $labels.nexthop | query -}} {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}} A router has a route to {{ $labels.prefix }} via {{ $labels.nexthop }} that is not in the configuration of the cluster. It may lead traffic to a wrong destination. vtysh -c 'show bgp {{ if match `:` $labels.prefix }}ipv6{{ else }}ipv4{{ end }} unicast {{ $labels.prefix }}' shows which peer announces it."
+          runbook_url: http://rackwatch.example.org:9947/runbooks/RouteUnexpected.md
+          dashboard_url: http://rackwatch.example.org:9947/
+          dashboard_panel: "63086"
+          verdict: "{{ $cluster := $labels.cluster }}{{ range printf \"topk(1, rackwatch_verdict{cluster=%q, part='cluster'} == 1)\" $cluster | query -}} {{ if eq .Labels.state \"ok\" }}rackwatch finds no outage{{ else if eq .Labels.state \"unknown\" }}The overall state is unknown{{ else }}The overall state is {{ .Labels.state }} {{- range printf \"max(rackwatch_verdict_instances_down{cluster=%q}) > 0\" $cluster | query }}, with {{ .Value }} instance{{ if ne .Value 1.0 }}s{{ end }} down{{ end }} {{- range printf \"topk(1, count by (cause_thing) (rackwatch_finding_cause_info{cluster=%q, cause_thing=~'(server|instance|osd|link|supply)[.].+'} and on (cluster, check, thing) rackwatch_finding{state=%q}))\" $cluster .Labels.state | query }} {{- range printf \"topk(1, rackwatch_finding{cluster=%q, thing=%q})\" $cluster .Labels.cause_thing | query }}, mainly because of {{ if match \"Maintenance|Evacuated\" .Labels.check }}the maintenance of {{ end }}{{ reReplaceAll \"^default/\" \"\" .Labels.name }}{{ end }}{{ end }}{{ end }}. {{- end }}"
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + insights:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: "{{ with printf \"rackwatch_scrapes:insights_period{alert='RouteUnexpected', cluster=%q, prefix=%q, nexthop=%q}\" $labels.cluster $labels.prefix $labels.nexthop | query -}} {{ with sortByLabel \"since\" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}"
+      - alert: ServedCertificateExpiring
+        expr: rackwatch_scrapes:insights_finding{check="ServedCertificateExpiring"} == 1
+        for: 5m
+        keep_firing_for: 5m
+        labels:
+          severity: warning
+          component: services
+        annotations:
+          summary: 'A certificate expires soon: {{ reReplaceAll "(^| )default/" "$1" $labels.name }}'
+          description: "{{ range printf \"topk(1, rackwatch_alert_diagnosis_info{alert='ServedCertificateExpiring', cluster=%q, thing=%q})\" $labels.cluster $labels.thing | query -}} {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}} Clients will refuse the service when this certificate expires. An automatic renewal should have replaced it by now. Renew it, or reload the service if its file is already new."
+          runbook_url: http://rackwatch.example.org:9947/runbooks/ServedCertificateExpiring.md
+          dashboard_url: http://rackwatch.example.org:9947/
+          dashboard_panel: "59633"
+          verdict: "{{ $cluster := $labels.cluster }}{{ range printf \"topk(1, rackwatch_verdict{cluster=%q, part='cluster'} == 1)\" $cluster | query -}} {{ if eq .Labels.state \"ok\" }}rackwatch finds no outage{{ else if eq .Labels.state \"unknown\" }}The overall state is unknown{{ else }}The overall state is {{ .Labels.state }} {{- range printf \"max(rackwatch_verdict_instances_down{cluster=%q}) > 0\" $cluster | query }}, with {{ .Value }} instance{{ if ne .Value 1.0 }}s{{ end }} down{{ end }} {{- range printf \"topk(1, count by (cause_thing) (rackwatch_finding_cause_info{cluster=%q, cause_thing=~'(server|instance|osd|link|supply)[.].+'} and on (cluster, check, thing) rackwatch_finding{state=%q}))\" $cluster .Labels.state | query }} {{- range printf \"topk(1, rackwatch_finding{cluster=%q, thing=%q})\" $cluster .Labels.cause_thing | query }}, mainly because of {{ if match \"Maintenance|Evacuated\" .Labels.check }}the maintenance of {{ end }}{{ reReplaceAll \"^default/\" \"\" .Labels.name }}{{ end }}{{ end }}{{ end }}. {{- end }}"
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + insights:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: "{{ with printf \"rackwatch_scrapes:insights_period{alert='ServedCertificateExpiring', cluster=%q, thing=%q}\" $labels.cluster $labels.thing | query -}} {{ with sortByLabel \"since\" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}"
+      - alert: ServedCertificateInvalid
+        expr: rackwatch_scrapes:insights_finding{check="ServedCertificateInvalid"} == 1
+        for: 2m
+        keep_firing_for: 5m
+        labels:
+          severity: critical
+          component: services
+        annotations:
+          summary: 'A certificate has expired or is not yet valid: {{ reReplaceAll "(^| )default/" "$1" $labels.name }}'
+          description: "{{ range printf \"topk(1, rackwatch_alert_diagnosis_info{alert='ServedCertificateInvalid', cluster=%q, thing=%q})\" $labels.cluster $labels.thing | query -}} {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}} Clients that get this certificate refuse the service. Renew it and reload the service, or remove it if its name is no longer in use."
+          runbook_url: http://rackwatch.example.org:9947/runbooks/ServedCertificateInvalid.md
+          dashboard_url: http://rackwatch.example.org:9947/
+          dashboard_panel: "59633"
+          verdict: "{{ $cluster := $labels.cluster }}{{ range printf \"topk(1, rackwatch_verdict{cluster=%q, part='cluster'} == 1)\" $cluster | query -}} {{ if eq .Labels.state \"ok\" }}rackwatch finds no outage{{ else if eq .Labels.state \"unknown\" }}The overall state is unknown{{ else }}The overall state is {{ .Labels.state }} {{- range printf \"max(rackwatch_verdict_instances_down{cluster=%q}) > 0\" $cluster | query }}, with {{ .Value }} instance{{ if ne .Value 1.0 }}s{{ end }} down{{ end }} {{- range printf \"topk(1, count by (cause_thing) (rackwatch_finding_cause_info{cluster=%q, cause_thing=~'(server|instance|osd|link|supply)[.].+'} and on (cluster, check, thing) rackwatch_finding{state=%q}))\" $cluster .Labels.state | query }} {{- range printf \"topk(1, rackwatch_finding{cluster=%q, thing=%q})\" $cluster .Labels.cause_thing | query }}, mainly because of {{ if match \"Maintenance|Evacuated\" .Labels.check }}the maintenance of {{ end }}{{ reReplaceAll \"^default/\" \"\" .Labels.name }}{{ end }}{{ end }}{{ end }}. {{- end }}"
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + insights:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: "{{ with printf \"rackwatch_scrapes:insights_period{alert='ServedCertificateInvalid', cluster=%q, thing=%q}\" $labels.cluster $labels.thing | query -}} {{ with sortByLabel \"since\" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}"
+      - alert: LeaderUnstable
+        expr: rackwatch_scrapes:insights_finding{check="LeaderUnstable"} == 1
+        for: 5m
+        keep_firing_for: 5m
+        labels:
+          severity: warning
+          component: redundancy
+        annotations:
+          summary: There are constant elections in {{ reReplaceAll "(^| )default/" "$1" $labels.name }}
+          description: "{{ range printf \"topk(1, rackwatch_alert_diagnosis_info{alert='LeaderUnstable', cluster=%q, thing=%q})\" $labels.cluster $labels.thing | query -}} {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}} Changes wait or fail during each election, and clients have to reconnect. The usual causes are a slow disk, a busy server, or packet loss between the servers. The log of the last leader shows why it was replaced."
+          runbook_url: http://rackwatch.example.org:9947/runbooks/LeaderUnstable.md
+          dashboard_url: http://rackwatch.example.org:9947/
+          dashboard_panel: "59633"
+          verdict: "{{ $cluster := $labels.cluster }}{{ range printf \"topk(1, rackwatch_verdict{cluster=%q, part='cluster'} == 1)\" $cluster | query -}} {{ if eq .Labels.state \"ok\" }}rackwatch finds no outage{{ else if eq .Labels.state \"unknown\" }}The overall state is unknown{{ else }}The overall state is {{ .Labels.state }} {{- range printf \"max(rackwatch_verdict_instances_down{cluster=%q}) > 0\" $cluster | query }}, with {{ .Value }} instance{{ if ne .Value 1.0 }}s{{ end }} down{{ end }} {{- range printf \"topk(1, count by (cause_thing) (rackwatch_finding_cause_info{cluster=%q, cause_thing=~'(server|instance|osd|link|supply)[.].+'} and on (cluster, check, thing) rackwatch_finding{state=%q}))\" $cluster .Labels.state | query }} {{- range printf \"topk(1, rackwatch_finding{cluster=%q, thing=%q})\" $cluster .Labels.cause_thing | query }}, mainly because of {{ if match \"Maintenance|Evacuated\" .Labels.check }}the maintenance of {{ end }}{{ reReplaceAll \"^default/\" \"\" .Labels.name }}{{ end }}{{ end }}{{ end }}. {{- end }}"
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + insights:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: "{{ with printf \"rackwatch_scrapes:insights_period{alert='LeaderUnstable', cluster=%q, thing=%q}\" $labels.cluster $labels.thing | query -}} {{ with sortByLabel \"since\" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}"
+      - alert: MemberLossNotSurvivable
+        expr: rackwatch_scrapes:survives_member_loss{resource!="storage_recovery"} == 0 and on (cluster, member, resource, name) (avg_over_time(rackwatch_scrapes:survives_member_loss[1d:1h]) > 0.5 or last_over_time(ALERTS{alertname="MemberLossNotSurvivable"}[1d]))
+        for: 30m
+        keep_firing_for: 5m
+        labels:
+          severity: warning
+          component: survival
+          maintenance: expected
+        annotations:
+          summary: "The cluster would not survive the loss of {{ $labels.member }}: {{ $labels.resource }}{{ with $labels.name }} {{ . }}{{ end }}"
+          description: "If {{ $labels.member }} failed now, the other members could not replace it: {{ $labels.resource }}{{ with $labels.name }} {{ . }}{{ end }} would not be sufficient. rackwatch_member_loss_margin_bytes and _ratio show how much is missing. Free or add capacity, or accept the risk."
+          runbook_url: http://rackwatch.example.org:9947/runbooks/MemberLossNotSurvivable.md
+          dashboard_url: http://rackwatch.example.org:9947/
+          dashboard_panel: "33827"
+          verdict: "{{ $cluster := $labels.cluster }}{{ range printf \"topk(1, rackwatch_verdict{cluster=%q, part='cluster'} == 1)\" $cluster | query -}} {{ if eq .Labels.state \"ok\" }}rackwatch finds no outage{{ else if eq .Labels.state \"unknown\" }}The overall state is unknown{{ else }}The overall state is {{ .Labels.state }} {{- range printf \"max(rackwatch_verdict_instances_down{cluster=%q}) > 0\" $cluster | query }}, with {{ .Value }} instance{{ if ne .Value 1.0 }}s{{ end }} down{{ end }} {{- range printf \"topk(1, count by (cause_thing) (rackwatch_finding_cause_info{cluster=%q, cause_thing=~'(server|instance|osd|link|supply)[.].+'} and on (cluster, check, thing) rackwatch_finding{state=%q}))\" $cluster .Labels.state | query }} {{- range printf \"topk(1, rackwatch_finding{cluster=%q, thing=%q})\" $cluster .Labels.cause_thing | query }}, mainly because of {{ if match \"Maintenance|Evacuated\" .Labels.check }}the maintenance of {{ end }}{{ reReplaceAll \"^default/\" \"\" .Labels.name }}{{ end }}{{ end }}{{ end }}. {{- end }}"
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + insights:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+      - alert: OsdLossNotSurvivable
+        expr: count without (osd) (rackwatch_scrapes:survives_osd_loss == 0) > 0
+        for: 1h
+        keep_firing_for: 5m
+        labels:
+          severity: warning
+          component: survival
+          maintenance: expected
+        annotations:
+          summary: "{{ $labels.member }} cannot replace one of its {{ $value }} {{ $labels.device_class }} OSDs"
+          description: If one of {{ $value }} {{ $labels.device_class }} OSDs of {{ $labels.member }} failed now, the other OSDs of this class on the host could not take its data without becoming full. Free space in this class, or add an OSD to the host.
+          runbook_url: http://rackwatch.example.org:9947/runbooks/OsdLossNotSurvivable.md
+          dashboard_url: http://rackwatch.example.org:9947/
+          dashboard_panel: "54717"
+          verdict: "{{ $cluster := $labels.cluster }}{{ range printf \"topk(1, rackwatch_verdict{cluster=%q, part='cluster'} == 1)\" $cluster | query -}} {{ if eq .Labels.state \"ok\" }}rackwatch finds no outage{{ else if eq .Labels.state \"unknown\" }}The overall state is unknown{{ else }}The overall state is {{ .Labels.state }} {{- range printf \"max(rackwatch_verdict_instances_down{cluster=%q}) > 0\" $cluster | query }}, with {{ .Value }} instance{{ if ne .Value 1.0 }}s{{ end }} down{{ end }} {{- range printf \"topk(1, count by (cause_thing) (rackwatch_finding_cause_info{cluster=%q, cause_thing=~'(server|instance|osd|link|supply)[.].+'} and on (cluster, check, thing) rackwatch_finding{state=%q}))\" $cluster .Labels.state | query }} {{- range printf \"topk(1, rackwatch_finding{cluster=%q, thing=%q})\" $cluster .Labels.cause_thing | query }}, mainly because of {{ if match \"Maintenance|Evacuated\" .Labels.check }}the maintenance of {{ end }}{{ reReplaceAll \"^default/\" \"\" .Labels.name }}{{ end }}{{ end }}{{ end }}. {{- end }}"
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + insights:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+      - alert: RedundancyBelowMinimum
+        expr: (rackwatch_scrapes:redundancy_faults_tolerated{part=~"ceph_mgr|ceph_mds|ceph_osd_host|ovn_northd|lxd_voter|anycast_origin"} < 0) unless on (cluster, part, member, name) rackwatch_scrapes:insights_accepted{alert="RedundancyBelowMinimum"}
+        for: 3m
+        keep_firing_for: 5m
+        labels:
+          severity: critical
+          component: redundancy
+        annotations:
+          summary: There are fewer {{ $labels.part }}{{ with $labels.name }} {{ . }}{{ end }} than needed
+          description: "{{ range printf \"topk(1, rackwatch_alert_diagnosis_info{alert='RedundancyBelowMinimum', cluster=%q, part=%q, member=%q, name=%q})\" $labels.cluster $labels.part $labels.member $labels.name | query -}} {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}} The component {{ $labels.part }}{{ with $labels.name }} {{ . }}{{ end }} has fewer working units than needed. Something does not work for users, or cannot be changed. The dashboard about redundancy shows the missing ones."
+          runbook_url: http://rackwatch.example.org:9947/runbooks/RedundancyBelowMinimum.md
+          dashboard_url: http://rackwatch.example.org:9947/
+          dashboard_panel: "30050"
+          verdict: "{{ $cluster := $labels.cluster }}{{ range printf \"topk(1, rackwatch_verdict{cluster=%q, part='cluster'} == 1)\" $cluster | query -}} {{ if eq .Labels.state \"ok\" }}rackwatch finds no outage{{ else if eq .Labels.state \"unknown\" }}The overall state is unknown{{ else }}The overall state is {{ .Labels.state }} {{- range printf \"max(rackwatch_verdict_instances_down{cluster=%q}) > 0\" $cluster | query }}, with {{ .Value }} instance{{ if ne .Value 1.0 }}s{{ end }} down{{ end }} {{- range printf \"topk(1, count by (cause_thing) (rackwatch_finding_cause_info{cluster=%q, cause_thing=~'(server|instance|osd|link|supply)[.].+'} and on (cluster, check, thing) rackwatch_finding{state=%q}))\" $cluster .Labels.state | query }} {{- range printf \"topk(1, rackwatch_finding{cluster=%q, thing=%q})\" $cluster .Labels.cause_thing | query }}, mainly because of {{ if match \"Maintenance|Evacuated\" .Labels.check }}the maintenance of {{ end }}{{ reReplaceAll \"^default/\" \"\" .Labels.name }}{{ end }}{{ end }}{{ end }}. {{- end }}"
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + insights:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: "{{ with printf \"rackwatch_scrapes:insights_period{alert='RedundancyBelowMinimum', cluster=%q, part=%q, member=%q, name=%q}\" $labels.cluster $labels.part $labels.member $labels.name | query -}} {{ with sortByLabel \"since\" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}"
+      - alert: RedundancyExhausted
+        expr: (rackwatch_scrapes:redundancy_faults_tolerated{part!~"psu|fan|bond_leg|mesh_link"} == 0 and rackwatch_scrapes:redundancy_designed > 0) unless on (cluster, part, member, name) rackwatch_scrapes:insights_accepted{alert="RedundancyExhausted"}
+        for: 10m
+        keep_firing_for: 5m
+        labels:
+          severity: warning
+          component: redundancy
+          maintenance: expected
+        annotations:
+          summary: The next failure of {{ $labels.part }}{{ with $labels.name }} {{ range printf "topk(1, ovn_network_info{cluster=%q, network=%q, project!=''})" $labels.cluster . | query }}{{ .Labels.project }}/{{ .Labels.lxd_network }}{{ else }}{{ . }}{{ end }}{{ end }} is an outage
+          description: "{{ range printf \"topk(1, rackwatch_alert_diagnosis_info{alert='RedundancyExhausted', cluster=%q, part=%q, member=%q, name=%q})\" $labels.cluster $labels.part $labels.member $labels.name | query -}} {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}} The component {{ $labels.part }}{{ with $labels.name }} {{ range printf \"topk(1, ovn_network_info{cluster=%q, network=%q, project!=''})\" $labels.cluster . | query }}{{ .Labels.project }}/{{ .Labels.lxd_network }}{{ else }}{{ . }}{{ end }}{{ end }} has only the minimum number of working units left. Users notice nothing yet. The dashboard about redundancy shows the missing ones. Repair them before any maintenance."
+          runbook_url: http://rackwatch.example.org:9947/runbooks/RedundancyExhausted.md
+          dashboard_url: http://rackwatch.example.org:9947/
+          dashboard_panel: "30050"
+          verdict: "{{ $cluster := $labels.cluster }}{{ range printf \"topk(1, rackwatch_verdict{cluster=%q, part='cluster'} == 1)\" $cluster | query -}} {{ if eq .Labels.state \"ok\" }}rackwatch finds no outage{{ else if eq .Labels.state \"unknown\" }}The overall state is unknown{{ else }}The overall state is {{ .Labels.state }} {{- range printf \"max(rackwatch_verdict_instances_down{cluster=%q}) > 0\" $cluster | query }}, with {{ .Value }} instance{{ if ne .Value 1.0 }}s{{ end }} down{{ end }} {{- range printf \"topk(1, count by (cause_thing) (rackwatch_finding_cause_info{cluster=%q, cause_thing=~'(server|instance|osd|link|supply)[.].+'} and on (cluster, check, thing) rackwatch_finding{state=%q}))\" $cluster .Labels.state | query }} {{- range printf \"topk(1, rackwatch_finding{cluster=%q, thing=%q})\" $cluster .Labels.cause_thing | query }}, mainly because of {{ if match \"Maintenance|Evacuated\" .Labels.check }}the maintenance of {{ end }}{{ reReplaceAll \"^default/\" \"\" .Labels.name }}{{ end }}{{ end }}{{ end }}. {{- end }}"
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + insights:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: "{{ with printf \"rackwatch_scrapes:insights_period{alert='RedundancyExhausted', cluster=%q, part=%q, member=%q, name=%q}\" $labels.cluster $labels.part $labels.member $labels.name | query -}} {{ with sortByLabel \"since\" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}"
+      - alert: ProbeFailing
+        expr: rackwatch_scrapes:insights_finding{check="ProbeFailing"} == 1
+        for: 3m
+        keep_firing_for: 7m
+        labels:
+          severity: critical
+          component: services
+        annotations:
+          summary: Clients cannot use {{ range printf "topk(1, last_over_time(rackwatch_alert_diagnosis_info{cluster=%q, thing=%q, title!=''}[5m]))" $labels.cluster $labels.thing | query }}{{ .Labels.title }}{{ else }}{{ reReplaceAll "(^| )default/" "$1" $labels.name }}{{ end }}
+          description: "{{ range printf \"topk(1, rackwatch_alert_diagnosis_info{alert='ProbeFailing', cluster=%q, thing=%q})\" $labels.cluster $labels.thing | query -}} {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}} Its probe has failed for three minutes. Check the service itself and its instance, then the firewall of its server and the MTU. The page Probes shows the path and the step that fails."
+          runbook_url: http://rackwatch.example.org:9947/runbooks/ProbeFailing.md
+          dashboard_url: http://rackwatch.example.org:9947/
+          dashboard_panel: "59633"
+          verdict: "{{ $cluster := $labels.cluster }}{{ range printf \"topk(1, rackwatch_verdict{cluster=%q, part='cluster'} == 1)\" $cluster | query -}} {{ if eq .Labels.state \"ok\" }}rackwatch finds no outage{{ else if eq .Labels.state \"unknown\" }}The overall state is unknown{{ else }}The overall state is {{ .Labels.state }} {{- range printf \"max(rackwatch_verdict_instances_down{cluster=%q}) > 0\" $cluster | query }}, with {{ .Value }} instance{{ if ne .Value 1.0 }}s{{ end }} down{{ end }} {{- range printf \"topk(1, count by (cause_thing) (rackwatch_finding_cause_info{cluster=%q, cause_thing=~'(server|instance|osd|link|supply)[.].+'} and on (cluster, check, thing) rackwatch_finding{state=%q}))\" $cluster .Labels.state | query }} {{- range printf \"topk(1, rackwatch_finding{cluster=%q, thing=%q})\" $cluster .Labels.cause_thing | query }}, mainly because of {{ if match \"Maintenance|Evacuated\" .Labels.check }}the maintenance of {{ end }}{{ reReplaceAll \"^default/\" \"\" .Labels.name }}{{ end }}{{ end }}{{ end }}. {{- end }}"
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + insights:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: "{{ with printf \"rackwatch_scrapes:insights_period{alert='ProbeFailing', cluster=%q, thing=%q}\" $labels.cluster $labels.thing | query -}} {{ with sortByLabel \"since\" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}"
+      - alert: ProbePathCut
+        expr: rackwatch_scrapes:insights_finding{check="ProbePathCut"} == 1
+        for: 3m
+        keep_firing_for: 5m
+        labels:
+          severity: none
+          component: services
+        annotations:
+          summary: Another fault affects {{ range printf "topk(1, last_over_time(rackwatch_alert_diagnosis_info{cluster=%q, thing=%q, title!=''}[5m]))" $labels.cluster $labels.thing | query }}{{ .Labels.title }}{{ else }}{{ reReplaceAll "(^| )default/" "$1" $labels.name }}{{ end }}
+          description: "{{ range printf \"topk(1, rackwatch_alert_diagnosis_info{alert='ProbePathCut', cluster=%q, thing=%q})\" $labels.cluster $labels.thing | query -}} {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}} The probe of {{ reReplaceAll \"(^| )default/\" \"$1\" $labels.name }} fails because of a fault on its path, which has an alert of its own. Repair that fault. The page Probes shows the path."
+          runbook_url: http://rackwatch.example.org:9947/runbooks/ProbePathCut.md
+          dashboard_url: http://rackwatch.example.org:9947/
+          dashboard_panel: "59633"
+          verdict: "{{ $cluster := $labels.cluster }}{{ range printf \"topk(1, rackwatch_verdict{cluster=%q, part='cluster'} == 1)\" $cluster | query -}} {{ if eq .Labels.state \"ok\" }}rackwatch finds no outage{{ else if eq .Labels.state \"unknown\" }}The overall state is unknown{{ else }}The overall state is {{ .Labels.state }} {{- range printf \"max(rackwatch_verdict_instances_down{cluster=%q}) > 0\" $cluster | query }}, with {{ .Value }} instance{{ if ne .Value 1.0 }}s{{ end }} down{{ end }} {{- range printf \"topk(1, count by (cause_thing) (rackwatch_finding_cause_info{cluster=%q, cause_thing=~'(server|instance|osd|link|supply)[.].+'} and on (cluster, check, thing) rackwatch_finding{state=%q}))\" $cluster .Labels.state | query }} {{- range printf \"topk(1, rackwatch_finding{cluster=%q, thing=%q})\" $cluster .Labels.cause_thing | query }}, mainly because of {{ if match \"Maintenance|Evacuated\" .Labels.check }}the maintenance of {{ end }}{{ reReplaceAll \"^default/\" \"\" .Labels.name }}{{ end }}{{ end }}{{ end }}. {{- end }}"
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + insights:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: "{{ with printf \"rackwatch_scrapes:insights_period{alert='ProbePathCut', cluster=%q, thing=%q}\" $labels.cluster $labels.thing | query -}} {{ with sortByLabel \"since\" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}"
+      - alert: ProbeLosingRequests
+        expr: rackwatch_scrapes:insights_finding{check="ProbeLosingRequests"} == 1
+        for: 10m
+        keep_firing_for: 5m
+        labels:
+          severity: warning
+          component: services
+          maintenance: expected
+        annotations:
+          summary: "{{ range printf \"topk(1, last_over_time(rackwatch_alert_diagnosis_info{cluster=%q, thing=%q, title!=''}[5m]))\" $labels.cluster $labels.thing | query }}{{ .Labels.title }}{{ else }}{{ reReplaceAll \"(^| )default/\" \"$1\" $labels.name }}{{ end }} keeps losing requests"
+          description: "{{ range printf \"topk(1, rackwatch_alert_diagnosis_info{alert='ProbeLosingRequests', cluster=%q, thing=%q})\" $labels.cluster $labels.thing | query -}} {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}} A part of the requests to {{ reReplaceAll \"(^| )default/\" \"$1\" $labels.name }} has failed for ten minutes. Clients have to wait or to try again. Look for a backend that is down without a health check, a link with errors, or an overloaded service."
+          runbook_url: http://rackwatch.example.org:9947/runbooks/ProbeLosingRequests.md
+          dashboard_url: http://rackwatch.example.org:9947/
+          dashboard_panel: "59633"
+          verdict: "{{ $cluster := $labels.cluster }}{{ range printf \"topk(1, rackwatch_verdict{cluster=%q, part='cluster'} == 1)\" $cluster | query -}} {{ if eq .Labels.state \"ok\" }}rackwatch finds no outage{{ else if eq .Labels.state \"unknown\" }}The overall state is unknown{{ else }}The overall state is {{ .Labels.state }} {{- range printf \"max(rackwatch_verdict_instances_down{cluster=%q}) > 0\" $cluster | query }}, with {{ .Value }} instance{{ if ne .Value 1.0 }}s{{ end }} down{{ end }} {{- range printf \"topk(1, count by (cause_thing) (rackwatch_finding_cause_info{cluster=%q, cause_thing=~'(server|instance|osd|link|supply)[.].+'} and on (cluster, check, thing) rackwatch_finding{state=%q}))\" $cluster .Labels.state | query }} {{- range printf \"topk(1, rackwatch_finding{cluster=%q, thing=%q})\" $cluster .Labels.cause_thing | query }}, mainly because of {{ if match \"Maintenance|Evacuated\" .Labels.check }}the maintenance of {{ end }}{{ reReplaceAll \"^default/\" \"\" .Labels.name }}{{ end }}{{ end }}{{ end }}. {{- end }}"
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + insights:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: "{{ with printf \"rackwatch_scrapes:insights_period{alert='ProbeLosingRequests', cluster=%q, thing=%q}\" $labels.cluster $labels.thing | query -}} {{ with sortByLabel \"since\" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}"
+      - alert: ProbesCutOff
+        expr: rackwatch_scrapes:insights_finding{check="ProbesCutOff"} == 1
+        for: 5m
+        keep_firing_for: 5m
+        labels:
+          severity: warning
+          component: rackwatch
+        annotations:
+          summary: The host of rackwatch cannot send its probes
+          description: "{{ range printf \"topk(1, rackwatch_alert_diagnosis_info{alert='ProbesCutOff', cluster=%q, thing=%q})\" $labels.cluster $labels.thing | query -}} {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}} The probes fail before they leave the host of rackwatch, so the state of their services is unknown. Check its link, its routes and its resolver."
+          runbook_url: http://rackwatch.example.org:9947/runbooks/ProbesCutOff.md
+          dashboard_url: http://rackwatch.example.org:9947/
+          dashboard_panel: "59633"
+          verdict: "{{ $cluster := $labels.cluster }}{{ range printf \"topk(1, rackwatch_verdict{cluster=%q, part='cluster'} == 1)\" $cluster | query -}} {{ if eq .Labels.state \"ok\" }}rackwatch finds no outage{{ else if eq .Labels.state \"unknown\" }}The overall state is unknown{{ else }}The overall state is {{ .Labels.state }} {{- range printf \"max(rackwatch_verdict_instances_down{cluster=%q}) > 0\" $cluster | query }}, with {{ .Value }} instance{{ if ne .Value 1.0 }}s{{ end }} down{{ end }} {{- range printf \"topk(1, count by (cause_thing) (rackwatch_finding_cause_info{cluster=%q, cause_thing=~'(server|instance|osd|link|supply)[.].+'} and on (cluster, check, thing) rackwatch_finding{state=%q}))\" $cluster .Labels.state | query }} {{- range printf \"topk(1, rackwatch_finding{cluster=%q, thing=%q})\" $cluster .Labels.cause_thing | query }}, mainly because of {{ if match \"Maintenance|Evacuated\" .Labels.check }}the maintenance of {{ end }}{{ reReplaceAll \"^default/\" \"\" .Labels.name }}{{ end }}{{ end }}{{ end }}. {{- end }}"
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + insights:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: "{{ with printf \"rackwatch_scrapes:insights_period{alert='ProbesCutOff', cluster=%q, thing=%q}\" $labels.cluster $labels.thing | query -}} {{ with sortByLabel \"since\" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}"

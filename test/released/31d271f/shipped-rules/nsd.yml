@@ -1,0 +1,130 @@
+# Generated from src/checks and src/rules by `npm run rules`.
+#
+# NSD, from its control channel. dns.yml has the alerts about its responses.
+groups:
+  - name: nsd
+    rules:
+      # Each `rackwatch_scrapes:*` rule records the maximum of all rackwatch replicas. While scrapes fail, it keeps its last
+      # values for five minutes (`:lost`). After that, it repeats them for one evaluation every few minutes (`:down`), so that
+      # `keep_firing_for` keeps firing alerts active and `for` prevents new ones. See "Failed scrapes" in ../README.md.
+      - record: nsd:rackwatch_scrapes:lost
+        expr: group by (cluster) (last_over_time({__name__=~"rackwatch_(build_info|target_up)"}[5m])) unless on (cluster) {__name__=~"rackwatch_(build_info|target_up)"}
+      - record: nsd:rackwatch_scrapes:down
+        expr: max by (cluster) (up{exporter="rackwatch"} or up{job="rackwatch"} or up and on (cluster, job, instance) last_over_time(rackwatch_build_info[1d])) == 0 unless on (cluster) (last_over_time(rackwatch_build_info[6m]) or last_over_time(nsd:rackwatch_scrapes:down[4m]))
+      - record: rackwatch_scrapes:nsd_up
+        expr: max without (instance, replica, job) (nsd_up) or rackwatch_scrapes:nsd_up and on (cluster) nsd:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:nsd_up[5m]) and on (cluster) nsd:rackwatch_scrapes:down
+      # Faults that `rackwatch accept` has accepted. The last line of an alert excludes them.
+      - record: rackwatch_scrapes:nsd_accepted
+        expr: max without (instance, replica, job) (rackwatch_alert_accepted_info) or rackwatch_scrapes:nsd_accepted and on (cluster) nsd:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:nsd_accepted[5m]) and on (cluster) nsd:rackwatch_scrapes:down
+      # The time zone of rackwatch, also while it is down. See "Times in messages" in ../README.md.
+      - record: nsd:rackwatch_utc_offset_seconds:last
+        expr: topk by (cluster) (1, max by (cluster, utc_offset) (rackwatch_utc_offset_seconds)) or on (cluster) nsd:rackwatch_utc_offset_seconds:last and on (cluster) up
+      # The local time of the next scrape. Prometheus keeps the annotations from the last scrape with a fault, and the
+      # next one finds the repair.
+      - record: rackwatch_scrapes:nsd_period
+        expr: max without (instance, replica, job) ((rackwatch_alert_last_seen_timestamp_seconds{rule_file="nsd"} + clamp_max(idelta(rackwatch_alert_last_seen_timestamp_seconds{rule_file="nsd"}[5m]), 120) or rackwatch_alert_last_seen_timestamp_seconds{rule_file="nsd"}) + on (cluster) group_left (utc_offset) nsd:rackwatch_utc_offset_seconds:last) or rackwatch_scrapes:nsd_period and on (cluster) nsd:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:nsd_period[5m]) and on (cluster) nsd:rackwatch_scrapes:down
+      - record: rackwatch_scrapes:nsd_finding
+        expr: max without (instance, replica, job) (max without (part, state) (rackwatch_finding{state!~"unknown|accepted"})) or rackwatch_scrapes:nsd_finding and on (cluster) nsd:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:nsd_finding[5m]) and on (cluster) nsd:rackwatch_scrapes:down
+      - record: rackwatch_scrapes:nsd_zone_state
+        expr: max without (instance, replica, job) (nsd_zone_state) or rackwatch_scrapes:nsd_zone_state and on (cluster) nsd:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:nsd_zone_state[5m]) and on (cluster) nsd:rackwatch_scrapes:down
+
+      - alert: NsdDown
+        expr: >-
+          (rackwatch_scrapes:nsd_up == 0)
+          unless on (cluster, project, name) rackwatch_scrapes:nsd_accepted{alert="NsdDown"}
+        for: 2m # longer than a restart, or the start of a container that was moved
+        keep_firing_for: 5m
+        labels: { severity: warning, component: services, absent: "{{ $labels.member }}", scope: member }
+        annotations:
+          summary: NSD in {{ $labels.name }} does not answer its control channel
+          description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='NsdDown', cluster=%q, project=%q, name=%q})" $labels.cluster $labels.project $labels.name | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
+            {{ $labels.name }}{{ with $labels.member }} on {{ . }}{{ end }} runs, but NSD in it has stopped, or its process
+            for zone transfers hangs. In the latter case it still answers with its current zones, but gets no updates. Run
+            nsd-control status in the instance to see which.
+          runbook_url: /runbooks/NsdDown.md
+          dashboard_url: /d/rackwatch-dns
+          dashboard_panel: "60459" # Servers
+          # The causes of faults and the state of the alert's cluster, as on the overview. Notifications start with this text.
+          verdict: &verdict >-
+            {{ $cluster := $labels.cluster }}{{ range printf "topk(1, rackwatch_verdict{cluster=%q, part='cluster'} == 1)" $cluster | query -}}
+            {{ if eq .Labels.state "ok" }}rackwatch finds no outage{{ else if eq .Labels.state "unknown" }}The overall state is unknown{{ else }}The overall state is {{ .Labels.state }}
+            {{- range printf "max(rackwatch_verdict_instances_down{cluster=%q}) > 0" $cluster | query }}, with {{ .Value }} instance{{ if ne .Value 1.0 }}s{{ end }} down{{ end }}
+            {{- range printf "topk(1, count by (cause_thing) (rackwatch_finding_cause_info{cluster=%q, cause_thing=~'(server|instance|osd|link|supply)[.].+'} and on (cluster, check, thing) rackwatch_finding{state=%q}))" $cluster .Labels.state | query }}
+            {{- range printf "topk(1, rackwatch_finding{cluster=%q, thing=%q})" $cluster .Labels.cause_thing | query }}, mainly because of {{ if match "Maintenance|Evacuated" .Labels.check }}the maintenance of {{ end }}{{ reReplaceAll "^default/" "" .Labels.name }}{{ end }}{{ end }}{{ end }}.
+            {{- end }}
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + nsd:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: >-
+            {{ with printf "rackwatch_scrapes:nsd_period{alert='NsdDown', cluster=%q, project=%q, name=%q}" $labels.cluster $labels.project $labels.name | query -}}
+            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+
+      - alert: NsdCatalogInvalid
+        expr: rackwatch_scrapes:nsd_finding{check="NsdCatalogInvalid"} == 1
+        for: 10m # the next version of the catalog may be valid
+        keep_firing_for: 5m
+        labels: { severity: warning, component: services, absent: "{{ $labels.member }}", scope: member }
+        annotations:
+          summary: 'NSD rejects a catalog zone: {{ reReplaceAll "(^| )default/" "$1" $labels.name }}'
+          description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='NsdCatalogInvalid', cluster=%q, thing=%q})" $labels.cluster $labels.thing | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
+            The server neither adds new zones nor removes old ones until the catalog is valid. It still answers the zones that
+            it has. nsd-control zonestatus shows the reason.
+          runbook_url: /runbooks/NsdCatalogInvalid.md
+          dashboard_url: /d/rackwatch-dns
+          dashboard_panel: "59633" # Faults
+          verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + nsd:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: >-
+            {{ with printf "rackwatch_scrapes:nsd_period{alert='NsdCatalogInvalid', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
+            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+
+      - alert: NsdZoneExpired
+        expr: >-
+          (rackwatch_scrapes:nsd_zone_state{state="expired"} == 1)
+          unless on (cluster, project, name, zone) rackwatch_scrapes:nsd_accepted{alert="NsdZoneExpired"}
+        for: 2m # short, because NSD has already failed to refresh the zone for days
+        keep_firing_for: 7m # longer than DnsAnswerWrong, which it mutes
+        labels: { severity: warning, component: services }
+        annotations:
+          summary: Zone {{ $labels.zone }} has expired in {{ $labels.name }}
+          description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='NsdZoneExpired', cluster=%q, project=%q, name=%q, zone=%q})" $labels.cluster $labels.project $labels.name $labels.zone | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
+            NSD in {{ $labels.name }} answers {{ $labels.zone }} with SERVFAIL, because it has not reached the primary server
+            before the zone expired. Resolvers use the other servers until the zone expires there as well. Check the
+            connection to the primary server.
+          runbook_url: /runbooks/NsdZoneExpired.md
+          dashboard_url: /d/rackwatch-dns
+          dashboard_panel: "62140" # Zones
+          verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + nsd:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: >-
+            {{ with printf "rackwatch_scrapes:nsd_period{alert='NsdZoneExpired', cluster=%q, project=%q, name=%q, zone=%q}" $labels.cluster $labels.project $labels.name $labels.zone | query -}}
+            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+
+      - alert: NsdZoneNotRefreshed
+        expr: >-
+          (rackwatch_scrapes:nsd_zone_state{state="refreshing"} == 1)
+          unless on (cluster, project, name, zone) rackwatch_scrapes:nsd_accepted{alert="NsdZoneNotRefreshed"}
+        for: 1h # longer than a reboot of the primary server and some attempts after it
+        keep_firing_for: 5m
+        labels: { severity: warning, component: services }
+        annotations:
+          summary: NSD in {{ $labels.name }} cannot refresh {{ $labels.zone }}
+          description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='NsdZoneNotRefreshed', cluster=%q, project=%q, name=%q, zone=%q})" $labels.cluster $labels.project $labels.name $labels.zone | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
+            The primary server of {{ $labels.zone }} has not responded to NSD in {{ $labels.name }} for an hour. NSD still
+            answers with its current data, but only until the zone expires. Run nsd-control zonestatus in the instance, then
+            check the connection to the primary server, and the TSIG key of the transfer.
+          runbook_url: /runbooks/NsdZoneNotRefreshed.md
+          dashboard_url: /d/rackwatch-dns
+          dashboard_panel: "62140" # Zones
+          verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + nsd:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'

@@ -1,0 +1,778 @@
+# Generated from src/checks and src/rules by `npm run rules`.
+#
+# rackwatch itself, the delivery of its alerts, and sources that do not respond. Without the data of a source,
+# no other alert about it can fire. Expressions use the maximum of all replicas of rackwatch, so that two
+# replicas send one alert. last_over_time() uses the newest sample, so that a lost scrape neither ends nor
+# delays an alert (see README.md).
+groups:
+  - name: rackwatch
+    rules:
+      # Each `rackwatch_scrapes:*` rule records the maximum of all rackwatch replicas. While scrapes fail, it keeps its last
+      # values for five minutes (`:lost`). After that, it repeats them for one evaluation every few minutes (`:down`), so that
+      # `keep_firing_for` keeps firing alerts active and `for` prevents new ones. See "Failed scrapes" in ../README.md.
+      - record: rackwatch:rackwatch_scrapes:lost
+        expr: group by (cluster) (last_over_time({__name__=~"rackwatch_(build_info|target_up)"}[5m])) unless on (cluster) {__name__=~"rackwatch_(build_info|target_up)"}
+      - record: rackwatch:rackwatch_scrapes:down
+        expr: max by (cluster) (up{exporter="rackwatch"} or up{job="rackwatch"} or up and on (cluster, job, instance) last_over_time(rackwatch_build_info[1d])) == 0 unless on (cluster) (last_over_time(rackwatch_build_info[6m]) or last_over_time(rackwatch:rackwatch_scrapes:down[4m]))
+      - record: rackwatch_scrapes:target_up
+        expr: max without (instance, replica, job) (rackwatch_target_up) or rackwatch_scrapes:target_up and on (cluster) rackwatch:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:target_up[5m]) and on (cluster) rackwatch:rackwatch_scrapes:down
+      - record: rackwatch_scrapes:monitors_reachable
+        expr: max without (instance, replica, job) (rackwatch_ceph_mons_reachable) or rackwatch_scrapes:monitors_reachable and on (cluster) rackwatch:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:monitors_reachable[5m]) and on (cluster) rackwatch:rackwatch_scrapes:down
+      # Faults that `rackwatch accept` has accepted. The last line of an alert excludes them.
+      - record: rackwatch_scrapes:rackwatch_accepted
+        expr: max without (instance, replica, job) (rackwatch_alert_accepted_info) or rackwatch_scrapes:rackwatch_accepted and on (cluster) rackwatch:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:rackwatch_accepted[5m]) and on (cluster) rackwatch:rackwatch_scrapes:down
+      # The time zone of rackwatch, also while it is down. See "Times in messages" in ../README.md.
+      - record: rackwatch:rackwatch_utc_offset_seconds:last
+        expr: topk by (cluster) (1, max by (cluster, utc_offset) (rackwatch_utc_offset_seconds)) or on (cluster) rackwatch:rackwatch_utc_offset_seconds:last and on (cluster) up
+      # The local time of the next scrape. Prometheus keeps the annotations from the last scrape with a fault, and the
+      # next one finds the repair.
+      - record: rackwatch_scrapes:rackwatch_period
+        expr: max without (instance, replica, job) ((rackwatch_alert_last_seen_timestamp_seconds{rule_file="rackwatch"} + clamp_max(idelta(rackwatch_alert_last_seen_timestamp_seconds{rule_file="rackwatch"}[5m]), 120) or rackwatch_alert_last_seen_timestamp_seconds{rule_file="rackwatch"}) + on (cluster) group_left (utc_offset) rackwatch:rackwatch_utc_offset_seconds:last) or rackwatch_scrapes:rackwatch_period and on (cluster) rackwatch:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:rackwatch_period[5m]) and on (cluster) rackwatch:rackwatch_scrapes:down
+      - record: rackwatch_scrapes:target_absent
+        expr: max without (instance, replica, job) (topk by (cluster, target) (1, rackwatch_absence_info{target!=""} or on (cluster, target) last_over_time(rackwatch_absence_info{target!=""}[1h]))) or rackwatch_scrapes:target_absent and on (cluster) rackwatch:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:target_absent[5m]) and on (cluster) rackwatch:rackwatch_scrapes:down
+      - record: rackwatch_scrapes:bmc_up
+        expr: max without (instance, replica, job) (bmc_up) or rackwatch_scrapes:bmc_up and on (cluster) rackwatch:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:bmc_up[5m]) and on (cluster) rackwatch:rackwatch_scrapes:down
+      - record: rackwatch_scrapes:collector_success
+        expr: max without (instance, replica, job) (rackwatch_collector_success) or rackwatch_scrapes:collector_success and on (cluster) rackwatch:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:collector_success[5m]) and on (cluster) rackwatch:rackwatch_scrapes:down
+      - record: rackwatch_scrapes:collector_repeated_series
+        expr: max without (instance, replica, job) (rackwatch_collector_repeated_series) or rackwatch_scrapes:collector_repeated_series and on (cluster) rackwatch:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:collector_repeated_series[5m]) and on (cluster) rackwatch:rackwatch_scrapes:down
+      - record: rackwatch_scrapes:samples_refused
+        expr: max without (instance, replica, job) ({__name__=~"rackwatch_(refused|impossible|trimmed)_samples"}) or rackwatch_scrapes:samples_refused and on (cluster) rackwatch:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:samples_refused[5m]) and on (cluster) rackwatch:rackwatch_scrapes:down
+      - record: rackwatch_scrapes:series_left_out
+        expr: max without (instance, replica, job) (rackwatch_series_left_out) or rackwatch_scrapes:series_left_out and on (cluster) rackwatch:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:series_left_out[5m]) and on (cluster) rackwatch:rackwatch_scrapes:down
+      - record: rackwatch_scrapes:insight_success
+        expr: max without (instance, replica, job) (rackwatch_insight_success) or rackwatch_scrapes:insight_success and on (cluster) rackwatch:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:insight_success[5m]) and on (cluster) rackwatch:rackwatch_scrapes:down
+      - record: rackwatch_scrapes:expected_missing
+        expr: max without (instance, replica, job) (rackwatch_expected_missing) or rackwatch_scrapes:expected_missing and on (cluster) rackwatch:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:expected_missing[5m]) and on (cluster) rackwatch:rackwatch_scrapes:down
+      # A scrape target counts as rackwatch if it has the label `exporter: rackwatch` from prometheus.yml, if its job
+      # is called rackwatch, or if a rackwatch has responded in its job within the last day. The last case excludes
+      # targets that responded as another program, and includes targets that have never responded. The window is three
+      # minutes, but the name keeps its released suffix `2m`.
+      - record: instance:rackwatch_scrapes:success_ratio2m
+        expr: >-
+          avg_over_time(up{exporter="rackwatch"}[3m]) or avg_over_time(up{job="rackwatch"}[3m])
+          or avg_over_time(up[3m]) and on (cluster, job) last_over_time(rackwatch_build_info[1d])
+          unless on (cluster, job, instance) (max_over_time(up[1d]) == 1 unless on (cluster, job, instance) last_over_time(rackwatch_build_info[1d]))
+      - record: instance:rackwatch_scrapes:success_ratio15m
+        expr: >-
+          avg_over_time(up{exporter="rackwatch"}[15m]) or avg_over_time(up{job="rackwatch"}[15m])
+          or avg_over_time(up[15m]) and on (cluster, job) last_over_time(rackwatch_build_info[1d])
+          unless on (cluster, job, instance) (max_over_time(up[1d]) == 1 unless on (cluster, job, instance) last_over_time(rackwatch_build_info[1d]))
+      - record: instance:rackwatch_config_last_reload_successful:newest
+        expr: rackwatch_config_last_reload_successful or instance:rackwatch_config_last_reload_successful:newest and on (cluster, instance) max_over_time(up[5m]) > up
+      - record: rackwatch_scrapes:rackwatch_finding
+        expr: max without (instance, replica, job) (max without (part, state) (rackwatch_finding{state!~"unknown|accepted"})) or rackwatch_scrapes:rackwatch_finding and on (cluster) rackwatch:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:rackwatch_finding[5m]) and on (cluster) rackwatch:rackwatch_scrapes:down
+      - record: instance:rackwatch_expectations_saved:newest
+        expr: rackwatch_expectations_saved or instance:rackwatch_expectations_saved:newest and on (cluster, instance) max_over_time(up[5m]) > up
+      - record: instance:alertmanager_notifications_failed:increase15m
+        expr: increase(alertmanager_notifications_failed_total[15m]) and alertmanager_notifications_failed_total or instance:alertmanager_notifications_failed:increase15m and on (cluster, instance) max_over_time(up[5m]) > up
+      - record: receiver:alertmanager_notification_requests_accepted:increase15m
+        expr: sum by (cluster, integration, receiver_name) (increase(alertmanager_notification_requests_total[15m]) - increase(alertmanager_notification_requests_failed_total[15m]))
+      # Lasting failures that the ratio of failed notifications misses. The digest only counts as failed after a day of
+      # failed requests. Without names of receivers, the frequent notifications to the dead man's switch outnumber those
+      # to a failing webhook.
+      - record: receiver:alertmanager_notifications:stuck
+        expr: >-
+          sum by (cluster, integration, receiver_name) (increase(alertmanager_notification_requests_failed_total[6m])) > 0
+          and sum by (cluster, integration, receiver_name) (increase(alertmanager_notification_requests_failed_total[6m] offset 6m)) > 0
+          and sum by (cluster, integration, receiver_name) (increase(alertmanager_notification_requests_failed_total[6m] offset 12m)) > 0
+          unless receiver:alertmanager_notification_requests_accepted:increase15m > 0.5
+          or sum by (cluster, integration, receiver_name) (increase(alertmanager_notifications_failed_total{integration="webhook", receiver_name=""}[6m])) > 0
+          and sum by (cluster, integration, receiver_name) (increase(alertmanager_notifications_failed_total{integration="webhook", receiver_name=""}[6m] offset 6m)) > 0
+          and sum by (cluster, integration, receiver_name) (increase(alertmanager_notifications_failed_total{integration="webhook", receiver_name=""}[6m] offset 12m)) > 0
+      # Failing receivers without a recent success. Without names of receivers, the successes of webhooks can be those of
+      # the dead man's switch.
+      - record: receiver:alertmanager_notifications:dead
+        expr: >-
+          (sum by (cluster, integration, receiver_name) (instance:alertmanager_notifications_failed:increase15m) > 1.5
+          and sum by (cluster, integration, receiver_name) (instance:alertmanager_notifications_failed:increase15m)
+          / sum by (cluster, integration, receiver_name) (increase(alertmanager_notifications_total[15m])) > 0.5
+          or receiver:alertmanager_notifications:stuck) unless (receiver:alertmanager_notification_requests_accepted:increase15m > 0.5 unless receiver:alertmanager_notification_requests_accepted:increase15m{integration="webhook", receiver_name=""})
+      - record: instance:alerting_config_last_reload_successful:newest
+        expr: prometheus_config_last_reload_successful or alertmanager_config_last_reload_successful or instance:alerting_config_last_reload_successful:newest and on (cluster, instance) max_over_time(up[5m]) > up
+      - record: instance:alertmanager_cluster_members:newest
+        expr: alertmanager_cluster_members or instance:alertmanager_cluster_members:newest and on (cluster, instance) max_over_time(up[5m]) > up
+
+      # Each target is covered by one of the following *Silent alerts, which test/alerts/targets.test.ts checks.
+      # This alert fires before those about single sources, and mutes them. It ignores BMCs and switches, which work
+      # without the servers, and services, which are read less often. Aggregated over all sources, because there is
+      # one cause. Ceph counts as up for a while with the last page of its manager, so its monitors decide.
+      - alert: AllSourcesSilent
+        expr: >-
+          (max by (cluster) (rackwatch_scrapes:target_up{source=~"lxd|incus|ovn|frr"} or rackwatch_scrapes:target_up{source="ceph"} unless on (cluster) rackwatch_scrapes:monitors_reachable == 0) == 0
+          and count by (cluster) (count by (cluster, source) (rackwatch_scrapes:target_up{source=~"lxd|incus|ceph|ovn|frr"})) > 1)
+          unless on (cluster) rackwatch_scrapes:rackwatch_accepted{alert="AllSourcesSilent"}
+        for: 2m # same as FrrAllRoutersSilent, the fastest alert about a single source
+        keep_firing_for: 14m # longer than the alerts of single sources, which it mutes
+        labels: { severity: critical, component: rackwatch }
+        annotations:
+          summary: "{{ range printf \"topk(1, rackwatch_alert_diagnosis_info{alert='ClusterSilent', cluster=%q, cause!=''})\" $labels.cluster | query }}{{ .Labels.cause }}{{ else }}No monitored system responds{{ end }}"
+          description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='AllSourcesSilent', cluster=%q})" $labels.cluster | query -}}
+            {{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
+            No source has responded to rackwatch for two minutes. Ping a server from another host. If it does not answer,
+            check its power, its cables and the switch. Otherwise check the connection of rackwatch.
+          runbook_url: /runbooks/AllSourcesSilent.md
+          dashboard_url: /d/rackwatch-self
+          dashboard_panel: "79007" # Targets
+          # The causes of faults and the state of the alert's cluster, as on the overview. Notifications start with this text.
+          verdict: &verdict >-
+            {{ $cluster := $labels.cluster }}{{ range printf "topk(1, rackwatch_verdict{cluster=%q, part='cluster'} == 1)" $cluster | query -}}
+            {{ if eq .Labels.state "ok" }}rackwatch finds no outage{{ else if eq .Labels.state "unknown" }}The overall state is unknown{{ else }}The overall state is {{ .Labels.state }}
+            {{- range printf "max(rackwatch_verdict_instances_down{cluster=%q}) > 0" $cluster | query }}, with {{ .Value }} instance{{ if ne .Value 1.0 }}s{{ end }} down{{ end }}
+            {{- range printf "topk(1, count by (cause_thing) (rackwatch_finding_cause_info{cluster=%q, cause_thing=~'(server|instance|osd|link|supply)[.].+'} and on (cluster, check, thing) rackwatch_finding{state=%q}))" $cluster .Labels.state | query }}
+            {{- range printf "topk(1, rackwatch_finding{cluster=%q, thing=%q})" $cluster .Labels.cause_thing | query }}, mainly because of {{ if match "Maintenance|Evacuated" .Labels.check }}the maintenance of {{ end }}{{ reReplaceAll "^default/" "" .Labels.name }}{{ end }}{{ end }}{{ end }}.
+            {{- end }}
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + rackwatch:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: >-
+            {{ with printf "rackwatch_scrapes:rackwatch_period{alert='AllSourcesSilent', cluster=%q}" $labels.cluster | query -}}
+            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+
+      # Targets of all sources that none of the following alerts covers. An absent member mutes its node_exporter.
+      - alert: TargetSilent
+        expr: >-
+          (rackwatch_scrapes:target_up{source!~"lxd|incus|ceph|ovn|frr|bmc|node"} == 0
+          or label_replace(rackwatch_scrapes:target_up{source="node"}, "absent", "$1", "target", "(.*)") == 0
+          or rackwatch_scrapes:target_up{source=~"lxd|incus", target="instances"} == 0)
+          unless on (cluster, source, target) rackwatch_scrapes:rackwatch_accepted{alert="TargetSilent"}
+        for: 5m # longer than a restart
+        keep_firing_for: 5m
+        labels: { severity: warning, component: rackwatch }
+        annotations:
+          summary: "{{ $labels.target }} ({{ $labels.source }}) does not respond"
+          description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='TargetSilent', cluster=%q, source=%q, target=%q})" $labels.cluster $labels.source $labels.target | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
+            {{ $labels.target }} of the source {{ $labels.source }} has not responded to rackwatch for five minutes. Its metrics
+            are missing, and alerts that use them cannot fire. The page Monitoring of rackwatch shows the reason, and rackwatch
+            doctor tries again.
+          runbook_url: /runbooks/TargetSilent.md
+          dashboard_url: /d/rackwatch-self
+          dashboard_panel: "79007" # Targets
+          verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + rackwatch:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: >-
+            {{ with printf "rackwatch_scrapes:rackwatch_period{alert='TargetSilent', cluster=%q, source=%q, target=%q}" $labels.cluster $labels.source $labels.target | query -}}
+            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+
+      - alert: ClusterSilent
+        expr: >-
+          (max without (target) (rackwatch_scrapes:target_up{source=~"lxd|incus", target="cluster"}) == 0)
+          unless on (cluster) rackwatch_scrapes:rackwatch_accepted{alert="ClusterSilent"}
+        for: 3m # rackwatch uses any member; three minutes are longer than an election of the leader
+        keep_firing_for: 7m # longer than TargetSilent, which it mutes
+        labels: { severity: critical, component: lxd }
+        annotations:
+          summary: "{{ range printf \"topk(1, rackwatch_alert_diagnosis_info{alert='ClusterSilent', cluster=%q, cause!=''})\" $labels.cluster | query }}{{ .Labels.cause }}{{ else }}LXD or Incus responds on no server{{ end }}"
+          description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='ClusterSilent', cluster=%q})" $labels.cluster | query -}}
+            {{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
+            LXD or Incus has responded on no server for three minutes. Ping the server from another host. If it does not answer,
+            check its power, its cable and the switch. Otherwise run systemctl status snap.lxd.daemon, or incus, there.
+          runbook_url: /runbooks/ClusterSilent.md
+          dashboard_url: /d/rackwatch-self
+          dashboard_panel: "79007" # Targets
+          verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + rackwatch:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: >-
+            {{ with printf "rackwatch_scrapes:rackwatch_period{alert='ClusterSilent', cluster=%q}" $labels.cluster | query -}}
+            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+
+      # Aggregated over source and target, because the label `member` has the name of the target.
+      - alert: MemberSilent
+        expr: >-
+          (max without (source, target) (label_replace(rackwatch_scrapes:target_up{source=~"lxd|incus", target!~"cluster|instances"}, "member", "$1", "target", "(.*)")) == 0)
+          unless on (cluster, member) rackwatch_scrapes:rackwatch_accepted{alert="MemberSilent"}
+        for: 5m # an upgrade stops the LXD daemon for one or two minutes
+        keep_firing_for: 5m
+        labels: { severity: warning, component: lxd, absent: "{{ $labels.member }}", scope: member }
+        annotations:
+          summary: LXD or Incus on {{ $labels.member }} does not respond
+          description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='MemberSilent', cluster=%q, member=%q})" $labels.cluster $labels.member | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
+            LXD or Incus on {{ $labels.member }} has not responded to rackwatch for five minutes. Metrics of its links, local
+            storage and instances are missing. Run systemctl status snap.lxd.daemon, or incus, there.
+          runbook_url: /runbooks/MemberSilent.md
+          dashboard_url: /d/rackwatch-self
+          dashboard_panel: "79007" # Targets
+          verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + rackwatch:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: >-
+            {{ with printf "rackwatch_scrapes:rackwatch_period{alert='MemberSilent', cluster=%q, member=%q}" $labels.cluster $labels.member | query -}}
+            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+
+      # If managers do not respond but a monitor does, CephDataStale fires instead. Aggregated over the Ceph
+      # clusters of one configuration.
+      - alert: CephSilent
+        expr: >-
+          (max without (target) (rackwatch_scrapes:target_up{source="ceph"}) == 0 unless on (cluster) rackwatch_scrapes:monitors_reachable > 0)
+          unless on (cluster) rackwatch_scrapes:rackwatch_accepted{alert="CephSilent"}
+        for: 3m # a failover of the manager takes half a minute, and the monitors respond meanwhile
+        keep_firing_for: 12m # the warnings that it mutes end later, because managers return after the monitors
+        labels: { severity: critical, component: ceph }
+        annotations:
+          summary: Ceph does not respond
+          description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='CephSilent', cluster=%q})" $labels.cluster | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
+            No manager and no monitor has responded for three minutes. The storage is down, or rackwatch has no connection to it.
+            Run ceph -s on a member.
+          runbook_url: /runbooks/CephSilent.md
+          dashboard_url: /d/rackwatch-self
+          dashboard_panel: "79007" # Targets
+          verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + rackwatch:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: >-
+            {{ with printf "rackwatch_scrapes:rackwatch_period{alert='CephSilent', cluster=%q}" $labels.cluster | query -}}
+            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+
+      # Aggregated over target, because the databases form a single one.
+      - alert: OvnSilent
+        expr: >-
+          (max without (target) (rackwatch_scrapes:target_up{source="ovn", target="ovn"}) == 0)
+          unless on (cluster) rackwatch_scrapes:rackwatch_accepted{alert="OvnSilent"}
+        for: 3m # an election of the databases takes seconds
+        keep_firing_for: 12m # mutes warnings until servers and daemons have reconnected
+        labels: { severity: critical, component: ovn }
+        annotations:
+          summary: No OVN database responds
+          description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='OvnSilent', cluster=%q})" $labels.cluster | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
+            No server of the OVN databases has responded for three minutes. Existing traffic continues, but no change of a network
+            has an effect. Run ovn-nbctl show on a member.
+          runbook_url: /runbooks/OvnSilent.md
+          dashboard_url: /d/rackwatch-self
+          dashboard_panel: "79007" # Targets
+          verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + rackwatch:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: >-
+            {{ with printf "rackwatch_scrapes:rackwatch_period{alert='OvnSilent', cluster=%q}" $labels.cluster | query -}}
+            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+
+      # Aggregated over source and target, because the label `member` has the name of the target.
+      - alert: OvnVswitchSilent
+        expr: >-
+          (max without (source, target) (label_replace(rackwatch_scrapes:target_up{source="ovn", target!="ovn"}, "member", "$1", "target", "(.*)")) == 0)
+          unless on (cluster, member) rackwatch_scrapes:rackwatch_accepted{alert="OvnVswitchSilent"}
+        for: 5m # longer than a restart
+        keep_firing_for: 5m
+        labels: { severity: warning, component: ovn, absent: "{{ $labels.member }}", scope: member }
+        annotations:
+          summary: Open vSwitch on {{ $labels.member }} does not respond
+          description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='OvnVswitchSilent', cluster=%q, member=%q})" $labels.cluster $labels.member | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
+            The database of Open vSwitch on {{ $labels.member }} has not responded to rackwatch for five minutes. The state of its
+            tunnels and ports is unknown. Run ovs-vsctl show there.
+          runbook_url: /runbooks/OvnVswitchSilent.md
+          dashboard_url: /d/rackwatch-self
+          dashboard_panel: "79007" # Targets
+          verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + rackwatch:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: >-
+            {{ with printf "rackwatch_scrapes:rackwatch_period{alert='OvnVswitchSilent', cluster=%q, member=%q}" $labels.cluster $labels.member | query -}}
+            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+
+      # Aggregated over the routers, because the alert fires only if all of them are silent.
+      - alert: FrrAllRoutersSilent
+        expr: >-
+          (max without (target) (rackwatch_scrapes:target_up{source="frr"}) == 0)
+          unless on (cluster) rackwatch_scrapes:rackwatch_accepted{alert="FrrAllRoutersSilent"}
+        for: 2m # routers restart one after the other, never all together
+        keep_firing_for: 10m # the routers do not return together
+        labels: { severity: critical, component: frr }
+        annotations:
+          summary: No router responds
+          description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='FrrAllRoutersSilent', cluster=%q})" $labels.cluster | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
+            None of the FRR routers has responded for two minutes. If they are down, the cluster has no internet access. Run lxc
+            (or incus) list frr, and check whether a service is reachable from outside.
+          runbook_url: /runbooks/FrrAllRoutersSilent.md
+          dashboard_url: /d/rackwatch-self
+          dashboard_panel: "79007" # Targets
+          verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + rackwatch:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: >-
+            {{ with printf "rackwatch_scrapes:rackwatch_period{alert='FrrAllRoutersSilent', cluster=%q}" $labels.cluster | query -}}
+            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+
+      - alert: FrrRouterSilent
+        expr: >-
+          ((max without (source) (rackwatch_scrapes:target_up{source="frr"}) == 0) * on (cluster, target) group_left (absent) rackwatch_scrapes:target_absent
+          or ignoring (absent) max without (source) (rackwatch_scrapes:target_up{source="frr"}) == 0)
+          unless on (cluster, target) rackwatch_scrapes:rackwatch_accepted{alert="FrrRouterSilent"}
+        for: 5m # time for the instance to restart and for its daemons to load their routes
+        keep_firing_for: 5m
+        labels: { severity: warning, component: frr, maintenance: expected }
+        annotations:
+          summary: Router {{ $labels.target }} does not respond
+          description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='FrrRouterSilent', cluster=%q, target=%q})" $labels.cluster $labels.target | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
+            {{ $labels.target }} has not responded to rackwatch for five minutes. The other routers carry its traffic. Run lxc (or
+            incus) list {{ $labels.target }}, and systemctl status frr in it.
+          runbook_url: /runbooks/FrrRouterSilent.md
+          dashboard_url: /d/rackwatch-self
+          dashboard_panel: "79007" # Targets
+          verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + rackwatch:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: >-
+            {{ with printf "rackwatch_scrapes:rackwatch_period{alert='FrrRouterSilent', cluster=%q, target=%q}" $labels.cluster $labels.target | query -}}
+            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+
+      # A BMC has standby power, so a reboot of its server does not explain this alert. Aggregated over the
+      # protocols with which rackwatch reads the BMC.
+      - alert: BmcSilent
+        expr: >-
+          (max without (protocol) (rackwatch_scrapes:bmc_up) == 0)
+          unless on (cluster, member) rackwatch_scrapes:rackwatch_accepted{alert="BmcSilent"}
+        for: 15m # BMCs sometimes hang and recover, and take minutes to restart
+        keep_firing_for: 5m
+        labels: { severity: warning, component: hardware }
+        annotations:
+          summary: The BMC of {{ $labels.member }} does not respond
+          description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='BmcSilent', cluster=%q, member=%q})" $labels.cluster $labels.member | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
+            The state of power supplies, fans and temperatures of {{ $labels.member }} is unknown, and the server cannot be
+            switched off remotely. Run ipmitool -I lanplus -H ADDRESS -U monitor mc info, or ipmitool mc reset cold on the
+            server itself.
+          runbook_url: /runbooks/BmcSilent.md
+          dashboard_url: /d/rackwatch-hardware
+          dashboard_panel: "89174" # BMCs unreachable
+          verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + rackwatch:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: >-
+            {{ with printf "rackwatch_scrapes:rackwatch_period{alert='BmcSilent', cluster=%q, member=%q}" $labels.cluster $labels.member | query -}}
+            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+
+      - alert: RackwatchCollectorFailing
+        expr: >-
+          (rackwatch_scrapes:collector_success == 0
+          and on (cluster, source, target) rackwatch_scrapes:target_up == 1)
+          unless on (cluster, source, target, collector) rackwatch_scrapes:rackwatch_accepted{alert="RackwatchCollectorFailing"}
+        for: 10m # LXD and Ceph are "busy" for minutes while a member leaves or returns
+        keep_firing_for: 5m
+        labels: { severity: warning, component: rackwatch, maintenance: expected }
+        annotations:
+          summary: Collector {{ $labels.source }}/{{ $labels.collector }} fails{{ if ne $labels.target "cluster" }} on {{ $labels.target }}{{ end }}
+          description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='RackwatchCollectorFailing', cluster=%q, source=%q, target=%q, collector=%q})" $labels.cluster $labels.source $labels.target $labels.collector | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
+            The target responds, but this collector has failed for ten minutes. Its metrics are missing, and alerts that use them
+            cannot fire. The page Monitoring of rackwatch and rackwatch_collector_errors_total show the reason.
+          runbook_url: /runbooks/RackwatchCollectorFailing.md
+          dashboard_url: /d/rackwatch-self
+          dashboard_panel: "96015" # Failing collectors
+          verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + rackwatch:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: >-
+            {{ with printf "rackwatch_scrapes:rackwatch_period{alert='RackwatchCollectorFailing', cluster=%q, source=%q, target=%q, collector=%q}" $labels.cluster $labels.source $labels.target $labels.collector | query -}}
+            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+
+      - alert: RackwatchSeriesRepeated
+        expr: rackwatch_scrapes:collector_repeated_series > 0
+        for: 15m # two things may temporarily have the same name during a replacement
+        keep_firing_for: 5m
+        labels: { severity: info, component: rackwatch }
+        annotations:
+          summary: Collector {{ $labels.source }}/{{ $labels.collector }} has duplicate series{{ if ne $labels.target "cluster" }} for {{ $labels.target }}{{ end }}
+          description: >-
+            {{ $value }} series of this collector have the same labels as others and are not exposed, so faults in them are
+            not detected. This is a bug of rackwatch, or the target has two things with the same name.
+          runbook_url: /runbooks/RackwatchSeriesRepeated.md
+          dashboard_url: /d/rackwatch-self
+          dashboard_panel: "72549" # Duplicate series
+          verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + rackwatch:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+
+      - alert: RackwatchSamplesRefused
+        expr: rackwatch_scrapes:samples_refused > 0
+        for: 10m # a daemon may return incomplete metrics during an upgrade
+        keep_firing_for: 5m
+        labels: { severity: warning, component: rackwatch }
+        annotations:
+          summary: "{{ $labels.member }} returns metrics that rackwatch drops or changes"
+          description: >-
+            {{ $value }} lines of the metrics of {{ $labels.member }} were dropped or lost a label. Either the server is newer
+            than rackwatch and has new labels, or the name of a disk or network card inside an instance contains a forged
+            series. rackwatch doctor shows which.
+          runbook_url: /runbooks/RackwatchSamplesRefused.md
+          dashboard_url: /d/rackwatch-self
+          dashboard_panel: "15686" # Dropped series and samples
+          verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + rackwatch:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+
+      - alert: RackwatchSeriesLeftOut
+        expr: rackwatch_scrapes:series_left_out > 0
+        for: 15m # containers start and stop
+        keep_firing_for: 5m
+        labels: { severity: warning, component: rackwatch }
+        annotations:
+          summary: "{{ $labels.source }}/{{ $labels.target }} has more series than max_series allows"
+          description: >-
+            {{ $value }} series are not exposed, and alerts that use them cannot fire. Drop families that you do not need
+            (drop_families), or increase max_series.
+          runbook_url: /runbooks/RackwatchSeriesLeftOut.md
+          dashboard_url: /d/rackwatch-self
+          dashboard_panel: "15686" # Dropped series and samples
+          verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + rackwatch:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+
+      - alert: RackwatchInsightFailing
+        expr: rackwatch_scrapes:insight_success == 0
+        for: 10m # insights are computed at each scrape; a single failure may be caused by incomplete data
+        keep_firing_for: 5m
+        labels: { severity: warning, component: rackwatch }
+        annotations:
+          summary: Insight {{ $labels.insight }} fails
+          description: >-
+            rackwatch has not been able to compute {{ $labels.insight }} for ten minutes. Its metrics are missing, and alerts
+            that use them cannot fire. This is a bug of rackwatch; its log contains the stack trace.
+          runbook_url: /runbooks/RackwatchInsightFailing.md
+          dashboard_url: /d/rackwatch-self
+          dashboard_panel: "62497" # Errors of the process
+          verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + rackwatch:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+
+      # Things that depend on a missing thing get no alert of their own. Discovered targets, such as DNS servers,
+      # are missing while an evacuation has stopped their instances, so they get the label `maintenance: expected`.
+      - alert: ExpectedMissing
+        expr: >-
+          (label_replace(rackwatch_scrapes:expected_missing, "maintenance", "expected", "kind", "target") == 1)
+          unless on (cluster, source, target, kind, name) rackwatch_scrapes:rackwatch_accepted{alert="ExpectedMissing"}
+        for: 15m # longer than any restart
+        keep_firing_for: 5m
+        labels: { severity: warning, component: rackwatch, absent: "{{ $labels.member }}", scope: member }
+        annotations:
+          summary: '{{ range printf "topk(1, group by (member, drive, serial, bay, daemons) (rackwatch_expected_missing_drive_info{cluster=%q, target=%q, name=%q}))" $labels.cluster $labels.target $labels.name | query }}Drive {{ or .Labels.serial $labels.name }}{{ with .Labels.bay }} in {{ if not (match "(?i)bay|slot" .) }}bay {{ end }}{{ . }}{{ end }}{{ with .Labels.member }} of {{ . }}{{ end }}{{ with .Labels.daemons }} ({{ . }}){{ end }}{{ else }}{{ $labels.source }}{{ with $labels.target }}{{ if ne . "cluster" }} {{ . }}{{ end }}{{ end }}: the {{ $labels.kind }} {{ $labels.name }}{{ end }} is missing'
+          description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='ExpectedMissing', cluster=%q, source=%q, target=%q, kind=%q, name=%q})" $labels.cluster $labels.source $labels.target $labels.kind $labels.name | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
+            The {{ $labels.kind }} {{ $labels.name }} existed before, or is expected by the configuration, but
+            {{ if and $labels.target (ne $labels.target "cluster") }}{{ $labels.target }} ({{ $labels.source }}){{ else }}{{ $labels.source }}{{ end }} has not reported it
+            for 15 minutes. If this is intended, run rackwatch accept --config FILE --name '{{ $labels.name }}'. Otherwise check
+            {{ if eq $labels.target "" "cluster" }}{{ $labels.name }}{{ else }}{{ $labels.target }}{{ end }}.
+          runbook_url: /runbooks/ExpectedMissing.md
+          dashboard_url: /d/rackwatch-self
+          dashboard_panel: "85681" # Expected but missing
+          verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + rackwatch:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: >-
+            {{ with printf "rackwatch_scrapes:rackwatch_period{alert='ExpectedMissing', cluster=%q, source=%q, target=%q, kind=%q, name=%q}" $labels.cluster $labels.source $labels.target $labels.kind $labels.name | query -}}
+            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+
+      # Aggregated over replicas, because one that responds is sufficient. The threshold is 25 %: an occasional
+      # successful scrape is not enough to monitor the cluster, and a restart fails only two to four scrapes.
+      - alert: RackwatchDown
+        expr: max by (cluster) (instance:rackwatch_scrapes:success_ratio2m) < 0.25
+        for: 1m # with the three minutes of the average, this is over twice the duration of a restart
+        keep_firing_for: 5m
+        labels: { severity: critical, component: rackwatch }
+        annotations:
+          summary: No scrape of rackwatch succeeds
+          description: >-
+            For every rackwatch process, less than 25 % of the scrapes in the last three minutes have succeeded (at most
+            {{ $value | humanizePercentage }}). Its other alerts may neither fire nor end. Start with systemctl
+            status rackwatch, and the page of targets in Prometheus.
+          runbook_url: /runbooks/RackwatchDown.md
+          dashboard_url: /d/rackwatch-self
+          dashboard_panel: "10963" # Successful scrapes
+          verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + rackwatch:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+
+      # Per replica, because each is scraped separately. A restart causes a single lost scrape; continuous losses
+      # delay all alerts. An outage lowers the average for 15 minutes after its end. RackwatchDown has reported it,
+      # and resets `for` until less than ten of these minutes remain.
+      - alert: RackwatchScrapesFailing
+        expr: >-
+          (instance:rackwatch_scrapes:success_ratio15m < 0.9) >= 0.25
+          unless on (cluster) max_over_time(ALERTS{alertname="RackwatchDown", alertstate="firing"}[3m])
+        for: 10m # longer than an upgrade with its restarts
+        keep_firing_for: 15m # the average of 15 minutes varies around the threshold
+        labels: { severity: warning, component: rackwatch }
+        annotations:
+          summary: Only {{ $value | humanizePercentage }} of the scrapes of rackwatch at {{ $labels.instance }} succeed
+          description: >-
+            {{ $value | humanizePercentage }} of the scrapes of rackwatch at {{ $labels.instance }} in the last 15 minutes
+            have succeeded. Alerts are late, and those with a long `for` may not fire. The page of targets in Prometheus
+            shows the reason, and scrape_duration_seconds shows whether scrapes are slow.
+          runbook_url: /runbooks/RackwatchScrapesFailing.md
+          dashboard_url: /d/rackwatch-self
+          dashboard_panel: "10963" # Successful scrapes
+          verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + rackwatch:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+
+      # Per replica, because RackwatchDown covers the loss of all replicas.
+      - alert: RackwatchReplicaDown
+        expr: instance:rackwatch_scrapes:success_ratio2m < 0.25
+        for: 10m # the host of the replica may be rebooting
+        keep_firing_for: 5m
+        labels: { severity: info, component: rackwatch, maintenance: expected }
+        annotations:
+          summary: rackwatch at {{ $labels.instance }} is not scraped
+          description: >-
+            One of the rackwatch processes has not responded for ten minutes. Alerts still work as long as another one responds.
+            Start with systemctl status rackwatch there.
+          runbook_url: /runbooks/RackwatchReplicaDown.md
+          dashboard_url: /d/rackwatch-self
+          dashboard_panel: "10963" # Successful scrapes
+          verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + rackwatch:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+
+      # Per replica, because each has its own configuration file.
+      - alert: RackwatchConfigReloadFailed
+        expr: instance:rackwatch_config_last_reload_successful:newest == 0
+        for: 5m # time to correct a mistake and reload again
+        keep_firing_for: 5m
+        labels: { severity: warning, component: rackwatch }
+        annotations:
+          summary: rackwatch has rejected its configuration
+          description: >-
+            rackwatch at {{ $labels.instance }} has rejected its file at the last reload and still uses the old configuration.
+            It would not start after a restart. rackwatch check --config FILE shows line and column of the mistake.
+          runbook_url: /runbooks/RackwatchConfigReloadFailed.md
+          dashboard_url: /d/rackwatch-self
+          dashboard_panel: "62497" # Errors of the process
+          verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + rackwatch:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+
+      # Per replica, because each process has its own log.
+      - alert: RackwatchFaultCaught
+        expr: sum without (replica) (increase(rackwatch_faults_total[1h])) > 0
+        labels: { severity: info, component: rackwatch }
+        annotations:
+          summary: rackwatch has a bug, and continues
+          description: >-
+            An unexpected error occurred in rackwatch at {{ $labels.instance }}. The process continues, but data of a target
+            may be missing. Its log contains the stack trace.
+          runbook_url: /runbooks/RackwatchFaultCaught.md
+          dashboard_url: /d/rackwatch-self
+          dashboard_panel: "62497" # Errors of the process
+          verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + rackwatch:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+
+      # Per replica, because each process has its own log.
+      - alert: RackwatchLogLost
+        expr: sum without (replica) (increase(rackwatch_log_lines_dropped_total[15m])) > 0
+        labels: { severity: warning, component: rackwatch }
+        annotations:
+          summary: The log of rackwatch cannot be written
+          description: >-
+            rackwatch at {{ $labels.instance }} continues without its log. The disk of the host is full, or the process that
+            reads its standard error has stopped.
+          runbook_url: /runbooks/RackwatchLogLost.md
+          dashboard_url: /d/rackwatch-self
+          dashboard_panel: "62497" # Errors of the process
+          verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + rackwatch:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+
+      - alert: RackwatchReportNotSent
+        expr: rackwatch_scrapes:rackwatch_finding{check="RackwatchReportNotSent"} == 1
+        for: 60m # rackwatch tries again every minute, and a late report does no harm
+        keep_firing_for: 5m
+        labels: { severity: info, component: rackwatch }
+        annotations:
+          summary: rackwatch cannot send the weekly report
+          description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='RackwatchReportNotSent', cluster=%q, thing=%q})" $labels.cluster $labels.thing | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
+            Alertmanager does not answer rackwatch, or has no suitable route for the weekly report. rackwatch doctor shows the
+            reason. The report is sent after the repair.
+          runbook_url: /runbooks/RackwatchReportNotSent.md
+          dashboard_url: /d/rackwatch-cluster
+          dashboard_panel: "59633" # Faults
+          verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + rackwatch:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: >-
+            {{ with printf "rackwatch_scrapes:rackwatch_period{alert='RackwatchReportNotSent', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
+            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+
+      # Per replica, because each has its own state file.
+      - alert: RackwatchStateNotSaved
+        expr: >-
+          (instance:rackwatch_expectations_saved:newest == 0)
+          unless on (cluster) rackwatch_scrapes:rackwatch_accepted{alert="RackwatchStateNotSaved"}
+        for: 10m # rackwatch tries again at each change
+        keep_firing_for: 5m
+        labels: { severity: warning, component: rackwatch }
+        annotations:
+          summary: rackwatch cannot write its state file
+          description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='RackwatchStateNotSaved', cluster=%q})" $labels.cluster | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
+            rackwatch at {{ $labels.instance }} cannot write its state file (expectations.state_file). After its next restart,
+            it does not report things that are missing by then, and reports accepted faults again. Its log shows the reason.
+          runbook_url: /runbooks/RackwatchStateNotSaved.md
+          dashboard_url: /d/rackwatch-self
+          dashboard_panel: "62497" # Errors of the process
+          verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + rackwatch:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: >-
+            {{ with printf "rackwatch_scrapes:rackwatch_period{alert='RackwatchStateNotSaved', cluster=%q}" $labels.cluster | query -}}
+            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+
+      # Immediate and permanent. A dead man's switch outside of the cluster raises an alarm if it no longer receives
+      # this alert. It ends while both mail and the pager fail; `rackwatch configure` names your receivers instead.
+      - alert: Watchdog
+        expr: >-
+          vector(1)
+          unless on () (receiver:alertmanager_notifications:dead{integration="email"} and on () receiver:alertmanager_notifications:dead{integration!="email"})
+        labels: { severity: none, component: rackwatch }
+        annotations:
+          summary: Alerting works
+          description: >-
+            This alert always fires. If the dead man's switch does not receive it any more, Prometheus, Alertmanager or the
+            connection to that service has failed, or no receiver of critical alerts works.
+          runbook_url: /runbooks/Watchdog.md
+          dashboard_url: /d/rackwatch-self
+
+      # Aggregated over the Prometheus servers, which have the same rule files.
+      - alert: PrometheusRulesFailing
+        expr: sum by (cluster, rule_group) (increase(prometheus_rule_evaluation_failures_total[5m])) > 0
+        for: 5m # a restart may cause a single failure
+        labels: { severity: warning, component: rackwatch }
+        annotations:
+          summary: Prometheus cannot evaluate its rules
+          description: >-
+            Rules of {{ $labels.rule_group }} fail, so their alerts cannot fire. The log of Prometheus and its page of rules
+            show the error.
+          runbook_url: /runbooks/PrometheusRulesFailing.md
+          dashboard_url: /d/rackwatch-self
+          dashboard_panel: "85944" # Dropped alerts and failed rules
+          verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + rackwatch:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+
+      # Alertmanager repeats a failed notification with the next one of its group, so only repeated failures in more
+      # than half of all attempts count. Aggregated over the reasons, and over the Alertmanagers, which use the same
+      # receivers. There is one alert per receiver if Alertmanager runs with
+      # --enable-feature=receiver-name-in-metrics, and otherwise one per integration.
+      - alert: AlertmanagerNotificationsFailing
+        expr: >-
+          sum by (cluster, integration, receiver_name) (instance:alertmanager_notifications_failed:increase15m) > 1.5
+          and sum by (cluster, integration, receiver_name) (instance:alertmanager_notifications_failed:increase15m)
+          / sum by (cluster, integration, receiver_name) (increase(alertmanager_notifications_total[15m])) > 0.5
+          or receiver:alertmanager_notifications:stuck
+        for: 1m # the range of the query already delays the alert
+        keep_firing_for: 15m # there may be no notifications to send for a while
+        labels: { severity: critical, component: rackwatch }
+        annotations:
+          summary: Notifications by {{ or $labels.receiver_name $labels.integration }} fail
+          description: >-
+            Alertmanager's notifications through {{ or $labels.receiver_name $labels.integration }} keep failing, so you may
+            have missed alerts. Read the log of Alertmanager, then test the receiver with rackwatch rehearse InstanceDown.
+          runbook_url: /runbooks/AlertmanagerNotificationsFailing.md
+          dashboard_url: /d/rackwatch-self
+          dashboard_panel: "91344" # Failed notifications
+          verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + rackwatch:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+
+      # Per replica, because each Prometheus has its own connections to the Alertmanagers. Aggregated over the known
+      # Alertmanagers.
+      - alert: PrometheusAlertsDropped
+        expr: sum without (alertmanager) (increase(prometheus_notifications_dropped_total[5m])) > 0
+        for: 5m # a restart of Alertmanager loses nothing, because firing alerts are sent again every minute
+        keep_firing_for: 10m # there may be no notifications to send for a while
+        labels: { severity: warning, component: rackwatch }
+        annotations:
+          summary: Prometheus at {{ $labels.instance }} cannot send its alerts to any Alertmanager
+          description: >-
+            Prometheus at {{ $labels.instance }} has dropped its alerts for five minutes, because no Alertmanager accepted them.
+            You received this message because an Alertmanager accepts alerts again, or from another Prometheus. Check
+            systemctl status prometheus-alertmanager, and the section alerting in prometheus.yml.
+          runbook_url: /runbooks/PrometheusAlertsDropped.md
+          dashboard_url: /d/rackwatch-self
+          dashboard_panel: "85944" # Dropped alerts and failed rules
+          verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + rackwatch:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+
+      # Per replica, because each has its own configuration file.
+      - alert: AlertingReloadFailed
+        expr: instance:alerting_config_last_reload_successful:newest == 0
+        for: 5m # time to correct a mistake and reload again
+        keep_firing_for: 5m
+        labels: { severity: warning, component: rackwatch }
+        annotations:
+          summary: "{{ $labels.job }} at {{ $labels.instance }} has rejected its configuration"
+          description: >-
+            {{ $labels.job }} at {{ $labels.instance }} has rejected its file at the last reload and still uses the old
+            configuration. It would not start after a restart, and then no alerts would be sent. promtool check config and
+            amtool check-config show the line of the mistake.
+          runbook_url: /runbooks/AlertingReloadFailed.md
+          dashboard_url: /d/rackwatch-self
+          dashboard_panel: "11738" # Configuration and mesh
+          verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + rackwatch:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+
+      # Arrives after the repair, or through a second Alertmanager. If the scrapes stop, rackwatch posts it itself.
+      - alert: AlertingInterrupted
+        expr: rackwatch_scrapes:rackwatch_finding{check="AlertingInterrupted"} == 1
+        for: 10m # longer than an upgrade of Prometheus or Alertmanager
+        keep_firing_for: 5m
+        labels: { severity: warning, component: rackwatch }
+        annotations:
+          summary: Alerts may be lost at {{ reReplaceAll "(^| )default/" "$1" $labels.name }}
+          description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='AlertingInterrupted', cluster=%q, thing=%q})" $labels.cluster $labels.thing | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
+            For ten minutes, rackwatch has not seen its alerts pass through {{ reReplaceAll "(^| )default/" "$1" $labels.name }}, so you may have missed some.
+            rackwatch doctor shows the reason.
+          runbook_url: /runbooks/AlertingInterrupted.md
+          dashboard_url: /d/rackwatch-cluster
+          dashboard_panel: "59633" # Faults
+          verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + rackwatch:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: >-
+            {{ with printf "rackwatch_scrapes:rackwatch_period{alert='AlertingInterrupted', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
+            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+
+      # Aggregated over the scraped Alertmanagers, each of which should know all others.
+      - alert: AlertmanagerMeshBroken
+        expr: min by (cluster) (instance:alertmanager_cluster_members:newest) < count by (cluster) (instance:alertmanager_cluster_members:newest)
+        for: 15m # longer than a restart and the subsequent DNS lookup of the peers
+        keep_firing_for: 5m
+        labels: { severity: info, component: rackwatch }
+        annotations:
+          summary: Alertmanagers are not connected to each other
+          description: >-
+            An Alertmanager only knows {{ $value }} members of its mesh, including itself, but more are scraped. All
+            notifications are sent twice, and silences only apply to one Alertmanager. Compare --cluster.peer of both, and
+            test port 9094 with TCP and UDP.
+          runbook_url: /runbooks/AlertmanagerMeshBroken.md
+          dashboard_url: /d/rackwatch-self
+          dashboard_panel: "11738" # Configuration and mesh
+          verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + rackwatch:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
