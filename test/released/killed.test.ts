@@ -1,0 +1,124 @@
+import { cpSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { beforeAll, describe, expect, test } from 'vitest';
+import { createLogger } from '../../src/telemetry/logger.ts';
+import { readSeenFaults } from '../../src/verdict/acceptances/seen-faults.ts';
+import { readStops } from '../../src/verdict/events/file.ts';
+import { readMissingPeriods, readState } from '../../src/verdict/expectations/state-file.ts';
+import { HistoryFile } from '../../src/verdict/history-file.ts';
+import { LastVerdict } from '../../src/verdict/last-verdict.ts';
+import { StateLock } from '../../src/verdict/state-lock.ts';
+import { listFiles } from '../cli/configure/folder.ts';
+import { temporaryFolder } from '../support/temporary.ts';
+import { listFields } from './fields.ts';
+import { CRASHED_INSTANCE, restartKilled, WITHOUT_ADDRESS } from './killed.ts';
+import { pathOf, read, releasesWith } from './releases.ts';
+
+const root = fileURLToPath(new URL('../..', import.meta.url));
+const log = createLogger('silent');
+const STATE = 'killed/state';
+
+type Restart = Awaited<ReturnType<typeof restartKilled>>;
+
+const findingsIn = ({ verdict }: Restart['responses']) => verdict.parts.flatMap(({ findings }) => findings);
+
+describe.each(releasesWith(STATE))('the files of a killed process of %s', (release) => {
+  const stored = (suffix = '') => JSON.parse(read(release, `${STATE}/state.json${suffix}`));
+
+  /** The readers rename a file that they reject. */
+  function copyState(): string {
+    const folder = temporaryFolder();
+    cpSync(pathOf(release, STATE), folder, { recursive: true });
+    return join(folder, 'state.json');
+  }
+
+  test('the stops are read whole, with each reason', () => {
+    const stops = readStops(copyState(), log, true);
+    expect(stops).toMatchObject(stored('.archive/stops.v1.json').stops);
+    expect(new Set(stops?.map(({ reason }) => reason))).toEqual(new Set(['itself', 'maintenance', 'pause']));
+  });
+
+  test('the things, absences, recent faults and history are read whole', () => {
+    const stateFile = copyState();
+    const { sources, things } = stored();
+    expect(readState(stateFile)).toMatchObject({ sources, things });
+    expect(readMissingPeriods(stateFile)).toMatchObject(stored('.missed').missed);
+    expect(readSeenFaults(stateFile, stored('.seen').atMs)?.faults).toMatchObject(stored('.seen').faults);
+    expect(new HistoryFile(log).read(stateFile)).toMatchObject(stored('.history'));
+  });
+
+  test('the findings are read whole', () => {
+    const { atMs, verdict } = stored('.verdict');
+    const parts = verdict.parts.map((part: { findings: Record<string, unknown>[] }) => ({
+      ...part,
+      findings: part.findings.map(({ isAbsent, lost, many, ...fields }) => ({
+        ...fields,
+        ...(isAbsent !== undefined && { isOutOfService: isAbsent }),
+        ...(lost !== undefined && { possibleCauses: lost }),
+        ...(many !== undefined && { plural: many }),
+      })),
+    }));
+    expect(new LastVerdict(log).read(copyState(), atMs)).toMatchObject({ ...verdict, parts });
+  });
+
+  test('the lock only counts while its holder renews it', () => {
+    const stateFile = copyState();
+    const { uptime, version, ...holder } = stored('.lock');
+    const lock = new StateLock(stateFile, { id: 'new', host: 'new', pid: 1, startedAtMs: holder.startedAtMs + 1 });
+    lock.check();
+    expect(lock.other).toBeUndefined();
+    writeFileSync(`${stateFile}.lock`, JSON.stringify({ version, ...holder, uptime: uptime + 60 }));
+    lock.check();
+    expect(lock.other).toMatchObject(holder);
+  });
+
+  describe('after an upgrade', () => {
+    const released: Restart['responses'] = JSON.parse(read(release, 'killed/responses.json'));
+    let current: Restart;
+
+    beforeAll(async () => {
+      current = await restartKilled(root, pathOf(release, STATE));
+    });
+
+    const readCurrent = (suffix = '') => JSON.parse(readFileSync(join(current.folder, `state.json${suffix}`), 'utf8'));
+
+    test('the new process takes over the folder, and rejects no file', () => {
+      expect(listFiles(current.folder).filter((file) => /unreadable|\.(lock|taken)$/.test(file))).toEqual([]);
+    });
+
+    test.each(['InstanceEndedByItself', 'HostDiskReadOnly', 'HostArrayDegraded'])('%s continues', (check) => {
+      const select = (responses: Restart['responses']) =>
+        findingsIn(responses)
+          .filter((finding) => finding.check === check)
+          .map(({ lastReadAtMs, sinceMs, state, thing }) => ({ lastReadAtMs, sinceMs, state, thing }));
+      expect(select(released)[0]?.sinceMs).toBeLessThan(stored('.verdict').atMs);
+      expect(select(current.responses)).toEqual(select(released));
+    });
+
+    test('the stops are kept, and preflight reports the crash', () => {
+      const file = '.archive/stops.v1.json';
+      expect(readCurrent(file)).toMatchObject(stored(file));
+      expect(released.preflight.unrequestedStops).toContain(`instance.${CRASHED_INSTANCE.replace('/', '.')}`);
+      expect(current.responses.preflight.unrequestedStops).toEqual(released.preflight.unrequestedStops);
+    });
+
+    test.each(['waived_address', 'writable_disk', 'answered_port'])('things of the kind %s are kept', (kind) => {
+      const things = stored().things.filter((thing: { kind: string }) => thing.kind === kind);
+      expect(things).not.toHaveLength(0);
+      expect(readCurrent().things).toEqual(expect.arrayContaining(things));
+    });
+
+    test.each(WITHOUT_ADDRESS)('the lost address of %s is accepted', (key) => {
+      expect(readCurrent().things).toContainEqual(
+        expect.objectContaining({ kind: 'waived_address', name: expect.stringContaining(key) }),
+      );
+      expect(findingsIn(current.responses).filter(({ thing }) => thing.includes(key.replace('/', '.')))).toEqual([]);
+    });
+
+    test('the responses have all released fields with their types', () => {
+      const fields = listFields(current.responses);
+      expect([...listFields(released)].filter((field) => !fields.has(field))).toEqual([]);
+    });
+  });
+});
