@@ -33,9 +33,13 @@ export const treeOf = (name: string): string => process.env[`TREE_${name.toUpper
 /** A lab that runs a daemon of a tree. */
 const tree = (name: string, program: string): string => `${join(treeOf(name), program)} ip nsenter unshare`;
 
+const lxd = 'lxd lxc lxcfs busybox unsquashfs nft dnsmasq setfattr rsync jq openssl curl ip nsenter';
+
 /** Daemons and requirements of each lab. */
 const binaries = {
-  lxd: 'lxd lxc lxcfs busybox unsquashfs nft dnsmasq setfattr rsync jq openssl curl ip nsenter',
+  lxd,
+  isolation: `${lxd} socat ss mkfs.ext4 fsfreeze losetup`,
+  installer: 'apt-get dpkg-deb deb-systemd-helper systemctl',
   lxd13: `${tree('incus6', 'usr/bin/lxd')} lxd lxc jq openssl curl`,
   incus6: tree('incus6', 'usr/libexec/incus/incusd'),
   incus7: `${tree('incus7', 'usr/libexec/incus/incusd')} ${tree('ovn25', 'usr/bin/ovn-northd')} ovsdb-server ovs-vsctl`,
