@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { defineConfig } from 'vitest/config';
 import { FileOrder } from './support/labs/file-order.ts';
+import { isolatedPool } from './support/labs/isolated-pool.ts';
 import { slowdown } from './support/labs/slowdown.ts';
 // Rejects an invalid seed before anything starts.
 import './support/seed.ts';
@@ -56,9 +57,9 @@ const generatedFaults = {
 };
 
 /**
- * Tests with other programs. Most of them wait, so more files than cores run concurrently, but only one per lab
- * (support/labs/lock.ts). Files in a folder `scenarios` use shortened intervals, which other tests must not delay. They
- * run afterwards, and the emulated servers last.
+ * Tests with other programs. Most of them wait, so more files than cores run concurrently. Files in a folder `scenarios`
+ * use shortened intervals, which other tests must not delay. They run afterwards, and the emulated servers last. Both
+ * share the isolation of the run, which has the real-time priority and the labs that were started by hand.
  */
 function labProjects(tier: 'labs' | 'system' | 'explore', groupOrder: number, otherFiles: readonly string[] = []) {
   const scenarios = [
@@ -67,15 +68,23 @@ function labProjects(tier: 'labs' | 'system' | 'explore', groupOrder: number, ot
   ];
   // Only for hanging tests: each wait and each program has a timeout of its own, whose error names the cause.
   const timeout = 900_000 * slowdown;
-  const common = { execArgv, setupFiles: labSetupFiles, testTimeout: timeout, hookTimeout: timeout, env: { RACKWATCH_TEST_TIER: tier } };
+  const common = {
+    execArgv,
+    setupFiles: labSetupFiles,
+    testTimeout: timeout,
+    hookTimeout: timeout,
+    env: { RACKWATCH_TEST_TIER: tier },
+  };
   return [
     {
       ...common,
       name: tier,
       include: [`test/${tier}/**/*.test.ts`, ...otherFiles],
       exclude: [...scenarios, ...emulatedAreas.map(filesOf), GENERATED_FAULTS],
-      // Includes the workers that wait for a lab.
-      maxWorkers: 9,
+      env: { ...common.env, RACKWATCH_TEST_LOGS: join(tmpdir(), 'rackwatch-lab/logs') },
+      pool: isolatedPool,
+      setupFiles: [...setupFiles, pathOf('support/labs/cpu-time.ts')],
+      maxWorkers: 5,
       sequence: { groupOrder },
     },
     {

@@ -10,7 +10,6 @@ import { insights } from '../../src/insights/index.ts';
 import { maxAge } from '../../src/protocols/lxd/ages.ts';
 import { sources } from '../../src/sources/index.ts';
 import { createLogger } from '../../src/telemetry/logger.ts';
-import type { AlertLab } from '../support/labs/needs.ts';
 import { runFirst } from '../support/labs/priority.ts';
 import { slowdown } from '../support/labs/slowdown.ts';
 import { type Messengers, startMessengers } from './messengers.ts';
@@ -19,30 +18,20 @@ import { startScrapeRelay } from './scrape-relay.ts';
 /** The simulated rack, rackwatch, Prometheus, Alertmanager and receivers. */
 export interface AlertingStack extends Messengers {
   readonly state: RackState;
-  /** Address of rackwatch. */
-  readonly rackwatch: string;
-  /** Makes every fourth scrape fail. */
-  loseScrapes(): void;
 }
 
 /** Sources of the simulated rack. */
 const TARGETS = 13;
 
 /** @param speed factor by which all intervals are shortened */
-export async function startAlertingStack(
-  speed: number,
-  replicas = 1,
-  lab: AlertLab = 'alertmanager',
-): Promise<AlertingStack> {
+export async function startAlertingStack(speed: number): Promise<AlertingStack> {
   runFirst();
   const rackwatch = await startRackwatch(speed);
   const { port } = rackwatch;
-  const messengers = await startMessengers({ lab, port, targets: TARGETS, speed, replicas });
+  const messengers = await startMessengers({ lab: 'alertmanager', port, targets: TARGETS, speed });
   return {
     ...messengers,
     state: rackwatch.state,
-    rackwatch: `127.0.0.1:${port}`,
-    loseScrapes: rackwatch.loseScrapes,
     close: async () => {
       await messengers.close();
       await rackwatch.close();
@@ -75,7 +64,6 @@ async function startRackwatch(speed: number) {
   return {
     state: rack.state,
     port: relay.port,
-    loseScrapes: relay.loseScrapes,
     close: async () => {
       await relay.close();
       await server.close();

@@ -10,11 +10,11 @@ import { slowdown } from '../support/labs/slowdown.ts';
 import { copyShipped, type Replacements } from './copies.ts';
 import { openReceivers } from './receivers.ts';
 
-/** Prometheus, Alertmanagers, mail server and pager with the shipped configuration files. */
+/** Prometheus, Alertmanager, mail server and pager with the shipped configuration files. */
 export interface Messengers {
   readonly inbox: Inbox;
   readonly prometheus: Prometheus;
-  readonly alertmanagers: readonly Alertmanager[];
+  readonly alertmanager: Alertmanager;
   /** Lines of the shipped files that differ in more than addresses, secrets and durations. */
   readonly differences: readonly string[];
   close(): Promise<void>;
@@ -26,53 +26,47 @@ interface Options {
   readonly port: number;
   /** Number of its targets. */
   readonly targets: number;
-  /** PromQL matchers for alerts that must not fire when the first Alertmanager starts. */
+  /** PromQL matchers for alerts that must not fire when Alertmanager starts. */
   readonly silent?: string;
   /** Factor by which all intervals are shortened. */
   readonly speed: number;
   /** Maximum duration of a scrape if it is longer than usual. */
   readonly scrapeMs?: number;
-  /** Number of Alertmanagers. */
-  readonly replicas?: number;
   /** Port at which Prometheus scrapes node_exporter on the members. */
   readonly nodePort?: number;
   readonly prometheusFlags?: readonly string[];
 }
 
 export async function startMessengers(options: Options): Promise<Messengers> {
-  const { lab, port, replicas = 1, scrapeMs, silent = 'severity=~"critical|warning"', speed, targets } = options;
+  const { lab, port, scrapeMs, silent = 'severity=~"critical|warning"', speed, targets } = options;
   const receivers = await openReceivers();
-  const ports = await Promise.all(Array.from({ length: replicas }, () => freePort()));
+  const alertmanagerPort = await freePort();
   const prometheusPort = await freePort();
   const prometheusReplacements: Replacements = {
     '127.0.0.1:9947': `127.0.0.1:${port}`,
-    '"127.0.0.1:9093"': ports.map((alertmanagerPort) => `"127.0.0.1:${alertmanagerPort}"`).join(', '),
+    '"127.0.0.1:9093"': `"127.0.0.1:${alertmanagerPort}"`,
     '127.0.0.1:9090': `127.0.0.1:${prometheusPort}`,
     'port=9100': `port=${options.nodePort ?? 9100}`,
   };
   const copies = copyShipped(speed, prometheusReplacements, receivers.replacements, scrapeMs);
   const prometheusFile = join(copies.folder, 'prometheus.yml');
-  // The Alertmanagers start later, and would otherwise wait a minute for the alerts that already fire.
+  // Alertmanager starts later, and would otherwise wait a minute for the alerts that already fire.
   const flags = options.prometheusFlags ?? [`--rules.alert.resend-delay=${8 * slowdown}s`];
   const prometheus = await startPrometheus(prometheusFile, prometheusPort, lab, flags);
   await waitForTargets(prometheus, targets, silent).catch(async (error) => {
     await prometheus.stop();
     throw error;
   });
-  const alertmanagers: Alertmanager[] = [];
-  for (const alertmanagerPort of ports) {
-    const file = join(copies.folder, 'alertmanager.yml');
-    const peers = alertmanagers.map(({ peer }) => peer);
-    alertmanagers.push(await startAlertmanager({ lab, file, port: alertmanagerPort, peers, caFile: receivers.caFile }));
-  }
+  const file = join(copies.folder, 'alertmanager.yml');
+  const alertmanager = await startAlertmanager({ lab, file, port: alertmanagerPort, caFile: receivers.caFile });
   return {
     inbox: receivers.inbox,
     prometheus,
-    alertmanagers,
+    alertmanager,
     differences: copies.differences,
     close: async () => {
       await prometheus.stop();
-      await Promise.all(alertmanagers.map((alertmanager) => alertmanager.stop()));
+      await alertmanager.stop();
       await receivers.close();
       rmSync(copies.folder, { recursive: true, force: true });
     },

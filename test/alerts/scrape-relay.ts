@@ -6,8 +6,6 @@ const TIMEOUT_HEADER = 'x-prometheus-scrape-timeout-seconds';
 
 export interface ScrapeRelay {
   readonly port: number;
-  /** Makes every fourth scrape fail. */
-  loseScrapes(): void;
   close(): Promise<void>;
 }
 
@@ -37,11 +35,8 @@ export async function startScrapeRelay(port: number): Promise<ScrapeRelay> {
     refreshes.set(url, started);
     return started;
   };
-  let scrapes: number | undefined;
   const answerTo = async ({ headers, url = '' }: IncomingMessage): Promise<Answer> => {
     const next = refresh(url, String(headers[TIMEOUT_HEADER] ?? ''));
-    // Uses a status code, because Prometheus repeats the request after a closed connection.
-    if (url === '/metrics' && scrapes !== undefined && ++scrapes % 4 === 0) return unavailable('lost');
     return answers.get(url) ?? next;
   };
   // The first read takes longest, because it opens all connections.
@@ -53,9 +48,6 @@ export async function startScrapeRelay(port: number): Promise<ScrapeRelay> {
   await once(server.listen(0, '127.0.0.1'), 'listening');
   return {
     port: (server.address() as AddressInfo).port,
-    loseScrapes: () => {
-      scrapes = 0;
-    },
     close: async () => {
       server.close();
       server.closeAllConnections();

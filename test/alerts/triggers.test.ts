@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { scenarios } from '../../src/demo/scenarios/index.ts';
 import { expectations } from '../support/scenarios/expectations.ts';
-import { monitoringFaults, proofs } from '../system/alerts/scenarios/faults.ts';
 import { alerts } from './shipped.ts';
+import { monitoringFaults, proofs } from './triggers.ts';
 
 test('every alert has exactly one fault, and every fault belongs to an alert', () => {
   expect(proofs.map(({ alert }) => alert).toSorted()).toEqual(alerts.map(({ alert }) => alert).toSorted());

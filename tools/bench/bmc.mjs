@@ -26,7 +26,7 @@ const MEASURED = scaled(40, 2);
 export const needs = ['bmc', 'ipmi exporter'];
 
 export const run = (report) =>
-  withLabs(['bmc'], { start: () => lab('up.sh', '1'), stop: () => lab('down.sh') }, () => compareWithExporter(report));
+  withLabs({ start: () => lab('up.sh', '1'), stop: () => lab('down.sh') }, () => compareWithExporter(report));
 
 function open(settings) {
   const text = stringify({ sources: { bmc: { min_age: '0s', ...settings } } });

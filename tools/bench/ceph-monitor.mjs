@@ -38,7 +38,7 @@ export const needs = ['ceph'];
 
 export async function run(report) {
   const lab = { start: () => bash('up.sh'), stop: () => bash('down.sh', '--wipe') };
-  await withLabs(['ceph'], lab, () => measureCluster(report));
+  await withLabs(lab, () => measureCluster(report));
   const count = 1000;
   report(`ceph-monitor: heap for the answers of ${count} OSDs`, await measureHeap(count), 'MB', 'after 20 cycles', 64);
 }

@@ -244,7 +244,7 @@ async function reportWaits(report, folder, cases) {
 }
 
 export async function run(report) {
-  await withLabs(['frr'], { start: () => script('up.sh', '8'), stop: () => script('down.sh', '8') }, async () => {
+  await withLabs({ start: () => script('up.sh', '8'), stop: () => script('down.sh', '8') }, async () => {
     await twelvePeers(report);
     await twoHundredPeers(report);
   });

@@ -6,7 +6,5 @@ export async function withServices(work) {
   const labs = register({ namespace: 'labs' });
   const load = (name) => labs.import(`../../test/support/labs/${name}.ts`, import.meta.url);
   const services = await load('services');
-  await withLabs(['services'], { start: services.startServices, stop: services.stopServices }, () =>
-    work(services, load),
-  );
+  await withLabs({ start: services.startServices, stop: services.stopServices }, () => work(services, load));
 }

@@ -6,7 +6,8 @@ import { root } from './release.mjs';
 /** The Node with which the package of 0.4.0 runs. */
 export const NODE_OF_RELEASE = '20.20.2';
 
-export const nodeVersionOfImage = () => /^FROM node:(.+)-slim$/m.exec(readFileSync(join(root, 'Dockerfile'), 'utf8'))[1];
+export const nodeVersionOfImage = () =>
+  /^FROM node:(.+)-slim$/m.exec(readFileSync(join(root, 'Dockerfile'), 'utf8'))[1];
 
 /** Downloads a version of Node once, and returns the path of its program. download.mjs calls it before the isolation. */
 export function installNode(version) {

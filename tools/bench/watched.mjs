@@ -43,7 +43,7 @@ export const needs = [...labs, 'frr exporter', 'ipmi exporter'];
 
 export async function run(report) {
   const rack = await loadLab('rack');
-  await withLabs(labs, { start: rack.startRack, stop: rack.stopRack }, async () => {
+  await withLabs({ start: rack.startRack, stop: rack.stopRack }, async () => {
     const { members, sources: settings } = rack.rackConfig();
     const open = (name, settingsOverrides = {}) => {
       // Uses the default interval instead of that of tests.

@@ -16,11 +16,6 @@ export const intendedDifferences: readonly Row[] = [
     'Every refresh passes through this state. Only its duration is a fault, which one read does not show.',
   ],
   [
-    /^only alert CephPaused\{/,
-    'clients-paused',
-    'The managers do not export the flag. The check infers it after two minutes without a write, which is after this test.',
-  ],
-  [
     /^only finding \w+ collector\.\S+ \(unknown/,
     'raft-lost',
     'A check without its facts makes its part unknown. RackwatchCollectorFailing notifies.',

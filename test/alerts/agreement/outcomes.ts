@@ -4,12 +4,12 @@ import type { DatedFinding } from '../../../src/checks/finding.ts';
 import type { Scenario } from '../../../src/demo/scenario.ts';
 import { groupBy } from '../../../src/engine/list-at.ts';
 import { AcceptedAlerts } from '../../../src/verdict/accepted-alerts.ts';
-import { watchDemo } from '../../support/scenarios/watched-demo.ts';
+import type { WatchedDemo } from '../../support/scenarios/watched-demo.ts';
 import type { LabelSet } from '../shipped.ts';
 import { evaluate } from './promtool.ts';
 import { type Recording, record, withLastScrape } from './recording.ts';
 import { familiesOfAlerts, rulesOf, rulesThatRead } from './rule-inputs.ts';
-import { type Series, toSeries } from './series.ts';
+import { hasChanged, toSeries } from './series.ts';
 
 /** The two judgements of one state of the cluster. */
 export interface Outcome {
@@ -27,8 +27,6 @@ export interface Outcomes {
   readonly allAccepted: Outcome;
 }
 
-const hasChanged = ({ values }: Series): boolean => new Set(values).size > 1;
-
 /** Chooses findings that explain no others, because those would be accepted with them. */
 function oneOfSeveral(findings: readonly DatedFinding[]): readonly DatedFinding[] {
   const isCause = ({ check, thing }: DatedFinding) =>
@@ -39,8 +37,11 @@ function oneOfSeveral(findings: readonly DatedFinding[]): readonly DatedFinding[
 }
 
 /** Plays the steps, and then accepts the findings. Without steps, the cluster stays healthy. */
-export async function play(steps: Scenario['steps']): Promise<Outcomes> {
-  const demo = await watchDemo();
+export async function play(
+  demo: WatchedDemo,
+  steps: Scenario['steps'],
+  observe?: () => Promise<boolean>,
+): Promise<Outcomes> {
   // The application does not expose the input of its checks.
   const updates = vi.spyOn(AcceptedAlerts.prototype, 'update');
   const withFindings = (alerts: Outcome['alerts']): Outcome => {
@@ -48,7 +49,7 @@ export async function play(steps: Scenario['steps']): Promise<Outcomes> {
     return { alerts, findings, reporting: [...seriesOfFindings(findings, input).values()] };
   };
   try {
-    const recording = await record(demo, steps);
+    const recording = await record(demo, steps, observe);
     const series = toSeries(recording, familiesOfAlerts);
     // The healthy cluster is the test of those alerts whose series keep their healthy values.
     const plain = withFindings(evaluate(rulesThatRead(steps.length > 0 ? series.filter(hasChanged) : series), series));
@@ -60,6 +61,6 @@ export async function play(steps: Scenario['steps']): Promise<Outcomes> {
     const someAccepted = await accept(oneOfSeveral(plain.findings));
     return { recording, plain, someAccepted, allAccepted: await accept(plain.findings) };
   } finally {
-    await demo.close();
+    updates.mockRestore();
   }
 }

@@ -19,17 +19,15 @@ const toInput = ({ labels, name, values }: Series) => ({
 });
 
 /** promtool cannot print a result, so this test expects none and the result is in the message of its failure. */
-function writeTest(rules: readonly Rule[], series: readonly Series[]): string {
+function writeTest(expr: string, rules: readonly object[], series: readonly Series[], intervalSeconds: number): string {
   const folder = temporaryFolder();
-  // With `keep_firing_for`, alerts would fire for states that have ended.
-  const conditions = rules.map(({ annotations: _, file: __, keep_firing_for: ___, ...rule }) => rule);
-  writeFileSync(`${folder}/rules.yml`, JSON.stringify({ groups: [{ name: 'shipped', rules: conditions }] }));
-  const interval = `${INTERVAL_SECONDS}s`;
-  const end = `${((series[0]?.values.length ?? 1) - 1) * INTERVAL_SECONDS}s`;
+  writeFileSync(`${folder}/rules.yml`, JSON.stringify({ groups: [{ name: 'shipped', rules }] }));
+  const interval = `${intervalSeconds}s`;
+  const end = `${((series[0]?.values.length ?? 1) - 1) * intervalSeconds}s`;
   const test = {
     interval,
-    input_series: inputsOf(rules, series).map(toInput),
-    promql_expr_test: [{ expr: FIRING, eval_time: end, exp_samples: [] }],
+    input_series: series.map(toInput),
+    promql_expr_test: [{ expr, eval_time: end, exp_samples: [] }],
   };
   const file = `${folder}/test.yml`;
   writeFileSync(file, JSON.stringify({ rule_files: ['rules.yml'], evaluation_interval: interval, tests: [test] }));
@@ -39,9 +37,21 @@ function writeTest(rules: readonly Rule[], series: readonly Series[]): string {
 /** Returns the labels of the alerts that fire at the end of the series. */
 export function evaluate(rules: readonly Rule[], series: readonly Series[]): readonly LabelSet[] {
   if (rules.length === 0) return [];
+  // With `keep_firing_for`, alerts would fire for states that have ended.
+  const conditions = rules.map(({ annotations: _, file: __, keep_firing_for: ___, ...rule }) => rule);
+  return query(FIRING, conditions, inputsOf(rules, series), INTERVAL_SECONDS);
+}
+
+/** Returns the labels of the result at the end of the series. Its values must be 1. */
+export function query(
+  expr: string,
+  rules: readonly object[],
+  series: readonly Series[],
+  intervalSeconds: number,
+): readonly LabelSet[] {
   const env = { ...process.env, GOGC: '800', GOMAXPROCS: '1' };
-  const args = ['test', 'rules', writeTest(rules, series)];
-  const { error, status, stderr, stdout } = spawnSync('promtool', args, { encoding: 'utf8', env });
+  const args = ['test', 'rules', writeTest(expr, rules, series, intervalSeconds)];
+  const { error, status, stderr, stdout } = spawnSync('promtool', args, { encoding: 'utf8', env, maxBuffer: 2 ** 26 });
   if (status === 0) return [];
   const [, result] = /^ +got: (\{.*)$/m.exec(`${stdout}${stderr}`) ?? [];
   if (result === undefined) throw new Error(`promtool failed: ${stdout}${stderr}`, { cause: error });

@@ -32,13 +32,21 @@ function stepsOfFault(steps: Scenario['steps']): readonly Step[] {
 /**
  * Plays the steps of a scenario up to its fault, and lets the fault last. Reads are expensive, so it only scrapes until
  * the last step is visible, and once at the end.
+ * @param observe is called after each scrape that follows a step, and returns whether it has seen the fault
  */
-export async function record(demo: WatchedDemo, steps: Scenario['steps']): Promise<Recording> {
+export async function record(
+  demo: WatchedDemo,
+  steps: Scenario['steps'],
+  observe?: () => Promise<boolean>,
+): Promise<Recording> {
   const startMs = Date.now();
   const scrapes: Scrape[] = [];
+  let hasBegun = false;
+  let isSeen = true;
   const scrapeAt = async (seconds: number) => {
     await passTimeTo(startMs + 1000 * seconds);
     scrapes.push({ seconds, text: await demo.scrape() });
+    if (hasBegun && observe) isSeen = await observe();
   };
   const nextScrape = () => scrapes.length * INTERVAL_SECONDS;
   await scrapeAt(0);
@@ -48,9 +56,15 @@ export async function record(demo: WatchedDemo, steps: Scenario['steps']): Promi
     while (nextScrape() <= stepSeconds) await scrapeAt(nextScrape());
     await passTimeTo(startMs + 1000 * stepSeconds);
     act(demo.state);
+    hasBegun = true;
   }
   const firstWithFault = Math.ceil((stepSeconds + ONSET_SECONDS) / INTERVAL_SECONDS) * INTERVAL_SECONDS;
   await scrapeAt(firstWithFault);
+  if (!isSeen) {
+    // Some checks compare reads that are only a few minutes apart.
+    await passTimeTo(startMs + 1000 * (firstWithFault + HOLD_SECONDS / 2));
+    await demo.scrape();
+  }
   await scrapeAt(firstWithFault + HOLD_SECONDS);
   return { startMs, scrapes };
 }

@@ -7,6 +7,8 @@ export interface Series extends Pick<Sample, 'name' | 'labels'> {
   readonly values: readonly (number | undefined)[];
 }
 
+export const hasChanged = ({ values }: Series): boolean => new Set(values).size > 1;
+
 /** Labels that the shipped configuration of Prometheus adds. */
 const targetLabels = { cluster: 'rack1', job: 'rackwatch', instance: '127.0.0.1:9947' };
 

@@ -5,9 +5,6 @@ import { listShipped, readTestFile } from '../../alerts/shipped.ts';
 import { testAlertmanagerFiles } from '../../alerts/with-amtool.ts';
 import { expectCasesToPass, testPrometheusFiles } from '../../alerts/with-promtool.ts';
 import { describeLab } from '../../support/labs/lab.ts';
-import { runLast } from '../../support/labs/priority.ts';
-
-runLast();
 
 describeLab('newest alertmanager', () => {
   testPrometheusFiles('newest alertmanager');

@@ -2,7 +2,6 @@ import { test } from 'vitest';
 import { listShipped } from '../../alerts/shipped.ts';
 import { expectCasesToPass } from '../../alerts/with-promtool.ts';
 import { describeLab } from '../../support/labs/lab.ts';
-import { runLast } from '../../support/labs/priority.ts';
 import type { Selection } from '../../support/labs/sample.ts';
 import { endedSeries, singleReading } from './ended-series.ts';
 import { outages } from './outage.ts';
@@ -14,7 +13,6 @@ const ruleFiles = listShipped('rules', '.yml').filter((file) => !/^(compat|recor
 const inBothVariants = ruleFiles.flatMap((file) => [[file, false] as const, [file, true] as const]);
 
 export function testDisturbedScrapes(select: Selection): void {
-  runLast();
   describeLab('promtool', () => {
     test.each(select(testFiles))(
       '%s pass with several clusters, lost scrapes, a restart, and things that differ in one label',

@@ -6,14 +6,11 @@ import { isMuted, readTestFile } from '../../alerts/shipped.ts';
 import { expectCasesToPass, testPrometheusFiles } from '../../alerts/with-promtool.ts';
 import { rackwatch } from '../../cli/program.ts';
 import { describeLab } from '../../support/labs/lab.ts';
-import { runLast } from '../../support/labs/priority.ts';
 import { runPromtool } from '../../support/labs/prometheus.ts';
 import { temporaryFile } from '../../support/temporary.ts';
 import { firing, upgradeOfForty } from './forty-members.ts';
 import { changes, installations } from './installations.ts';
 import { smallClusters } from './small-clusters.ts';
-
-runLast();
 
 describeLab('promtool', () => {
   testPrometheusFiles('alertmanager');

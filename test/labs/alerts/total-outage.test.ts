@@ -9,7 +9,6 @@ import { type Series, toSeries } from '../../alerts/agreement/series.ts';
 import { alerts, inhibitRules, matches } from '../../alerts/shipped.ts';
 import { describeLab } from '../../support/labs/lab.ts';
 import { seriesOf } from '../../support/labs/page.ts';
-import { runLast } from '../../support/labs/priority.ts';
 import { passTimeUntil } from '../../support/scenarios/simulated-time.ts';
 import { watchDemo } from '../../support/scenarios/watched-demo.ts';
 import { temporaryFolder } from '../../support/temporary.ts';
@@ -47,8 +46,6 @@ const mutes = (source: string, target: string): boolean =>
       source_matchers.every((one) => matches(one, { alertname: source })) &&
       target_matchers.every((one) => matches(one, { alertname: target })),
   );
-
-runLast();
 
 describeLab('promtool', () => {
   test.each([

@@ -6,12 +6,9 @@ import { pathsToDisks } from '../../../src/model/paths/to-disks.ts';
 import { pathsToInternet } from '../../../src/model/paths/to-internet.ts';
 import { renderLive } from '../../../src/ui/render.tsx';
 import { views } from '../../../src/ui/routes.ts';
-import { runLast } from '../../support/labs/priority.ts';
 import { passTimeTo } from '../../support/scenarios/simulated-time.ts';
 import { type WatchedDemo, watchDemo } from '../../support/scenarios/watched-demo.ts';
 import { textOf } from '../../ui/render.ts';
-
-runLast();
 
 let demo: WatchedDemo;
 

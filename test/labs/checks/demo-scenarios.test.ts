@@ -1,4 +1,4 @@
-import { sample } from '../../support/labs/sample.ts';
-import { testDemoScenarios } from './demo-scenarios.ts';
+import { shortScenarios, testHealthyCluster, testScenarios } from './demo-scenarios.ts';
 
-testDemoScenarios(sample);
+testHealthyCluster();
+testScenarios(shortScenarios);

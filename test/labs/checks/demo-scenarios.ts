@@ -1,9 +1,12 @@
-import { afterAll, beforeAll, expect, test } from 'vitest';
-import { scenarioGroups } from '../../../src/demo/scenarios/index.ts';
+import { expect, onTestFinished, test } from 'vitest';
+import type { Scenario } from '../../../src/demo/scenario.ts';
+import { findScenario, scenarioGroups, scenarios } from '../../../src/demo/scenarios/index.ts';
 import { allItems } from '../../../src/ui/rack/item.ts';
 import { isFine } from '../../../src/verdict/states/looks.ts';
-import { runLast } from '../../support/labs/priority.ts';
-import type { Selection } from '../../support/labs/sample.ts';
+import { expectAgreement, expectNoFault } from '../../alerts/agreement/laws.ts';
+import { play } from '../../alerts/agreement/outcomes.ts';
+import { describeLab } from '../../support/labs/lab.ts';
+import { sample } from '../../support/labs/sample.ts';
 import { expectations, type PartStates } from '../../support/scenarios/expectations.ts';
 import { passTimeTo } from '../../support/scenarios/simulated-time.ts';
 import { type WatchedDemo, watchDemo } from '../../support/scenarios/watched-demo.ts';
@@ -11,25 +14,26 @@ import { pictureOf } from '../../ui/render.ts';
 import { countCompared, expectOneRedundancy, expectOneState } from './one-model.ts';
 import { expectOneStory } from './one-story.ts';
 
-/** Minutes before each attempt. Some values are read every five minutes, and some checks wait or remember for longer. */
-const pausesForFault = [2, 6, 6];
-const pausesForRepair = [2, 6, 61];
+/** Minutes before each read. Some values are read every five minutes, and some checks remember for an hour. */
+const pausesForRepair = [6, 2, 61];
 
-/** Reads the cluster after each pause until the parts have these states, and returns those that are not ok. */
-async function readUntil(demo: WatchedDemo, expected: PartStates, pauses: readonly number[]): Promise<PartStates> {
-  let states: PartStates = {};
-  for (const minutes of pauses) {
-    await passTimeTo(Date.now() + minutes * 60_000);
-    await demo.scrape();
-    const { parts, state } = demo.app.verdict();
-    const faulty = parts.filter((part) => part.state !== 'ok');
-    expect(state === 'ok').toBe(faulty.length === 0);
-    states = Object.fromEntries(faulty.map((part) => [part.part, part.state]));
-    const wanted = Object.entries(expected);
-    const isReached = wanted.every((pair) => faulty.some((part) => part.part === pair[0] && part.state === pair[1]));
-    if (wanted.length === 0 ? faulty.length === 0 : isReached) break;
-  }
-  return states;
+async function startDemo(): Promise<WatchedDemo> {
+  const demo = await watchDemo({ writesStateFile: true });
+  onTestFinished(demo.close);
+  return demo;
+}
+
+/** The parts that are not ok. */
+function readStates({ app }: WatchedDemo): PartStates {
+  const { parts, state } = app.verdict();
+  const faulty = parts.filter((part) => part.state !== 'ok');
+  expect(state === 'ok').toBe(faulty.length === 0);
+  return Object.fromEntries(faulty.map((part) => [part.part, part.state]));
+}
+
+function hasStates(states: PartStates, expected: PartStates | undefined): boolean {
+  if (!expected) return Object.keys(states).length === 0;
+  return Object.entries(expected).every(([part, state]) => states[part as keyof PartStates] === state);
 }
 
 /** Number of things in the picture of the rack that are not ok. */
@@ -38,46 +42,75 @@ function countMarks({ app }: WatchedDemo): number {
   return [...rack.servers, ...allItems(rack)].filter(({ state }) => !isFine(state)).length;
 }
 
-/** Takes the scenarios from the groups in turn, so that most of them affect other parts than the one before. */
+async function expectOutputsToAgree(demo: WatchedDemo, states: PartStates): Promise<void> {
+  expectOneState(demo.app);
+  expectOneStory(demo.app, await demo.render());
+  expectOneRedundancy(demo.app);
+  if (Object.values(states).includes('broken')) expect(countMarks(demo)).toBeGreaterThan(0);
+}
+
+async function expectRecovery(demo: WatchedDemo): Promise<void> {
+  demo.state.resetAll();
+  for (const minutes of pausesForRepair) {
+    await passTimeTo(Date.now() + minutes * 60_000);
+    await demo.scrape();
+    if (demo.app.verdict().state === 'ok') break;
+  }
+  expect(readStates(demo), 'after the repair').toEqual({});
+}
+
+/** Reads are expensive, so all laws share one run: the fault, its acceptance, and its repair. */
+async function expectLaws({ name, steps }: Scenario): Promise<void> {
+  const demo = await startDemo();
+  const [, expected] = expectations[name] ?? [];
+  let states: PartStates = {};
+  let isReached = false;
+  const outcomes = await play(demo, steps, async () => {
+    if (isReached) return true;
+    states = readStates(demo);
+    isReached = hasStates(states, expected);
+    if (isReached && expected) await expectOutputsToAgree(demo, expected);
+    return isReached;
+  });
+  expect(states).toEqual(expected ? expect.objectContaining(expected) : {});
+  expectAgreement(name, outcomes);
+  await expectRecovery(demo);
+}
+
+/** The most important faults of each layer. */
+const mainScenarios = [
+  ...['member-dies', 'rolling-reboot', 'psu-fails', 'osd-fails', 'quorum-lost', 'copies-lost', 'raft-lost'],
+  ...['gateway-lost', 'port-down', 'transit-lost', 'link-lost', 'instance-down', 'dns-lost', 'web-lost'],
+  'certificate-ends',
+].map((name) => findScenario(name));
+
+/** Takes the scenarios from the groups in turn. */
 const interleaved = scenarioGroups
   .flatMap((group) =>
     group.scenarios.map((scenario, index) => ({ scenario, position: index / group.scenarios.length })),
   )
   .toSorted((a, b) => a.position - b.position)
-  .map(({ scenario }) => [scenario.name, scenario.steps] as const);
+  .map(({ scenario }) => scenario);
 
-/** Plays the first step of scenarios, and compares the states of the parts. */
-export function testDemoScenarios(select: Selection): void {
-  runLast();
-  let demo: WatchedDemo;
+export const shortScenarios = [...new Set([...mainScenarios, ...sample(interleaved)])];
 
-  beforeAll(async () => {
-    demo = await watchDemo({ writesStateFile: true });
-    await demo.scrape();
+export const otherScenarios = scenarios.filter((scenario) => !shortScenarios.includes(scenario));
+
+export function testScenarios(selected: readonly Scenario[]): void {
+  describeLab('promtool', () => {
+    for (const scenario of selected) test(scenario.name, () => expectLaws(scenario));
   });
+}
 
-  afterAll(() => demo?.close());
-
-  test.each(select(interleaved))('%s', async (name, [firstStep]) => {
-    const [, expected] = expectations[name] ?? [];
-    demo.state.resetAll();
-    // Reads are expensive, so the repair only gets its own if the last fault could be mistaken for this one.
-    const isMistakable = demo.app.verdict().parts.some(({ part, state }) => state !== 'ok' && expected?.[part]);
-    if (isMistakable) expect(await readUntil(demo, {}, pausesForRepair)).toEqual({});
-    firstStep?.act(demo.state);
-    if (!expected) return expect(await readUntil(demo, {}, pausesForRepair)).toEqual({});
-    expect(await readUntil(demo, expected, pausesForFault)).toMatchObject(expected);
-    expectOneState(demo.app);
-    expectOneStory(demo.app, await demo.render());
-    expectOneRedundancy(demo.app);
-    if (Object.values(expected).includes('broken')) expect(countMarks(demo)).toBeGreaterThan(0);
-  });
-
-  test('the cluster is healthy after the last repair', async () => {
-    demo.state.resetAll();
-    expect(await readUntil(demo, {}, pausesForRepair)).toEqual({});
-    expectOneState(demo.app);
-    for (const section of ['servers', 'instances', 'storage', 'network'])
-      expect(countCompared(demo.app, section), section).toBeGreaterThan(2);
+export function testHealthyCluster(): void {
+  describeLab('promtool', () => {
+    test('the healthy cluster has no alert and no finding', async () => {
+      const demo = await startDemo();
+      expectNoFault(await play(demo, []));
+      expect(readStates(demo)).toEqual({});
+      expectOneState(demo.app);
+      for (const section of ['servers', 'instances', 'storage', 'network'])
+        expect(countCompared(demo.app, section), section).toBeGreaterThan(2);
+    });
   });
 }

@@ -1,12 +1,9 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { members } from '../../../src/demo/rack.ts';
 import { lossesOf } from '../../../src/verdict/affected.ts';
-import { runLast } from '../../support/labs/priority.ts';
 import { passTimeTo, passTimeUntil } from '../../support/scenarios/simulated-time.ts';
 import { watchDemo } from '../../support/scenarios/watched-demo.ts';
 import { renderRecords, rowsOf, textOf } from '../../ui/render.ts';
-
-runLast();
 
 test('the loss of all servers is one outage until their return, also across a restart', async () => {
   const demo = await watchDemo({ only: ['lxd', 'probes'], minAge: '15s', writesStateFile: true });

@@ -1,13 +1,10 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { findScenario } from '../../../src/demo/scenarios/index.ts';
 import { findingsOf } from '../../../src/verdict/verdict.ts';
-import { runLast } from '../../support/labs/priority.ts';
 import { passTimeTo } from '../../support/scenarios/simulated-time.ts';
 import { watchDemo } from '../../support/scenarios/watched-demo.ts';
 import { renderRecords, textOf } from '../../ui/render.ts';
 import { interceptRequests } from '../../verdict/failed-reads/requests.ts';
-
-runLast();
 
 const POOL = 'GET /1.0/storage-pools/*/resources';
 const FORWARDS = 'GET /1.0/networks/*/forwards recursion=1 project';

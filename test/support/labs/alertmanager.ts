@@ -37,6 +37,8 @@ interface Options {
   readonly port: number;
   /** `peer` addresses of the mesh. */
   readonly peers?: readonly string[];
+  /** Time for which it waits for each preceding one. The default suits shortened intervals. */
+  readonly peerTimeoutSeconds?: number;
   /** CA certificate of the mail server in PEM. */
   readonly caFile?: string;
   /** Folder for its data, which then outlive the process. */
@@ -55,6 +57,7 @@ export async function startAlertmanager({
   flags,
   lab,
   peers = [],
+  peerTimeoutSeconds = 3 * slowdown,
   port,
   storage,
 }: Options): Promise<Alertmanager> {
@@ -63,7 +66,7 @@ export async function startAlertmanager({
   const peer = `127.0.0.1:${await freePort()}`;
   const mesh = flags ?? [
     `--cluster.listen-address=${peer}`,
-    `--cluster.peer-timeout=${3 * slowdown}s`,
+    `--cluster.peer-timeout=${peerTimeoutSeconds}s`,
     '--cluster.settle-timeout=2s',
   ];
   const child = start(

@@ -1,17 +1,15 @@
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
 
-/**
- * The longest files with labs, in the order in which they start. Those that need all labs come first.
- */
+/** The longest files with labs, in the order in which they start. Those that compute alternate with those that wait. */
 const FIRST = [
-  ...['e2e/rolling-reboot', 'e2e/rack', 'ceph/preflight', 'incus/cluster', 'ceph/releases', 'services/servers'],
-  ...['reads/lxd', 'reads/others', 'reboot/lxd', 'reboot/incus6', 'reboot/incus7'],
-  ...['first-steps/lxd', 'first-steps/incus', 'agreement/first-half', 'agreement/second-half'],
-  ...['alerts/agreement', 'alerts/disturbed-scrapes', 'checks/demo-scenarios'],
+  ...['e2e/rolling-reboot', 'demo-scenarios/first-half', 'alerts/mesh', 'first-steps/incus', 'ceph/preflight'],
+  ...['reads/lxd', 'reboot/lxd', 'incus/cluster', 'demo-scenarios/second-half', 'reboot/incus6', 'ceph/releases'],
+  ...['reboot/incus7', 'reads/others', 'first-steps/lxd', 'e2e/rack', 'alerts/incidents', 'probes/outages'],
+  ...['services/servers', 'first-steps/two-commands', 'alerts/disturbed-scrapes', 'checks/demo-scenarios'],
   ...['packaging/debian-package', 'ceph/drills', 'lxd/cluster', 'frr/newer', 'incus/rights', 'frr/cluster'],
   ...['insights/redundancy', 'ovn/failover', 'packaging/lxd-instance', 'frr/large-router', 'lxd/maintenance'],
-  ...['e2e/preflight', 'http/browser', 'ovn/ordinary-work', 'ovn/incus-daemons'],
-  ...['rolling-reboot', 'real-faults', 'every-alert', 'live', 'delivery'].map((name) => `scenarios/${name}`),
+  ...['e2e/preflight', 'http/browser', 'ovn/ordinary-work', 'ovn/incus-daemons', 'reads/sample', 'alerts/times'],
+  ...['real-faults', 'live', 'interruptions'].map((name) => `scenarios/${name}`),
 ];
 
 function rankOf({ moduleId }: TestSpecification): number {

@@ -21,7 +21,8 @@ temporary=$(realpath "${TMPDIR:-/tmp}")
 for path in "$temporary" "$(realpath "$parts")"; do
   case $path/ in /run/* | /dev/shm/*) refuse "a run has its own /run and /dev/shm, and could not see $path" ;; esac
 done
-run=$(mktemp -d "$temporary/rackwatch.XXXXXX")
+# A short name, because the path of a socket has at most 107 bytes.
+run=$(mktemp -d "$temporary/rw.XXXXXX")
 
 # In a session of its own, so that it survives a signal to the process group.
 exec 9> >(exec setsid bash "$parts/clean-up.sh" "$run" >/dev/null)

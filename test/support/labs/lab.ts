@@ -1,10 +1,9 @@
 import { spawn } from 'node:child_process';
 import { closeSync, mkdirSync, openSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { afterAll, beforeAll, describe, test } from 'vitest';
-import { lockLabs } from './lock.ts';
+import { describe, test } from 'vitest';
 import { type LabName, labsRequired, missingFor, needsNewerRelease, unstableLabs } from './needs.ts';
 import { suiteName } from './skipped-labs.ts';
 import { slowdown } from './slowdown.ts';
@@ -12,23 +11,12 @@ import { slowdown } from './slowdown.ts';
 /** Each lab has its files in `<labRoot>/<area>`. */
 export const labRoot = join(process.env.TMPDIR ?? tmpdir(), 'rackwatch-lab');
 
-/** isolate.sh keeps this folder if the run fails. */
-export const logFolder = join(labRoot, 'logs');
-
-declare module 'vitest' {
-  interface TaskMeta {
-    /** Time for which a suite has waited for its labs. */
-    waitedMs?: number;
-  }
-}
-
-/** Maximum time to wait until other test files have released the labs. */
-const MAX_WAIT_MS = 40 * 60_000;
+/** isolate.sh keeps the logs of a failed run. Each isolation has a folder there, because their pids repeat. */
+export const logFolder = join(process.env.RACKWATCH_TEST_LOGS ?? join(labRoot, 'logs'), basename(tmpdir()));
 
 /**
  * A test suite that needs real daemons. If a requirement is missing, it is skipped with the reason on stderr, or fails
- * with RACKWATCH_LABS=required. Start the daemons in `beforeAll` and stop them in `afterAll`. Other test files cannot
- * use the same labs in between.
+ * with RACKWATCH_LABS=required. Start the daemons in `beforeAll` and stop them in `afterAll`.
  */
 export function describeLab(needs: LabName | readonly LabName[], suite: () => void): void {
   const labs = [needs].flat();
@@ -46,18 +34,7 @@ export function describeLab(needs: LabName | readonly LabName[], suite: () => vo
     });
     return;
   }
-  describe.skipIf(missing.length > 0)(name, () => {
-    let unlock: (() => void) | undefined;
-    // biome-ignore lint/correctness/noEmptyPattern: Vitest requires a pattern for its fixtures.
-    beforeAll(async ({}, { meta }) => {
-      const began = performance.now();
-      unlock = await lockLabs(labs);
-      meta.waitedMs = performance.now() - began;
-    }, MAX_WAIT_MS);
-    // These hooks run in reverse order, so those of the suite run first.
-    afterAll(() => unlock?.());
-    suite();
-  });
+  describe.skipIf(missing.length > 0)(name, suite);
 }
 
 interface ScriptOptions {

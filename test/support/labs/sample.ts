@@ -1,3 +1,6 @@
+import fc from 'fast-check';
+import { seed } from '../seed.ts';
+
 /** Selects the cases of a tier, for suites that are too expensive for the short one. */
 export type Selection = <T>(cases: readonly T[]) => readonly T[];
 
@@ -8,3 +11,10 @@ export const sample: Selection = (cases) => cases.filter((_, index) => isInSampl
 
 /** For the full tier, which also runs the short one. */
 export const rest: Selection = (cases) => cases.filter((_, index) => !isInSample(index));
+
+/** The seed decides which ones. */
+export function choose<T>(items: readonly T[], count: number): readonly T[] {
+  const length = Math.min(count, items.length);
+  const subsets = fc.shuffledSubarray([...items], { minLength: length, maxLength: length });
+  return fc.sample(subsets, { seed, numRuns: 1, unbiased: true }).flat();
+}

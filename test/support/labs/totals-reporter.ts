@@ -24,6 +24,7 @@ export default class TotalsReporter implements Reporter {
     const suites = modules.flatMap((module) => [...module.children.allTests('skipped')].map(outermostSuite));
     const lines = [
       ...listSlowest(modules),
+      ...listCpuTimes(modules),
       ...explainSkippedLabs(suites),
       `Property tests: RACKWATCH_SEED=${seed}`,
       countTests(modules, unhandled),
@@ -51,18 +52,25 @@ function countTests(modules: readonly TestModule[], unhandled: readonly Serializ
 function listSlowest(modules: readonly TestModule[]): readonly string[] {
   if (modules.length < 2) return [];
   const lines = modules
-    .map((module) => ({ file: module.relativeModuleId, seconds: ownDurationMs(module) / 1000 }))
-    .sort((a, b) => b.seconds - a.seconds)
+    .toSorted((a, b) => secondsOf(b) - secondsOf(a))
     .slice(0, SLOWEST_FILES)
-    .map(({ file, seconds }) => `${seconds.toFixed(0).padStart(6)} s  ${file}`);
+    .map((module) => `${secondsOf(module).toFixed(0).padStart(6)} s  ${module.relativeModuleId}`);
   return ['Slowest files:', ...lines, ''];
 }
 
-/** Without the time in which other files have used the labs. */
-function ownDurationMs(module: TestModule): number {
-  const { collectDuration, duration } = module.diagnostic();
-  const waitedMs = [...module.children.allSuites()].reduce((sum, suite) => sum + (suite.meta().waitedMs ?? 0), 0);
-  return collectDuration + duration - waitedMs;
+const secondsOf = (module: TestModule): number =>
+  (module.diagnostic().collectDuration + module.diagnostic().duration) / 1000;
+
+/** Only labs that run as root know their CPU time. */
+function listCpuTimes(modules: readonly TestModule[]): readonly string[] {
+  const byArea = new Map<string, number>();
+  for (const module of modules) {
+    const { cpuSeconds } = module.meta();
+    const area = module.relativeModuleId.split('/')[2] ?? '';
+    if (cpuSeconds) byArea.set(area, (byArea.get(area) ?? 0) + cpuSeconds);
+  }
+  const times = [...byArea].sort(([, a], [, b]) => b - a).map(([area, seconds]) => `${area} ${seconds.toFixed(0)} s`);
+  return times.length === 0 ? [] : [`CPU time: ${times.join(', ')}`, ''];
 }
 
 function outermostSuite(test: TestCase): string {

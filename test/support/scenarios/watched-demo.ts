@@ -4,7 +4,7 @@ import { parseConfig } from '../../../src/config/problems.ts';
 import { configSchema } from '../../../src/config/schema.ts';
 import { startDemoRack } from '../../../src/demo/index.ts';
 import type { LxdFlavor, RackState } from '../../../src/demo/state.ts';
-import { DAY_MS } from '../../../src/engine/units.ts';
+import { MINUTE_MS } from '../../../src/engine/units.ts';
 import { insights } from '../../../src/insights/index.ts';
 import { sources, sourcesOn } from '../../../src/sources/index.ts';
 import { createLogger } from '../../../src/telemetry/logger.ts';
@@ -18,7 +18,7 @@ export interface WatchedDemo {
   readonly state: RackState;
   /** Reads every target, waits for the slow and silent ones too, and returns `/metrics`. Keep two minutes between calls. */
   scrape(some?: readonly string[]): Promise<string>;
-  /** Accepts the findings for a day, and returns `/metrics` with the values of the last scrape. */
+  /** Accepts the findings for five minutes, and returns `/metrics` with the values of the last scrape. */
   accept(findings: readonly Finding[]): Promise<string>;
   /** Returns `/metrics` within the timeout of a scrape. @param some the sources to read. Default: all. */
   render(some?: readonly string[]): Promise<string>;
@@ -96,7 +96,7 @@ export async function watchDemo({
       return render(some);
     },
     accept: (findings) => {
-      const untilMs = Date.now() + DAY_MS;
+      const untilMs = Date.now() + 5 * MINUTE_MS;
       appendAcceptances(
         stateFile,
         findings.map(({ check, items, state, thing }) => ({ check, thing, state, items, unread: [], untilMs })),

@@ -4,7 +4,6 @@ import { fileURLToPath } from 'node:url';
 import { copyWithSecrets } from '../../packaging/checkout.ts';
 import { run, until } from '../../support/labs/lab.ts';
 import { temporaryFolder } from '../../support/temporary.ts';
-import { tryLock } from '../../support/try-lock.ts';
 
 const root = fileURLToPath(new URL('../../..', import.meta.url));
 /** By default the mail domain is the host name, which lintian may reject. */
@@ -28,7 +27,9 @@ async function buildIn(checkout: string, script: string, args: readonly string[]
 /** The packages of a checkout with secrets, and with the Node of the tests. All files of a run share one build. */
 export async function buildPackages() {
   const folder = join(process.env.RACKWATCH_TEST_FOLDER ?? temporaryFolder(), 'packages');
-  const lock = await until(() => tryLock('packages'), { what: 'another test has built the packages', timeoutMs });
+  const lock = `${folder}.lock`;
+  // Only the call that creates the folder returns its path.
+  await until(() => mkdirSync(lock, { recursive: true }), { what: 'another test has built the packages', timeoutMs });
   try {
     if (!existsSync(join(folder, 'SHA256SUMS'))) {
       const checkout = temporaryFolder();
@@ -37,7 +38,7 @@ export async function buildPackages() {
     }
     return { folder, deb: fileIn(folder, '.deb'), tarball: fileIn(folder, '.tar.gz') };
   } finally {
-    lock.close();
+    rmSync(lock, { recursive: true });
   }
 }
 

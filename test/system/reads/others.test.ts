@@ -1,3 +1,3 @@
-import { cases, testFailedReads } from '../../verdict/failed-reads/cases.ts';
+import { casesOfFullTier, testFailedReads } from '../../verdict/failed-reads/cases.ts';
 
-testFailedReads(cases.filter(([source]) => source !== 'lxd'));
+testFailedReads(casesOfFullTier.filter(([source]) => source !== 'lxd'));

@@ -44,7 +44,7 @@ const localExec = {
   }),
 };
 
-describeLab(['services', 'priorities'], () => {
+describeLab('services', () => {
   let source: OpenedSource;
   beforeAll(async () => {
     await startServices();

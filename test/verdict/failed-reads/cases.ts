@@ -2,8 +2,7 @@ import { expect, test } from 'vitest';
 import type { Scenario } from '../../../src/demo/scenario.ts';
 import { findScenario, scenarioGroups } from '../../../src/demo/scenarios/index.ts';
 import { sources } from '../../../src/sources/index.ts';
-import { runLast } from '../../support/labs/priority.ts';
-import type { Selection } from '../../support/labs/sample.ts';
+import { choose, type Selection } from '../../support/labs/sample.ts';
 import { expectations } from '../../support/scenarios/expectations.ts';
 import { isIntended } from './exceptions.ts';
 import { isFault } from './laws.ts';
@@ -40,6 +39,15 @@ export const cases = readSources.flatMap((source) =>
   Object.keys(situations).map((situation) => [source, situation] as const),
 );
 
+/** One situation for each source, in turns that the seed orders. */
+function chooseCases(): typeof cases {
+  const names = choose(Object.keys(situations), Number.POSITIVE_INFINITY);
+  return cases.filter(([source, situation]) => situation === names[readSources.indexOf(source) % names.length]);
+}
+
+/** `.ci/run full reads` sets the variable. */
+export const casesOfFullTier = process.env.RACKWATCH_READS === 'all' ? cases : chooseCases();
+
 const kindsBySource = new Map<string, ReturnType<Run['listKinds']>>();
 
 async function listKinds(source: string): ReturnType<Run['listKinds']> {
@@ -58,7 +66,6 @@ async function disturbKind(run: Run, kind: string, isPeriodic: boolean): Promise
 
 /** @param select chooses among the kinds of requests */
 export function testFailedReads(selected: typeof cases, select: Selection = (kinds) => kinds): void {
-  runLast();
   test.each(selected)(
     '%s, %s',
     async (source, situation) => {

@@ -9,7 +9,7 @@ const SPEED = 20 / slowdown;
 
 const SUMMARY = 'No session with any provider (ipv4) [rack1]';
 
-/** Only waits for messages. The scenarios in test/system count them, and require that no others are sent. */
+/** Only waits for messages: rackwatch keeps its own delays here, so their number depends on the machine. */
 describeLab('alertmanager', () => {
   let stack: AlertingStack;
 
@@ -56,9 +56,24 @@ describeLab('alertmanager', () => {
         severity: 'critical',
         custom_details: { alerts: expect.stringContaining('no internet access') },
       },
-      links: [{ text: 'Runbook' }, { text: 'Dashboard' }],
+      links: [
+        { text: 'Runbook', href: 'https://git.example.net/rackwatch/alerts/runbooks/BgpTransitLost.md' },
+        {
+          text: 'Dashboard',
+          href: expect.stringMatching(/^https:\/\/grafana\.example\.net\/d\/rackwatch-routing\?.*&var-cluster=rack1$/),
+        },
+      ],
     });
     expect(mail.to).toBe('operator@example.net');
     expect(mail.text).toContain('CRITICAL: No session with any provider (ipv4)');
+  });
+
+  test('the mail about a dead member starts with its alert, and has the overall state', async () => {
+    stack.state.resetAll();
+    stack.state.kill('langara');
+    const findMail = () => stack.inbox.mails.find(({ text }) => text.includes('/MemberOffline.md'));
+    const { text } = await until(findMail, { what: 'a mail about the member' });
+    expect(text.split('\n')[0]).toContain('Member langara is offline');
+    expect(text).toMatch(/\bbroken\b.*\d+.*\blangara\b/);
   });
 });

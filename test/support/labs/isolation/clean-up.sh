@@ -3,7 +3,7 @@
 # It starts when stdin has the exit status of the run, or ends because the run was killed.
 set -u
 run=${1:-}
-[[ $run = /*rackwatch.?????? ]] || { echo "$0: only isolate.sh starts this script" >&2; exit 2; }
+[[ $run = */rw.?????? ]] || { echo "$0: only isolate.sh starts this script" >&2; exit 2; }
 . "$(dirname "$0")/cgroups.sh"
 PATH=$PATH:/usr/sbin:/sbin
 mapfile -t cgroups < <(list_cgroups "$run" | cut -d ' ' -f 2)

@@ -28,7 +28,9 @@ hide_machine() {
 # The downloads of install.sh. Daemons write to their tree, so each run has its own layer above the trees.
 share_downloads() {
   local downloads=${run%/*}/rackwatch-lab lab=$run/rackwatch-lab
-  local trees=${RACKWATCH_NEWER:-$downloads/newer}/trees
+  # A run within a run also starts from the originals, because the kernel only stacks two layers.
+  export RACKWATCH_TREES=${RACKWATCH_TREES:-${RACKWATCH_NEWER:-$downloads/newer}/trees}
+  local trees=$RACKWATCH_TREES
   mkdir -p "$lab/newer/trees" "$run"/layer/{upper,work}
   ln -s "$downloads"/{trixie,sid} "$lab/"
   [ "$EUID" = 0 ] && [ -d "$trees" ] || return 0
@@ -47,7 +49,7 @@ set_environment() {
   local name
   environment=(
     HOME="$run/home" TMPDIR="$run" LXD_CONF="$run/home/lxc" INCUS_CONF="$run/home/incus"
-    RACKWATCH_ISOLATED="$(readlink /proc/self/ns/pid)"
+    RACKWATCH_ISOLATED="$(readlink /proc/self/ns/pid)" RACKWATCH_TREES="$RACKWATCH_TREES"
   )
   for name in $(compgen -e); do
     case $name in

@@ -174,14 +174,14 @@ const gatewayOf = (page: RackPage, network: string): string | undefined =>
   page.find('ovn_gateway_active', { network }).find(({ value }) => value === 1)?.labels['member'];
 
 /** The labs have known faults from the start, which an operator would silence. */
-async function silenceInitialFaults({ alertmanagers, prometheus }: Messengers): Promise<void> {
+async function silenceInitialFaults({ alertmanager, prometheus }: Messengers): Promise<void> {
   const initialAlerts = await prometheus.query('ALERTS{severity=~"critical|warning", component!="rackwatch"}');
   for (const { metric } of initialAlerts) {
     const { __name__: _family, alertstate: _state, ...labels } = metric;
     const matchers = Object.entries(labels).map(([name, value]) => `${name}=${JSON.stringify(value)}`);
     process.stdout.write(`known from the start: ${matchers.join(' ')}\n`);
     const add = ['silence', 'add', ...matchers, '--author=test', '--comment=known', '--duration=1h'];
-    await alertmanagers[0]?.amtool(...add);
+    await alertmanager.amtool(...add);
   }
 }
 

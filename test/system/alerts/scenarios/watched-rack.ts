@@ -6,7 +6,6 @@ import { join } from 'node:path';
 import { App } from '../../../../src/app.ts';
 import { loadConfig } from '../../../../src/config/load.ts';
 import { startDemoRack } from '../../../../src/demo/index.ts';
-import type { RackState } from '../../../../src/demo/state.ts';
 import { defineInsight } from '../../../../src/engine/insight.ts';
 import { gauge } from '../../../../src/engine/metric.ts';
 import type { AnySource } from '../../../../src/engine/source.ts';
@@ -25,11 +24,8 @@ const MAX_SERIES = 5000;
 
 /** The simulated rack with two addresses of rackwatch, and methods to trigger faults of rackwatch. */
 export interface WatchedRack {
-  readonly state: RackState;
   /** Local ports of rackwatch. */
   readonly ports: readonly number[];
-  /** Reloads the configuration, to read values that are cached for minutes. */
-  reload(): Promise<void>;
   /** Makes an insight fail. */
   breakInsight(): void;
   /** Makes a collector return a series twice. */
@@ -90,8 +86,7 @@ export async function startWatchedRack(speed: number): Promise<WatchedRack> {
       [name, { ...source, ...fastSettings, ...sourceSettings[name] } as Record<string, unknown>] as const,
   );
   const config = { log: { level: 'fatal' }, sources: Object.fromEntries(settings), insights: rack.insights };
-  const write = () => writeFileSync(configFile, JSON.stringify(config));
-  write();
+  writeFileSync(configFile, JSON.stringify(config));
   const allInsights = [...insights, extra];
   const app = new App({
     config: loadConfig(configFile, watched, allInsights),
@@ -108,14 +103,7 @@ export async function startWatchedRack(speed: number): Promise<WatchedRack> {
   const relay = await startScrapeRelay((server.server.address() as AddressInfo).port);
   const forwarders = await Promise.all([1, 2].map(() => openForwarder(relay.port)));
   return {
-    state: rack.state,
     ports: forwarders.map(({ port }) => port),
-    reload: () => {
-      // A reload keeps unchanged sources with their cached values.
-      for (const [, source] of settings) source['drop_families'] = ['nothing'];
-      write();
-      return app.reload();
-    },
     breakInsight: () => {
       brokenFromMs = 0;
     },

@@ -32,7 +32,7 @@ describeLab(['lxd', 'monitoring host'], () => {
         packInto(host.home);
         await host.run(block('sh', /^sudo npm install --global/m));
         const screen = await host.type(block('sh', /^mkdir .* rackwatch init$/m), dialogue);
-        // Other files wait for this lab. The test with Incus has the shipped delay.
+        // The test with Incus waits for the shipped delay.
         await host.run("echo 'limits: { InstanceDown.for: 1m }' >>rackwatch.yaml", '~/rackwatch');
         host.start(block('sh', /^rackwatch serve$/m), '~/rackwatch');
         const startMonitoring = block('sh', /^sudo rackwatch configure --for debian$/m);

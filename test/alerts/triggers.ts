@@ -1,4 +1,4 @@
-import { faultsWithoutPromql } from '../../../../src/checks/index.ts';
+import { faultsWithoutPromql } from '../../src/checks/index.ts';
 
 /** Faults of the monitoring itself, which no scenario of the demo covers, with their description. */
 export const monitoringFaults = {
@@ -264,3 +264,6 @@ export const proofs: readonly Proof[] = [
   .map(([alert, fault, labels = {}]) => ({ alert, fault, labels }));
 
 export const isMonitoringFault = (name: string): name is MonitoringFault => name in monitoringFaults;
+
+export const isOfProof = ({ alert, labels }: Proof, firing: Proof['labels']): boolean =>
+  firing['alertname'] === alert && Object.entries(labels).every(([name, value]) => firing[name] === value);

@@ -1,25 +1,17 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { play, type ScenarioRun } from '../../../../src/demo/scenario.ts';
-import { findScenario, scenarios } from '../../../../src/demo/scenarios/index.ts';
+import { isMonitoringFault, isOfProof, type MonitoringFault, type Proof, proofs } from '../../../alerts/triggers.ts';
 import { describeLab, until } from '../../../support/labs/lab.ts';
 import { slowdown } from '../../../support/labs/slowdown.ts';
-import { isMonitoringFault, type MonitoringFault, type Proof, proofs } from './faults.ts';
 import { startWatchedStack, type WatchedStack } from './watched-stack.ts';
 
-/** Faults end after half an hour of simulated time, which is two minutes of the test. Some values are read once a minute. */
+/** Factor by which all intervals are shortened. */
 const SPEED = 15 / slowdown;
 const MAX_WAIT_MS = 120_000;
 
-/**
- * Faults that do not hide each other begin together. Faults of a member, a quorum or everything come later.
- */
-const laterScenes = [
-  ['member-dies', 'route-missing', 'member-blocked'],
-  ['healed-alive', 'northd-stuck', 'bmc-silent', 'bgp-gone', 'switch-silent', 'dns-lost'],
-  ['evacuated-member-dies', 'filesystem-down', 'copies-lost', 'instance-ends'],
-  ['two-in-maintenance', 'quorum-lost', 'raft-lost', 'transit-lost'],
+/** Faults that do not hide each other begin together. */
+const scenes: readonly (readonly MonitoringFault[])[] = [
   [
-    'all-dark',
+    'nothing',
     'bad-configuration',
     'insight-throws',
     'series-repeated',
@@ -29,45 +21,14 @@ const laterScenes = [
     'mesh-split',
     'way-out-dead',
   ],
-  [
-    'agent-gone',
-    'anycast-stranger',
-    'scrapes-fail',
-    'clients-paused',
-    'cable-swapped',
-    'zone-old',
-    'host-suffers',
-    'prometheus-misconfigured',
-    'alertmanager-stops',
-  ],
+  ['scrapes-fail', 'host-suffers', 'prometheus-misconfigured', 'alertmanager-stops'],
   ['replica-stops'],
   ['rackwatch-stops'],
 ];
-const usedFaults = new Set(proofs.map(({ fault }) => fault));
-const firstScene = scenarios
-  .map(({ name }) => name)
-  .filter((name) => usedFaults.has(name) && !laterScenes.flat().includes(name));
-const scenes = [['nothing', ...firstScene], ...laterScenes];
-
-/** Their alerts compare with healthy values of the last minute, which the preceding `all-dark` has displaced. */
-const needsHistory = ['clients-paused', 'cable-swapped'];
-
-/** Each increases once in the first scene, which an alert can only detect with an earlier sample. */
-const countersOfEvents = [
-  'bmc_sel_events_total{member="abydos"}',
-  'bmc_log_entries{member="orilla"}',
-  'lxd_memory_OOM_kills_total{name="runner1"}',
-];
-
-interface Firing {
-  readonly labels: Readonly<Record<string, string>>;
-}
-
-const isOfProof = ({ alert, labels }: Proof, { labels: firingLabels }: Firing): boolean =>
-  firingLabels['alertname'] === alert && Object.entries(labels).every(([name, value]) => firingLabels[name] === value);
 
 const expectedOf = (scene: readonly string[]): readonly Proof[] => proofs.filter(({ fault }) => scene.includes(fault));
 
+/** The faults that no scenario of the demo has. labs/checks/demo-scenarios.ts triggers the other alerts. */
 describeLab('alertmanager', () => {
   let stack: WatchedStack;
 
@@ -75,19 +36,17 @@ describeLab('alertmanager', () => {
     stack = await startWatchedStack(SPEED);
     const areTargetsUp = async () => (await stack.prometheus.query('rackwatch_target_up == 1')).length >= 28;
     await until(areTargetsUp, { what: 'Prometheus sees all targets at both addresses', timeoutMs: 90_000 });
-    for (const counter of countersOfEvents) {
-      const hasHistory = async () => (await stack.prometheus.query(`${counter} offset 2s`)).length > 0;
-      await until(hasHistory, { what: `${counter} has a value before its event` });
-    }
+    const hasHistory = async () => (await stack.prometheus.query('rackwatch_build_info offset 2s')).length > 0;
+    await until(hasHistory, { what: 'the counters have a value before their events' });
   });
 
   afterAll(async () => {
     await stack?.close();
   });
 
-  const firing = async (): Promise<readonly Firing[]> => {
+  const firing = async () => {
     const results = await stack.prometheus.query('ALERTS{alertstate="firing"}');
-    return results.map(({ metric }) => ({ labels: metric }));
+    return results.map(({ metric }) => metric);
   };
 
   const causeFault: Readonly<Record<MonitoringFault, () => Promise<void> | void>> = {
@@ -108,20 +67,8 @@ describeLab('alertmanager', () => {
     'way-out-dead': () => stack.closeReceivers(),
   };
 
-  async function waitForHistory(): Promise<void> {
-    const query = `min(min_over_time(rackwatch_target_up{source=~"ceph|switch"}[${20 * slowdown}s])) == 1`;
-    const hasHistory = async () => (await stack.prometheus.query(query)).length > 0;
-    await until(hasHistory, { what: 'Ceph and the switch have answered for a while', everyMs: 500 });
-  }
-
-  /** Starts all faults of a scene at once. */
-  async function begin(scene: readonly string[]): Promise<readonly ScenarioRun[]> {
-    const { rack } = stack;
-    const plays = scene.filter((name) => !isMonitoringFault(name)).map((name) => play(rack.state, findScenario(name)));
-    for (const name of scene) if (isMonitoringFault(name)) await causeFault[name]();
-    await until(() => plays.every(({ log }) => log.length > 0), { what: 'all faults have started' });
-    if (scene === scenes[0]) await rack.reload();
-    return plays;
+  async function begin(scene: readonly MonitoringFault[]): Promise<void> {
+    for (const name of scene) await causeFault[name]();
   }
 
   /** Seconds from the start of the scene until each alert fired. */
@@ -144,8 +91,8 @@ describeLab('alertmanager', () => {
     expect(stack.differences).toEqual([]);
   });
 
-  test('every alert belongs to one scene', () => {
-    expect(scenes.flatMap(expectedOf).map(({ alert }) => alert)).toHaveLength(proofs.length);
+  test('every fault of the monitoring belongs to one scene', () => {
+    expect(scenes.flatMap(expectedOf)).toHaveLength(proofs.filter(({ fault }) => isMonitoringFault(fault)).length);
   });
 
   describe.each(scenes.map((scene) => ({ scene, expected: expectedOf(scene) })))('$scene', ({ expected, scene }) => {
@@ -159,15 +106,12 @@ describeLab('alertmanager', () => {
         return firingBefore.every((alert) => alert === 'Watchdog');
       };
       await until(isOver, { what: '', timeoutMs: MAX_WAIT_MS, everyMs: 500 }).catch(() => undefined);
-      if (scene.some((fault) => needsHistory.includes(fault))) await waitForHistory();
     });
 
     test('no alert fires before its fault, and all fire after it', { timeout: 240_000 * slowdown }, async () => {
       expect(firingBefore.filter((alert) => alert !== 'Watchdog')).toEqual([]);
       // An alert can end before the last fault has started.
-      const [firedAfter, plays] = await Promise.all([follow(expected), begin(scene)]);
-      for (const scenario of plays) scenario.stop();
-      stack.rack.state.resetAll();
+      const [firedAfter] = await Promise.all([follow(expected), begin(scene)]);
       const missing = expected.filter(({ alert }) => !firedAfter.has(alert));
       for (const { alert, fault } of expected) {
         process.stdout.write(`${alert}: by ${fault} after ${firedAfter.get(alert)?.toFixed(1) ?? '-'} s\n`);

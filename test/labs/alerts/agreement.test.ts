@@ -1,3 +1,0 @@
-import { testMainScenarios } from '../../alerts/agreement/scenario-tests.ts';
-
-testMainScenarios();

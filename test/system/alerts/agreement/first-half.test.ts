@@ -1,3 +1,0 @@
-import { testOtherScenarios } from '../../../alerts/agreement/scenario-tests.ts';
-
-testOtherScenarios(0);

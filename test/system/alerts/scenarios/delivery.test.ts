@@ -1,4 +1,0 @@
-import { describeLab } from '../../../support/labs/lab.ts';
-import { testDelivery } from './delivery.ts';
-
-describeLab('alertmanager', () => testDelivery('alertmanager'));
