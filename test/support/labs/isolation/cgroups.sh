@@ -17,7 +17,15 @@ list_cgroups() {
   done || true
 }
 
+# In version 2, a cgroup only has the controllers that its parent passes on. systemd does that on demand, and so does LXC.
+pass_controllers() { # FOLDER
+  local controller
+  [ -e "$1/cgroup.controllers" ] || return 0
+  for controller in $(<"$1/cgroup.controllers"); do echo "+$controller" >"$1/cgroup.subtree_control" || true; done 2>/dev/null
+}
+
 join_cgroup() { # FOLDER
+  pass_controllers "${1%/*}"
   mkdir "$1"
   if [ -e "$1/tasks" ] && [ -e "$1/cpuset.cpus" ]; then cp "$1"/../cpuset.{cpus,mems} "$1"; fi
   # Some kernels only allow real-time priority with this budget, which one run can have at a time.
@@ -47,12 +55,12 @@ mount_sys() {
 
 # Leaves the top cgroup of version 2 empty, so that containers can have controllers. LXC knows this name from systemd.
 delegate_controllers() {
-  local top controller
+  local top
   for top in /sys/fs/cgroup{,/unified}; do
     [ -e "$top/cgroup.controllers" ] || continue
     mkdir "$top/init.scope"
     echo $$ >"$top/init.scope/cgroup.procs"
-    for controller in $(<"$top/cgroup.controllers"); do echo "+$controller" >"$top/cgroup.subtree_control"; done
+    pass_controllers "$top"
   done
 }
 

@@ -17,7 +17,8 @@ hide_machine() {
     [ ! -d "$folder" ] || mount --no-mtab -t tmpfs -o mode=755 tmpfs "$folder"
   done
   mount -t tmpfs tmpfs /dev/shm
-  mkdir /run/lock /run/netns
+  mkdir /run/netns
+  mkdir -m 1777 /run/lock
   echo 'nameserver 127.0.0.1' >/run/no-resolver
   case $resolver in
     /run/*) install -D -m 644 /run/no-resolver "$resolver" ;;
@@ -42,6 +43,7 @@ create_home() {
   # The checkout can belong to another user, with sudo and on GitHub.
   printf '[safe]\ndirectory = "%s"\n' "$(realpath "$parts/../../../..")" >"$run/home/.gitconfig"
   printf '%s\n' offline=true update-notifier=false >"$run/home/.npmrc"
+  echo 'PS1="(isolated) $PS1"' >"$run/home/.bashrc"
 }
 
 # Any other variable could name a remote, a proxy, an agent or the configuration of a client.

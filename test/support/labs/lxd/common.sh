@@ -83,6 +83,8 @@ start_lxcfs() {
 # Starts the daemon in its namespace. Does not wait, because a member is only ready after enough others have started.
 start_lxd() {
   pid_of "$1" >/dev/null && return
+  [[ $LAB != *' '* ]] && setpriv --reuid=65534 --regid=65534 --clear-groups test -x "$LAB" ||
+    { echo "containers need a TMPDIR without spaces that all users can enter, unlike $TMPDIR" >&2; return 1; }
   mkdir -p "$LAB/$1"
   chmod 711 "$LAB/$1"
   LXD_DIR=$LAB/$1 setsid nohup "$enter" "$(netns "$1")" \

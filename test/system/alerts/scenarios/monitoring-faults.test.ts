@@ -36,8 +36,10 @@ describeLab('alertmanager', () => {
     stack = await startWatchedStack(SPEED);
     const areTargetsUp = async () => (await stack.prometheus.query('rackwatch_target_up == 1')).length >= 28;
     await until(areTargetsUp, { what: 'Prometheus sees all targets at both addresses', timeoutMs: 90_000 });
-    const hasHistory = async () => (await stack.prometheus.query('rackwatch_build_info offset 2s')).length > 0;
-    await until(hasHistory, { what: 'the counters have a value before their events' });
+    // Dead receivers end Watchdog, so its webhook only fails if it has arrived before. Counters also need a first value.
+    const pings = 'alertmanager_notifications_total{integration="webhook"} > 0';
+    const hasPinged = async () => (await stack.prometheus.query(pings)).length > 0;
+    await until(hasPinged, { what: 'a ping of the dead man’s switch', timeoutMs: MAX_WAIT_MS });
   });
 
   afterAll(async () => {
