@@ -36,7 +36,8 @@ const unit = {
   // Workers load modules once, so test files must restore changed globals and modules.
   isolate: false,
   execArgv,
-  env: { TMPDIR: process.env.RACKWATCH_TEST_FOLDER },
+  // Some tests start npm, which would ask its registry for a new version.
+  env: { TMPDIR: process.env.RACKWATCH_TEST_FOLDER, npm_config_update_notifier: 'false' },
 };
 
 /** Each of these areas needs both cores for QEMU, and would delay other labs. */

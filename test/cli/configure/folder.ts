@@ -27,6 +27,9 @@ export const allReceivers = (base: string, smtp = '192.0.2.1:587') => [
   { heartbeat: { url_file: 'secrets/heartbeat' } },
 ];
 
+/** `listen` for tests of `doctor`, which asks for a running rackwatch there. */
+export const unusedAddress = '127.0.0.1:1';
+
 /** A folder with a configuration and the secrets of `allReceivers`. */
 export function createFolder(settings: object, base = 'https://192.0.2.1') {
   const folder = temporaryFolder();

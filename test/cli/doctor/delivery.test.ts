@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { expect, onTestFinished, test } from 'vitest';
-import { createFolder, receiversOf } from '../configure/folder.ts';
+import { createFolder, receiversOf, unusedAddress } from '../configure/folder.ts';
 import { runCommand } from '../run-command.ts';
 
 test.each([
@@ -18,7 +18,12 @@ test.each([
   await once(server, 'listening');
   const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
   const notify = receiversOf(['slack', 'webhook', 'heartbeat']);
-  const { file } = createFolder({ notify, links: { alertmanager: url }, sources: { ceph: { managers: [url] } } });
+  const { file } = createFolder({
+    listen: unusedAddress,
+    notify,
+    links: { alertmanager: url },
+    sources: { ceph: { managers: [url] } },
+  });
   const { stderr } = await runCommand('doctor', '--config', file);
   expect(/.*receiver-name-in-metrics.*/.exec(stderr)?.[0] ?? '').toMatch(line);
 });

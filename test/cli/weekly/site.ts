@@ -6,7 +6,7 @@ import type { Digest } from '../../../src/report/digest.ts';
 import { sources } from '../../../src/sources/index.ts';
 import type { Assessment } from '../../../src/verdict/assessment.ts';
 import { FileFailures } from '../../../src/verdict/stored-file.ts';
-import { createFolder } from '../configure/folder.ts';
+import { createFolder, unusedAddress } from '../configure/folder.ts';
 
 export const digest: Digest = {
   sentence: 'Two outages, 15 minutes in all. Three things to do.',
@@ -38,6 +38,7 @@ export function createSite(alertmanager: string, cluster = 'rack1') {
   const links = { alertmanager, cluster, rackwatch: 'http://10.0.0.5:9947' };
   const notify = [withReport({ slack: { url_file: 'secrets/slack' } })];
   const { file, folder } = createFolder({
+    listen: unusedAddress,
     links,
     notify,
     expectations,
