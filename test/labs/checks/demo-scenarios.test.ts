@@ -1,4 +1,0 @@
-import { shortScenarios, testHealthyCluster, testScenarios } from './demo-scenarios.ts';
-
-testHealthyCluster();
-testScenarios(shortScenarios);

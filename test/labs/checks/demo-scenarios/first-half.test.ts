@@ -1,0 +1,4 @@
+import { shortScenarios, testHealthyCluster, testScenarios } from '../demo-scenarios.ts';
+
+testHealthyCluster();
+testScenarios(shortScenarios.filter((_, index) => index % 2 === 0));
