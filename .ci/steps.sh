@@ -61,7 +61,7 @@ test_on_node() {
 # test_with_seed SEED: runs the tests of both tiers that use random data, directly or through a helper.
 test_with_seed() {
   local users files
-  mapfile -t users < <(git grep -lE "'fast-check'|/seed\.ts'" -- 'test/*/*.ts' ':!test/support')
+  mapfile -t users < <(git grep -lE "'fast-check'|/seed\.ts'|choose.*/sample\.ts'" -- 'test/*/*.ts' ':!test/support')
   mapfile -t files < <(printf "/%s'\n" "${users[@]##*/}" | git grep -lFf - -- 'test/*.test.ts')
   step "tests with RACKWATCH_SEED=$1" env RACKWATCH_SEED="$1" .ci/only-loopback.sh npm test -- "${users[@]}" "${files[@]}"
   step "test/labs with RACKWATCH_SEED=$1" env RACKWATCH_SEED="$1" npm run test:labs -- "${users[@]}" "${files[@]}"
