@@ -57,22 +57,22 @@ export class FileOperations {
     this.#fs.rmSync(path, { recursive: true, force: true });
   }
 
-  /** Replaces a file atomically. */
-  replace(file: string, text: string, flush = false): void {
+  /** Replaces a file atomically. After a power failure, it has the old or the new content. */
+  replace(file: string, text: string): void {
     const { O_CREAT, O_TRUNC, O_WRONLY } = this.#fs.constants;
     this.#withFile(`${file}.new`, O_WRONLY | O_CREAT | O_TRUNC, (descriptor) => {
       this.#fs.writeFileSync(descriptor, text);
-      if (flush) this.#fs.fsyncSync(descriptor);
+      this.#fs.fsyncSync(descriptor);
     });
     this.rename(`${file}.new`, file);
   }
 
-  /** The same, even across a power failure. A repetition does not wait for the disk again. */
+  /** The same, but it has the new content. A repetition does not wait for the disk again. */
   replaceDurably(file: string, text: string, folder: string): void {
     const bytes = Buffer.from(text);
     const stored = this.size(file) === bytes.length && this.read(file, bytes.length);
     if (stored && bytes.equals(stored)) return;
-    this.replace(file, text, true);
+    this.replace(file, text);
     try {
       this.#withFile(folder, this.#fs.constants.O_RDONLY, (descriptor) => this.#fs.fsyncSync(descriptor));
     } catch {
@@ -83,7 +83,7 @@ export class FileOperations {
   /** Replaces the first `length` bytes, and keeps what another process appends meanwhile. */
   replaceStart(file: string, length: number, text: string): void {
     this.#withFile(file, this.#fs.constants.O_RDONLY, (old) => {
-      this.replace(file, text, true);
+      this.replace(file, text);
       const appended = this.#readAt(old, length, this.#fs.fstatSync(old).size - length);
       if (appended.length > 0) this.appendDurably(file, appended.toString(), file);
     });

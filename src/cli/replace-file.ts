@@ -22,14 +22,14 @@ export function removeDrafts(file: string): void {
  * Replaces the file atomically. Keeps its owner, and follows symbolic links.
  * @param mode by default, the old one
  */
-export function replaceFile(file: string, text: string, mode?: number, group?: number): void {
+export function replaceFile(file: string, text: string | Buffer, mode?: number, group?: number): void {
   const oldStats = existsSync(file) ? statSync(file) : undefined;
   const path = oldStats ? realpathSync(file) : file;
   const temporaryFile = `${path}.${process.pid}.draft`;
   const newMode = mode ?? (oldStats && oldStats.mode & 0o777);
   removeDrafts(path);
   try {
-    writeFileSync(temporaryFile, text, { flag: 'wx', mode: newMode ?? 0o644 });
+    writeFileSync(temporaryFile, text, { flag: 'wx', flush: true, mode: newMode ?? 0o644 });
     if (oldStats && process.getuid?.() === 0) chownSync(temporaryFile, oldStats.uid, oldStats.gid);
     if (group !== undefined) chownSync(temporaryFile, -1, group);
     if (newMode !== undefined) chmodSync(temporaryFile, newMode);

@@ -22,12 +22,15 @@ export interface GeneratedFile {
 export interface Destination extends ChecksumLocation {
   /** Id of the group that can read secrets. */
   readonly group: number;
-  /** Whether a file that rackwatch has not written may be replaced. */
+  /** Whether a file that rackwatch has not written may be replaced. A copy of it is kept. */
   readonly isReplaceable?: (path: string) => boolean;
 }
 
-/** `edited`: the user's version is kept. `conflict`: so it is, and a changed version waits in `PATH.new`. */
-export type Outcome = 'written' | 'unchanged' | 'removed' | 'edited' | 'conflict' | 'unreadable';
+/**
+ * `edited`: the user's version is kept. `conflict`: so it is, and a changed version waits in `PATH.new`. `copied`: this
+ * is the copy of a foreign file that was replaced.
+ */
+export type Outcome = 'written' | 'unchanged' | 'removed' | 'edited' | 'conflict' | 'unreadable' | 'copied';
 export type Outcomes = ReadonlyMap<string, Outcome>;
 
 /**
@@ -50,6 +53,9 @@ export function writeFiles(wanted: readonly GeneratedFile[], destination: Destin
   for (const path of listPending(destination)) removeDrafts(join(folder, path));
   save(checksumFile, before);
   save(pendingFileOf(destination), { version: 1, checksums });
+  for (const file of files)
+    if (isForeign(file, before[file.path], destination) && destination.isReplaceable?.(file.path))
+      outcomes.set(keepCopy(file.path, folder), 'copied');
   for (const file of files) outcomes.set(file.path, updateFile(file, before[file.path], destination));
   for (const [path, checksum] of Object.entries(before)) {
     if (outcomes.has(path) || path.includes('..') || checksumOfFile(join(folder, path)) !== checksum) continue;
@@ -101,9 +107,21 @@ const rename = (files: readonly GeneratedFile[], from: string, to: string): read
           : { ...file, text: file.text.replace(referenceTo(from), `/${basename(to)}`) },
       );
 
-const isEdited = ({ path, text }: GeneratedFile, lastChecksum: string | undefined, destination: Destination): boolean =>
-  ![undefined, lastChecksum, checksumOf(text)].includes(checksumOfFile(join(destination.folder, path))) &&
-  !destination.isReplaceable?.(path);
+const isForeign = ({ path, text }: GeneratedFile, lastChecksum: string | undefined, { folder }: Destination): boolean =>
+  ![undefined, lastChecksum, checksumOf(text)].includes(checksumOfFile(join(folder, path)));
+
+const isEdited = (file: GeneratedFile, lastChecksum: string | undefined, destination: Destination): boolean =>
+  isForeign(file, lastChecksum, destination) && !destination.isReplaceable?.(file.path);
+
+/** Never replaces an earlier copy with another content. @returns the path of the copy */
+function keepCopy(path: string, folder: string): string {
+  const content = readFileSync(join(folder, path));
+  const isTaken = (copy: string) => ![undefined, checksumOf(content)].includes(checksumOfFile(join(folder, copy)));
+  let copy = `${path}.before-rackwatch`;
+  for (let number = 2; isTaken(copy); number++) copy = `${path}.before-rackwatch.${number}`;
+  replaceFile(join(folder, copy), content, statSync(join(folder, path)).mode & 0o777);
+  return copy;
+}
 
 function updateFile(file: GeneratedFile, lastChecksum: string | undefined, destination: Destination): Outcome {
   const path = join(destination.folder, file.path);
@@ -141,11 +159,13 @@ export function describeOutcomes(outcomes: Outcomes, folder: string): readonly s
   const pathsWith = (...wanted: readonly Outcome[]) =>
     [...outcomes].flatMap(([path, outcome]) => (wanted.includes(outcome) ? [path] : []));
   const changed = pathsWith('written', 'removed');
+  const copies = pathsWith('copied');
   const shortNames = changed.map((path) => path.replace(/((?:rules|templates|secrets|dashboards)\/).*/, '$1'));
   return [
     changed.length > 0
       ? `Updated in ${folder}: ${[...new Set(shortNames)].join(', ')}`
       : `No file in ${folder} changed.`,
+    ...(copies.length > 0 ? [`Kept the replaced files as ${copies.join(', ')}`] : []),
     ...pathsWith('unreadable').map(
       (path) =>
         `! The checksums were damaged or from a newer release, and are now in ${path}. Each file that differs counts as edited.`,

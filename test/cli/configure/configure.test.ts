@@ -262,6 +262,19 @@ describe('the packages of Debian', () => {
     expect(readFileSync(join(root, 'etc/default/prometheus'), 'utf8')).toMatch(/^ARGS=".*for-grace-period=1m.*"$/m);
   });
 
+  test('a copy of each replaced file is kept, and a second run adds none', () => {
+    const root = createDebianRoot('0.28.1');
+    const read = (path: string) => readFileSync(join(root, path), 'utf8');
+    const originals = new Map(listFiles(root).map((path) => [path, read(path)]));
+    for (let run = 0; run < 2; run++) configureDebian(config(), root);
+    const replaced = [...originals].filter(([path, text]) => read(path) !== text);
+    expect(replaced.length).toBeGreaterThan(1);
+    const copies = listFiles(root).filter((path) => path.includes('.before-rackwatch'));
+    expect(new Map(copies.map((path) => [path.replace('.before-rackwatch', ''), read(path)]))).toEqual(
+      new Map(replaced),
+    );
+  });
+
   test('a Prometheus that already has a configuration is left alone', () => {
     const root = createDebianRoot('0.28.1');
     writeFileSync(join(root, 'etc/prometheus/prometheus.yml'), '# mine\n');
