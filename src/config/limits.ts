@@ -4,11 +4,12 @@ import { faults, faultsByName } from '../checks/index.ts';
 import { delayKey, type LimitSettings, limitsByKey } from '../checks/limits.ts';
 import type { Limit } from '../checks/template.ts';
 
-const numberSchemas = {
-  ratio: z.number().gt(0).max(1),
-  amount: z.number().gt(0),
+/** @param error for 0 and less, where these are not allowed */
+const numberSchemas = (error?: string) => ({
+  ratio: z.number().gt(0, error).max(1),
+  amount: z.number().gt(0, error),
   count: z.number().min(0),
-};
+});
 
 function switchOf({ mutes, name }: FaultDefinition) {
   const reason = name === 'Watchdog' ? 'it proves that alerts arrive' : mutes && 'it mutes other alerts';
@@ -20,9 +21,12 @@ function switchOf({ mutes, name }: FaultDefinition) {
 function thresholdKey([key, { defaultValue, help, kind }]: readonly [string, Limit]) {
   if (kind === 'constant') return [];
   const fault = faultsByName.get(key);
+  const number = numberSchemas(fault && !fault.mutes ? 'must be more than 0, or false to switch it off' : undefined)[
+    kind
+  ];
   const value: z.ZodType<number | false> = fault
-    ? z.union([numberSchemas[kind], switchOf(fault)], { error: 'expected a number, or false' })
-    : numberSchemas[kind];
+    ? z.union([number, switchOf(fault)], { error: 'expected a number, or false' })
+    : number;
   return [[key, value.default(defaultValue).describe(help)] as const];
 }
 

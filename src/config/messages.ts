@@ -10,7 +10,7 @@ export function describeIssue(issue: z.core.$ZodRawIssue): string | undefined {
     case 'invalid_value':
       return describeChoice(issue.values.map(String), issue.input);
     case 'too_small':
-      return describeBound('at least', issue.origin, issue.minimum);
+      return describeBound(issue.inclusive === false ? 'more than' : 'at least', issue.origin, issue.minimum);
     case 'too_big':
       return describeBound('at most', issue.origin, issue.maximum);
     case 'invalid_union':
@@ -24,7 +24,11 @@ function describeChoice(values: readonly string[], input: unknown): string {
   return `expected one of ${values.join(', ')}${typeof input === 'string' ? suggest(input, values) : ''}`;
 }
 
-function describeBound(direction: 'at least' | 'at most', origin: string, bound: number | bigint): string {
+function describeBound(
+  direction: 'at least' | 'more than' | 'at most',
+  origin: string,
+  bound: number | bigint,
+): string {
   const units: Readonly<Record<string, string>> = { string: ' characters', array: ' entries', set: ' entries' };
   if (direction === 'at least' && Number(bound) === 1 && origin in units)
     return origin === 'string' ? 'must not be empty' : 'must have at least one entry';

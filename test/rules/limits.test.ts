@@ -72,6 +72,7 @@ describe('rackwatch rules --config', () => {
     ['CephOsdDown.for: 10', 'not a duration, such as 10m'],
     ['CephOsdDown.for: 30m1h', 'not a duration, such as 10m'],
     ['CephOsdDown: 10m', 'CephOsdDown.for sets its delay'],
+    ['HostDiskNearlyFull: 0', 'must be more than 0, or false to switch it off'],
     ['OvnDatabaseSplit: 2', 'has no threshold'],
   ])('refuses %s', async (limits, reason) => {
     expect(await print(limits)).toMatchObject({ code: 1, stdout: '', stderr: expect.stringContaining(reason) });
