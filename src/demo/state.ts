@@ -189,6 +189,7 @@ export class RackState {
   resetAll(): void {
     for (const fault of Object.values(this.faults)) fault.clear();
     this.warnings.clear();
+    this.lxdConfig.delete('cluster.healing_threshold');
     for (const outages of [this.#linkOutages, this.sessionOutages, this.saturatedPeriods])
       for (const name of outages.names) outages.end(name, this.clock.now());
     for (const { name } of members) {

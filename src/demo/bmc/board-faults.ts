@@ -86,6 +86,8 @@ const logClearedEvent: BoardEvent = {
   data: [0x02, 0xff, 0xff],
 };
 
+const dated = (event: BoardEvent): BoardEvent => ({ ...event, loggedAt: Math.floor(Date.now() / 1000) });
+
 /** The event log holds 512 entries. */
 const NEARLY_FULL_ENTRIES = 470;
 
@@ -96,10 +98,10 @@ function createLogUpdater(board: Board, { criticalEvents, fullEventLogs, memoryE
   let wasFull = false;
   return () => {
     const errors = memoryErrors.get(board.name) ?? 0;
-    for (; loggedErrors < errors; loggedErrors++) board.events.push(memoryError);
+    for (; loggedErrors < errors; loggedErrors++) board.events.push(dated(memoryError));
     loggedErrors = errors;
     const isCritical = criticalEvents.has(board.name);
-    if (isCritical && !wasCritical) board.events.push({ ...memoryError, isCritical });
+    if (isCritical && !wasCritical) board.events.push(dated({ ...memoryError, isCritical }));
     wasCritical = isCritical;
     const isFull = fullEventLogs.has(board.name);
     if (isFull) while (board.events.length < NEARLY_FULL_ENTRIES) board.events.push(slowFanEvent);

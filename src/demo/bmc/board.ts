@@ -31,6 +31,8 @@ export interface BoardEvent {
   readonly data: readonly [number, number, number];
   /** Whether Redfish reports the event with the severity `Critical`. */
   readonly isCritical?: boolean;
+  /** In seconds since the epoch. Absent for the old entries. */
+  readonly loggedAt?: number;
 }
 
 /** A drive on a storage controller that the BMC can monitor. */

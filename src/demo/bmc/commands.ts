@@ -150,7 +150,11 @@ function readEvent({ board: { events } }: Context, data: Buffer): number[] {
   const id = requestedId === 0xffff ? events.length : Math.max(1, requestedId);
   const event = events[id - 1];
   if (!event) return NOT_PRESENT;
-  return [0, ...u16(id === events.length ? 0xffff : id + 1), ...buildEventRecord(event, id, STARTED_AT + id)];
+  return [
+    0,
+    ...u16(id === events.length ? 0xffff : id + 1),
+    ...buildEventRecord(event, id, event.loggedAt ?? STARTED_AT + id),
+  ];
 }
 
 function readPower({ board: { watts } }: Context, data: Buffer): number[] {

@@ -73,9 +73,10 @@ export function buildResources(board: Board): Readonly<Record<string, Json>> {
     },
     '/redfish/v1/Managers/1/LogServices/Log1/Entries': {
       'Members@odata.count': board.events.length,
-      Members: board.events.map(({ isCritical = false }, index) => ({
+      Members: board.events.map(({ isCritical = false, loggedAt }, index) => ({
         Id: String(index + 1),
         EntryType: 'SEL',
+        ...(loggedAt && { Created: `${new Date(1000 * loggedAt).toISOString().slice(0, 19)}+00:00` }),
         Severity: isCritical ? 'Critical' : 'OK',
         ...(isCritical && { Message: 'Uncorrectable ECC in P1-DIMMA1' }),
       })),

@@ -39,7 +39,15 @@ export const memberScenarios: readonly Scenario[] = [
     name: 'healed-alive',
     help: 'langara hangs with its power on, and LXD starts its instances on other members.',
     steps: [
-      { afterSeconds: 10, message: 'langara hangs', act: (state) => state.hang('langara') },
+      {
+        afterSeconds: 10,
+        message: 'langara hangs',
+        act: (state) => {
+          // The heartbeat notices the hang later, and the next step must come after the threshold.
+          state.lxdConfig.set('cluster.healing_threshold', '100');
+          state.hang('langara');
+        },
+      },
       { afterSeconds: 120, message: 'LXD moves the instances off langara', act: (state) => state.heal('langara') },
       { afterSeconds: REPAIR_SECONDS, message: 'langara is back', act: (state) => state.revive('langara') },
       { afterSeconds: 60, message: 'langara is being restored', act: (state) => state.restore('langara') },
