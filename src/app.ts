@@ -6,6 +6,7 @@ import { Reloader, type ReloadOptions } from './config/reloader.ts';
 import type { Config } from './config/schema.ts';
 import { DeliveryWatcher } from './delivery/watcher.ts';
 import { type Clock, type MonotonicMs, systemClock, type WallMs, wallOffset } from './engine/clock.ts';
+import type { CpuWatch } from './engine/cpu-shortage.ts';
 import { describeError } from './engine/errors.ts';
 import { yieldIfNeeded } from './engine/event-loop.ts';
 import { type FactsView, factsView } from './engine/insight.ts';
@@ -37,6 +38,8 @@ export interface AppOptions extends ReloadOptions {
   readonly clock?: Clock;
   /** Only `serve` writes the state file. Other commands just read it. */
   readonly writesStateFile?: boolean;
+  /** Commands that read once have none, because they could not repeat a read that it discards. */
+  readonly watchCpu?: CpuWatch | undefined;
   readonly processErrors?: () => ProcessErrors;
   /** Marks the status page as simulated and adds controls to it. */
   readonly demo?: DemoControls;
@@ -66,6 +69,13 @@ export interface DemoControls {
 /** Value of `?source=` for rackwatch's own metrics and the insights. */
 const SELF_SOURCE = 'rackwatch';
 
+/**
+ * Only unfiltered scrapes and `?source=rackwatch` include insights and process metrics, because other scrapes cover
+ * only a part of the cluster.
+ */
+const includesSelfIn = ({ sources, targets }: TargetFilter): boolean =>
+  targets.length === 0 && (sources.length === 0 || sources.includes(SELF_SOURCE));
+
 /** Time reserved within the scrape timeout for rendering and sending the response. */
 const RESPONSE_RESERVE_MS = 500;
 
@@ -88,6 +98,7 @@ export class App {
   #wallOffset: number;
   #pool: TargetPool;
   #oldPoolsClosed: Promise<unknown> = Promise.resolve();
+  #rendered: Promise<unknown> = Promise.resolve();
   readonly #assessment: Assessment;
   readonly #updates: UpdateSchedule;
   readonly #alertSamples = new AlertSamples();
@@ -100,11 +111,16 @@ export class App {
     this.#config = options.config;
     this.demo = options.demo;
     this.log = options.log;
-    this.delivery = new DeliveryWatcher(() => this.#config, this.#clock, this.log);
+    this.delivery = new DeliveryWatcher(
+      () => this.#config,
+      this.#clock,
+      this.log,
+      () => this.#assessment.memoryOf(SELF_SOURCE, ''),
+    );
     this.#reloader = new Reloader(options, this.#clock, (config) => this.#apply(config));
-    this.#pool = this.#openPool(options.config);
     const { writesStateFile = false, log } = options;
     this.#assessment = new Assessment(this.#settingsOf(options.config), { log, writesStateFile, clock: this.#clock });
+    this.#pool = this.#openPool(options.config);
     this.#updates = new UpdateSchedule(this.#clock, () => this.#update());
   }
 
@@ -121,11 +137,20 @@ export class App {
     return this.#clock.monotonic() + Math.max(timeoutMs - RESPONSE_RESERVE_MS, timeoutMs / 2);
   }
 
-  /** Reads the targets, updates the state, and returns the metrics text as a list of buffers. */
-  async scrape(deadline: MonotonicMs, filter: TargetFilter = allTargets): Promise<Buffer[]> {
+  /**
+   * Reads the targets, updates the state, and returns the metrics text as a list of buffers.
+   * @param isAbandoned whether the client has left. The text is then empty.
+   */
+  async scrape(deadline: MonotonicMs, filter: TargetFilter = allTargets, isAbandoned = () => false): Promise<Buffer[]> {
     const isSelfOnly = filter.sources.length > 0 && filter.sources.every((name) => name === SELF_SOURCE);
     const views = isSelfOnly ? [] : await this.#pool.scrape(deadline, filter, () => this.#updates.later());
-    return this.#render(views, filter);
+    if (!includesSelfIn(filter)) return this.#render(views, filter);
+    // One at a time, so that scrapes that time out while they wait take no CPU time from the next.
+    const text = this.#rendered.then(() => (isAbandoned() ? [] : this.#render(views, filter)));
+    this.#rendered = Promise.allSettled([text]).then(yieldIfNeeded);
+    const chunks = await text;
+    if (chunks.length === 0) this.#updates.soon();
+    return chunks;
   }
 
   /** Records a scrape from outside. `scrape` does not, because commands call it too. */
@@ -303,19 +328,16 @@ export class App {
     const options: PoolOptions = {
       log,
       clock: this.#clock,
+      watchCpu: this.#options.watchCpu,
+      memoryOf: this.#assessment.memoryOf,
       derive: (views, earlier) =>
         deriveForSources(this.#assessment.factsOf(views, this.#clock.now()), earlier, this.#assessment.remembered),
     };
     return new TargetPool(configuredSources(config, this.#options.sources), options, previous);
   }
 
-  /**
-   * Only unfiltered scrapes and `?source=rackwatch` include insights and process metrics, because other scrapes cover
-   * only a part of the cluster.
-   */
   async #render(views: readonly TargetView[], filter: TargetFilter): Promise<Buffer[]> {
-    const includesSelf =
-      filter.targets.length === 0 && (filter.sources.length === 0 || filter.sources.includes(SELF_SOURCE));
+    const includesSelf = includesSelfIn(filter);
     if (!includesSelf) this.#updates.soon();
     const [allViews, nowMs] = [this.#pool.views(), this.#now()];
     const evaluation = includesSelf ? this.#updates.run(() => this.#assessment.update(allViews, nowMs)) : undefined;

@@ -80,6 +80,7 @@ const layers: Readonly<Record<string, readonly string[] | 'all earlier'>> = {
     'errors',
     'event-loop',
     'limited-file',
+    'memory',
     'merge',
     'text/read-family',
     'units',

@@ -592,6 +592,28 @@ groups:
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
           last_seen_local: '{{ range printf "time() + rackwatch:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
 
+      - alert: RackwatchOverloaded
+        expr: rackwatch_scrapes:rackwatch_finding{check="RackwatchOverloaded"} == 1
+        for: 5m # a host is busy while it boots, or takes the instances of another
+        keep_firing_for: 5m
+        labels: { severity: warning, component: rackwatch }
+        annotations:
+          summary: rackwatch is short of CPU time
+          description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='RackwatchOverloaded', cluster=%q, thing=%q})" $labels.cluster $labels.thing | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
+            For five minutes, reads have timed out because rackwatch could not process their answers. It may miss faults.
+            Raise the CPU limit of its instance or service, or move it to a host with less load.
+          runbook_url: /runbooks/RackwatchOverloaded.md
+          dashboard_url: /d/rackwatch-cluster
+          dashboard_panel: "59633" # Faults
+          verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + rackwatch:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: >-
+            {{ with printf "rackwatch_scrapes:rackwatch_period{alert='RackwatchOverloaded', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
+            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+
       - alert: RackwatchReportNotSent
         expr: rackwatch_scrapes:rackwatch_finding{check="RackwatchReportNotSent"} == 1
         for: 60m # rackwatch tries again every minute, and a late report does no harm

@@ -46,6 +46,10 @@ export interface WatchedTarget {
   readonly shortLists?: ReadonlyMap<string, readonly string[]>;
   /** The age of the last facts of failed collectors, while these are in use. */
   readonly keptAgesMs?: ReadonlyMap<string, number>;
+  /** See `TargetView`. */
+  readonly maxAgeMs: number;
+  readonly watchedMs: number;
+  readonly starvedAgeSeconds?: number | undefined;
   /** Age of the target's data. */
   readonly ageSeconds: number;
 }
@@ -58,6 +62,8 @@ export interface CheckInput {
   readonly layers: readonly Layer[];
   readonly setup?: Setup | undefined;
   readonly counts: Counts;
+  /** Set if the counts have begun anew at this time, because the stored verdict had none. */
+  readonly countedSinceMs?: number | undefined;
   readonly services: Services;
   /** The rows of `services`. Empty if the insight `redundancy` is disabled. */
   readonly rows: readonly ServiceRow[];
@@ -71,6 +77,8 @@ export interface CheckInput {
   readonly servers?: ServerMembers;
   /** Expected things (learned or configured) that are missing now. */
   readonly missing: readonly KnownThing[];
+  /** Expected targets that their source has not been able to discover again since a restart or a reload. */
+  readonly undiscovered?: readonly KnownThing[];
   /** The client certificates of the configuration that no source reports. */
   readonly ownCertificates?: NonNullable<LxdFacts['certificates']>;
   readonly limits: Limits;
@@ -84,7 +92,7 @@ export interface CheckInput {
   /** Undefined if nobody expects notifications. */
   readonly delivery?: Delivery | undefined;
   readonly activeAlerts?: readonly ActiveAlert[] | undefined;
-  /** Findings of the previous verdict. Checks use them to keep reporting a fault while a source has no new data. */
+  /** Findings of the previous verdict. To keep one without data, a check uses `lacksInput` instead. */
   readonly previousFindings?: readonly DatedFinding[];
 }
 
@@ -109,14 +117,23 @@ export interface CheckContext extends CheckInput {
 /** A pure function from facts to faults. */
 export type Find = (context: CheckContext) => readonly Fault[];
 
+/**
+ * Why a check cannot refute a finding, although no read has failed. `unread`: a value is missing, and the finding becomes
+ * unknown after `stale_after`. `awaited`: the check has to watch for longer, and the fault is taken to go on.
+ */
+export type MissingInput = 'unread' | 'awaited';
+
+/** Is asked about a finding that is gone, or has a lower state. Without a result, current facts have shown that. */
+export type LacksInput = (previous: DatedFinding, context: CheckContext) => MissingInput | undefined;
+
 export interface Check {
   readonly part: ClusterPart;
   readonly needs?: RequiredCollectors;
   /** What `counts` must follow for this check. */
   readonly counter?: Counter;
   readonly find: Find;
-  /** For a finding that is gone: whether its input is missing, although no read has failed. It is then kept. */
-  lacksInput?(previous: Finding, facts: FactsView): boolean;
+  /** Keeps a finding that the check cannot refute. missing-input.ts has the usual cases. */
+  readonly lacksInput?: LacksInput;
 }
 
 export interface TargetInput extends CheckContext {

@@ -7,7 +7,7 @@ import type { Settling } from './settling.ts';
 
 /* The one place that delays findings. The field `settles` of their definitions says when, and for how long. */
 
-interface Past {
+export interface Past {
   readonly input: CheckInput;
   readonly previous: ReadonlyMap<string, DatedFinding>;
   /** Whether the last verdict rests on a complete read. */

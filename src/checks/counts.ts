@@ -16,6 +16,8 @@ export interface Counter {
   /** As in PromQL. With `increase`, a lower value means that the system has counted from 0 again. */
   readonly counts: 'changes' | 'increase';
   readonly windowMinutes: number;
+  /** rackwatch counts these events itself, so the value lacks those during its absence. */
+  readonly isOfRackwatch?: true;
   read(input: CounterInput, visit: Visit): void;
   /** Whether findings of the last verdict explain the steps of a thing. Its count then begins anew. */
   isExplained?(keys: readonly string[], findings: readonly DatedFinding[]): boolean;
@@ -38,6 +40,8 @@ export const countsOf = (counts: Counts, counter: Counter): readonly Count[] => 
   ...(counts.get(counter)?.values() ?? []),
 ];
 
+export const idOfCount = (keys: readonly string[]): string => keys.join('\n');
+
 export const totalOf = ({ steps }: Count): number => steps.reduce((total, { size }) => total + size, 0);
 
 interface Present extends CounterInput {
@@ -55,7 +59,7 @@ function advance(previous: ReadonlyMap<string, Count>, counter: Counter, present
   const next = new Map<string, Count>();
   counter.read(present, (keys, value) => {
     if (value === undefined) return;
-    const id = keys.join('\n');
+    const id = idOfCount(keys);
     const last = previous.get(id);
     next.set(id, last ? withValue(last, value, counter, nowMs) : { keys: [...keys], value, sinceMs: nowMs, steps: [] });
   });
@@ -78,15 +82,17 @@ function withValue(last: Count, value: Count['value'], { counts }: Counter, nowM
   return { keys, value, sinceMs: nowMs, steps: size > 0 ? [...steps, { atMs: nowMs, size }] : steps };
 }
 
+export const shiftCount = ({ keys, sinceMs, steps, value }: Count, stepMs: number): Count => ({
+  keys,
+  value,
+  sinceMs: sinceMs + stepMs,
+  steps: steps.map(({ atMs, size }) => ({ atMs: atMs + stepMs, size })),
+});
+
 /** Keeps the ages after a step of the wall clock. */
 export function shiftCounts(counts: Counts, stepMs: number): Counts {
-  const shift = ({ keys, sinceMs, steps, value }: Count): Count => ({
-    keys,
-    value,
-    sinceMs: sinceMs + stepMs,
-    steps: steps.map(({ atMs, size }) => ({ atMs: atMs + stepMs, size })),
-  });
   const shifted = new Map<Counter, ReadonlyMap<string, Count>>();
-  for (const [counter, own] of counts) shifted.set(counter, new Map([...own].map(([id, one]) => [id, shift(one)])));
+  for (const [counter, own] of counts)
+    shifted.set(counter, new Map([...own].map(([id, one]) => [id, shiftCount(one, stepMs)])));
   return shifted;
 }

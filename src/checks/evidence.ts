@@ -1,5 +1,9 @@
+import type { CheckContext, MissingInput } from './check.ts';
+import { asConfirmed, beginWait, type Past } from './confirmation.ts';
+import type { FaultDefinition } from './definition.ts';
 import type { DatedFinding, Finding, OldEvidence } from './finding.ts';
 import { findingKey, isWorse, lacksCollector } from './finding.ts';
+import { partsOfSource } from './watching/targets.ts';
 
 /** Relates findings to the reads that have failed (verdict/evidence/). No check has to do that itself. */
 export interface Evidence {
@@ -15,32 +19,48 @@ export const needsEvidence = (finding: Finding): boolean =>
   !lacksCollector(finding) &&
   (finding.oldEvidence !== undefined || (finding.ifConfirmed ?? finding).state !== 'unknown');
 
+/** One run of a check. */
+interface Run {
+  readonly definition: FaultDefinition;
+  readonly context: CheckContext;
+  readonly evidence: Evidence | undefined;
+  readonly past: Past;
+}
+
 /** Adds the previous findings of a check that have only ended, or become milder, because their facts are missing. */
 export function keepUnrefuted(
   found: readonly Finding[],
   previous: readonly DatedFinding[],
-  ofLost: Evidence['ofLost'],
+  run: Run,
 ): readonly Finding[] {
+  const { context, definition } = run;
   const byKey = new Map(found.map((finding) => [findingKey(finding), finding]));
   const kept = new Map<string, Finding>();
-  for (const old of previous.filter(needsEvidence)) {
+  for (const old of previous) {
     const current = byKey.get(old.key);
-    if (current && !isWorse(old.state, (current.ifConfirmed ?? current).state)) continue;
-    const oldEvidence = ofLost(old);
+    if (lacksCollector(old) || (current && !isWorse(old.state, (current.ifConfirmed ?? current).state))) continue;
+    const missing = definition.check?.lacksInput?.(old, context);
+    const oldEvidence = findOldEvidence(old, missing, run);
     if (!oldEvidence) continue;
-    if (!oldEvidence.isExpired) kept.set(old.key, { ...undated(old), oldEvidence });
+    if (!oldEvidence.isExpired) kept.set(old.key, waitOn({ ...undated(old), oldEvidence }, missing, run));
     else if (!current && !old.isUnconfirmed) kept.set(old.key, asUnknown(old, oldEvidence));
   }
   return [...found.filter((finding) => !kept.has(findingKey(finding))), ...kept.values()];
 }
 
-/** The default of `stale_after`. */
-const MAX_AGE_MS = 180_000;
+/** A fault that is taken to go on is confirmed in time. After a failed read, it waits for the next good one. */
+const waitOn = (finding: Finding, missing: MissingInput | undefined, { definition, past }: Run): Finding =>
+  missing === 'awaited' && finding.isUnconfirmed ? beginWait(asConfirmed(finding), past, definition.settles) : finding;
 
-/** See `Check.lacksInput`. */
-export function withoutInput({ oldEvidence }: Finding, nowMs: number): OldEvidence {
-  const readAtMs = oldEvidence?.readAtMs ?? nowMs;
-  return { readAtMs, unread: [], isExpired: nowMs - readAtMs >= MAX_AGE_MS };
+function findOldEvidence(old: DatedFinding, missing: MissingInput | undefined, run: Run): OldEvidence | undefined {
+  const { nowMs, targets } = run.context;
+  if (missing === 'awaited') return { readAtMs: nowMs, isExpired: false, ...old.oldEvidence, unread: [] };
+  const ofReads = needsEvidence(old) ? run.evidence?.ofLost(old) : undefined;
+  if (ofReads || !missing) return ofReads;
+  const cause = old.cause && run.past.previous.get(findingKey(old.cause));
+  const { readAtMs = nowMs, unread = [] } = old.oldEvidence ?? cause?.oldEvidence ?? {};
+  const ofPart = targets.filter(({ profile }) => partsOfSource(profile).includes(old.part));
+  return { readAtMs, unread, isExpired: ofPart.every(({ maxAgeMs }) => nowMs - readAtMs >= maxAgeMs) };
 }
 
 /** Ends a kept finding if current facts show a worse fault in its place, as when the last server of a group is silent. */
@@ -53,7 +73,7 @@ export function withoutSuperseded(findings: readonly Finding[]): readonly Findin
 }
 
 /** The finding without the fields that each verdict derives anew. */
-export function undated(finding: DatedFinding): Finding {
+function undated(finding: DatedFinding): Finding {
   const { acceptedUntilMs: _accepted, cause: _cause, isMaintenance: _maintenance, key: _key, ...rest } = finding;
   return rest;
 }

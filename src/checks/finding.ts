@@ -176,6 +176,10 @@ export function indexByThing<F extends Finding>(findings: readonly F[]): (thing:
 export const lacksCollector = ({ state, subject }: Finding): boolean =>
   state === 'unknown' && subject.kind === 'collector';
 
+/** A whole server is out of service. */
+export const isAbsence = ({ isOutOfService = false, subject }: Finding): boolean =>
+  subject.kind === 'server' && isOutOfService;
+
 export const findingKey = ({ check, thing }: FindingId): string => `${check} ${thing}`;
 
 /** Assigns a fault to a member, so that the member explains the fault if it is out of service. */

@@ -3,6 +3,7 @@ import type { FaultName } from '../engine/fault-names.ts';
 import type { Check } from './check.ts';
 import { type Counter, countsOf, totalOf } from './counts.ts';
 import { type DatedFinding, type Fault, plural } from './finding.ts';
+import { untilCounted } from './missing-input.ts';
 import type { Limits } from './template.ts';
 
 interface Flapping<L extends string> extends Pick<Counter, 'counts' | 'windowMinutes'> {
@@ -43,7 +44,7 @@ export function flappingCheck<const L extends string>(flapping: Flapping<L>): Ch
         const text = `${fault.text} ${plural(totalOf(count), 'time')} in ${windowMinutes} minutes`;
         return { ...fault, state: 'degraded', labels, text, isEarlyWarning: true };
       });
-  return { part, counter, find };
+  return { part, counter, find, lacksInput: untilCounted(counter) };
 }
 
 const isExcused = ({ acceptedUntilMs, cause, thing }: DatedFinding): boolean =>

@@ -3,7 +3,7 @@ import { merge } from '../engine/merge.ts';
 import { type CheckInput, runCheck } from './check.ts';
 import { beginWait, confirmByEffects, pastOf, shareWaits } from './confirmation.ts';
 import type { FaultDefinition } from './definition.ts';
-import { type Evidence, keepUnrefuted, needsEvidence, withoutInput, withoutSuperseded } from './evidence.ts';
+import { type Evidence, keepUnrefuted, needsEvidence, withoutSuperseded } from './evidence.ts';
 import type { Finding } from './finding.ts';
 import { enumerate, titleOf } from './finding.ts';
 import { componentFaults } from './hardware/components.ts';
@@ -17,6 +17,7 @@ import { memoryFaults } from './instances/memory.ts';
 import { processFaultsOfInstances } from './instances/processes.ts';
 import { resourceFaults } from './instances/resources.ts';
 import { stateFaults } from './instances/state.ts';
+import { withKeptJoins } from './kept-joins.ts';
 import { hasLoneProject, withShortNames } from './lone-project.ts';
 import { absenceFaults } from './members/absence.ts';
 import { certificateFaults } from './members/certificates.ts';
@@ -182,18 +183,20 @@ export function findFaults(input: CheckInput, evidence?: Evidence): readonly Fin
   const isProjectOmitted = hasLoneProject(input);
   const context = merge(input, { check: '', findings });
   const previousByCheck = groupBy(input.previousFindings ?? [], ({ check }) => check);
-  for (const { check, name, settles } of faults) {
+  for (const definition of faults) {
+    const { check, name, settles } = definition;
+    if (!check) continue;
+    const own = { ...context, check: name };
     const supersededBy = worseFaults.get(name);
-    const found = (check ? runCheck(check, { ...context, check: name }) : []).map((fault) => {
+    const found = runCheck(check, own).map((fault) => {
       const named = isProjectOmitted ? withShortNames(fault) : fault;
       const finding = supersededBy ? { ...named, supersededBy } : named;
       const oldEvidence = needsEvidence(finding) && !finding.oldEvidence ? evidence?.ofFound(finding) : undefined;
       return beginWait(oldEvidence ? { ...finding, oldEvidence } : finding, past, settles, oldEvidence?.readAtMs);
     });
     const previous = previousByCheck.get(name);
-    const ofLost: Evidence['ofLost'] = (old) =>
-      check?.lacksInput?.(old, input.facts) ? withoutInput(old, input.nowMs) : evidence?.ofLost(old);
-    for (const finding of previous ? keepUnrefuted(found, previous, ofLost) : found) findings.push(finding);
+    const all = previous ? keepUnrefuted(found, previous, { definition, context: own, evidence, past }) : found;
+    for (const finding of all) findings.push(finding);
   }
-  return shareWaits(confirmByEffects(withoutSuperseded(findings)), past);
+  return shareWaits(withKeptJoins(confirmByEffects(withoutSuperseded(findings)), past), past);
 }

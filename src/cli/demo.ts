@@ -9,6 +9,7 @@ import { configSchema } from '../config/schema.ts';
 import type { DemoRack } from '../demo/index.ts';
 import { chooseRackSize, type RackSize } from '../demo/size.ts';
 import { type Clock, systemClock } from '../engine/clock.ts';
+import { createCpuWatch } from '../engine/cpu-shortage.ts';
 import type { TargetView } from '../engine/target.ts';
 import { insights } from '../insights/index.ts';
 import { sources, sourcesOn } from '../sources/index.ts';
@@ -35,6 +36,7 @@ export async function demo(options: CliOptions): Promise<number> {
       config,
       sources: withStoredSamples(sourcesOn(rack.probes.network), rack.samplesOf),
       insights,
+      watchCpu: createCpuWatch(),
       log: createLogger(config.log.level),
       clock,
       demo: runner,

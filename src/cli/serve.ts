@@ -10,6 +10,7 @@ import { wantsWeeklyReport } from '../config/notify.ts';
 import { parseConfig } from '../config/problems.ts';
 import { type Config, listenAddress } from '../config/schema.ts';
 import { bracketIPv6 } from '../engine/brackets.ts';
+import { createCpuWatch } from '../engine/cpu-shortage.ts';
 import { describeError } from '../engine/errors.ts';
 import { buildServer } from '../http/server.ts';
 import { loadWebConfig } from '../http/web-config.ts';
@@ -41,7 +42,15 @@ export async function serve({ config: file = '', listen, source: sourceNames = [
   const processErrors = () => ({ faults: errorHandler.count, droppedLines: logDestination.dropped });
   await disk.startThread();
   process.on('exit', endIfDiskHangs);
-  const app = openApp(file, { config, configFile: file, pick, log, processErrors, writesStateFile: true });
+  const app = openApp(file, {
+    config,
+    configFile: file,
+    pick,
+    log,
+    processErrors,
+    watchCpu: createCpuWatch(),
+    writesStateFile: true,
+  });
   const address = listen === undefined ? config.listen : parseListen(listen);
   const server = await listenOn(app, address, config);
   log.info({ url: serverUrl(server) }, 'listening');

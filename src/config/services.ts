@@ -2,6 +2,7 @@ import { isIPv4 } from 'node:net';
 import * as z from 'zod';
 import { bracketIPv6 } from '../engine/brackets.ts';
 import { SourceError } from '../engine/errors.ts';
+import type { Memory } from '../engine/memory.ts';
 import { gauge } from '../engine/metric.ts';
 import type { Collector, DiscoveredAddress, OpenSource, TargetSpec } from '../engine/source.ts';
 import type { ControlAddress, ControlChannel } from '../protocols/control/channel.ts';
@@ -176,8 +177,8 @@ export class ServiceDiscovery {
   }
 
   /** Searches for matching instances, updates the targets and returns their number. @throws SourceError */
-  async find(signal: AbortSignal): Promise<number> {
-    this.#instances = await this.#finder.find(signal);
+  async find(signal: AbortSignal, memory: Memory): Promise<number> {
+    this.#instances = await this.#finder.find(signal, memory);
     this.#targets.replace(this.#instances.map(({ member, name, project }) => ({ project, name, member })));
     return this.#instances.length;
   }
@@ -232,8 +233,8 @@ export function instancesCollector<Facts extends DiscoveryFacts>(source: string)
     scope: 'discovery',
     help: 'Finds services in instances. Without it, only services listed under `servers` are read.',
     metrics: [foundInstances],
-    async collect({ client, emit, signal }) {
-      const count = await client.find(signal);
+    async collect({ client, emit, memory, signal }) {
+      const count = await client.find(signal, memory);
       emit(foundInstances, {}, count);
       // The cast is safe: each target provides only a subset of the facts of its source.
       return { found: count, unmatchedRules: client.unmatchedRules } as Facts;

@@ -2,10 +2,13 @@ import { loadHttpOptions } from '../config/http-access.ts';
 import { LOCAL_ALERTMANAGER } from '../config/notify.ts';
 import { type Config, clusterLabelOf } from '../config/schema.ts';
 import { codeOf, describeError, type ErrorCode } from '../engine/errors.ts';
+import { type Memory, remember } from '../engine/memory.ts';
 import type { Delivery } from '../model/delivery.ts';
 import { type FiringAlert, JsonApi, readAlerts, readFiringAlerts } from '../protocols/prometheus/api.ts';
 
 const TIMEOUT_MS = 10_000;
+
+export const ALERTMANAGER = 'alertmanager';
 
 /** With other errors, such as a login page or an unknown certificate, Prometheus may well reach Alertmanager. */
 const outageCodes: readonly ErrorCode[] = ['connect', 'timeout', 'unavailable'];
@@ -19,21 +22,30 @@ export interface Reading extends Pick<Delivery, 'alertmanager' | 'reason'> {
 export class AlertmanagerLink {
   readonly #getConfig: () => Config;
   readonly #isConfigured: boolean;
-  #hasOwnRoutes = false;
-  #hasSeenWatchdog = false;
+  readonly #memory: Memory;
 
   /** @param isConfigured whether this is `links.alertmanager`. The local address is a guess, so it gets no login. */
-  constructor(getConfig: () => Config, isConfigured: boolean) {
+  constructor(getConfig: () => Config, isConfigured: boolean, memory: Memory) {
+    this.#memory = memory;
     this.#getConfig = getConfig;
     this.#isConfigured = isConfigured;
   }
 
   get hasSeenWatchdog(): boolean {
-    return this.#hasSeenWatchdog;
+    return this.#proof === 'watchdog';
   }
 
   get isOurs(): boolean {
-    return this.#isConfigured || this.#hasOwnRoutes || this.#hasSeenWatchdog;
+    return this.#isConfigured || this.#proof !== undefined;
+  }
+
+  /** What has shown that it belongs to this cluster. */
+  get #proof(): string | undefined {
+    return this.#memory.get(ALERTMANAGER).get(this.#name);
+  }
+
+  get #name(): string {
+    return this.#isConfigured ? 'configured' : 'local';
   }
 
   /** Never rejects. */
@@ -62,15 +74,16 @@ export class AlertmanagerLink {
     const watchdogs = await readOwnAlerts(api, 'Watchdog', signal);
     const isOfCluster = matchCluster(this.#getConfig(), watchdogs);
     const hasWatchdog = watchdogs.some(isOfCluster);
-    this.#hasSeenWatchdog ||= hasWatchdog;
+    if (hasWatchdog) remember(this.#memory, ALERTMANAGER, this.#name, 'watchdog');
     // The inhibition rules of every release name this alert.
-    if (!this.isOurs) this.#hasOwnRoutes = (await api.getText('/api/v2/status', signal)).includes('RackwatchDown');
+    if (!this.isOurs && (await api.getText('/api/v2/status', signal)).includes('RackwatchDown'))
+      remember(this.#memory, ALERTMANAGER, this.#name, 'routes');
     if (!this.isOurs)
       return { alertmanager: 'unknown', reason: 'the Alertmanager on this host lacks the configuration of rackwatch' };
     const alerts = (await readFiringAlerts(api, signal)).filter(isOfCluster);
     if (hasWatchdog) return { alertmanager: 'works', alerts };
     // One Prometheus for many clusters has one Watchdog.
-    return watchdogs.length > 0 && !this.#hasSeenWatchdog
+    return watchdogs.length > 0 && !this.hasSeenWatchdog
       ? {
           alertmanager: 'unknown',
           reason: 'the alert Watchdog has another label `cluster` than `links.cluster`',

@@ -1,8 +1,10 @@
 import type { Logger } from 'pino';
 import type { Config } from '../config/schema.ts';
+import { cleanTexts } from '../engine/clean-text.ts';
 import type { Clock, MonotonicMs } from '../engine/clock.ts';
+import type { Memory } from '../engine/memory.ts';
 import type { ActiveAlert, Delivery } from '../model/delivery.ts';
-import { AlertmanagerLink, type Reading } from './alertmanager.ts';
+import { ALERTMANAGER, AlertmanagerLink, type Reading } from './alertmanager.ts';
 
 /** The rules support scrape intervals of up to two minutes. */
 export const MAX_SCRAPE_GAP_MS = 135_000;
@@ -17,6 +19,7 @@ export class DeliveryWatcher {
   readonly #getConfig: () => Config;
   readonly #clock: Clock;
   readonly #log: Logger;
+  readonly #getMemory: () => Memory;
   #links: readonly AlertmanagerLink[] = [];
   #settings = '';
   #last: Answer | undefined;
@@ -28,7 +31,8 @@ export class DeliveryWatcher {
   #scrapedAt: MonotonicMs | undefined;
   #scrapesOfService: Delivery['scrapes'] | undefined;
 
-  constructor(getConfig: () => Config, clock: Clock, log: Logger) {
+  constructor(getConfig: () => Config, clock: Clock, log: Logger, getMemory: () => Memory) {
+    this.#getMemory = getMemory;
     this.#log = log;
     this.#getConfig = getConfig;
     this.#clock = clock;
@@ -84,7 +88,7 @@ export class DeliveryWatcher {
     this.#failingSince = delayMs === 0 || lacksPrometheus ? undefined : (this.#failingSince ?? now);
     this.#alertmanager = now - (this.#failingSince ?? now) >= delayMs ? alertmanager : 'waiting';
     this.#last = reading;
-    this.#alerts = alerts ?? (this.#alertmanager === 'waiting' ? this.#alerts : []);
+    this.#alerts = cleanTexts(alerts) ?? (this.#alertmanager === 'waiting' ? this.#alerts : []);
   }
 
   /** For a command, which is not scraped and cannot wait. @param service the state of the running rackwatch */
@@ -94,7 +98,7 @@ export class DeliveryWatcher {
     const own = this.#last?.alertmanager ?? 'unknown';
     const mayArrive =
       own === 'no-watchdog' && (service?.alertmanager === 'waiting' || service?.alertmanager === 'works');
-    // Only the service remembers that the local Alertmanager was ours.
+    // Without access to the state file, only the service knows that the local Alertmanager was ours.
     const wasOurs = own === 'unknown' && service?.alertmanager === 'silent';
     this.#alertmanager = mayArrive ? 'waiting' : wasOurs ? 'silent' : own;
     if (wasOurs && this.#last) this.#last = { ...this.#last, reason: service.reason };
@@ -116,9 +120,11 @@ export class DeliveryWatcher {
     const settings = JSON.stringify([links.alertmanager?.href, links.cluster, notify.length > 0]);
     if (settings === this.#settings) return;
     this.#settings = settings;
+    const memory = this.#getMemory();
+    if (memory.get(ALERTMANAGER).get('settings') !== settings) memory.set(ALERTMANAGER, [['settings', settings]]);
     const candidates: AlertmanagerLink[] = [];
-    if (links.alertmanager) candidates.push(new AlertmanagerLink(this.#getConfig, true));
-    if (notify.length > 0) candidates.push(new AlertmanagerLink(this.#getConfig, false));
+    if (links.alertmanager) candidates.push(new AlertmanagerLink(this.#getConfig, true, memory));
+    if (notify.length > 0) candidates.push(new AlertmanagerLink(this.#getConfig, false, memory));
     this.#links = candidates;
     this.#last = undefined;
     this.#failingSince = undefined;

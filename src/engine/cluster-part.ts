@@ -25,6 +25,8 @@ export interface SourceProfile {
   hasAnswered?(facts: object): boolean;
   /** False if the facts only report that the system is silent or out of date. They then end no finding. */
   isCurrent?(facts: object): boolean;
+  /** Whether the facts report a fault that may only be a timeout. A process that is short of CPU time discards them. */
+  mayRestOnTimeout?(facts: object): boolean;
   /** Maps a kind of monitored object, such as `osd` or `session`, to the UID of its dashboard. */
   readonly dashboards: Readonly<Record<string, string>>;
 }

@@ -2,6 +2,7 @@ import { setMaxListeners } from 'node:events';
 import { raceAbort } from './abort.ts';
 import { cleanTexts } from './clean-text.ts';
 import { codeOf, describeError, OutOfServiceError, SourceError } from './errors.ts';
+import { createMemory, type Memory } from './memory.ts';
 import { protectReservedNames } from './reserved-names.ts';
 import { type CollectorOutcome, type CollectorRead, failedRead, type Snapshot, withReads } from './snapshot.ts';
 import type { Collector, Io, TargetSettings } from './source.ts';
@@ -13,6 +14,7 @@ export interface CycleInput<Client> extends Io {
   readonly source: { readonly name: string; readonly collectors: readonly Collector<Client, object>[] };
   readonly spec: { readonly name: string; readonly client: Client };
   readonly settings: Pick<TargetSettings, 'timeout'> & SeriesLimitSettings & Record<string, unknown>;
+  readonly memory?: Memory;
 }
 
 /** Runs the collectors of a target concurrently. If one fails, only its samples and facts are missing. */
@@ -65,7 +67,7 @@ async function runCollector<Client>(
   limit: SeriesLimit,
   signal: AbortSignal,
 ): Promise<CollectorResult> {
-  const { clock, log, settings, spec } = input;
+  const { clock, log, memory = createMemory(), settings, spec } = input;
   const buffer = new SampleBuffer(limit);
   const { failedItems, reportItemError, reportUnread, unreadOf } = trackItems();
   const startedAt = clock.monotonic();
@@ -84,6 +86,7 @@ async function runCollector<Client>(
       signal,
       emit: buffer.emit,
       family,
+      memory,
       reportItemError,
       reportUnread,
       log,

@@ -189,6 +189,7 @@ export type FaultName =
   | 'RackwatchFaultCaught'
   | 'RackwatchInsightFailing'
   | 'RackwatchLogLost'
+  | 'RackwatchOverloaded'
   | 'RackwatchReplicaDown'
   | 'RackwatchReportNotSent'
   | 'RackwatchSamplesRefused'

@@ -89,3 +89,12 @@ export const countSeries = (snapshot: Snapshot): number =>
   exposedTexts(snapshot)
     .flatMap((families) => [...families.values()])
     .reduce((sum, { series }) => sum + series, 0);
+
+/** Whether at least one collector that requires a response from the target has succeeded. */
+export function hasAnswered({ outcomes }: Snapshot): boolean {
+  const relevantOutcomes = outcomes.filter((outcome) => outcome.provesReachable);
+  return (relevantOutcomes.length > 0 ? relevantOutcomes : outcomes).some(isExposed);
+}
+
+export const hasTimedOut = ({ outcomes }: Snapshot): boolean =>
+  outcomes.some(({ failure }) => failure?.code === 'timeout');

@@ -1,5 +1,6 @@
 import { waitAtMost } from './clock.ts';
 import { SourceError } from './errors.ts';
+import { createMemory, type Memory } from './memory.ts';
 import type { AnySource, Derived, DiscoveredAddress, Io, OpenSource, TargetDescription, TargetSpec } from './source.ts';
 import { Target, type TargetInput } from './target.ts';
 
@@ -8,12 +9,15 @@ export interface DescribedTarget extends TargetDescription {
   readonly target: string;
 }
 
+const MATCHED_HOST = 'matched_host';
+
 /** An opened source with a Target for each of its current specs. */
 export class SourceRuntime {
   readonly source: AnySource;
   readonly fingerprint: string | undefined;
   /** Hosts that were matched to members. They stay matched while their member does not answer. */
-  readonly matchedMembers = new Map<string, string>();
+  readonly matchedMembers: Map<string, string>;
+  readonly #memory: Memory;
   readonly #configuredMembers: ReadonlyMap<string, string>;
   readonly #settings: TargetInput['settings'];
   readonly #io: Io;
@@ -27,6 +31,9 @@ export class SourceRuntime {
     this.#settings = settings;
     this.#configuredMembers = settings.members;
     this.#io = { ...io, log: io.log.child({ source: source.name }) };
+    this.#memory = io.memoryOf?.(source.name, '') ?? createMemory();
+    this.matchedMembers = new Map(this.#memory.get(MATCHED_HOST));
+    this.#useMatches();
     this.#openSource = source.open(settings, this.#io);
   }
 
@@ -47,9 +54,14 @@ export class SourceRuntime {
     const changes = [...matches].filter(([host, member]) => this.matchedMembers.get(host) !== member);
     if (changes.length === 0) return false;
     for (const [host, member] of changes) this.matchedMembers.set(host, member);
-    Object.assign(this.#settings, { members: new Map([...this.matchedMembers, ...this.#configuredMembers]) });
+    this.#memory.set(MATCHED_HOST, this.matchedMembers);
+    this.#useMatches();
     for (const target of this.targets()) target.expire();
     return true;
+  }
+
+  #useMatches(): void {
+    Object.assign(this.#settings, { members: new Map([...this.matchedMembers, ...this.#configuredMembers]) });
   }
 
   probe(address: string, module: string): Target {

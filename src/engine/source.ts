@@ -2,8 +2,10 @@ import type { Logger } from 'pino';
 import type { z } from 'zod';
 import type { Clock } from './clock.ts';
 import type { SourceProfile } from './cluster-part.ts';
+import type { CpuWatch } from './cpu-shortage.ts';
 import type { ErrorCode } from './errors.ts';
 import type { EntryKeys } from './kept-facts.ts';
+import type { Memory } from './memory.ts';
 import type { Emit, Metric } from './metric.ts';
 import type { OpenFamily } from './text/family-text.ts';
 
@@ -11,6 +13,10 @@ import type { OpenFamily } from './text/family-text.ts';
 export interface Io {
   readonly log: Logger;
   readonly clock: Clock;
+  /** Without it, each timeout counts against its target. */
+  readonly watchCpu?: CpuWatch | undefined;
+  /** The stored memory of a target, or with an empty name, that of its source. */
+  readonly memoryOf?: ((source: string, target: string) => Memory) | undefined;
 }
 
 export interface CollectInput<Client, Config = unknown> {
@@ -28,6 +34,8 @@ export interface CollectInput<Client, Config = unknown> {
   readonly reportUnread: (item: string, shortLists?: readonly string[]) => void;
   /** Opens a metric family, to pass through a target's own Prometheus metrics. See `regroupText`. */
   readonly family: OpenFamily;
+  /** That of the target. */
+  readonly memory: Memory;
   readonly log: Logger;
   readonly clock: Clock;
 }

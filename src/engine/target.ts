@@ -2,13 +2,22 @@ import { waitAtMost } from './clock.ts';
 import { runCycle } from './cycle.ts';
 import { codeOf, describeError, type ErrorCode } from './errors.ts';
 import { type KeptRead, keepUnread, withKept } from './kept-reads.ts';
+import { createMemory, type Memory } from './memory.ts';
 import { merge } from './merge.ts';
 import { ScrapeHistory } from './scrape-history.ts';
-import { type CollectorRead, failedRead, isExposed, type Snapshot, withReads } from './snapshot.ts';
+import {
+  type CollectorRead,
+  failedRead,
+  hasAnswered,
+  hasTimedOut,
+  isExposed,
+  type Snapshot,
+  withReads,
+} from './snapshot.ts';
 import type { AnySource, Collector, Io, TargetSettings, TargetSpec } from './source.ts';
 
 export interface TargetInput extends Io {
-  readonly source: Pick<AnySource, 'name' | 'collectors'>;
+  readonly source: Pick<AnySource, 'name' | 'collectors'> & Partial<Pick<AnySource, 'profile'>>;
   readonly spec: TargetSpec<unknown>;
   /** The common settings and the source's own configuration keys. */
   readonly settings: TargetSettings & Record<string, unknown>;
@@ -24,12 +33,16 @@ export interface TargetView {
   readonly lastCycle?: Snapshot;
   readonly up: boolean;
   readonly ageSeconds?: number;
+  /** Time since its first answer. A restart, or a reload that changes its source, begins it anew. */
+  readonly watchedMs?: number;
   /** `stale_after`. */
-  readonly maxAgeMs?: number;
+  readonly maxAgeMs: number;
   /** Age of `lastCycle`, if it has failed. */
   readonly failureAgeSeconds?: number;
   /** Set if no cycle has ended within `stale_after`, because nobody asked for one. `up` is then out of date. */
   readonly isOutdated?: true;
+  /** Set if the last cycle has failed or timed out while this process was short of CPU time: the time since its start. */
+  readonly starvedAgeSeconds?: number | undefined;
   readonly isEmpty?: true;
   readonly errorCounts: ReadonlyMap<string, ReadonlyMap<ErrorCode, number>>;
 }
@@ -43,6 +56,8 @@ export function ageMsOf({ ageSeconds = 0, snapshot }: TargetView, read?: Collect
 /** How long a scrape waits for a target whose last cycle timed out. */
 const GRACE_AFTER_TIMEOUT_MS = 500;
 
+const MAX_REST_MS = 60_000;
+
 /** A scrape can be this much early for `min_age`, because scrapes do not arrive at exact intervals. */
 const MAX_JITTER = { ratio: 0.1, ms: 2000 };
 
@@ -50,7 +65,7 @@ const MAX_JITTER = { ratio: 0.1, ms: 2000 };
 export class Target {
   readonly name: string;
   readonly scrapes: ScrapeHistory;
-  readonly #input: TargetInput;
+  readonly #input: TargetInput & { readonly memory: Memory };
   readonly #collectors: readonly Collector<unknown, object>[];
   readonly #errorCounts = new Map<string, Map<ErrorCode, number>>();
   #exposed: { readonly cycle: Snapshot; readonly kept: readonly KeptRead[]; readonly snapshot: Snapshot } | undefined;
@@ -58,11 +73,15 @@ export class Target {
   #lastCycle: Snapshot | undefined;
   #runningCycle: Promise<void> | undefined;
   #startedAt = Number.NEGATIVE_INFINITY;
+  #firstAnswerAt: number | undefined;
+  #starvedAt: number | undefined;
+  #restsUntil = Number.NEGATIVE_INFINITY;
 
   constructor(input: TargetInput) {
     this.name = input.spec.name;
     this.scrapes = new ScrapeHistory(input.settings.stale_after);
-    this.#input = { ...input, log: input.log.child({ target: input.spec.name }) };
+    const memory = input.memoryOf?.(input.source.name, this.name) ?? createMemory();
+    this.#input = { ...input, memory, log: input.log.child({ target: input.spec.name }) };
     this.#collectors = collectorsOf(input);
   }
 
@@ -99,6 +118,8 @@ export class Target {
       target: this.name,
       errorCounts: this.#errorCounts,
       maxAgeMs: settings.stale_after,
+      watchedMs: this.#firstAnswerAt === undefined ? 0 : clock.monotonic() - this.#firstAnswerAt,
+      starvedAgeSeconds: this.#starvedAt === undefined ? undefined : (clock.monotonic() - this.#starvedAt) / 1000,
       ...(this.#lastCycle ? { lastCycle: this.#lastCycle } : {}),
       ...(this.#isOutdated() ? { isOutdated: true } : {}),
       ...(this.#input.spec.isEmpty?.() ? { isEmpty: true } : {}),
@@ -121,7 +142,7 @@ export class Target {
   #isTooEarly(): boolean {
     const { clock, settings } = this.#input;
     const jitterMs = Math.min(MAX_JITTER.ratio * settings.min_age, MAX_JITTER.ms);
-    return clock.monotonic() - this.#startedAt < settings.min_age - jitterMs;
+    return clock.monotonic() < Math.max(this.#restsUntil, this.#startedAt + settings.min_age - jitterMs);
   }
 
   #isOutdated(): boolean {
@@ -130,27 +151,41 @@ export class Target {
 
   #maxWaitMs(deadline: number): number {
     if (this.#input.spec.background && this.#lastCycle && !this.#isOutdated()) return 0;
-    const timedOut = this.#lastCycle?.outcomes.some((outcome) => outcome.failure?.code === 'timeout') ?? false;
+    const timedOut = this.#starvedAt !== undefined || (this.#lastCycle && hasTimedOut(this.#lastCycle));
     const remainingMs = deadline - this.#input.clock.monotonic();
     return timedOut ? Math.min(remainingMs, GRACE_AFTER_TIMEOUT_MS) : remainingMs;
   }
 
   /** Never rejects: an unexpected error counts as a failure of all collectors. */
   async #refresh(): Promise<void> {
-    this.#startedAt = this.#input.clock.monotonic();
+    const { clock, log, source, watchCpu } = this.#input;
+    const startedAt = clock.monotonic();
+    this.#startedAt = startedAt;
+    const wasShortOfCpu = watchCpu?.();
     let snapshot: Snapshot;
     try {
       snapshot = await this.#runWithinConcurrencyLimit();
     } catch (error) {
       snapshot = this.#createFailedSnapshot(error);
     }
+    this.#runningCycle = undefined;
+    const blamesTarget = !hasAnswered(snapshot) || source.profile?.mayRestOnTimeout?.(snapshot.facts) === true;
+    const isStarved = (blamesTarget || hasTimedOut(snapshot)) && wasShortOfCpu?.() === true;
+    this.#starvedAt = isStarved ? startedAt : undefined;
+    // Another cycle at once would fail too, and leave no CPU time for the other targets and the pages.
+    if (isStarved) this.#restsUntil = snapshot.takenAt + Math.min(MAX_REST_MS, 2 * (snapshot.takenAt - startedAt));
+    if (isStarved && blamesTarget) log.warn('collection discarded: rackwatch is short of CPU time');
+    else this.#accept(snapshot);
+  }
+
+  #accept(snapshot: Snapshot): void {
     this.#kept = keepUnread(this.#kept, this.#lastCycle, snapshot).filter(this.#isRecent);
     this.#lastCycle = snapshot;
+    if (hasAnswered(snapshot)) this.#firstAnswerAt ??= snapshot.takenAt;
     for (const { collector, failure } of snapshot.outcomes) if (failure) this.#countError(collector, failure.code);
     // After a failed cycle, the old values stay exposed until `stale_after`. A collector that reports the silence of
     // its target replaces them.
     if (snapshot.outcomes.some(isExposed)) this.#expose(snapshot, hasAnswered(snapshot) ? this.#kept : []);
-    this.#runningCycle = undefined;
     this.#logFailures(snapshot);
   }
 
@@ -205,9 +240,3 @@ const collectorsOf = ({ settings, source, spec }: TargetInput): readonly Collect
       settings.collectors[collector.name] !== false &&
       collector.isNeeded?.(settings) !== false,
   );
-
-/** Whether at least one collector that requires a response from the target has succeeded. */
-function hasAnswered({ outcomes }: Snapshot): boolean {
-  const relevantOutcomes = outcomes.filter((outcome) => outcome.provesReachable);
-  return (relevantOutcomes.length > 0 ? relevantOutcomes : outcomes).some(isExposed);
-}

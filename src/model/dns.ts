@@ -95,7 +95,7 @@ export function anycastAnswers(
 }
 
 /** Time allowed for the transfer of a new zone version to all servers. */
-const MAX_TRANSFER_MS = 5 * 60_000;
+export const MAX_TRANSFER_MS = 5 * 60_000;
 
 /** Whether the server still has an old version, although it has had enough time to transfer a newer one. */
 export const isOutdated = ({ serialLag, newerSinceMs }: ServedSerial, nowMs: number): boolean =>

@@ -29,7 +29,7 @@ export const hasFailed = (instance: InstanceFacts): boolean =>
 /** Whether an instance that its server no longer reports was stopped before. */
 export const wasStopped = (instance: InstanceFacts): boolean =>
   instance.configUnknown
-    ? instance.lastKnownState === 'stopped'
+    ? instance.lastKnownState === 'stopped' || instance.isStoredAsStopped === true
     : instance.state === 'error' && !instance.lastPowerRunning && !isInService(instance);
 
 /** An instance stays stopped while its member does not answer. */

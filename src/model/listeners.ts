@@ -9,7 +9,7 @@ import type {
 } from '../sources/lxd/facts.ts';
 import { lxdFacts } from '../sources/lxd/facts.ts';
 import { isRunning } from './cluster-view.ts';
-import { instanceName, knownInstances, knowsAllDevices } from './index-of-instances.ts';
+import { instanceName, knownInstances, knowsAllDevices, lacksDevices } from './index-of-instances.ts';
 import { networkOfNic } from './index-of-networks.ts';
 import type { Inventory } from './inventories/things.ts';
 import { currentList, knownList } from './known-list.ts';
@@ -135,11 +135,22 @@ export const listHeldTargets = (facts: FactsView): Inventory => ({
 
 /** The instances of the network that were last seen with the address. Undefined if none was ever seen with it. */
 export function formerHolders(facts: FactsView, { network }: Listener, address: string, hasSeen: HasSeen) {
-  const { source = lxdFacts.source, target = '' } = facts.of(lxdFacts).find((one) => one.facts.networks) ?? {};
-  const isKnown = (name: string) => hasSeen({ source, target, kind: TARGET, name });
+  const isKnown = knownTargets(facts, hasSeen);
   const slot = targetName(network, address);
   const attachments = attachmentsByNetwork(facts).get(keyOf(network)) ?? [];
   return isKnown(slot) ? attachments.filter(({ instance }) => isKnown(holderName(instance, slot))) : undefined;
+}
+
+/** The same for the instances whose interfaces are unknown, because rackwatch has started while their server was down. */
+export function unreadHolders(facts: FactsView, { network }: Listener, address: string, hasSeen: HasSeen) {
+  const isKnown = knownTargets(facts, hasSeen);
+  const slot = targetName(network, address);
+  return (knownInstances(facts) ?? []).filter((one) => lacksDevices(one) && isKnown(holderName(one, slot)));
+}
+
+function knownTargets(facts: FactsView, hasSeen: HasSeen): (name: string) => boolean {
+  const { source = lxdFacts.source, target = '' } = facts.of(lxdFacts).find((one) => one.facts.networks) ?? {};
+  return (name) => hasSeen({ source, target, kind: TARGET, name });
 }
 
 /** Who may have an address: an unlisted instance, another device, an instance that reports none, or a stopped one. */

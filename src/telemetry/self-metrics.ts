@@ -233,7 +233,8 @@ function emitVerdict(emit: Emit, { layers, parts, state: clusterState }: Verdict
 /** Emits whether the target is up, the age of its snapshot and the outcome of each collector. Also used by `/probe`. */
 export function emitTarget(emit: Emit, view: TargetView): void {
   const labels = { source: view.source, target: view.target };
-  if (!view.isEmpty) emit(metrics.targetUp, labels, view.up ? 1 : 0);
+  const isUnknown = !view.lastCycle && view.starvedAgeSeconds !== undefined;
+  if (!view.isEmpty && !isUnknown) emit(metrics.targetUp, labels, view.up ? 1 : 0);
   if (view.snapshot && view.ageSeconds !== undefined) {
     emit(metrics.snapshotAge, labels, view.ageSeconds);
     emit(metrics.snapshotSeries, labels, countSeries(view.snapshot));

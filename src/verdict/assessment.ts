@@ -1,6 +1,6 @@
 import type { z } from 'zod';
 import type { CheckInput } from '../checks/check.ts';
-import { advanceCounts, type Counts, shiftCounts } from '../checks/counts.ts';
+import { advanceCounts } from '../checks/counts.ts';
 import { counters, findFaults } from '../checks/index.ts';
 import type { Limits } from '../checks/template.ts';
 import { toWatchedTarget } from '../checks/watching/targets.ts';
@@ -30,22 +30,17 @@ import { samplesOf } from '../usage/samples.ts';
 import { settle } from './acceptances/settle.ts';
 import { AcceptedAlerts } from './accepted-alerts.ts';
 import { AlertPeriods } from './alert-periods.ts';
-import { EvidenceOfReads, type Sightings } from './evidence/evidence.ts';
+import { Continuity } from './continuity.ts';
+import { EvidenceOfReads } from './evidence/evidence.ts';
 import { withReachabilityOf } from './evidence/gaps.ts';
 import type { KnownThings } from './expectations/expectations.ts';
 import type { Observation } from './expectations/learner.ts';
+import { memoryIn } from './expectations/reader-memory.ts';
 import { type Preflight, preparePreflight } from './preflight/preflight.ts';
 import { RebootAnswers } from './reboot-answers.ts';
 import { type Evaluation, Records } from './records.ts';
 import { StateFolder, type StateFolderOptions, type Stores } from './state-folder.ts';
-import {
-  allFindingsOf,
-  computeVerdict,
-  findingsOf,
-  type PreviousVerdict,
-  shiftVerdict,
-  type Verdict,
-} from './verdict.ts';
+import { allFindingsOf, computeVerdict, findingsOf, type Verdict } from './verdict.ts';
 
 export interface AssessmentSettings {
   readonly insights: readonly ConfiguredInsight[];
@@ -77,12 +72,13 @@ export class Assessment {
   readonly acceptedAlerts = new AcceptedAlerts();
   readonly alertPeriods = new AlertPeriods();
   readonly remembered = (kind: string) => this.#stores.expectations.remembered(kind);
+  readonly memoryOf = (source: string, target: string) =>
+    memoryIn(() => this.#stores.expectations.things, source, target);
   readonly #folder: StateFolder;
   readonly #writesStateFile: boolean;
   #settings: AssessmentSettings;
-  #previousVerdict: PreviousVerdict | undefined;
-  #sightings: Sightings = new Map();
-  #counts: Counts = new Map();
+  /** Undefined before the first update. */
+  #continuity: Continuity | undefined;
 
   constructor(settings: AssessmentSettings, options: StateFolderOptions) {
     this.#settings = settings;
@@ -100,12 +96,12 @@ export class Assessment {
   configure(settings: AssessmentSettings): void {
     this.#settings = settings;
     this.#folder.configure(settings.expectations);
+    this.#continuity?.interrupt();
   }
 
   /** Keeps all ages as they are after a step of the wall clock. The start times are shown and stored, so they are wall times. */
   followClock(stepMs: number): void {
-    this.#previousVerdict &&= shiftVerdict(this.#previousVerdict, stepMs);
-    this.#counts = shiftCounts(this.#counts, stepMs);
+    this.#continuity?.followClock(stepMs);
     this.acceptedAlerts.followClock(stepMs);
     this.records.followClock(stepMs);
   }
@@ -121,51 +117,61 @@ export class Assessment {
   }
 
   preview(views: readonly TargetView[], nowMs: number): Evaluation {
-    const input = this.#createInput(views, nowMs, this.#stores.expectations.preview(this.#observation(views, nowMs)));
-    return { input, verdict: this.#judge(input, views).verdict };
+    const past = this.#pastAt(nowMs);
+    const known = this.#stores.expectations.preview(this.#observation(views, nowMs));
+    const input = this.#createInput(views, nowMs, { ...known, past });
+    return { input, verdict: this.#judge(input, views, past).verdict };
+  }
+
+  #pastAt(nowMs: number): Continuity {
+    const { state_file } = this.#settings.expectations;
+    return this.#continuity ?? new Continuity(this.#stores.verdictFile.read(state_file, nowMs), nowMs);
   }
 
   /** Runs the checks after a read. Updates the expectations, the history, the previous verdict and their files. */
   update(views: readonly TargetView[], nowMs: number): Evaluation {
     const errors = this.#folder.refresh();
-    this.#stores.expectations.observe(this.#observation(views, nowMs));
-    const known = { missing: this.#stores.expectations.missing(), hasSeen: this.#stores.expectations.hasSeen };
-    const input = this.#createInput(views, nowMs, known, errors);
+    const past = this.#pastAt(nowMs);
+    const known = this.#stores.expectations.observe(this.#observation(views, nowMs));
+    const input = this.#createInput(views, nowMs, { ...known, past }, errors);
     const { state_file } = this.#settings.expectations;
-    const { added, previous, sightings, verdict } = this.#judge(input, views);
-    this.#counts = input.counts;
+    const { added, sightings, verdict } = this.#judge(input, views, past);
     this.#stores.acceptances.add(state_file, added, nowMs);
-    // After a restart, keep using the verdict from the file as `previous` until all targets have been read.
-    const isRestarting = previous !== this.#previousVerdict && input.targets.some(({ isPending }) => isPending);
-    if (!isRestarting) this.#previousVerdict = verdict;
-    this.#sightings = sightings;
+    const previousFindings = past.findings;
+    past.advance({ verdict, sightings, counts: input.counts }, views, nowMs);
+    this.#continuity = past;
     if (this.#stores.isWriter) {
       this.#stores.seenFaults.update(
         state_file,
         { ...input, findings: findingsOf(verdict) },
         Object.keys(this.#settings.digests),
       );
-      if (!isRestarting) this.#stores.verdictFile.write(state_file, verdict, nowMs);
+      const stored = past.toStored();
+      if (stored) this.#stores.verdictFile.update(state_file, stored);
     }
     this.acceptedAlerts.update(allFindingsOf(verdict), input);
     this.alertPeriods.update(findingsOf(verdict), input);
     const events = this.#stores.events.update(input.facts, findingsOf(verdict), nowMs);
-    this.records.add({ input, verdict, views, events }, this.#writesStateFile ? state_file : undefined);
+    this.records.add(
+      { input, verdict, views, events },
+      this.#writesStateFile ? state_file : undefined,
+      previousFindings,
+    );
     return { input, verdict };
   }
 
   /** Computes the verdict, and the lines that it adds to the acceptances. */
-  #judge(input: CheckInput, views: readonly TargetView[]) {
-    const { nowMs, targets } = input;
+  #judge(input: CheckInput, views: readonly TargetView[], past: Continuity) {
+    const { nowMs, targets, undiscovered = [] } = input;
     const { state_file } = this.#settings.expectations;
-    const previous = this.#previousVerdict ?? this.#stores.verdictFile.read(state_file, nowMs);
+    const { findings: previousFindings, sightings, verdict: previous } = past;
     const acceptances = this.#stores.acceptances.read(state_file);
-    const previousFindings = previous ? allFindingsOf(previous) : [];
     const evidence = new EvidenceOfReads({
       views,
+      undiscovered,
       nowMs,
       profiles: this.#settings.profiles,
-      past: { atMs: previous?.atMs ?? nowMs, findings: previousFindings, sightings: this.#sightings },
+      past: { atMs: previous?.atMs ?? nowMs, findings: previousFindings, sightings },
       findWith: (other) => findFaults({ ...this.#withOtherFacts(input, other), previousFindings }),
     });
     const draft = computeVerdict(input, previous, acceptances, evidence);
@@ -174,7 +180,7 @@ export class Assessment {
       added.entries.length === 0
         ? draft
         : computeVerdict(input, previous, this.#stores.acceptances.read(state_file, added), evidence);
-    return { added, previous, verdict, sightings: evidence.sightingsOf(allFindingsOf(verdict)) };
+    return { added, verdict, sightings: evidence.sightingsOf(allFindingsOf(verdict)) };
   }
 
   #withOtherFacts(input: CheckInput, views: readonly TargetView[]): CheckInput {
@@ -197,11 +203,11 @@ export class Assessment {
   #createInput(
     views: readonly TargetView[],
     nowMs: number,
-    known: KnownThings,
+    { past, ...known }: KnownThings & { readonly past: Continuity },
     stateErrors = this.#folder.errors,
   ): CheckInput {
     const facts = this.factsOf(views, nowMs);
-    const findings = this.#previousVerdict ? allFindingsOf(this.#previousVerdict) : [];
+    const { countedSinceMs, findings } = past;
     return {
       facts,
       nowMs,
@@ -219,7 +225,8 @@ export class Assessment {
         sources: views.map(({ source }) => source),
         notMonitored: this.#settings.notMonitored,
       }),
-      counts: advanceCounts(this.#counts, counters, { facts, findings, nowMs, samples: samplesOf(views) }),
+      countedSinceMs,
+      counts: advanceCounts(past.counts, counters, { facts, findings, nowMs, samples: samplesOf(views) }),
       ...this.#services(facts, nowMs, known.hasSeen),
       servers: this.serverMembers,
       ...this.#routeFaults(facts),
@@ -294,7 +301,7 @@ export class Assessment {
   }
 
   async close(): Promise<void> {
-    this.#folder.close();
+    this.#folder.close(this.#continuity?.toStored());
   }
 
   /** Calls `use` with the configuration of an insight. Returns undefined if the insight is disabled. */

@@ -56,7 +56,7 @@ export function describeIncident(story: Story): Description {
     where: members.every((member) => what.includes(member)) ? undefined : enumerate(members),
     sinceMs: startOf(story),
     worstEffect,
-    title: unknown?.text ?? title,
+    title: unknown && cause.subject.kind !== 'program' ? unknown.text : title,
     otherOutages,
     affected: describeAffected(story),
     hint: hintOf(story),

@@ -1,4 +1,4 @@
-import type { VerdictState } from '../checks/finding.ts';
+import type { DatedFinding, VerdictState } from '../checks/finding.ts';
 import type { ClusterPart } from '../engine/cluster-part.ts';
 import { listAt } from '../engine/list-at.ts';
 import { IncidentLog } from './incident-log.ts';
@@ -85,9 +85,9 @@ export class VerdictHistory {
   }
 
   /** Continues an earlier history. The states between its end and the next verdict are unknown. */
-  restore({ atMs, entries, spans }: Past): void {
+  restore({ atMs, entries, spans }: Past, findings: readonly DatedFinding[] = []): void {
     this.#restoredAtMs = atMs;
-    this.#log.restore(entries);
+    this.#log.restore(entries, findings);
     for (const [scope, earlier] of Object.entries(spans) as [HistoryScope, readonly Span[]][])
       this.#spans.set(scope, [...earlier]);
     this.#gapFromMs = atMs;

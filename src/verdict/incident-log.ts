@@ -1,5 +1,6 @@
 import { unite } from '../archive/calendar.ts';
-import { type Finding, isWorse } from '../checks/finding.ts';
+import { type DatedFinding, findingKey, isAbsence, isWorse } from '../checks/finding.ts';
+import { groupBy } from '../engine/list-at.ts';
 import { DAY_MS } from '../engine/units.ts';
 import { addAffected, joinAffected } from './affected.ts';
 import { type Incident, mergeIncidents } from './incidents.ts';
@@ -50,10 +51,15 @@ export class IncidentLog {
     return this.#ended;
   }
 
-  restore(entries: readonly LogEntry[]): void {
+  /** @param findings those of the same moment. An effect that outlasts its cause continues the entry. */
+  restore(entries: readonly LogEntry[], findings: readonly DatedFinding[]): void {
     this.#ended = [...this.#ended, ...entries.filter(({ toMs }) => toMs !== undefined)];
-    for (const entry of entries)
-      if (entry.toMs === undefined) this.#open.push({ entry, keys: new Set(entry.causeKeys), isRestored: true });
+    const byCause = groupBy(findings, ({ cause }) => cause && findingKey(cause));
+    for (const entry of entries.filter(({ toMs }) => toMs === undefined)) {
+      const { causeKeys = [] } = entry;
+      const effects = causeKeys.flatMap((key) => byCause.get(key) ?? []).map(({ key }) => key);
+      this.#open.push({ entry, keys: new Set([...causeKeys, ...effects]), isRestored: true });
+    }
   }
 
   followClock(stepMs: number): void {
@@ -136,9 +142,6 @@ export class IncidentLog {
   }
 }
 
-const isAbsence = ({ isOutOfService = false, subject }: Finding): boolean =>
-  subject.kind === 'server' && isOutOfService;
-
 const isSameEvent = (fromMs: number, { cause }: Incident): boolean => Math.abs(cause.sinceMs - fromMs) <= SAME_EVENT_MS;
 
 /** Whether an incident explains an entry that has just begun, or is the same fault of another thing. */
@@ -167,7 +170,10 @@ function continueEntry(open: OpenEntry, incidents: readonly Incident[], interval
   open.keys = new Set(incidents.flatMap(({ findings }) => findings.map(({ key }) => key)));
   const own = interval.observations.filter(({ faults }) => faults?.some(({ key }) => open.keys.has(key)));
   addInterval(open, interval, own, now.state === 'broken');
-  const { affected, fromMs, outages } = open.entry;
+  const { affected, outages } = open.entry;
+  // A system can report that the cause is older than its first effect.
+  const starts = incidents.filter((incident) => isSameEvent(entry.fromMs, incident)).map(({ sinceMs }) => sinceMs);
+  const fromMs = starts.reduce((first, sinceMs) => Math.min(first, sinceMs), entry.fromMs);
   open.entry = { ...(isPeak || isPlanned ? now : entry), fromMs, causeKeys, outages, affected };
 }
 

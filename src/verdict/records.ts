@@ -87,12 +87,15 @@ export class Records {
     this.#needsRestore = true;
   }
 
-  /** @param stateFile the history and the archive are stored beside it */
-  add(result: Result, stateFile: string | undefined): void {
+  /**
+   * @param stateFile the history and the archive are stored beside it
+   * @param previous the findings before this result
+   */
+  add(result: Result, stateFile: string | undefined, previous?: readonly DatedFinding[]): void {
     const { input, verdict, views } = result;
     const { nowMs } = input;
     if (this.#isFollower && stateFile !== undefined) this.#follow(stateFile);
-    else if (stateFile !== this.#stateFile || this.#needsRestore) this.#moveTo(stateFile);
+    else if (stateFile !== this.#stateFile || this.#needsRestore) this.#moveTo(stateFile, previous);
     this.#attempt('usage', () => {
       if (!this.#isFollower) this.archive?.values.advance(nowMs, this.#intervals.isContinuous(nowMs));
       this.usage.record(views, nowMs);
@@ -153,9 +156,9 @@ export class Records {
       this.#file.write(this.#stateFile, this.history.toPast(this.latest.input.nowMs));
   }
 
-  #moveTo(stateFile: string | undefined): void {
+  #moveTo(stateFile: string | undefined, findings?: readonly DatedFinding[]): void {
     const past = stateFile === undefined ? undefined : this.#file.read(stateFile);
-    if (past && this.#needsRestore) this.#restore(past);
+    if (past && this.#needsRestore) this.#restore(past, findings);
     this.#needsRestore = false;
     if (stateFile === this.#stateFile) return;
     this.archive?.flush();
@@ -170,9 +173,9 @@ export class Records {
     if (past || !this.archive) this.archive = new Archive(stateFile, this.usage, this.#log);
   }
 
-  #restore(past: Past): void {
+  #restore(past: Past, findings?: readonly DatedFinding[]): void {
     this.history = new VerdictHistory();
-    this.history.restore(past);
+    this.history.restore(past, findings);
   }
 
   #setLatest({ views, ...result }: Result): LatestResult {

@@ -1,5 +1,6 @@
 import type { DatedFinding, Finding } from '../checks/finding.ts';
-import { findingKey, isWorse, lacksCollector } from '../checks/finding.ts';
+import { affectsState, findingKey, isAbsence, isWorse, lacksCollector } from '../checks/finding.ts';
+import { groupBy } from '../engine/list-at.ts';
 import { merge } from '../engine/merge.ts';
 
 /** Sources notice one event at different times. Faults that start within this time can become one entry. */
@@ -28,6 +29,7 @@ export function addStartTimes(
   const notes = new Set(
     previous.flatMap(({ isUnconfirmed, key, state }) => (state === 'info' && !isUnconfirmed ? key : [])),
   );
+  const confirmed = new Set(previous.filter(({ isUnconfirmed }) => !isUnconfirmed).map(({ key }) => key));
   const doubts = previous.filter(
     ({ isOutOfService, isPending, state }) => isPending || isOutOfService || state === 'unknown',
   );
@@ -39,7 +41,8 @@ export function addStartTimes(
     const known = fault.state !== 'info' && notes.has(key) ? undefined : (startTimes.get(key) ?? formerStart(fault));
     // Systems report starts that are too early: Incus reuses the warning of an earlier outage, for example.
     const reported = fault.sinceMs && Math.max(fault.sinceMs, known ?? lastGoodReadMs(fault, doubts, past?.atMs));
-    worstByKey.set(key, merge(fault, { key, sinceMs: reported ?? known ?? nowMs }));
+    const sinceMs = (confirmed.has(key) ? known : undefined) ?? reported ?? known ?? nowMs;
+    worstByKey.set(key, merge(fault, { key, sinceMs }));
   }
   return [...worstByKey.values()];
 }
@@ -58,4 +61,29 @@ function lastGoodReadMs(
       doubt.thing === thing || dependsOn.includes(doubt.thing) || (doubt.check === check && lacksCollector(doubt)),
   );
   return Math.min(atMs, ...relevant.map(({ sinceMs }) => sinceMs));
+}
+
+/**
+ * A cause that has just been confirmed began with its first sign: an effect that was seen shortly before, or another
+ * absence of the same server. The history has that start too.
+ */
+export function withFirstSigns(
+  findings: readonly DatedFinding[],
+  previous: readonly DatedFinding[],
+): readonly DatedFinding[] {
+  const isSettled = (finding: DatedFinding) =>
+    !finding.cause && !finding.isUnconfirmed && !finding.isPending && affectsState(finding);
+  const causes = new Map(findings.map(({ cause, key }) => [key, cause && findingKey(cause)]));
+  const earlierRoots = previous.filter(isSettled);
+  const effects = groupBy(earlierRoots, ({ key }) => causes.get(key));
+  const absences = groupBy(earlierRoots.filter(isAbsence), ({ thing }) => thing);
+  return findings.map((finding) => {
+    // A failed read is only the reason why an older fault is unknown.
+    if (!isSettled(finding) || finding.state === 'unknown' || finding.wait) return finding;
+    const signs = [...(effects.get(finding.key) ?? []), ...((isAbsence(finding) && absences.get(finding.thing)) || [])];
+    const sinceMs = signs
+      .filter((sign) => finding.sinceMs - sign.sinceMs <= SAME_EVENT_MS || (sign.planned && finding.planned))
+      .reduce((first, sign) => Math.min(first, sign.sinceMs), finding.sinceMs);
+    return sinceMs === finding.sinceMs ? finding : { ...finding, sinceMs };
+  });
 }

@@ -9,6 +9,7 @@ import { LastVerdict } from './last-verdict.ts';
 import type { Records } from './records.ts';
 import { StateLock } from './state-lock.ts';
 import { FileFailures, unreadFiles } from './stored-file.ts';
+import type { StoredVerdict } from './verdict-format.ts';
 
 export type StateFolderOptions = Pick<ExpectationsOptions, 'log' | 'writesStateFile' | 'clock'>;
 
@@ -77,12 +78,13 @@ export class StateFolder {
     return errors;
   }
 
-  close(): void {
+  close(lastVerdict: StoredVerdict | undefined): void {
     disk.waitUntilIdle();
     disk.resume();
     this.#lock?.check();
     if (!this.#isWriter || !this.stores.isWriter) return;
     for (const failures of this.#failures) failures.retry();
+    if (lastVerdict) this.stores.verdictFile.write(this.#config.state_file, lastVerdict);
     this.stores.seenFaults.close();
     this.#records.close();
     this.stores.expectations.close();

@@ -5,6 +5,9 @@ const MIN_PAUSE_MS = 1000;
 /** The pause is this many times as long as the last update, so that optional updates use at most 5 % of a core. */
 const PAUSE_FACTOR = 20;
 
+/** On a host that is short of CPU time, an update takes seconds, and no scrape may succeed. */
+const MAX_PAUSE_MS = 30_000;
+
 /** Limits the rate of the updates that follow partial scrapes and late results. */
 export class UpdateSchedule {
   readonly #clock: Pick<Clock, 'monotonic'>;
@@ -29,7 +32,7 @@ export class UpdateSchedule {
       return update();
     } finally {
       this.#endedAt = this.#clock.monotonic();
-      this.#pauseMs = Math.max(MIN_PAUSE_MS, PAUSE_FACTOR * (this.#endedAt - startedAt));
+      this.#pauseMs = Math.max(MIN_PAUSE_MS, Math.min(MAX_PAUSE_MS, PAUSE_FACTOR * (this.#endedAt - startedAt)));
     }
   }
 

@@ -22,7 +22,7 @@ import { describeLostInstances } from './description.ts';
 import { groupIncidents, type Incident, listIncidents } from './incidents.ts';
 import { listAllNotVerified, type NotVerifiedItem } from './not-verified.ts';
 import { relateFindings } from './relate-findings.ts';
-import { addStartTimes } from './start-times.ts';
+import { addStartTimes, withFirstSigns } from './start-times.ts';
 import { type Availability, conditionsOfInstances, isLostInstance, listAvailability } from './states/availability.ts';
 import { States } from './states/states.ts';
 
@@ -81,10 +81,11 @@ export const findingsOf = ({ parts }: Pick<Verdict, 'parts'>): readonly DatedFin
 export const allFindingsOf = (verdict: Pick<Verdict, 'parts' | 'switchedOff'>): readonly DatedFinding[] =>
   findingsOf(verdict).concat(verdict.switchedOff ?? []);
 
-export function shiftVerdict(verdict: PreviousVerdict, stepMs: number): PreviousVerdict {
+/** @param fixed the starts that stay as they are */
+export function shiftVerdict(verdict: PreviousVerdict, stepMs: number, fixed?: ReadonlySet<number>): PreviousVerdict {
   const shift = <T extends { readonly sinceMs: number }>(dated: T): T => ({
     ...dated,
-    sinceMs: dated.sinceMs + stepMs,
+    sinceMs: dated.sinceMs + (fixed?.has(dated.sinceMs) ? 0 : stepMs),
   });
   const shiftFinding = ({ oldEvidence: old, ...finding }: DatedFinding): DatedFinding =>
     shift({ ...finding, oldEvidence: old && { ...old, readAtMs: old.readAtMs + stepMs } });
@@ -110,7 +111,8 @@ export function computeVerdict(
     previous,
     nowMs,
   );
-  const { findings, switchedOff } = relateFindings(faults, acceptances, { nowMs, previousFindings }, input.limits);
+  const related = relateFindings(faults, acceptances, { nowMs, previousFindings }, input.limits);
+  const findings = withFirstSigns(related.findings, previousFindings);
   const states = new States(input, findings);
   const availability = listAvailability({ input, findings, states }, previous?.availability ?? []);
   const incidents = listIncidents(findings, availability);
@@ -131,7 +133,7 @@ export function computeVerdict(
     state,
     isMaintenance,
     ...describeCluster({ state, isMaintenance, groups, notVerified }, input),
-    sinceMs: previous?.state === state ? previous.sinceMs : nowMs,
+    sinceMs: startOfState(state, groups) ?? (previous?.state === state ? previous.sinceMs : nowMs),
     atMs: nowMs,
     incidents,
     groups,
@@ -140,10 +142,24 @@ export function computeVerdict(
     layers: input.layers,
     verified: listVerified(input.facts, input.hasSeen, conditionsOfInstances(availability)),
     notVerified,
-    switchedOff,
+    switchedOff: related.switchedOff,
     parts,
     unwatched: clusterParts.filter((part) => !monitoredParts.has(part)),
   };
+}
+
+/** The start of the oldest incident that gives the cluster its state. */
+function startOfState(state: VerdictState, groups: readonly Incident[]): number | undefined {
+  const starts = headlineGroups(groups)
+    .filter((group) => group.state === state)
+    .map(({ sinceMs }) => sinceMs);
+  return starts.length > 0 ? Math.min(...starts) : undefined;
+}
+
+/** The faults of rackwatch itself only count if the cluster has none. */
+function headlineGroups(groups: readonly Incident[]): readonly Incident[] {
+  const ofCluster = groups.filter(({ findings }) => findings.some(({ part }) => part !== 'watching'));
+  return ofCluster.length > 0 ? ofCluster : groups;
 }
 
 /** Whether a maintenance explains all findings of the worst state. */
@@ -234,8 +250,7 @@ function describeCluster(verdict: Summary & Pick<Verdict, 'groups' | 'notVerifie
   if (targets.length === 0) return only('Nothing is watched.');
   if (verdict.state === 'ok') return only(describeWithoutFaults(input, listUnjudgedAlerts(input, verdict.notVerified)));
   const unread = describeUnreadLayers(layers);
-  const ofCluster = verdict.groups.filter(({ findings }) => findings.some(({ part }) => part !== 'watching'));
-  const { headline, sentence } = describeFaults(verdict, ofCluster.length > 0 ? ofCluster : verdict.groups);
+  const { headline, sentence } = describeFaults(verdict, headlineGroups(verdict.groups));
   return {
     headline,
     sentence: unread === undefined ? sentence : `${sentence} ${capitalized(unread)}.`,

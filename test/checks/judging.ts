@@ -17,7 +17,7 @@ const silent = toWatchedTarget(profiles);
 export const targetsOf = (observed: ObservedCluster): WatchedTarget[] =>
   Object.entries(observed).flatMap(([source, all]) =>
     all.map(({ target = source, up = true }) => ({
-      ...silent({ source, target, up, errorCounts: new Map() }),
+      ...silent({ source, target, up, maxAgeMs: 180_000, errorCounts: new Map() }),
       up,
       isPending: false,
     })),

@@ -2,6 +2,7 @@ import { afterEach, expect, test } from 'vitest';
 import { z } from 'zod';
 import { openServices } from '../../src/config/services.ts';
 import { factsView } from '../../src/engine/insight.ts';
+import { createMemory } from '../../src/engine/memory.ts';
 import type { AnySource } from '../../src/engine/source.ts';
 import { dns } from '../../src/sources/dns/index.ts';
 import { haproxy } from '../../src/sources/haproxy/index.ts';
@@ -81,7 +82,7 @@ test('the endpoints of discovered services are reported', async () => {
   const discover = () => opened.discover?.();
   expect(() => discover()).toThrow('have not been read yet');
   const [first] = opened.targets();
-  if (first && 'find' in first.client) await first.client.find(generousTimeout());
+  if (first && 'find' in first.client) await first.client.find(generousTimeout(), createMemory());
   expect(discover()).toEqual([{ address: '10.0.0.5', member: 'm1', instance: { project: 'infra', name: 'dns1' } }]);
 });
 

@@ -148,6 +148,29 @@ test('neither a restart of rackwatch nor one request by hand ends the faults', a
   expect(faults()).toEqual([]);
 });
 
+test('the Alertmanager of this host stays ours across a restart, until the link changes', async () => {
+  const first = await setUp({ linked: false, onHost: {} });
+  await first.pass(20);
+  await first.stop();
+  first.onHost.status = 0;
+  const second = await startService(first.installation);
+  await second.pass(60);
+  expect(second.faults()).toEqual([SILENT]);
+  await second.stop();
+  const { app, faults, pass } = await startService(first.installation);
+  expect(faults()).toEqual([SILENT]);
+  first.linked.status = 401;
+  first.installation.change({ links: { alertmanager: first.linked.url } });
+  await app.reload();
+  await pass(60);
+  expect(faults()).toEqual([]);
+});
+
+test('the texts of alerts lose their escape and direction characters', async () => {
+  const { app } = await setUp({ linked: { alerts: [alertOf('CephPoolFillingUp', {}, 'a\u001b\u202eb')] } });
+  expect(app.delivery.alerts[0]?.annotations.summary).toBe('a b');
+});
+
 test('without the service, doctor still judges Alertmanager', async () => {
   const { linked, run, stop } = await setUp();
   await stop();

@@ -16,7 +16,7 @@ const pools = gauge('rackwatch_pools', { help: 'Pools.', labels: ['target'] });
 
 function viewOf(target: string, facts: object | undefined, more: Partial<TargetView> = {}): TargetView {
   const taken = { takenAt: 0, durationSeconds: 0, outcomes: [], texts: [] };
-  const base = { source: 'disks', target, up: true, ageSeconds: 1, errorCounts: new Map(), ...more };
+  const base = { source: 'disks', target, up: true, ageSeconds: 1, maxAgeMs: 180_000, errorCounts: new Map(), ...more };
   const snapshot = { source: base.source, target, ...taken, facts: facts ?? {} };
   return facts ? { ...base, snapshot, lastCycle: snapshot } : base;
 }

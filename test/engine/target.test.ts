@@ -66,6 +66,7 @@ function targetOf({ settings = {}, spec = {} }: Options = {}) {
 
 test('a target is empty before its first cycle', () => {
   expect(targetOf().target.view()).toEqual({
+    watchedMs: 0,
     source: 's',
     target: 't',
     up: false,

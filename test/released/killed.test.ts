@@ -59,7 +59,7 @@ describe.each(releasesWith(STATE))('the files of a killed process of %s', (relea
         ...(many !== undefined && { plural: many }),
       })),
     }));
-    expect(new LastVerdict(log).read(copyState(), atMs)).toMatchObject({ ...verdict, parts });
+    expect(new LastVerdict(log).read(copyState(), atMs)?.verdict).toMatchObject({ ...verdict, parts });
   });
 
   test('the lock only counts while its holder renews it', () => {

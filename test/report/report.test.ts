@@ -215,7 +215,7 @@ test('the weekly report waits for the first reads, but not for ever', () => {
     assessment.update(viewsOf(down, true), nowMs + minutes * MINUTE_MS);
     return weeklyDigest(records, weekBefore(weekAt(nowMs)))?.sentence;
   };
-  expect([0, 5, 11].map(sentenceAfter)).toEqual([undefined, undefined, expect.stringContaining('no result yet')]);
+  expect([0, 3, 14].map(sentenceAfter)).toEqual([undefined, undefined, expect.stringContaining('no result yet')]);
 });
 
 test('the count of snapshots does not leave out an instance that is down', () => {

@@ -17,7 +17,16 @@ function textsOf(lines: readonly string[]) {
 
 const viewOf = (source: string, target: string, minute: number, lines: readonly string[], facts = {}): TargetView => {
   const snapshot = { source, target, takenAt: minute, durationSeconds: 0, outcomes: [], texts: textsOf(lines), facts };
-  return { source, target, up: true, ageSeconds: 0, snapshot, lastCycle: snapshot, errorCounts: new Map() };
+  return {
+    source,
+    target,
+    up: true,
+    ageSeconds: 0,
+    snapshot,
+    lastCycle: snapshot,
+    maxAgeMs: 180_000,
+    errorCounts: new Map(),
+  };
 };
 
 const member = (name: string, minute: number, lines: readonly string[]) =>

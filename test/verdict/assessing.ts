@@ -32,7 +32,14 @@ export const viewsOf = (observed: ObservedCluster, isPending = false): TargetVie
   Object.entries(observed).flatMap(([source, all]) =>
     all.map(({ facts, target = source, up = true }) => {
       const read = { lastCycle: { outcomes: [] }, ageSeconds: 0, ...(up ? { snapshot: { facts } } : {}) };
-      const view = { source, target, up: up && !isPending, errorCounts: new Map(), ...(isPending ? {} : read) };
+      const view = {
+        source,
+        target,
+        up: up && !isPending,
+        maxAgeMs: 180_000,
+        errorCounts: new Map(),
+        ...(isPending ? {} : read),
+      };
       return view as unknown as TargetView;
     }),
   );

@@ -1,4 +1,4 @@
-import { copyFileSync, readFileSync } from 'node:fs';
+import { copyFileSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { createLogger } from '../../src/telemetry/logger.ts';
@@ -18,7 +18,7 @@ function readReleased(): Verdict {
   const stateFile = newStateFile();
   copyFileSync(releasedFile, `${stateFile}.verdict`);
   const stored = store().read(stateFile, released.atMs) ?? expect.unreachable('the file was not read');
-  return { ...verdictOf({}), ...stored };
+  return { ...verdictOf({}), ...stored.verdict };
 }
 
 test('the fields of a released file get their internal names', () => {
@@ -29,17 +29,37 @@ test('the fields of a released file get their internal names', () => {
 
 test('the file has all that the release wrote, so that a rollback can read it', () => {
   const stateFile = newStateFile();
-  store().write(stateFile, readReleased(), released.atMs);
+  store().write(stateFile, { verdict: readReleased(), atMs: released.atMs });
   expect(readJson(`${stateFile}.verdict`)).toMatchObject(released);
 });
 
-test('other fields of a finding survive a restart', () => {
+test('a field that the format does not name is not stored', () => {
   const known = readReleased();
   const parts = known.parts.map((part) => ({
     ...part,
-    findings: part.findings.map((finding) => ({ ...finding, added: { lost: 'kept' } })),
+    findings: part.findings.map((finding) => ({ ...finding, added: 'internal' })),
   }));
   const stateFile = newStateFile();
-  store().write(stateFile, { ...known, parts }, 1000);
-  expect(store().read(stateFile, 2000)).toMatchObject({ state: known.state, parts });
+  store().write(stateFile, { verdict: { ...known, parts }, atMs: 1000 });
+  expect(readFileSync(`${stateFile}.verdict`, 'utf8')).not.toContain('internal');
+  expect(store().read(stateFile, 2000)?.verdict.parts).toEqual(known.parts);
+});
+
+test('an invalid field costs that field', () => {
+  const stateFile = newStateFile();
+  writeFileSync(
+    `${stateFile}.verdict`,
+    JSON.stringify(released, (key, value) => (key === 'lost' ? 7 : value)),
+  );
+  const { verdict } = store().read(stateFile, released.atMs) ?? expect.unreachable();
+  expect(findingsOf(verdict)).toEqual(findingsOf(readReleased()).map(({ possibleCauses: _, ...rest }) => rest));
+});
+
+test('the service continues a verdict of any age, and a command only a recent one', () => {
+  const stateFile = newStateFile();
+  copyFileSync(releasedFile, `${stateFile}.verdict`);
+  const command = new LastVerdict(createLogger('silent'), false);
+  expect(command.read(stateFile, released.atMs + 60_000)).toBeDefined();
+  expect(command.read(stateFile, released.atMs + 86_400_000)).toBeUndefined();
+  expect(store().read(stateFile, released.atMs + 86_400_000)).toBeDefined();
 });

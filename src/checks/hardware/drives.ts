@@ -13,11 +13,11 @@ import { isUnhealthy } from '../../sources/bmc/facts.ts';
 import type { CheckInput, Find } from '../check.ts';
 import type { FaultDefinition } from '../definition.ts';
 import { defineFault } from '../definition.ts';
-import type { Fault } from '../finding.ts';
+import type { DatedFinding, Fault } from '../finding.ts';
 import { severityItems } from '../finding.ts';
 import { inPercent, ratioLimit } from '../limit.ts';
+import { awaitedIf } from '../missing-input.ts';
 import { fromFindings, held } from '../recordings.ts';
-import { previousFaults } from '../storage/freshness.ts';
 import { promql, template } from '../template.ts';
 import { driveInFull, eachDrive } from './drive-texts.ts';
 import type { Server } from './servers.ts';
@@ -103,20 +103,15 @@ type DriveFault = Pick<Fault, 'text' | 'items' | 'plural'>;
 
 const forEachDrive =
   (find: (drive: Drive, input: CheckInput) => DriveFault | undefined): Find =>
-  (input) => {
-    const found = listDrives(input.facts).flatMap((drive) => {
+  (input) =>
+    listDrives(input.facts).flatMap((drive) => {
       const fault = find(drive, input);
       return fault ? [toFault(drive, fault, input)] : [];
     });
-    const earlier = previousFaults(input.check, input).filter(
-      ({ thing }) => !found.some((one) => one.thing.id === thing.id),
-    );
-    return [...found, ...earlier.filter((fault) => isUnread(fault, input))];
-  };
 
 /** A drive does not recover because rackwatch has restarted, or because a source is silent. */
-function isUnread({ member, thing }: Fault, { facts, targets }: CheckInput): boolean {
-  const drive = listDrives(facts).find((one) => one.thing.id === thing.id);
+function isUnread({ member, thing }: DatedFinding, { facts, targets }: CheckInput): boolean {
+  const drive = listDrives(facts).find((one) => one.thing.id === thing);
   if (drive?.reports.some(({ unread }) => unread?.isPending)) return true;
   return (
     !drive?.smart &&
@@ -165,6 +160,7 @@ const driveFailing = defineFault({
   mutes: [{ faults: ['DriveWornOut', 'DriveTooHot'], equal: ['thing'] }],
   check: {
     part: 'hardware',
+    lacksInput: awaitedIf(isUnread),
     find: forEachDrive((drive, { nowMs }) => {
       const symptoms = symptomsOf(drive, nowMs);
       return symptoms.size === 0
@@ -199,6 +195,7 @@ const driveWornOut = defineFault({
   limit: maxWear,
   check: {
     part: 'hardware',
+    lacksInput: awaitedIf(isUnread),
     find: forEachDrive(({ smart, wearRatio = 0 }, { limits }) =>
       wearRatio > limits.of(maxWear) || smart?.isWornOut
         ? {
@@ -227,6 +224,7 @@ const driveTooHot = defineFault({
   collectors: ['drives'],
   check: {
     part: 'hardware',
+    lacksInput: awaitedIf(isUnread),
     find: forEachDrive(({ smart: { celsius, isTooHot } = {} }) =>
       isTooHot ? { text: `is too hot${celsius ? `: ${celsius} °C` : ''}`, plural: 'drives are too hot' } : undefined,
     ),

@@ -6,10 +6,12 @@ import { isHealed } from '../../model/healing.ts';
 import { reportedPhase } from '../../model/maintenance.ts';
 import { thingId, thingOf } from '../../model/things.ts';
 import type { DatedEntry, LogFault } from '../../sources/bmc/facts.ts';
+import { bmcFacts } from '../../sources/bmc/facts.ts';
 import type { Find } from '../check.ts';
 import { defineFault, type FaultDefinition } from '../definition.ts';
 import { ofMember } from '../finding.ts';
 import { amountLimit } from '../limit.ts';
+import { untilWatched } from '../missing-input.ts';
 import { held, heldAs, heldFindings } from '../recordings.ts';
 import { cluster, promql, template } from '../template.ts';
 import type { Server } from './servers.ts';
@@ -61,6 +63,12 @@ const findLogEntries = (faults: readonly LogFault[]): Find =>
     ];
   });
 
+/** After a restart, the entry may have no date or a wrong one, be cleared, or be far back in a long log. */
+const forItsHour = untilWatched(bmcFacts, HOUR_MS, ({ name, sinceMs }, { facts, nowMs }) => {
+  const bmc = facts.of(bmcFacts).find((one) => one.up && (one.facts.member || one.target) === name)?.facts;
+  return bmc?.log !== undefined && (nowMs - sinceMs < HOUR_MS || bmc.isLogUncertain);
+});
+
 function listHardwareCauses(server: Server, isStop: boolean): readonly string[] {
   const { bmc, owner } = server;
   const isOfAnyPart = isStop || bmc.logsSensorFaults;
@@ -92,6 +100,7 @@ const bmcLogCritical = defineFault({
   stableText: 'the BMC has logged a fault',
   check: {
     part: 'hardware',
+    lacksInput: forItsHour,
     find: findLogEntries(criticalFaults),
   },
   alert: {
@@ -130,6 +139,7 @@ const bmcMemoryErrors = defineFault({
   check: {
     // IPMI reports memory errors only in the event log.
     part: 'hardware',
+    lacksInput: forItsHour,
     find: findLogEntries(['memory']),
   },
   alert: {

@@ -1,17 +1,20 @@
 import { percent } from '../../engine/units.ts';
-import { allInstances, instanceName, instancesByName } from '../../model/index-of-instances.ts';
-import { isIdle } from '../../model/instances.ts';
+import { instanceName } from '../../model/index-of-instances.ts';
+import { currentList } from '../../model/known-list.ts';
 import { lacksAgent, machinesWithoutAgent } from '../../model/machines.ts';
 import { instanceThing } from '../../model/things-of-facts.ts';
 import { lxdFacts, type MemoryFacts } from '../../sources/lxd/facts.ts';
+import type { MissingInput } from '../check.ts';
 import { type CheckInput, forEachTarget } from '../check.ts';
 import { type Counter, countsOf, totalOf } from '../counts.ts';
 import { defineFault, type FaultDefinition, inProject, projectOption, projectSuffix } from '../definition.ts';
-import type { Fault } from '../finding.ts';
+import type { Fault, Finding } from '../finding.ts';
 import { ratioLimit } from '../limit.ts';
+import { untilCounted } from '../missing-input.ts';
 import { fromFindings, heldAs, lxdOrIncus } from '../recordings.ts';
 import { ifItLasts } from '../settling.ts';
 import { promql, template } from '../template.ts';
+import { isOfInstanceInUse, mayBeInUse } from './in-use.ts';
 import { recentKills } from './usage-queries.ts';
 
 const maxMemoryUsed = ratioLimit(0.97, 'Used memory of an instance without its page cache, as a ratio of its limit.');
@@ -26,7 +29,7 @@ const instanceMemoryExhausted = defineFault({
   limit: maxMemoryUsed,
   check: {
     part: 'instances',
-    lacksInput: ({ name }, facts) => lacksAgent(facts, name),
+    lacksInput: lacksMemory,
     find: forEachTarget(lxdFacts, ({ memoryWithoutCache = [] }, { limits }) =>
       memoryWithoutCache
         .filter(({ bytes, totalBytes }) => bytes / totalBytes > limits.of(maxMemoryUsed))
@@ -51,6 +54,14 @@ const instanceMemoryExhausted = defineFault({
     dashboard: ['rackwatch-instances', 'Faults'],
   },
 });
+
+/** The rate of the reads, which shows a stall, takes two minutes. */
+function lacksMemory({ name }: Finding, { facts, limits }: CheckInput): MissingInput | undefined {
+  if (lacksAgent(facts, name)) return 'unread';
+  const memory = currentList(facts, lxdFacts, 'memoryWithoutCache').find((one) => instanceName(one) === name);
+  const isAtLimit = memory && memory.bytes / memory.totalBytes > limits.of(maxMemoryUsed);
+  return isAtLimit && memory.readBytesPerSecond === undefined ? 'awaited' : undefined;
+}
 
 /** An instance stalls if it has no room for a page cache, and reads more than its whole memory each minute. */
 function describeMemory(memory: MemoryFacts): Pick<Fault, 'state' | 'text' | 'plural'> {
@@ -85,7 +96,7 @@ const instanceOutOfMemory = defineFault({
   subject: 'out-of-memory kills in instances',
   inputs: ['guest-agent'],
   collectors: ['native'],
-  check: { part: 'instances', counter: kills, find: findKills },
+  check: { part: 'instances', counter: kills, lacksInput: untilCounted(kills, isOfInstanceInUse), find: findKills },
   alert: {
     file: 'lxd',
     component: 'instances',
@@ -110,8 +121,7 @@ function findKills({ counts, facts }: CheckInput): readonly Fault[] {
     const [project = '', ownName = '', member = ''] = count.keys;
     const labels = { project, name: ownName };
     const name = instanceName(labels);
-    const instance = instancesByName(facts).get(name);
-    if (instance ? isIdle(instance) : allInstances(facts)) continue;
+    if (!mayBeInUse(facts, name)) continue;
     const victims = totalOf(count) === 1 ? 'a process' : `${totalOf(count)} processes`;
     const text = `${name} has run out of memory, and the kernel has killed ${victims}`;
     const plural = 'instances have run out of memory';

@@ -1,16 +1,19 @@
 import { isRunning } from '../../model/cluster-view.ts';
 import { instanceName, instancesByName, knownInstances } from '../../model/index-of-instances.ts';
 import { isIdle } from '../../model/instances.ts';
+import type { InstanceFacts } from '../../sources/lxd/facts.ts';
 import { lxdFacts } from '../../sources/lxd/facts.ts';
 import type { CheckInput } from '../check.ts';
 import { type Counter, countsOf, totalOf } from '../counts.ts';
 import { defineFault, type FaultDefinition, mutedWithMember } from '../definition.ts';
 import { type Fault, plural } from '../finding.ts';
 import { amountLimit, ratioLimit } from '../limit.ts';
+import { untilCounted } from '../missing-input.ts';
 import { fromFindings } from '../recordings.ts';
 import { ifItLasts } from '../settling.ts';
 import { template } from '../template.ts';
 import { STATE_DELAY_SECONDS } from './addresses.ts';
+import { isOfInstanceInUse } from './in-use.ts';
 import { instanceFields } from './stopped.ts';
 
 /** An upgrade of a guest can take two or three reboots. */
@@ -22,6 +25,7 @@ const MIN_USEFUL_MS = 120_000;
 const restarts: Counter = {
   counts: 'increase',
   windowMinutes: 30,
+  isOfRackwatch: true,
   read({ facts }, visit) {
     const byName = facts.of(lxdFacts).find((target) => target.facts.restarts)?.facts.restarts;
     if (byName) for (const name of instancesByName(facts).keys()) visit([name], byName.get(name) ?? 0);
@@ -35,7 +39,12 @@ const instanceRestartLoop = defineFault({
   collectors: ['instances'],
   limit: loopRestarts,
   explains: 'InstanceDown',
-  check: { part: 'instances', counter: restarts, find: findRestartLoops },
+  check: {
+    part: 'instances',
+    counter: restarts,
+    lacksInput: untilCounted(restarts, isOfInstanceInUse),
+    find: findRestartLoops,
+  },
   alert: {
     file: 'lxd',
     component: 'instances',
@@ -52,15 +61,25 @@ const instanceRestartLoop = defineFault({
   },
 });
 
-function findRestartLoops({ counts, facts, limits, nowMs }: CheckInput): readonly Fault[] {
+/** Whether the loop has ended while rackwatch was away: it has seen no restart since, and the last start is old. */
+function hasRecovered(instance: InstanceFacts, restartedAtMs: number, { nowMs, targets }: CheckInput): boolean {
+  const isUnseen = targets.some(({ target, watchedMs }) => target === 'instances' && restartedAtMs < nowMs - watchedMs);
+  const runningMs = nowMs - 1000 * (instance.lastUsedAt ?? Number.NaN);
+  return isUnseen && isRunning(instance) && runningMs > 60_000 * restarts.windowMinutes;
+}
+
+function findRestartLoops(input: CheckInput): readonly Fault[] {
+  const { counts, facts, limits, nowMs } = input;
   const faults: Fault[] = [];
   for (const count of countsOf(counts, restarts).filter((one) => totalOf(one) >= limits.of(loopRestarts))) {
     const instance = instancesByName(facts).get(count.keys.join());
     if (!instance || isIdle(instance)) continue;
-    const lastRunMs = count.sinceMs - (count.steps.at(-2)?.atMs ?? count.sinceMs);
+    const restartedAtMs = count.steps.at(-1)?.atMs ?? nowMs;
+    if (hasRecovered(instance, restartedAtMs, input)) continue;
+    const lastRunMs = restartedAtMs - (count.steps.at(-2)?.atMs ?? restartedAtMs);
     faults.push({
       ...instanceFields(instance),
-      state: Math.max(lastRunMs, nowMs - count.sinceMs) < MIN_USEFUL_MS ? 'broken' : 'degraded',
+      state: Math.max(lastRunMs, nowMs - restartedAtMs) < MIN_USEFUL_MS ? 'broken' : 'degraded',
       text: `${instanceName(instance)} has restarted ${plural(totalOf(count), 'time')} in ${restarts.windowMinutes} minutes${isRunning(instance) ? '' : ', and is down'}`,
       plural: 'instances restart again and again',
       isEarlyWarning: true,

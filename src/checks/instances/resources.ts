@@ -11,6 +11,7 @@ import { type CheckInput, forEachTarget } from '../check.ts';
 import { defineFault, type FaultDefinition, inProject, projectOption, projectSuffix } from '../definition.ts';
 import { type Fault, ofMember } from '../finding.ts';
 import { amountLimit, ratioLimit } from '../limit.ts';
+import { unreadIf } from '../missing-input.ts';
 import { heldAs, heldLxd, lxdOrIncus } from '../recordings.ts';
 import { cluster, promql, template } from '../template.ts';
 import { deviceUsed, filesystemUsed } from './disk-queries.ts';
@@ -156,7 +157,7 @@ const instanceDiskNearlyFull = defineFault({
   limit: maxDiskUsed,
   check: {
     part: 'instances',
-    lacksInput: ({ name }, facts) => lacksAgent(facts, name),
+    lacksInput: unreadIf(({ name }, { facts }) => lacksAgent(facts, name)),
     find: findFullDisks,
   },
   alert: {

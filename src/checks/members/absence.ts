@@ -1,5 +1,5 @@
 import { viewCluster } from '../../model/cluster-view.ts';
-import { thingOf } from '../../model/things.ts';
+import { thingId, thingOf } from '../../model/things.ts';
 import { lxdFacts } from '../../sources/lxd/facts.ts';
 import { withSeveralServers } from '../applies.ts';
 import { allOf } from '../check.ts';
@@ -65,10 +65,17 @@ const bmcPoweredOff = defineFault({
     needs: needsBmc('chassis'),
     find: allOf(
       findMemberFaults,
-      forEachServer(({ bmc: { member = '', powerOn }, owner }, { facts }) => {
+      forEachServer(({ bmc: { member = '', powerOn }, owner, target }, { facts }) => {
         const fields = { thing: thingOf('server', owner), name: owner };
         if (powerOn === undefined)
-          return [{ ...fields, state: 'unknown', text: `whether ${owner} has power is unknown` }];
+          return [
+            {
+              ...fields,
+              state: 'unknown',
+              dependsOn: [thingId('collector', 'bmc', target, 'chassis')],
+              text: `whether ${owner} has power is unknown`,
+            },
+          ];
         // A cluster member that is powered off is reported by the member checks instead.
         const isMember = viewCluster(facts).members?.some(({ name }) => name === member);
         if (powerOn || isMember) return [];

@@ -6,8 +6,7 @@ import {
   isSystemDisk,
   SYSTEM_MOUNTPOINTS,
 } from '../../model/hosts.ts';
-import { WRITABLE_DISK } from '../../model/inventories/host-things.ts';
-import { type FilesystemFacts, nodeFacts } from '../../sources/node/facts.ts';
+import { type FilesystemFacts, nodeFacts, WRITABLE_DISK } from '../../sources/node/facts.ts';
 import type { CheckInput, Find } from '../check.ts';
 import { defineFault, type FaultDefinition } from '../definition.ts';
 import type { Fault } from '../finding.ts';

@@ -9,8 +9,9 @@ import { forEachTarget } from '../check.ts';
 import { defineFault, type FaultDefinition, mutedWithMember } from '../definition.ts';
 import { enumerate, type Fault, ofMember } from '../finding.ts';
 import { amountLimit, inWords } from '../limit.ts';
+import { untilWatched } from '../missing-input.ts';
 import { fromFindings, held, heldAs } from '../recordings.ts';
-import { ifItRepeats } from '../settling.ts';
+import { ifItRepeats, NEXT_READ_MS } from '../settling.ts';
 import { cluster, delay, promql, template } from '../template.ts';
 import { noVswitch } from './datapath.ts';
 import { listServersWithoutQuorum } from './ovn-databases.ts';
@@ -130,6 +131,8 @@ const ovnSystemIdShared = defineFault({
   stableText: 'NAME have the same system-id',
   check: {
     part: 'network',
+    // The hosts overwrite the row between two reads.
+    lacksInput: untilWatched(ovnFacts, NEXT_READ_MS),
     find: ({ facts }) =>
       [...hostsBySystemId(facts)]
         .filter(([, hosts]) => hosts.length > 1)

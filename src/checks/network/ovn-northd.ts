@@ -1,10 +1,12 @@
 import { thingId, thingOf } from '../../model/things.ts';
 import { MAX_CHANGE_DELAY_MS, type OvnFacts, ovnFacts } from '../../sources/ovn/facts.ts';
 import { type CheckInput, forEachTarget } from '../check.ts';
+import { type Counter, countsOf } from '../counts.ts';
 import { defineFault, type FaultDefinition, mutedWithMember } from '../definition.ts';
 import type { Fault } from '../finding.ts';
 import { flappingCheck } from '../flapping.ts';
 import { amountLimit } from '../limit.ts';
+import { untilWatched } from '../missing-input.ts';
 import { fromFindings, held, heldAs } from '../recordings.ts';
 import { ifItRepeats } from '../settling.ts';
 import { delay, promql, template } from '../template.ts';
@@ -12,12 +14,27 @@ import { listServersWithoutQuorum } from './ovn-databases.ts';
 
 const sbCfgChanges5m = heldAs('ovn_sb_cfg_changes5m', 'changes(ovn_sb_cfg[5m]) and ovn_sb_cfg');
 
+/** In a busy network, ovn-northd is always behind. It is only stuck if it stays at the same configuration. */
+const progress: Counter = {
+  counts: 'changes',
+  windowMinutes: 5,
+  read({ facts }, visit) {
+    for (const ovn of facts.of(ovnFacts)) visit([], ovn.facts.northdProgress);
+  },
+};
+
+const isStillWaiting = ({ counts, facts }: CheckInput): boolean =>
+  countsOf(counts, progress).some(({ steps, value }) => value !== 'done' && steps.length === 0) ||
+  facts.of(ovnFacts).some((ovn) => ovn.facts.hasChangesOfUnknownAge);
+
 const ovnNorthdStuck = defineFault({
   name: 'OvnNorthdStuck',
   action: 'Restart ovn-northd',
   inputs: ['ovn-databases', 'ovn-northd'],
   check: {
     part: 'network',
+    counter: progress,
+    lacksInput: untilWatched(ovnFacts, 2 * MAX_CHANGE_DELAY_MS, (_, input) => isStillWaiting(input)),
     find: forEachTarget(ovnFacts, findStuckNorthd),
   },
   alert: {
@@ -43,8 +60,10 @@ const ovnNorthdStuck = defineFault({
   },
 });
 
-function findStuckNorthd(ovn: Partial<OvnFacts>, { nowMs }: CheckInput): readonly Fault[] {
-  const { hasChangesOfUnknownAge, northdStalledSinceMs: sinceMs } = ovn;
+function findStuckNorthd(ovn: Partial<OvnFacts>, { counts, nowMs }: CheckInput): readonly Fault[] {
+  const { hasChangesOfUnknownAge, northdProgress, northdStalledSinceMs } = ovn;
+  const stall = countsOf(counts, progress).find(({ value }) => value === northdProgress && value !== 'done');
+  const sinceMs = stall?.sinceMs ?? northdStalledSinceMs;
   if (sinceMs === undefined) return [];
   // The local ovn-northd may be the active one, so a fault there counts as the cause.
   const fault = {

@@ -4,10 +4,10 @@ import { defineFault, mutedInMaintenance } from '../definition.ts';
 import { fromFindings } from '../recordings.ts';
 import { ifItRepeats } from '../settling.ts';
 import { cluster, delay, template } from '../template.ts';
-import { findCutOffProbes, findProbeFaults, inALaterRound, maxLosses } from './faults.ts';
+import { findCutOffProbes, findProbeFaults, inALaterRound, lacksProbe, maxLosses } from './faults.ts';
 
 const alert = { file: 'insights', component: 'services', sources: ['probes'], expr: fromFindings } as const;
-const check = { part: 'services', find: findProbeFaults } as const;
+const check = { part: 'services', find: findProbeFaults, lacksInput: lacksProbe } as const;
 
 /** The name of the probe with its instances. The range covers the time for which the alert outlasts its finding. */
 const title = template`{{ range printf "topk(1, last_over_time(rackwatch_alert_diagnosis_info{${cluster}=%q, thing=%q, title!=''}[5m]))" $labels.${cluster} $labels.thing | query }}{{ .Labels.title }}{{ else }}{{ $labels.name }}{{ end }}`;

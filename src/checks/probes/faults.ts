@@ -3,16 +3,18 @@ import { instanceName, knownInstances } from '../../model/index-of-instances.ts'
 import { knowsNetworks } from '../../model/index-of-networks.ts';
 import type { PlacedProbe } from '../../model/probes/probes.ts';
 import { listProbes, reasonOf } from '../../model/probes/probes.ts';
+import { probeTargets } from '../../model/probes/targets.ts';
 import { partOf, thingId, thingOf } from '../../model/things.ts';
 import { lxdFacts } from '../../sources/lxd/facts.ts';
 import { LOSS_ROUNDS } from '../../sources/probes/facts.ts';
 import { servedBy } from '../affected-instances.ts';
-import type { CheckContext, Find } from '../check.ts';
+import type { CheckContext, Find, LacksInput } from '../check.ts';
 import { enumerate, type Fault, type Finding, type NamedFault, plural } from '../finding.ts';
 import { countLimit } from '../limit.ts';
+import { maxAgeMsOf } from '../missing-input.ts';
 import type { Settling } from '../settling.ts';
 import { NEXT_READ_MS } from '../settling.ts';
-import { findSilentServers, RECENT_MS } from '../watching/silent-servers.ts';
+import { findSilentServers } from '../watching/silent-servers.ts';
 import { isPlanned, prepareCauses } from './causes.ts';
 import { probeTitle } from './titles.ts';
 
@@ -37,6 +39,10 @@ export const inALaterRound: Settling = ({ thing }, circumstances) => {
   return { afterMs: isBooting ? BOOT_MS : NEXT_READ_MS, ageSeconds, state: 'info' };
 };
 
+const LOSING = 'services keep losing requests';
+
+const countLosses = (probe: PlacedProbe): number => probe.lossesAtMs.filter((atMs) => atMs > bootEndOf(probe)).length;
+
 const fieldsOf = (probe: PlacedProbe) => ({
   thing: probe.thing,
   name: probe.name,
@@ -46,7 +52,6 @@ const fieldsOf = (probe: PlacedProbe) => ({
 
 /** Reports the probes that fail or lose requests, each in the check that fits its cause. */
 export const findProbeFaults: Find = (context) => {
-  const countLosses = (probe: PlacedProbe) => probe.lossesAtMs.filter((atMs) => atMs > bootEndOf(probe)).length;
   const isLossy = (probe: PlacedProbe) => countLosses(probe) > context.limits.of(maxLosses);
   const faulty = listProbes(context).filter(
     (probe) => probe.condition === 'fails' || (probe.condition === 'passes' && isLossy(probe)),
@@ -74,12 +79,24 @@ export const findProbeFaults: Find = (context) => {
   return faults.filter(({ check }) => check === context.check);
 };
 
+/** After a restart, a derived probe has to be listed and sent again, and each probe has to count its losses anew. */
+export const lacksProbe: LacksInput = ({ isUnconfirmed, name, plural: kind, sinceMs }, context) => {
+  if (isUnconfirmed) return undefined;
+  const probe = listProbes(context).find((one) => one.name === name);
+  if (!probe) return probeTargets(context.facts)?.some((target) => target.name === name) ? 'awaited' : undefined;
+  if (probe.condition === 'fails') return mayHaveUnreadCause(probe, context) ? 'unread' : undefined;
+  const isCounting = probe.mayLackLosses && countLosses(probe) <= context.limits.of(maxLosses);
+  return kind === LOSING && isCounting && probe.condition === 'passes' && sinceMs > bootEndOf(probe)
+    ? 'awaited'
+    : undefined;
+};
+
 /** No outage begins before the first read of all sources, nor for an old failure while its instances are unknown. */
 function mayHaveUnreadCause({ instances, owner, passedAtMs, thing }: PlacedProbe, context: CheckContext): boolean {
   const { facts, nowMs, previousFindings = [], targets } = context;
   if (previousFindings.some((one) => one.check === 'ProbeFailing' && one.thing === thing.id)) return false;
   if (targets.some(({ isOutdated, isPending }) => isPending && !isOutdated)) return true;
-  const isOld = passedAtMs === undefined ? Boolean(owner) : nowMs - passedAtMs > RECENT_MS;
+  const isOld = passedAtMs === undefined ? Boolean(owner) : nowMs - passedAtMs > maxAgeMsOf(context, lxdFacts);
   const isUnplaced = !knownInstances(facts) || (instances.length === 0 && !knowsNetworks(facts));
   return isOld && facts.reachability(lxdFacts).length > 0 && isUnplaced;
 }
@@ -88,7 +105,7 @@ const describeLosses = (probe: PlacedProbe): Fault => ({
   ...fieldsOf(probe),
   state: 'degraded',
   text: `${probeTitle(probe)} keeps losing requests`,
-  plural: 'services keep losing requests',
+  plural: LOSING,
 });
 
 function describeEffect(probe: PlacedProbe, causes: readonly Finding[], { findings }: CheckContext): NamedFault {

@@ -7,6 +7,7 @@ import { type OvnFacts, ovnFacts } from '../../sources/ovn/facts.ts';
 import { type Counter, countsOf, totalOf } from '../counts.ts';
 import { defineFault, type FaultDefinition } from '../definition.ts';
 import { countLimit } from '../limit.ts';
+import { untilCounted } from '../missing-input.ts';
 import { fromFindings } from '../recordings.ts';
 import { template } from '../template.ts';
 
@@ -62,6 +63,7 @@ const leaderUnstable = defineFault({
     // Each finding has the part of its quorum.
     part: 'members',
     counter: elections,
+    lacksInput: untilCounted(elections),
     find: ({ counts, limits }) =>
       countsOf(counts, elections)
         .filter((count) => totalOf(count) > limits.of(maxElections))

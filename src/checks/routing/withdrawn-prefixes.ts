@@ -16,10 +16,11 @@ import { partOf, thingId, thingOf } from '../../model/things.ts';
 import { sessionThing } from '../../model/things-of-facts.ts';
 import type { Direction, FrrFacts } from '../../sources/frr/facts.ts';
 import { defaultRoutes, frrFacts } from '../../sources/frr/facts.ts';
+import { lxdFacts } from '../../sources/lxd/facts.ts';
 import type { CheckInput } from '../check.ts';
 import type { Fault } from '../finding.ts';
 import { enumerate } from '../finding.ts';
-import { RECENT_MS } from '../watching/silent-servers.ts';
+import { maxAgeMsOf } from '../missing-input.ts';
 import { titleOf } from './sessions.ts';
 export const outageThing = (vrf: string, direction: Direction, family: string): Thing =>
   thingOf('route', 'providers', vrf, direction, family);
@@ -62,7 +63,8 @@ function wasExplainedByLxd(
   input: CheckInput,
 ): boolean {
   const { facts, nowMs, previousFindings = [] } = input;
-  if (isInTable || of?.name !== 'lxd' || knowsNetworks(facts) || nowMs - missingSinceMs < RECENT_MS) return false;
+  if (isInTable || of?.name !== 'lxd' || knowsNetworks(facts) || nowMs - missingSinceMs < maxAgeMsOf(input, lxdFacts))
+    return false;
   const { prefix } = splitPrefixName(name);
   return !previousFindings.some(
     ({ items, thing }) => thing === thingId('prefix', name, 'advertised') || items?.includes(prefix),

@@ -3,13 +3,16 @@ import {
   dnsServers,
   hasSerialDecreased,
   isOutdated,
+  MAX_TRANSFER_MS,
   type ServedSerial,
   servedSerials,
 } from '../../model/dns.ts';
 import { partOf, thingId } from '../../model/things.ts';
 import { dnsThing } from '../../model/things-of-facts.ts';
+import { dnsFacts } from '../../sources/dns/facts.ts';
 import { defineFault, type FaultDefinition, mutedWithMember } from '../definition.ts';
 import { enumerate, type Fault } from '../finding.ts';
+import { untilWatched } from '../missing-input.ts';
 import { fromFindings, held } from '../recordings.ts';
 import { cluster, delay, promql, template } from '../template.ts';
 import { serverFields } from './dns-servers.ts';
@@ -78,6 +81,9 @@ const dnsSerialLag = defineFault({
   action: 'Transfer the zone(s) NAME',
   check: {
     part: 'services',
+    lacksInput: untilWatched(dnsFacts, MAX_TRANSFER_MS, ({ thing }, { facts }) =>
+      servedSerials(facts).some((serial) => serial.serialLag > 0 && zoneFields(serial).thing.id === thing),
+    ),
     find: ({ facts, nowMs }) =>
       servedSerials(facts)
         .filter((serial) => isOutdated(serial, nowMs))

@@ -6,10 +6,11 @@ import { type CephFacts, cephFacts } from '../../sources/ceph/facts.ts';
 import type { TargetInput } from '../check.ts';
 import { defineFault, type FaultDefinition, mutedWithMember, mutesByLabels } from '../definition.ts';
 import { dependingOn, enumerate, type Fault, ofMember } from '../finding.ts';
+import { awaitedIf } from '../missing-input.ts';
 import { fromFindings, held, heldAs, readTwice, recorded } from '../recordings.ts';
 import { ifItRepeats } from '../settling.ts';
 import { cluster, delay, promql, template } from '../template.ts';
-import { evenIfStale, ifFresh } from './freshness.ts';
+import { duringAnOutage, evenIfStale, ifFresh } from './freshness.ts';
 
 export const monitorsReachable = heldAs('ceph_monitors_reachable', 'rackwatch_ceph_mons_reachable');
 
@@ -37,6 +38,10 @@ const cephQuorumLost = defineFault({
   settles: [ifItRepeats],
   check: {
     part: 'storage',
+    lacksInput: awaitedIf(
+      ({ isUnconfirmed }, { facts }) =>
+        !isUnconfirmed && facts.of(cephFacts)[0]?.facts.staleReasons?.includes('quorum_unclear'),
+    ),
     find: evenIfStale(findLostQuorum),
   },
   alert: {
@@ -207,6 +212,7 @@ const cephFilesystemDown = defineFault({
   check: {
     part: 'storage',
     needs: { source: cephFacts, collectors: ['daemons'], subject: 'the state of the file systems' },
+    lacksInput: duringAnOutage,
     find: ifFresh(findUnservedFilesystems),
   },
   alert: {
@@ -250,6 +256,7 @@ const cephManagersConflict = defineFault({
   action: 'Check the managers of Ceph and their addresses',
   check: {
     part: 'storage',
+    lacksInput: duringAnOutage,
     find: ifFresh(({ conflicts = [] }, { target }) =>
       conflicts.map((conflict) => ({
         state: 'degraded',

@@ -21,13 +21,8 @@ const SILENCE_MS = 300_000;
  * One fault for each host, with its addresses as `items`. The blocklist alone proves nothing, because each failover of
  * a manager adds entries. The log has dropped the eviction before its entry ends, so the last finding is carried over.
  */
-function findEvictedClients({ check, facts, previousFindings = [], targets }: CheckContext): readonly Fault[] {
+function findEvictedClients({ check, facts, previousFindings = [] }: CheckContext): readonly Fault[] {
   const blocklist = knownList(facts, cephFacts, 'blocklist');
-  const mayBeUnread = targets.some(
-    ({ failed, partial, source, up }) =>
-      source === cephFacts.source && (!up || [...failed, ...partial].includes('truths')),
-  );
-  const isBlocked = (address: string) => blocklist?.includes(address) ?? mayBeUnread;
   const hasNewMounts = (host: string, atMs: number) =>
     1000 * (viewCluster(facts).bootTimes.get(host) ?? Number.NaN) > atMs - SILENCE_MS;
   const earlier = previousFindings.filter((finding) => finding.check === check);
@@ -38,7 +33,7 @@ function findEvictedClients({ check, facts, previousFindings = [], targets }: Ch
     ...currentList(facts, cephFacts, 'evictions')
       .filter(({ address }) => !earlier.some(({ items }) => items?.includes(address)))
       .map((eviction) => ({ ...eviction, host: hostOf(eviction, facts) })),
-  ].filter(({ address, atMs, host }) => isBlocked(address) && !hasNewMounts(host, atMs));
+  ].filter(({ address, atMs, host }) => blocklist?.includes(address) && !hasNewMounts(host, atMs));
   return [...groupBy(evictions, ({ host }) => host)].map(([host, own]): Fault => {
     const { atMs = 0, reason = '' } = own.at(-1) ?? {};
     return {

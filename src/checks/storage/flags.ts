@@ -8,7 +8,7 @@ import { serversInMaintenance } from '../members/worst-fault.ts';
 import { oneOf } from '../pattern.ts';
 import { held, recorded } from '../recordings.ts';
 import { cluster, delay, promql, template } from '../template.ts';
-import { ifFresh } from './freshness.ts';
+import { duringAnOutage, ifFresh } from './freshness.ts';
 import { cephWrites } from './stalled.ts';
 
 const pausingFlags = oneOf('pause', 'pauserd', 'pausewr', 'full');
@@ -42,9 +42,14 @@ function inferPause(
     health?.flags.length === 0 &&
     health.checks.some(({ name }) => name === 'OSDMAP_FLAGS');
   const [writes] = countsOf(counts, cephWrites);
-  if (!hasUnnamedFlag || !writes || writes.value !== completedWrites || nowMs - writes.sinceMs < PAUSE_MS) return [];
+  if (!hasUnnamedFlag || !writes || writes.value !== completedWrites) return [];
   const thing = thingOf('ceph', target, 'pause');
-  if (writes.steps.length === 0 && !previousFindings.some((finding) => finding.thing === thing.id)) return [];
+  // Without a recent write, clients may just be idle. A known pause goes on until one is completed.
+  const hasStopped =
+    writes.steps.length > 0
+      ? nowMs - writes.sinceMs >= PAUSE_MS
+      : previousFindings.some((finding) => finding.thing === thing.id);
+  if (!hasStopped) return [];
   const brief = 'Ceph seems to be paused';
   const text = `${brief}: a flag is set, and no client writes any more`;
   return [{ state: 'broken', thing, name: 'pause', text, brief, affectsAll: true, cuts: 'cephPool' }];
@@ -62,6 +67,7 @@ const cephPaused = defineFault({
   action: 'Unpause Ceph',
   check: {
     part: 'storage',
+    lacksInput: duringAnOutage,
     find: ifFresh((ceph, input) => [...findPausingFlags(ceph, input), ...inferPause(ceph, input)]),
   },
   alert: {
@@ -117,6 +123,7 @@ const cephFlagLeftSet = defineFault({
   action: 'Unset the Ceph flag(s) NAME',
   check: {
     part: 'storage',
+    lacksInput: duringAnOutage,
     find: ifFresh(findOtherFlags),
   },
   alert: {

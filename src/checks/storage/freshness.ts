@@ -1,29 +1,19 @@
 import { isFresh } from '../../model/ceph-layout.ts';
 import { type CephFacts, cephFacts } from '../../sources/ceph/facts.ts';
-import { type CheckInput, type Find, type FindOnTarget, forEachTarget, type TargetInput } from '../check.ts';
+import { type Find, type FindOnTarget, forEachTarget } from '../check.ts';
 import { asConfirmed } from '../confirmation.ts';
-import { undated } from '../evidence.ts';
-import type { Fault } from '../finding.ts';
-
-/** For faults that do not become unknown after `stale_after`. */
-export const previousFaults = (name: string, { nowMs, previousFindings = [] }: CheckInput): readonly Fault[] =>
-  previousFindings
-    .filter(({ check, state }) => check === name && state !== 'unknown')
-    .map((finding) => ({
-      ...asConfirmed(undated(finding)),
-      thing: finding.subject,
-      oldEvidence: finding.oldEvidence ?? { readAtMs: nowMs, unread: [], isExpired: false },
-    }));
+import { awaitedIf } from '../missing-input.ts';
 
 /** For a check that also runs while the data from the Ceph managers is stale. */
 export const evenIfStale = (find: FindOnTarget<CephFacts>): Find => forEachTarget(cephFacts, find, () => true);
 
-/** For a check that needs fresh data. */
+/** For a check that needs fresh data. Its `lacksInput` is `duringAnOutage`. */
 export const ifFresh = (find: FindOnTarget<CephFacts>): Find =>
-  evenIfStale((ceph, input) => (isFresh(ceph) ? find(ceph, input) : faultsOfOutage(input)));
+  evenIfStale((ceph, input) => (isFresh(ceph) ? find(ceph, input) : []));
 
 /** An outage of the storage blocks the managers. Their silence then shows that it lasts, so its faults do not expire. */
-function faultsOfOutage(input: TargetInput): readonly Fault[] {
-  const isOutage = input.previousFindings?.some((one) => one.part === 'storage' && asConfirmed(one).state === 'broken');
-  return isOutage ? previousFaults(input.check, input) : [];
-}
+export const duringAnOutage = awaitedIf(
+  (_, { facts, previousFindings = [] }) =>
+    facts.of(cephFacts).some((ceph) => !isFresh(ceph.facts)) &&
+    previousFindings.some((one) => one.part === 'storage' && asConfirmed(one).state === 'broken'),
+);

@@ -3,7 +3,7 @@ import { defineFault, type FaultDefinition } from '../definition.ts';
 import { oneOf } from '../pattern.ts';
 import { held, rackwatchScrapes, readTwice, recorded, scrapedSeries } from '../recordings.ts';
 import { cluster, delay, promql, template } from '../template.ts';
-import { ifFresh } from './freshness.ts';
+import { duringAnOutage, ifFresh } from './freshness.ts';
 import { alwaysRefusingChecks, causedByAbsence, findHealthFaults, oldKeyChecks } from './health-checks.ts';
 import { poolQuotaBytesUsed, poolQuotaObjectsUsed } from './pools.ts';
 
@@ -15,6 +15,7 @@ const cephHealthError = defineFault({
   check: {
     part: 'storage',
     needs: { source: cephFacts, collectors: ['health'], subject: 'the health of Ceph' },
+    lacksInput: duringAnOutage,
     find: ifFresh(findHealthFaults('CephHealthError')),
   },
   alert: {
@@ -71,6 +72,7 @@ const cephHealthWarning = defineFault({
   action: 'Look up NAME with ceph health detail',
   check: {
     part: 'storage',
+    lacksInput: duringAnOutage,
     find: ifFresh(findHealthFaults('CephHealthWarning')),
   },
   alert: {
@@ -178,6 +180,7 @@ const cephWritesRefused = defineFault({
   mutes: [{ faults: ['CephHealthError'] }],
   check: {
     part: 'storage',
+    lacksInput: duringAnOutage,
     find: ifFresh(findHealthFaults('CephWritesRefused')),
   },
   alert: {

@@ -9,7 +9,7 @@ import { amountLimit, inWords } from '../limit.ts';
 import { held, heldAs, recorded } from '../recordings.ts';
 import { cluster, delay, promql, template } from '../template.ts';
 import { listAffectedPools } from './affected-clients.ts';
-import { ifFresh } from './freshness.ts';
+import { duringAnOutage, ifFresh } from './freshness.ts';
 import { identifyOsd } from './osd-work.ts';
 import { namesOf } from './pools.ts';
 
@@ -20,6 +20,7 @@ const cephSlowOps = defineFault({
   mutes: [{ faults: ['CephHealthWarning'], labels: { check: 'SLOW_OPS' } }],
   check: {
     part: 'storage',
+    lacksInput: duringAnOutage,
     find: ifFresh(findSlowOps),
   },
   alert: {

@@ -13,7 +13,7 @@ import { previousCauseOf } from '../members/earlier-faults.ts';
 import { serversInMaintenance } from '../members/worst-fault.ts';
 import { held, heldAs } from '../recordings.ts';
 import { cluster, delay, type Limits, promql, template } from '../template.ts';
-import { ifFresh } from './freshness.ts';
+import { duringAnOutage, ifFresh } from './freshness.ts';
 import { findPlannedOsds, identifyOsd } from './osd-work.ts';
 
 /** `text` is the part of the message after the name of the OSD. */
@@ -38,6 +38,7 @@ const cephOsdDown = defineFault({
   check: {
     part: 'storage',
     needs: { source: cephFacts, collectors: ['osds'], subject: 'the state of the OSDs' },
+    lacksInput: duringAnOutage,
     find: (context) => {
       const planned = ifFresh(findPlannedOsds)(context);
       const failed = forEachOsd(describeOsdState)(context);
@@ -169,6 +170,7 @@ const cephOsdFull = defineFault({
   limit: osdFull,
   check: {
     part: 'storage',
+    lacksInput: duringAnOutage,
     find: forEachOsd((osd, ceph, { limits }) => describeOsdUsage(osd, osdLimits(ceph, limits).full, 'OSDs are full')),
   },
   alert: {
@@ -211,6 +213,7 @@ const cephOsdNearlyFull = defineFault({
   limit: osdNearlyFull,
   check: {
     part: 'storage',
+    lacksInput: duringAnOutage,
     find: forEachOsd((osd, ceph, { limits }) =>
       describeOsdUsage(osd, osdLimits(ceph, limits).nearlyFull, 'OSDs are nearly full'),
     ),

@@ -13,7 +13,7 @@ import { afterAChange, ifItIsStuck } from '../settling.ts';
 import { cluster, delay, promql, template } from '../template.ts';
 import { listAffectedClients, listAffectedPools } from './affected-clients.ts';
 import { monitorsReachable } from './daemons.ts';
-import { ifFresh } from './freshness.ts';
+import { duringAnOutage, ifFresh } from './freshness.ts';
 import { forEachPool, namesOf } from './pools.ts';
 
 const cephObjectsUnfound = defineFault({
@@ -23,6 +23,7 @@ const cephObjectsUnfound = defineFault({
   mutes: [{ faults: ['CephHealthError'] }],
   check: {
     part: 'storage',
+    lacksInput: duringAnOutage,
     find: ifFresh(({ health }, { target }) =>
       health?.unfoundObjects
         ? [
@@ -100,6 +101,7 @@ const cephPgsInactive = defineFault({
   check: {
     part: 'storage',
     needs: { source: cephFacts, collectors: ['pools'], subject: 'the state of the pools' },
+    lacksInput: duringAnOutage,
     find: ifFresh(findInactivePgs),
   },
   alert: {
@@ -199,6 +201,7 @@ const cephPgsInconsistent = defineFault({
   stableText: 'copies differ in NAME',
   check: {
     part: 'storage',
+    lacksInput: duringAnOutage,
     find: forEachPool(({ inconsistentPgs = 0, name }) =>
       inconsistentPgs > 0
         ? {

@@ -6,7 +6,7 @@ import type { Fault } from '../finding.ts';
 import { amountLimit, inPercent, inWords, ratioLimit } from '../limit.ts';
 import { held, heldAs } from '../recordings.ts';
 import { promql, template } from '../template.ts';
-import { ifFresh } from './freshness.ts';
+import { duringAnOutage, ifFresh } from './freshness.ts';
 
 const nearQuota = ratioLimit(0.9, 'Used part of the quota of a Ceph pool, as a ratio.');
 
@@ -39,6 +39,7 @@ const cephPoolNearQuota = defineFault({
   limit: nearQuota,
   check: {
     part: 'storage',
+    lacksInput: duringAnOutage,
     find: forEachPool(({ name, usedQuota = 0 }, { limits, target }) =>
       usedQuota >= limits.of(nearQuota)
         ? {

@@ -7,20 +7,13 @@ import { ratioLimit } from '../limit.ts';
 import { held, heldAs } from '../recordings.ts';
 import { afterAChange, ifItIsStuck, ifItRepeats, onlyFor } from '../settling.ts';
 import { cluster, delay, promql, template } from '../template.ts';
+import { overloadOf } from './overload.ts';
 
 /** A check that needs a failed collector reports `unknown` itself. */
-const describeFailedCollectors = ({
-  ageSeconds,
-  denied,
-  failed,
-  keptAgesMs,
-  partial,
-  profile,
-  refused,
-  source,
-  target,
-  timedOut,
-}: WatchedTarget): readonly Fault[] =>
+const describeFailedCollectors = (
+  { ageSeconds, denied, failed, keptAgesMs, partial, profile, refused, source, target, timedOut }: WatchedTarget,
+  possibleCauses: readonly string[],
+): readonly Fault[] =>
   [...failed, ...partial].map((collector) => ({
     // A check that needs a refused collector reports `unknown` itself. A BMC that refuses a part must not look healthy.
     state:
@@ -34,6 +27,7 @@ const describeFailedCollectors = ({
     plural: 'collectors failed',
     ...describeKept(keptAgesMs?.get(collector)),
     ...(timedOut.includes(collector) && { timeout: { ageSeconds } }),
+    ...(possibleCauses.length > 0 && !refused.includes(collector) && { possibleCauses }),
   }));
 
 const describeKept = (ageMs: number | undefined): Pick<Fault, 'details'> =>
@@ -52,7 +46,8 @@ const rackwatchCollectorFailing = defineFault({
   ],
   check: {
     part: 'watching',
-    find: ({ targets }) => targets.filter(({ up }) => up).flatMap(describeFailedCollectors),
+    find: ({ targets }) =>
+      targets.filter(({ up }) => up).flatMap((target) => describeFailedCollectors(target, overloadOf(target))),
   },
   alert: {
     file: 'rackwatch',

@@ -3,6 +3,7 @@ import { thingOf } from '../../model/things.ts';
 import type { CheckContext } from '../check.ts';
 import { defineFault } from '../definition.ts';
 import type { Fault } from '../finding.ts';
+import { awaitedIf } from '../missing-input.ts';
 import { fromFindings } from '../recordings.ts';
 import { delay, template } from '../template.ts';
 
@@ -47,23 +48,24 @@ function judgeAlertmanager({ alertmanager, reason }: Delivery, { activeAlerts = 
 }
 
 function findInterruptions(context: CheckContext): readonly Fault[] {
-  const { check, delivery, previousFindings = [] } = context;
+  const { delivery } = context;
   if (!delivery) return [];
-  // A restart of any of the programs is no evidence of a repair.
-  const lastOf = (...faults: readonly Fault[]) =>
-    faults.find(({ text }) => previousFindings.some((finding) => finding.check === check && finding.text === text));
-  const isUnscraped = delivery.scrapes === 'missing' || (delivery.scrapes === 'waiting' && lastOf(notScraped));
-  const ofAlertmanager =
-    delivery.alertmanager === 'waiting' ? lastOf(silent, noRules, noReceiver) : judgeAlertmanager(delivery, context);
-  if (!isUnscraped) return ofAlertmanager ? [ofAlertmanager] : [];
+  const ofAlertmanager = judgeAlertmanager(delivery, context);
+  if (delivery.scrapes !== 'missing') return ofAlertmanager ? [ofAlertmanager] : [];
   // Without Prometheus, Watchdog is missing too.
   return ofAlertmanager?.text === silent.text && delivery.reason ? [notScraped, ofAlertmanager] : [notScraped];
 }
 
+/** A restart of any of the programs is no evidence of a repair. */
+const untilProved = awaitedIf(({ text }, { delivery }) => {
+  if (text === notScraped.text) return delivery?.scrapes === 'waiting';
+  return delivery?.alertmanager === 'waiting' && (delivery.scrapes !== 'missing' || delivery.reason !== undefined);
+});
+
 export const alertingInterrupted = defineFault({
   name: 'AlertingInterrupted',
   action: 'Repair NAME, so that notifications arrive',
-  check: { part: 'watching', find: findInterruptions },
+  check: { part: 'watching', find: findInterruptions, lacksInput: untilProved },
   alert: {
     file: 'rackwatch',
     component: 'rackwatch',

@@ -2,6 +2,7 @@ import { thingOf } from '../../model/things.ts';
 import { defineFault, type FaultDefinition } from '../definition.ts';
 import { fromFindings, heldPerInstance } from '../recordings.ts';
 import { promql, template } from '../template.ts';
+import { rackwatchOverloaded } from './overload.ts';
 
 const configLastReloadSuccessful = heldPerInstance(
   'instance:rackwatch_config_last_reload_successful:newest',
@@ -129,6 +130,7 @@ export const processFaults: readonly FaultDefinition[] = [
   rackwatchConfigReloadFailed,
   rackwatchFaultCaught,
   rackwatchLogLost,
+  rackwatchOverloaded,
   rackwatchReportNotSent,
   rackwatchStateNotSaved,
 ];

@@ -6,9 +6,6 @@ import { cephFacts } from '../../sources/ceph/facts.ts';
 import type { CheckInput, WatchedTarget } from '../check.ts';
 import { enumerate, type Fault } from '../finding.ts';
 
-/** The default of `stale_after`, for which the last list of instances is known. */
-export const RECENT_MS = 180_000;
-
 const MAX_NAMES = 5;
 
 /** LXD or Incus answers on no server. */
@@ -81,7 +78,9 @@ function isLost(probe: PlacedProbe, ofLxd: readonly WatchedTarget[], { nowMs, pr
   // A server that rejects a request runs, and a slow API does not explain the rejection.
   if (!isSilent(probe) && (previous || ofLxd.some(({ timedOut }) => timedOut.length > 0))) return false;
   if (previous?.check === 'ProbePathCut') return true;
-  if (probe.passedAtMs !== undefined) return nowMs - probe.passedAtMs <= RECENT_MS;
+  const { passedAtMs } = probe;
+  // The last list of instances is known for this long.
+  if (passedAtMs !== undefined) return ofLxd.some(({ maxAgeMs }) => nowMs - passedAtMs <= maxAgeMs);
   // Members have no targets if rackwatch has started during the outage.
   return !previous && ofLxd.every(({ target }) => target === 'cluster' || target === 'instances');
 }

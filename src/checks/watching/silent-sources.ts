@@ -16,7 +16,7 @@ import { ifItRepeats } from '../settling.ts';
 import { cluster, delay, promql, template } from '../template.ts';
 import { fasterAlerts, lostServices, namingServers } from './outage-alerts.ts';
 import { silentOvnFaults } from './silent-ovn.ts';
-import { findUnreachableTargets } from './unreachable.ts';
+import { findUnreachableTargets, untilDiscovered } from './unreachable.ts';
 
 const oneSource = releasedConstant(1);
 
@@ -77,6 +77,7 @@ const targetSilent = defineFault({
   settles: [ifItRepeats],
   check: {
     part: 'watching',
+    lacksInput: untilDiscovered,
     find: findUnreachableTargets,
   },
   alert: {
@@ -147,6 +148,7 @@ const memberSilent = defineFault({
   settles: [ifItRepeats],
   check: {
     part: 'members',
+    lacksInput: untilDiscovered,
     find: allOf(findUnreachableTargets, findMemberFaults),
   },
   alert: {

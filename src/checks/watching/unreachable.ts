@@ -8,6 +8,8 @@ import { bmcFacts } from '../../sources/bmc/facts.ts';
 import { frrFacts } from '../../sources/frr/facts.ts';
 import type { Find, WatchedTarget } from '../check.ts';
 import type { Fault, NamedFault } from '../finding.ts';
+import { awaitedIf } from '../missing-input.ts';
+import { overloadOf } from './overload.ts';
 import { findSilentServers, type SilentServers } from './silent-servers.ts';
 import { partsOf } from './targets.ts';
 
@@ -60,7 +62,7 @@ function describeUnreachable(
     name,
     text,
     isPending,
-    possibleCauses,
+    possibleCauses: [...possibleCauses, ...overloadOf(watched)],
     labels,
     ...(timeout && { timeout }),
     ...(tlsError && { details: [tlsError.message] }),
@@ -96,3 +98,7 @@ export const findUnreachableTargets: Find = (context) => {
     .flatMap((target) => describeUnreachable(target, listCauses(target, facts), servers))
     .filter((finding) => finding.check === check);
 };
+
+export const untilDiscovered = awaitedIf(({ thing }, { undiscovered = [] }) =>
+  undiscovered.some(({ name, source }) => thingId('target', source, name) === thing),
+);

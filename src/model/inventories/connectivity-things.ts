@@ -2,7 +2,7 @@ import { isIPv4 } from 'node:net';
 import type { FactsView, HasSeen } from '../../engine/insight.ts';
 import { type Direction, defaultRoutes, type FrrFacts, type FrrPeer } from '../../sources/frr/facts.ts';
 import type { InstanceFacts, LxdFacts, NicFacts } from '../../sources/lxd/facts.ts';
-import { lxdFacts } from '../../sources/lxd/facts.ts';
+import { INSTANCE_ADDRESS, lxdFacts } from '../../sources/lxd/facts.ts';
 import { isRunning } from '../cluster-view.ts';
 import { instanceName, instancesByUuid } from '../index-of-instances.ts';
 import { networkOfNic } from '../index-of-networks.ts';
@@ -14,7 +14,7 @@ import type { Inventory, KnownThing } from './things.ts';
 
 type Family = (typeof families)[number];
 
-export const ADDRESS = 'instance_address';
+export const ADDRESS = INSTANCE_ADDRESS;
 export const DEFAULT_ROUTE = 'default_route';
 export const INSTALLED_ROUTES = 'installed_routes';
 export const sessionRoutes = { received: 'received_routes', advertised: 'advertised_routes' } as const;

@@ -1,6 +1,7 @@
 import type { FactsView } from '../../engine/insight.ts';
 import { lxdFacts, type NetworkFacts } from '../../sources/lxd/facts.ts';
 import { networkOfExternalPort, ovnFacts } from '../../sources/ovn/facts.ts';
+import { ANSWERED_PORT } from '../../sources/probes/facts.ts';
 import { viewCluster } from '../cluster-view.ts';
 import { instanceName } from '../index-of-instances.ts';
 import { networkNames, networksByName, unnamedNetworks } from '../index-of-networks.ts';
@@ -11,7 +12,6 @@ import { isPrefixDeleted } from '../routes/owners.ts';
 import { ADVERTISED_PREFIX, splitPrefixName } from './advertised-things.ts';
 import { ADDRESS, isAddressRemoved } from './connectivity-things.ts';
 import { isDriveReplaced } from './drive-things.ts';
-import { ANSWERED_PORT } from './probe-things.ts';
 import type { KnownThing } from './things.ts';
 
 /** Whether a missing thing is gone because a user has deleted or stopped it, or its owner, in LXD or Incus. */

@@ -1,8 +1,6 @@
-import { type NodeFacts, nodeFacts } from '../../sources/node/facts.ts';
+import { type NodeFacts, nodeFacts, WRITABLE_DISK } from '../../sources/node/facts.ts';
 import { isSystemDisk } from '../hosts.ts';
 import { createLister, type Inventory } from './things.ts';
-
-export const WRITABLE_DISK = 'writable_disk';
 
 /** Some operating systems always have a read-only root, so only a disk that was writable can have that fault. */
 export function listWritableDisks({ hostFilesystems }: Partial<NodeFacts>): readonly Inventory[] {

@@ -1,27 +1,28 @@
 import type { FactsView, HasSeen } from '../../engine/insight.ts';
 import type { InstanceFacts } from '../../sources/lxd/facts.ts';
-import { type ProbeResult, type ProbeTarget, probesFacts } from '../../sources/probes/facts.ts';
+import { ANSWERED_PORT, answeredPortName, type ProbeResult, probesFacts } from '../../sources/probes/facts.ts';
 import { isRunning } from '../cluster-view.ts';
-import { instancesByAddress, knownInstances, lacksDevices } from '../index-of-instances.ts';
-import { knowsNetworks } from '../index-of-networks.ts';
+import { instancesByAddress, knownInstances } from '../index-of-instances.ts';
 import { holderName } from '../listeners.ts';
+import { knowsPublications } from '../probes/published.ts';
 import { listCandidates } from '../probes/targets.ts';
 import { createLister } from './things.ts';
 
-export const ANSWERED_PORT = 'answered_port';
 const PROBED_INSTANCE = 'probed_instance';
-
-const nameOf = ({ name, owner }: ProbeTarget): string => `${name} ${owner}`;
 
 /** Remembers which published ports have answered, for as long as their objects exist, and who had a probed address. */
 export const probeThings = createLister(probesFacts, ({ results }, facts) => {
-  const isComplete = knowsNetworks(facts) && !knownInstances(facts)?.some(lacksDevices);
+  const isComplete = knowsPublications(facts);
   return [
     results && {
       kind: ANSWERED_PORT,
-      things: results.flatMap((result) => (result.owner && result.hasAnswered ? { name: nameOf(result) } : [])),
+      things: results.flatMap((result) =>
+        result.owner && result.hasAnswered ? { name: answeredPortName(result) } : [],
+      ),
       unread: isComplete
-        ? listCandidates(facts).flatMap(({ isExcluded, target }) => (target && !isExcluded ? nameOf(target) : []))
+        ? listCandidates(facts).flatMap(({ isExcluded, target }) =>
+            target && !isExcluded ? answeredPortName(target) : [],
+          )
         : 'others',
     },
     results && {
@@ -38,7 +39,7 @@ export const probeThings = createLister(probesFacts, ({ results }, facts) => {
 export const mustAnswer = (result: ProbeResult, hasSeen: HasSeen): boolean =>
   !result.owner ||
   result.hasAnswered ||
-  hasSeen({ source: probesFacts.source, target: 'derived', kind: ANSWERED_PORT, name: nameOf(result) });
+  hasSeen({ source: probesFacts.source, target: 'derived', kind: ANSWERED_PORT, name: answeredPortName(result) });
 
 /** The only instance that has an address, or the one that had it before it stopped. Networks can have the same subnet. */
 export function holdersOf(facts: FactsView, address: string, hasSeen?: HasSeen): readonly InstanceFacts[] {

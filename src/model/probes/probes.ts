@@ -5,11 +5,11 @@ import { dnsFacts } from '../../sources/dns/facts.ts';
 import type { InstanceFacts } from '../../sources/lxd/facts.ts';
 import { type ProbeResult, probesFacts } from '../../sources/probes/facts.ts';
 import { type Backend, backendsOf } from '../backends.ts';
-import { instanceName } from '../index-of-instances.ts';
+import { instanceName, knownInstances } from '../index-of-instances.ts';
 import { isIdle } from '../instances.ts';
 import { holdersOf, mustAnswer } from '../inventories/probe-things.ts';
 import { currentList } from '../known-list.ts';
-import { formerHolders } from '../listeners.ts';
+import { formerHolders, unreadHolders } from '../listeners.ts';
 import type { NotVerified } from '../not-verified/item.ts';
 import { oncePerView } from '../once-per-view.ts';
 import { canonicalAddress, contains, parsePrefix } from '../routes/prefix.ts';
@@ -17,7 +17,7 @@ import type { Thing } from '../things.ts';
 import { thingOf } from '../things.ts';
 import type { Publication } from './published.ts';
 import { isRoutable, listPublications, mappingsOf } from './published.ts';
-import { type Candidate, listCandidates, probeTargets } from './targets.ts';
+import { type Candidate, devicesOf, listCandidates, probeTargets } from './targets.ts';
 
 /**
  * `unreached`: a derived probe that has never been answered. `idle`: a user has stopped its instances. `cutOff`: the
@@ -53,12 +53,16 @@ function locate(
   const publication = [address, 'prefixes']
     .flatMap((key) => publicationsByAddress(facts).get(key) ?? [])
     .find((one) => contains(parsePrefix(one.address), parsePrefix(address)) && mappingsOf(one, result.port).length > 0);
-  if (!publication) return { publication, instances: holdersOf(facts, address, result.failure && hasSeen) };
+  if (!publication) {
+    const owner = knownInstances(facts)?.find((instance) => result.owner?.startsWith(devicesOf(instance)));
+    return { publication, instances: owner ? [owner] : holdersOf(facts, address, result.failure && hasSeen) };
+  }
   const { listener } = publication;
   const instances = mappingsOf(publication, result.port).flatMap(({ address: target = '', instances: holders }) => {
     if (holders.length > 0 || !listener) return holders;
     // A stopped instance reports no address.
-    return formerHolders(facts, listener, target, hasSeen)?.map(({ instance }) => instance) ?? [];
+    const stopped = formerHolders(facts, listener, target, hasSeen)?.map(({ instance }) => instance) ?? [];
+    return [...stopped, ...unreadHolders(facts, listener, target, hasSeen)];
   });
   return { publication, instances: [...new Set(instances)] };
 }

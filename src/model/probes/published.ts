@@ -3,8 +3,9 @@ import type { FactsView } from '../../engine/insight.ts';
 import { listAt } from '../../engine/list-at.ts';
 import { type InstanceFacts, lxdFacts, type PortRange } from '../../sources/lxd/facts.ts';
 import { isRunning } from '../cluster-view.ts';
-import { knownInstances } from '../index-of-instances.ts';
+import { knownInstances, lacksDevices } from '../index-of-instances.ts';
 import { apiHostOf, membersByName } from '../index-of-members.ts';
+import { knowsNetworks } from '../index-of-networks.ts';
 import { knownList } from '../known-list.ts';
 import { knownListeners, type Listener } from '../listeners.ts';
 import { oncePerView } from '../once-per-view.ts';
@@ -141,3 +142,7 @@ export function targetPortOf({ ports }: PortMapping, port: number): number {
   }
   return ports.target[0]?.[0] ?? 0;
 }
+
+/** The proxy devices of an instance are unknown if its server has not answered since the start of rackwatch. */
+export const knowsPublications = (facts: FactsView): boolean =>
+  knowsNetworks(facts) && !knownInstances(facts)?.some(lacksDevices);

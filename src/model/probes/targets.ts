@@ -10,8 +10,8 @@ import {
   type Protocol,
   probesFacts,
 } from '../../sources/probes/facts.ts';
-import { knownInstances } from '../index-of-instances.ts';
-import { areListenersKnown, knowsNetworks } from '../index-of-networks.ts';
+import { knownInstances, lacksDevices } from '../index-of-instances.ts';
+import { areListenersKnown } from '../index-of-networks.ts';
 import { isIdle } from '../instances.ts';
 import { completeList, knownList } from '../known-list.ts';
 import { projectsWithoutAddress } from '../listeners.ts';
@@ -21,7 +21,14 @@ import { isGatewayOf } from '../segments.ts';
 import { partOf, thingId } from '../things.ts';
 import { instanceThing } from '../things-of-facts.ts';
 import type { PortMapping, Publication } from './published.ts';
-import { addressesOfServer, isRoutable, listPublications, mappingsOf, targetPortOf } from './published.ts';
+import {
+  addressesOfServer,
+  isRoutable,
+  knowsPublications,
+  listPublications,
+  mappingsOf,
+  targetPortOf,
+} from './published.ts';
 
 const protocols: Readonly<Record<number, Protocol>> = { 80: 'http', 8080: 'http', 443: 'https', 8443: 'https' };
 
@@ -66,9 +73,11 @@ const servedPorts = oncePerView((facts) => {
   return served;
 });
 
-const lastResults = oncePerView((facts) =>
-  groupBy(knownList(facts, probesFacts, 'results') ?? [], ({ owner }) => owner),
-);
+/** After a restart, the stored ports take the place of the first results. */
+const lastResults = oncePerView((facts) => {
+  const stored = knownList(facts, probesFacts, 'answeredPorts')?.map((port) => ({ ...port, hasAnswered: true }));
+  return groupBy([...(knownList(facts, probesFacts, 'results') ?? []), ...(stored ?? [])], ({ owner }) => owner);
+});
 
 /** A default target gets all ports. It keeps its probes while its instance is stopped or has another address. */
 function portsOf(facts: FactsView, { id, kind, mappings }: Publication): readonly number[] {
@@ -185,18 +194,25 @@ export function probeTargets(
   if (!selectionOf(facts).derived || !knownInstances(facts) || !knownList(facts, lxdFacts, 'networks'))
     return undefined;
   const listed = listCandidates(facts).flatMap(({ obstacle, target }) => (!obstacle && target) || []);
-  return knowsNetworks(facts) ? listed : [...listed, ...unlistedTargets(facts, earlier)].slice(0, MAX_PROBES);
+  return knowsPublications(facts) ? listed : [...listed, ...unlistedTargets(facts, earlier)].slice(0, MAX_PROBES);
 }
+
+/** The start of the ids of its proxy devices. */
+export const devicesOf = (instance: InstanceFacts): string => partOf(instanceThing(instance), '').id;
 
 /** The probes whose forward, load balancer or instance would be in a list that is unknown. */
 function unlistedTargets(facts: FactsView, earlier: readonly ProbeTarget[]): readonly ProbeTarget[] {
   const names = new Set(listCandidates(facts).map(({ name }) => name));
   const networks = knownList(facts, lxdFacts, 'networks') ?? [];
   const listenersOf = ({ name, project }: NetworkFacts) => thingId('listener', project, name, '');
-  const unread = networks.filter((network) => !areListenersKnown(network)).map(listenersOf);
+  const instances = knownInstances(facts) ?? [];
+  const unread = [
+    ...networks.filter((network) => !areListenersKnown(network)).map(listenersOf),
+    ...instances.filter(lacksDevices).map(devicesOf),
+  ];
   const read = [
     ...networks.filter(areListenersKnown).map(listenersOf),
-    ...(knownInstances(facts) ?? []).map((instance) => partOf(instanceThing(instance), '').id),
+    ...instances.map(devicesOf),
     ...(completeList(facts, lxdFacts, 'networks') ? [thingId('listener', '')] : []),
     ...(completeList(facts, lxdFacts, 'instances') ? [thingId('instance', '')] : []),
   ];

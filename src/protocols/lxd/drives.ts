@@ -1,5 +1,6 @@
 import * as z from 'zod';
 import { SourceError } from '../../engine/errors.ts';
+import { type Memory, numbersIn, remember } from '../../engine/memory.ts';
 import { DailyReads } from '../daily-reads.ts';
 import type { DriveReport, Smart } from '../drive.ts';
 import {
@@ -99,7 +100,7 @@ export class OsDrives {
   readonly #samples = new Map<string, readonly Smart[]>();
 
   /** Decodes `/os/1.0/system/storage`, and remembers its counts of errors. */
-  decode(answer: unknown, atMs: number): readonly DriveReport[] {
+  decode(answer: unknown, atMs: number, memory: Memory): readonly DriveReport[] {
     const drives = storageSchema.safeParse(answer).data?.state.drives;
     if (!drives) throw new SourceError('protocol', 'the response has no list of drives');
     return drives
@@ -108,7 +109,14 @@ export class OsDrives {
       .map((drive) => {
         const [serial, sample] = [serialOf(drive.serial_number), decodeSmart(drive)];
         const key = `${drive.id} ${serial}`;
-        if (sample) this.#samples.set(key, recentSamples([...(this.#samples.get(key) ?? []), { ...sample, atMs }]));
+        if (sample) {
+          const samples = recentSamples([
+            ...(this.#samples.get(key) ?? recallErrors(memory, key)),
+            { ...sample, atMs },
+          ]);
+          this.#samples.set(key, samples);
+          rememberErrors(memory, key, samples);
+        }
         return {
           id: drive.id.replace(/.*\//, ''),
           serial,
@@ -127,6 +135,20 @@ export class OsDrives {
         };
       });
   }
+}
+
+const REALLOCATED = 'reallocated_sectors';
+
+function rememberErrors(memory: Memory, drive: string, samples: readonly Smart[]): void {
+  const counts = samples.filter(({ errors }) => errors).map(({ atMs, errors }) => `${atMs} ${errors?.reallocated}`);
+  remember(memory, REALLOCATED, drive, counts.join() || undefined);
+}
+
+function recallErrors(memory: Memory, drive: string): readonly Smart[] {
+  const counts = memory.get(REALLOCATED).get(drive)?.split(',').map(numbersIn) ?? [];
+  return counts
+    .filter(({ length }) => length === 2)
+    .map(([atMs = 0, reallocated = 0]) => ({ atMs, errors: { reallocated } }));
 }
 
 function decodeSmart({ bus, id, smart }: z.output<typeof osDriveSchema>): Smart | undefined {

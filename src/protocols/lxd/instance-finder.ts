@@ -1,3 +1,4 @@
+import type { Memory } from '../../engine/memory.ts';
 import { Memo } from '../memo.ts';
 import { matchesWildcard } from '../wildcard.ts';
 import { maxAge } from './ages.ts';
@@ -21,6 +22,9 @@ export interface FoundInstance {
   readonly addresses: readonly string[];
 }
 
+/** By instance, with spaces between them. */
+type Addresses = ReadonlyMap<string, string>;
+
 /**
  * Finds the running instances of a service. If a member does not answer, LXD only returns the names of its instances,
  * and the finder uses its previous result for them.
@@ -31,19 +35,21 @@ export class InstanceFinder {
   readonly #memo = new Memo();
   /** Indexes of rules that match neither a running nor a stopped instance. */
   unmatchedRules: readonly number[] = [];
-  #previous = new Map<string, FoundInstance>();
+  readonly #kind: string;
 
-  constructor(cluster: LxdCluster, rules: readonly InstanceRule[]) {
+  /** @param group distinguishes the finders of one target */
+  constructor(cluster: LxdCluster, rules: readonly InstanceRule[], group = '') {
+    this.#kind = `found_instance ${group}`.trim();
     this.#cluster = cluster;
     this.#rules = rules;
   }
 
   /** @throws SourceError */
-  find(signal: AbortSignal): Promise<readonly FoundInstance[]> {
-    return this.#memo.read('instances', maxAge.list, () => this.#find(signal));
+  find(signal: AbortSignal, memory: Memory): Promise<readonly FoundInstance[]> {
+    return this.#memo.read('instances', maxAge.list, () => this.#find(signal, memory));
   }
 
-  async #find(signal: AbortSignal): Promise<readonly FoundInstance[]> {
+  async #find(signal: AbortSignal, memory: Memory): Promise<readonly FoundInstance[]> {
     const [{ clustered, info }, listed] = await Promise.all([
       this.#cluster.topology(signal),
       listInstances(this.#cluster, { signal, brief: true }),
@@ -51,9 +57,15 @@ export class InstanceFinder {
     this.unmatchedRules = this.#findUnmatchedRules(listed);
     // Standalone servers do not return the location of instances.
     const standaloneName = clustered ? '' : (info.environment?.server_name ?? '');
-    const selected = listed.filter((instance) => instance.status !== 'Stopped' && this.#isSelected(instance));
-    const instances = await Promise.all(selected.map((instance) => this.#locate(instance, standaloneName, signal)));
-    this.#previous = new Map(instances.map((instance) => [keyOf(instance), instance]));
+    const previous = memory.get(this.#kind);
+    const selected = listed.filter((instance) => instance.status !== 'Stopped' && this.#isSelected(instance, previous));
+    const instances = await Promise.all(
+      selected.map((instance) => this.#locate(instance, standaloneName, previous, signal)),
+    );
+    memory.set(
+      this.#kind,
+      instances.map((instance) => [keyOf(instance), instance.addresses.join(' ')]),
+    );
     return withoutSharedAddresses(instances);
   }
 
@@ -65,15 +77,20 @@ export class InstanceFinder {
     );
   }
 
-  #isSelected(instance: Instance): boolean {
-    const wasSelected = !instance.expanded_config && this.#previous.has(keyOf(instance));
+  #isSelected(instance: Instance, previous: Addresses): boolean {
+    const wasSelected = !instance.expanded_config && previous.has(keyOf(instance));
     return wasSelected || this.#rules.some((rule) => matchesRule(rule, instance));
   }
 
-  async #locate(instance: Instance, standaloneName: string, signal: AbortSignal): Promise<FoundInstance> {
+  async #locate(
+    instance: Instance,
+    standaloneName: string,
+    previous: Addresses,
+    signal: AbortSignal,
+  ): Promise<FoundInstance> {
     const { location, name, project } = instance;
     const state = await this.#readState(instance, signal).catch(() => undefined);
-    const addresses = state ? addressesOf(state) : (this.#previous.get(keyOf(instance))?.addresses ?? []);
+    const addresses = state ? addressesOf(state) : (previous.get(keyOf(instance))?.match(/\S+/g) ?? []);
     return { project, name, member: standaloneName || location, addresses };
   }
 

@@ -1,3 +1,4 @@
+import type { Memory } from '../../engine/memory.ts';
 import { DAY_MS } from '../../engine/units.ts';
 import { parseTimestamp } from './limits.ts';
 
@@ -58,30 +59,49 @@ export function newestCreatedAt(snapshots: readonly { readonly created_at?: stri
   return times.length > 0 ? Math.max(...times) : undefined;
 }
 
+/** Times are in seconds since the epoch. `changedAt` is 0 if rackwatch has seen no change. */
+interface KnownSchedule {
+  readonly schedule: string;
+  readonly changedAt: number;
+  readonly firstSeenAt: number;
+}
+
+const SCHEDULE = 'snapshot_schedule';
+
+function parseKnown(value = ''): KnownSchedule | undefined {
+  const [, changedAt, firstSeenAt, schedule] = /^(\d+) (\d+) (.*)$/s.exec(value) ?? [];
+  return schedule ? { schedule, changedAt: Number(changedAt), firstSeenAt: Number(firstSeenAt) } : undefined;
+}
+
 /** Remembers when schedules changed, because the server does not report it. */
 export class ScheduleHistory {
-  #schedules: ReadonlyMap<string, { readonly schedule: string; readonly changedAt: number }> | undefined;
-  #startedAt = 0;
+  #schedules: ReadonlyMap<string, KnownSchedule> | undefined;
 
   /** `configs` has the configuration of each instance or volume. `now` is in seconds since the epoch. */
-  update(configs: ReadonlyMap<string, Config>, now: number): void {
-    const previous = this.#schedules;
-    if (!previous) this.#startedAt = now;
-    const entries = [...configs].map(([key, config]) => {
-      const schedule = config['snapshots.schedule'] ?? '';
-      const known = previous?.get(key);
-      const changedAt = known?.schedule === schedule ? known.changedAt : previous ? now : 0;
-      return [key, { schedule, changedAt }] as const;
-    });
-    this.#schedules = new Map(entries);
+  update(configs: ReadonlyMap<string, Config>, now: number, memory: Memory): void {
+    const stored = memory.get(SCHEDULE);
+    const firstSeenAt = Math.floor(now);
+    const schedules = new Map<string, KnownSchedule>();
+    for (const [key, { 'snapshots.schedule': schedule }] of configs) {
+      if (!schedule) continue;
+      const known = this.#schedules?.get(key) ?? parseKnown(stored.get(key));
+      const changedAt = known || this.#schedules ? firstSeenAt : 0;
+      schedules.set(key, known?.schedule === schedule ? known : { schedule, changedAt, firstSeenAt });
+    }
+    this.#schedules = schedules;
+    memory.set(
+      SCHEDULE,
+      Array.from(schedules, ([key, one]) => [key, `${one.changedAt} ${one.firstSeenAt} ${one.schedule}`]),
+    );
   }
 
   /**
    * Returns when the schedule last changed. If rackwatch saw no change, returns 0 if snapshots exist, and otherwise the
-   * start time of rackwatch, because the schedule may have been set just before that.
+   * time at which it first saw the schedule, which may have been set just before that.
    */
   validSince(key: string, hasSnapshots: boolean): number {
-    return this.#schedules?.get(key)?.changedAt || (hasSnapshots ? 0 : this.#startedAt);
+    const { changedAt = 0, firstSeenAt = 0 } = this.#schedules?.get(key) ?? {};
+    return hasSnapshots ? changedAt : firstSeenAt;
   }
 }
 

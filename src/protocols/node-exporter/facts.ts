@@ -39,3 +39,6 @@ export interface FilesystemFacts {
   readonly freeInodes: number;
   readonly isReadOnly: boolean;
 }
+
+/** The kind of the expected things that are system disks. */
+export const WRITABLE_DISK = 'writable_disk';

@@ -1,5 +1,7 @@
+import { type Memory, rememberNames } from '../../engine/memory.ts';
 import { decodeHost, listUnreadMounts } from './decode.ts';
 import type { NodeFacts } from './facts.ts';
+import { WRITABLE_DISK } from './facts.ts';
 
 /** The part of a text from the first family of node_exporter on. Undefined if it has none. */
 export function findHostPage(text: Buffer): Buffer | undefined {
@@ -9,22 +11,28 @@ export function findHostPage(text: Buffer): Buffer | undefined {
 
 export const hostEntryKeys = { hostFilesystems: ['mountpoint'] } as const;
 
+const HOST_VALUE = 'host_value';
+const MOUNT = 'mount';
+
+interface Reader {
+  readonly memory: Memory;
+  reportUnread(item: string, lists: readonly string[]): void;
+}
+
 /**
- * Reads the pages of one host. node_exporter reports a failed collector like one for a missing kernel module, and IncusOS
+ * Reads a page of a host. node_exporter reports a failed collector like one for a missing kernel module, and IncusOS
  * omits the whole page without an error. So a value counts as unread if an earlier page had it.
  */
-export class HostReader {
-  readonly #knownFacts = new Set<string>();
-  #knownMounts = new Set<string>();
-
-  read(page: Buffer | undefined, reportUnread: (item: string, lists: readonly string[]) => void): Partial<NodeFacts> {
-    const facts = page ? decodeHost(page) : {};
-    for (const name of Object.keys(facts)) this.#knownFacts.add(name);
-    for (const name of this.#knownFacts) if (!(name in facts)) reportUnread(name, [name]);
-    if (!page || !facts.hostFilesystems) return facts;
-    const unread = listUnreadMounts(page).filter((mountpoint) => this.#knownMounts.has(mountpoint));
-    for (const mountpoint of unread) reportUnread(mountpoint, ['hostFilesystems']);
-    this.#knownMounts = new Set([...unread, ...facts.hostFilesystems.map(({ mountpoint }) => mountpoint)]);
-    return facts;
-  }
+export function readHost(page: Buffer | undefined, { memory, reportUnread }: Reader): Partial<NodeFacts> {
+  const facts = page ? decodeHost(page) : {};
+  const lost = [...memory.get(HOST_VALUE).keys()].filter((name) => !(name in facts));
+  for (const name of lost) reportUnread(name, [name]);
+  rememberNames(memory, HOST_VALUE, [...lost, ...Object.keys(facts)]);
+  if (!page || !facts.hostFilesystems) return facts;
+  // Release 0.6 has only stored the system disks.
+  const known = new Set([...memory.get(MOUNT).keys(), ...memory.get(WRITABLE_DISK).keys()]);
+  const unread = listUnreadMounts(page).filter((mountpoint) => known.has(mountpoint));
+  for (const mountpoint of unread) reportUnread(mountpoint, ['hostFilesystems']);
+  rememberNames(memory, MOUNT, [...unread, ...facts.hostFilesystems.map(({ mountpoint }) => mountpoint)]);
+  return facts;
 }

@@ -39,6 +39,8 @@ export interface BmcFacts {
   readonly hasIntrusionSensor: boolean;
   /** The entries of its event logs from the last day, oldest first. */
   readonly log: readonly DatedEntry[];
+  /** `log` may lack faults of the last hour, because the BMC has not dated the entries of the first read. */
+  readonly isLogUncertain: boolean;
   /** Whether the faults in `log` include those that a sensor shows too. Redfish does not distinguish them. */
   readonly logsSensorFaults: boolean;
   /** Rounded inlet temperature, or the system temperature if the board has no inlet sensor. */

@@ -1,6 +1,7 @@
 import { loadHttpOptions } from '../../config/http-access.ts';
 import type { Clock } from '../../engine/clock.ts';
 import { yieldIfNeeded } from '../../engine/event-loop.ts';
+import type { Memory } from '../../engine/memory.ts';
 import { listOsdSockets, sendAdminCommand } from '../../protocols/ceph/admin-socket/connection.ts';
 import {
   type Cluster,
@@ -79,12 +80,12 @@ export class CephClient {
   /** Last time at which the monitors reported an available manager. */
   #managerAvailableAtMs = Number.NEGATIVE_INFINITY;
 
-  constructor(settings: CephSettings, clock: Clock) {
+  constructor(settings: CephSettings, clock: Clock, memory?: Memory) {
     const monitors = loadMonitors(settings);
     this.http = new HttpTextClient(loadHttpOptions(settings));
     this.#settings = settings;
     this.#clock = clock;
-    this.#freshness = new FreshnessTracker(settings.frozen_after);
+    this.#freshness = new FreshnessTracker(settings.frozen_after, memory);
     this.#managers = new Managers(settings.managers, this.http.fetch);
     this.#monitors = new MonitorProbe(monitors);
     const monitorClient = openMonitorClient(settings, monitors, clock);

@@ -1,4 +1,6 @@
 import type { MonotonicMs } from '../../engine/clock.ts';
+import { createMemory, type Memory, numbersIn, remember, rememberNames } from '../../engine/memory.ts';
+import { DAY_MS } from '../../engine/units.ts';
 import { type Evaluation, evaluate } from './evaluate.ts';
 import type { BannerObservation, CommitObservation, Observations, PageObservation } from './observations.ts';
 
@@ -27,6 +29,12 @@ export interface Freshness extends Evaluation {
 /** A counter keeps this many periods (times between two increases). Using their median ignores a single outlier. */
 const MAX_PERIODS = 5;
 
+const STALE_REASON = 'stale_reason';
+const STALE_PAGE = 'stale_page';
+
+/** The rest of the URL can have a secret. */
+const hostOf = (manager: string): string => (URL.canParse(manager) ? new URL(manager).host : manager);
+
 interface Counter {
   readonly value: number;
   readonly changedAtMs: number;
@@ -37,13 +45,15 @@ interface Counter {
 /** Tracks managers' collection counters and monitors' Paxos commits to detect outdated data. Does no I/O. */
 export class FreshnessTracker {
   readonly #frozenAfterMs: number;
+  readonly #memory: Memory;
   readonly #collections = new Map<string, Counter>();
   readonly #commits = new Map<string, Counter>();
   readonly #banners = new Map<string, { readonly reachable: boolean; readonly sinceMs: number }>();
   #last: Evaluation | undefined;
   #freshAtMs: number | undefined;
 
-  constructor(frozenAfterMs: number) {
+  constructor(frozenAfterMs: number, memory = createMemory()) {
+    this.#memory = memory;
     this.#frozenAfterMs = frozenAfterMs;
   }
 
@@ -61,18 +71,33 @@ export class FreshnessTracker {
       frozenAfterMs: this.#frozenAfterMs,
       monitorCount,
       selected: last?.selected,
-      hadLostQuorum: last?.reasons.has('no_quorum') ?? false,
+      hadLostQuorum: this.#memory.get(STALE_REASON).has('no_quorum'),
     });
     // Keeps the selected manager while no manager serves metrics, because it may just be slow.
     this.#last = { ...evaluation, selected: evaluation.selected ?? last?.selected };
     if (evaluation.reasons.size === 0) this.#freshAtMs = nowMs;
+    rememberNames(this.#memory, STALE_REASON, evaluation.reasons);
+    const isStopped = evaluation.reasons.has('frozen') || evaluation.reasons.has('no_quorum');
+    for (const { collections, manager } of cycle.pages)
+      remember(this.#memory, STALE_PAGE, hostOf(manager), isStopped ? collections?.toString() : undefined);
     return { ...evaluation, freshAtMs: this.#freshAtMs };
+  }
+
+  /** A page that was outdated before a restart of rackwatch stays so until its manager collects again. */
+  #recallCounter(manager: string, nowMs: MonotonicMs): Counter | undefined {
+    const [value] = numbersIn(this.#memory.get(STALE_PAGE).get(hostOf(manager)));
+    return value === undefined ? undefined : { value, changedAtMs: nowMs - DAY_MS, hasIncreased: false, periods: [] };
   }
 
   #observePage({ commits: _, ...page }: CycleData['pages'][number], nowMs: MonotonicMs): PageObservation {
     const { collections, manager } = page;
     if (collections === undefined) return { ...page, hasIncreased: false, isIncreasing: true };
-    const counter = updateCounter(this.#collections.get(manager), collections, nowMs, true);
+    const counter = updateCounter(
+      this.#collections.get(manager) ?? this.#recallCounter(manager, nowMs),
+      collections,
+      nowMs,
+      true,
+    );
     this.#collections.set(manager, counter);
     const { changedAtMs, hasIncreased, periods } = counter;
     const unchangedMs = nowMs - changedAtMs;

@@ -26,6 +26,10 @@ export const ceph = defineSource({
     unreachableAlert: () => 'CephSilent',
     hasAnswered: ({ mons }: Partial<CephFacts>) => mons?.mons.some(({ reachable }) => reachable) ?? false,
     isCurrent: ({ staleReasons = [] }: Partial<CephFacts>) => staleReasons.length === 0,
+    mayRestOnTimeout: ({ exporters = [], mons, staleReasons = [] }: Partial<CephFacts>) =>
+      staleReasons.includes('no_manager') ||
+      exporters.some(({ up }) => !up) ||
+      (mons?.mons ?? []).some(({ hasTimedOut }) => hasTimedOut),
     dashboards: {
       osd: 'rackwatch-ceph',
       mds: 'rackwatch-ceph',
@@ -36,7 +40,7 @@ export const ceph = defineSource({
   configSchema: cephConfig,
   memberKey: { key: 'ceph_host', help: "Ceph's name of the host, as `ceph osd tree` and `ceph mon metadata` show it." },
   open(config, io) {
-    const client = new CephClient(config, io.clock);
+    const client = new CephClient(config, io.clock, io.memoryOf?.('ceph', 'cluster'));
     // Managers and monitors belong to the same cluster, so there is one target.
     const targets = [{ name: 'cluster', client }];
     return {

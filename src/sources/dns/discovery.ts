@@ -2,6 +2,7 @@ import { isIPv4 } from 'node:net';
 import type { z } from 'zod';
 import { FoundTargets } from '../../config/found-targets.ts';
 import type { instanceRules } from '../../config/instance-rules.ts';
+import type { Memory } from '../../engine/memory.ts';
 import { normalizeHost } from '../../protocols/address.ts';
 import type { LxdCluster } from '../../protocols/lxd/cluster.ts';
 import { type FoundInstance, InstanceFinder } from '../../protocols/lxd/instance-finder.ts';
@@ -19,7 +20,10 @@ export class DnsDiscovery {
   readonly #targets = new FoundTargets<DnsServer, DnsClient>(createTarget);
 
   constructor(cluster: LxdCluster, searches: readonly DiscoveryGroup[]) {
-    this.#searches = searches.map((search) => ({ ...search, finder: new InstanceFinder(cluster, search.instances) }));
+    this.#searches = searches.map((search) => ({
+      ...search,
+      finder: new InstanceFinder(cluster, search.instances, `${search.role} ${search.group}`),
+    }));
   }
 
   get specs() {
@@ -33,10 +37,11 @@ export class DnsDiscovery {
   /** Returns the number of servers in each group. @throws SourceError */
   async find(
     signal: AbortSignal,
+    memory: Memory,
   ): Promise<readonly (Pick<DiscoveryGroup, 'group' | 'role'> & { readonly count: number })[]> {
     const groups = await Promise.all(
       this.#searches.map(async (search) => {
-        const instances = await search.finder.find(signal);
+        const instances = await search.finder.find(signal, memory);
         return { ...search, servers: instances.map((instance) => createServer(instance, search)) };
       }),
     );

@@ -15,6 +15,11 @@ export const dns = defineSource<typeof dnsConfig, DnsClient | DnsDiscovery, DnsF
     healthyTexts: { services: 'All DNS servers answer.' },
     unreachableAlert: () => 'TargetSilent',
     isCurrent: ({ server }: Partial<DnsFacts>) => server?.hasAnswered !== false,
+    mayRestOnTimeout: ({ isCorrectByDomain, server }: Partial<DnsFacts>) =>
+      server?.hasAnswered === false ||
+      [...(isCorrectByDomain?.values() ?? [])].includes(false) ||
+      server?.answersTcp === false ||
+      server?.resolvesUncached === false,
     dashboards: { dns: 'rackwatch-dns' },
   },
   configSchema: dnsConfig,

@@ -1,10 +1,12 @@
 import { randomBytes } from 'node:crypto';
-import type { MonotonicMs } from '../../engine/clock.ts';
+import type { Clock, MonotonicMs } from '../../engine/clock.ts';
+import type { Memory } from '../../engine/memory.ts';
 import { askDns, askDnsByTcp, type TimedAnswer } from '../../protocols/dns/ask.ts';
 import type { DnsQuestion, SignatureValidity } from '../../protocols/dns/message.ts';
 import { withTimeout } from '../../protocols/with-timeout.ts';
 import type { AuthoritativeGroup, ResolverGroup } from './config.ts';
 import { newerBy, type ServerFacts, type ServerRole, type ZoneSerial, type ZoneVersion } from './facts.ts';
+import { recallSerials, rememberSerials } from './stored-serials.ts';
 
 /** A zone or name to query. `kind` determines the expected response: SERVFAIL for `bogus` (an invalid signature). */
 export interface Subject {
@@ -48,7 +50,7 @@ const HISTORY_MS = 10 * 60_000;
 /** Queries one server and keeps the history of its serials. */
 export class DnsClient {
   readonly server: DnsServer;
-  readonly #serials = new Map<string, ZoneSerial>();
+  #serials: Map<string, ZoneSerial> | undefined;
   readonly #delegations = new Map<string, Delegation & { readonly readAtMs: number }>();
   #lastTest: { readonly capabilities: Capabilities; readonly testedAtMs: number } | undefined;
 
@@ -146,14 +148,20 @@ export class DnsClient {
     return new Map(delegations.flat());
   }
 
-  /** Adds the current serial of a zone to its history, whose times are monotonic. */
-  recordSerial(domain: string, serial: number, nowMs: MonotonicMs): ZoneSerial {
-    const previous = this.#serials.get(domain);
-    if (previous?.serial === serial) return previous;
-    const current = { serial, sinceMs: nowMs };
-    const withHistory = previous ? addHistory(current, previous) : current;
-    this.#serials.set(domain, withHistory);
-    return withHistory;
+  /** Adds the current serials to the histories of their zones, whose times are monotonic. */
+  recordSerials(replies: readonly Reply[], memory: Memory, clock: Clock): ReadonlyMap<string, ZoneSerial> {
+    this.#serials ??= recallSerials(memory, clock);
+    const answered = new Map<string, ZoneSerial>();
+    for (const { answer, domain } of replies) {
+      if (answer?.serial === undefined) continue;
+      const current = { serial: answer.serial, sinceMs: clock.monotonic() };
+      const previous = this.#serials.get(domain) ?? current;
+      const zone = previous.serial === current.serial ? previous : addHistory(current, previous);
+      this.#serials.set(domain, zone);
+      answered.set(domain, { ...zone, primary: answer.primary });
+    }
+    rememberSerials(memory, this.#serials, clock);
+    return answered;
   }
 }
 

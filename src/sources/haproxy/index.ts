@@ -21,6 +21,7 @@ export const haproxy = defineSource<typeof haproxyConfig, ServiceClient | Servic
     healthyTexts: { services: 'All load balancers are working.' },
     unreachableAlert: () => 'HaproxyDown',
     isCurrent: ({ answers }: Partial<HaproxyFacts>) => answers !== false,
+    mayRestOnTimeout: ({ answers }: Partial<HaproxyFacts>) => answers === false,
     dashboards: { balancer: 'rackwatch-haproxy', backend: 'rackwatch-haproxy' },
   },
   configSchema: haproxyConfig,

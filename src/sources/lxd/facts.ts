@@ -210,3 +210,9 @@ type KnownFacts<T> = { readonly [K in keyof T]?: Exclude<T[K], undefined> };
 /** Omits properties whose value is undefined, which the types of facts do not allow. */
 export const knownFacts = <const T extends object>(facts: T): KnownFacts<T> =>
   Object.fromEntries(Object.entries(facts).filter(([, value]) => value !== undefined)) as KnownFacts<T>;
+
+/** The kind under which the instances are stored that were stopped at their last read. */
+export const STOPPED_INSTANCE = 'stopped_instance';
+
+/** The kind of the expected addresses. Their names start with that of the instance, and their parent is its UUID. */
+export const INSTANCE_ADDRESS = 'instance_address';

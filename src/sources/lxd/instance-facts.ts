@@ -16,6 +16,8 @@ export interface InstanceFacts {
    * Absent if the member has not answered since rackwatch started.
    */
   readonly lastKnownState?: string;
+  /** Takes the place of `lastKnownState` after a restart of rackwatch. */
+  readonly isStoredAsStopped?: boolean;
   /** Time at which the instance was last started, on any member. */
   readonly lastUsedAt?: number;
   /** Set for a new instance or a copy that has not been started yet. */

@@ -5,7 +5,7 @@ import { type Collector, defineSource } from '../../engine/source.ts';
 import { HttpClient } from '../../protocols/http/client.ts';
 import { notMetricsError, requireOk } from '../../protocols/http/require-ok.ts';
 import type { WebUrl } from '../../protocols/http/web-url.ts';
-import { findHostPage, HostReader, hostEntryKeys } from '../../protocols/node-exporter/host-reader.ts';
+import { findHostPage, hostEntryKeys, readHost } from '../../protocols/node-exporter/host-reader.ts';
 import { type NodeFacts, nodeFacts } from './facts.ts';
 
 const target = z
@@ -31,7 +31,6 @@ const nodeConfig = z
 interface NodeClient {
   readonly url: WebUrl;
   readonly http: HttpClient;
-  readonly reader: HostReader;
 }
 
 const MAX_BODY_BYTES = 32 * 2 ** 20;
@@ -41,12 +40,12 @@ const hosts: Collector<NodeClient, NodeFacts> = {
   help: 'Values of each server for the pages and findings. They are not exported again.',
   metrics: [],
   entryKeys: hostEntryKeys,
-  async collect({ client: { http, reader, url }, reportUnread, signal }) {
+  async collect({ client: { http, url }, memory, reportUnread, signal }) {
     const response = await http.request({ url, path: url.path === '/' ? '/metrics' : url.path, signal });
     requireOk(response);
     const page = findHostPage(response.body);
     if (!page) throw notMetricsError(response.body, 'node_exporter');
-    return reader.read(page, reportUnread);
+    return readHost(page, { memory, reportUnread });
   },
 };
 
@@ -68,7 +67,7 @@ export const node = defineSource<typeof nodeConfig, NodeClient, NodeFacts>({
         maxBodyBytes: MAX_BODY_BYTES,
         connections: 1,
       });
-      return { name: member, client: { url, http, reader: new HostReader() } };
+      return { name: member, client: { url, http } };
     });
     return {
       targets: () => targets,

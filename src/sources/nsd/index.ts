@@ -22,6 +22,7 @@ export const nsd = defineSource<typeof nsdConfig, ServiceClient | ServiceDiscove
     healthyTexts: { services: 'All name servers are working.' },
     unreachableAlert: () => 'NsdDown',
     isCurrent: ({ answers }: Partial<NsdFacts>) => answers !== false,
+    mayRestOnTimeout: ({ answers }: Partial<NsdFacts>) => answers === false,
     dashboards: { 'name-server': 'rackwatch-dns' },
   },
   configSchema: nsdConfig,

@@ -31,7 +31,9 @@ export interface OvnFacts {
   readonly vswitch: VswitchFacts;
   /** BFD sessions between logical routers and their next hops. */
   readonly nextHops: readonly NextHopFacts[];
-  /** Time at which ovn-northd was first seen stalled, in milliseconds since the epoch. Absent if it has caught up. */
+  /** `sb_cfg`, while that is behind `nb_cfg`. */
+  readonly northdProgress: number | 'done';
+  /** Since when changed rows have been waiting for ovn-northd. Absent if it has caught up. */
   readonly northdStalledSinceMs: WallMs;
   /** Time of the last read that found a new or deleted network, forward or load balancer. */
   readonly lastChangeAtMs: WallMs;

@@ -29,6 +29,9 @@ export const ovn = defineSource<typeof ovnConfig, OvnClient | VswitchClient, Ovn
     title: 'OVN',
     healthyTexts: { network: 'All networks have their gateways.' },
     unreachableAlert: (target) => (target === DATABASES_TARGET ? 'OvnSilent' : 'OvnVswitchSilent'),
+    mayRestOnTimeout: ({ databases = [], northd, vswitch }: Partial<OvnFacts>) =>
+      [northd?.status, vswitch?.controller, vswitch?.vswitchd].includes('silent') ||
+      databases.some(({ servers }) => servers.some(({ hasTimedOut }) => hasTimedOut)),
     dashboards: { northbound: DASHBOARD, southbound: DASHBOARD, gateway: DASHBOARD, tunnel: DASHBOARD },
   },
   configSchema: ovnConfig,

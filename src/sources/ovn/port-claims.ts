@@ -2,6 +2,7 @@ import type { MonotonicMs } from '../../engine/clock.ts';
 import { lxdExternalId, memberOf, parseInstancePort } from './lxd-names.ts';
 import type { Northbound } from './northbound.ts';
 import type { Southbound } from './southbound.ts';
+import type { StoredWork } from './stall-timer.ts';
 import { StallTimer } from './stall-timer.ts';
 
 /** A port that Incus has created or enabled for a starting instance. The ovn-controller of the member must claim it. */
@@ -44,6 +45,16 @@ export class PortClaims {
   #unclaimed: readonly PortRequest[] = [];
   #lastRequests: readonly PortRequest[] | undefined;
   readonly #timers = new Map<string, StallTimer>();
+  readonly #stored: StoredWork;
+
+  /** @param stored the ports that were unclaimed before a restart. They count. */
+  constructor(stored: StoredWork = new Map()) {
+    this.#stored = stored;
+  }
+
+  toStored(nowMs: MonotonicMs): readonly (readonly [string, string])[] {
+    return [...this.#timers.values()].flatMap((timer) => timer.toStored(nowMs));
+  }
 
   /** Returns the result of the `StallTimer` of each member that has had a port. */
   update(requests: readonly PortRequest[], nowMs: MonotonicMs) {
@@ -59,10 +70,11 @@ export class PortClaims {
   #compare(requests: readonly PortRequest[]): ReadonlySet<string> {
     const known = this.#known;
     const wasUnclaimed = new Set(this.#unclaimed.map(({ id }) => id));
-    const open = known ? requests.filter(({ id }) => !known.has(id) || wasUnclaimed.has(id)) : [];
+    const open = requests.filter(({ id }) => (known ? !known.has(id) || wasUnclaimed.has(id) : this.#stored.has(id)));
     this.#known = new Set(requests.map(({ id }) => id));
     this.#unclaimed = open.filter(({ isClaimed }) => !isClaimed);
-    for (const { member } of requests) if (!this.#timers.has(member)) this.#timers.set(member, new StallTimer());
+    for (const { member } of requests)
+      if (!this.#timers.has(member)) this.#timers.set(member, new StallTimer(this.#stored));
     return new Set(open.filter(({ isClaimed }) => isClaimed).map(({ member }) => member));
   }
 }

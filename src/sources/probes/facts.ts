@@ -36,11 +36,13 @@ export interface ProbeTarget {
 export interface ProbeResult extends ProbeTarget, Readonly<Attempt> {
   /** A small request was answered, and the large ones were not. */
   readonly onlyLargeFail: boolean;
-  /** Whether the service has answered this process. */
+  /** Whether the service has ever answered. */
   readonly hasAnswered: boolean;
   readonly passedAtMs: number | undefined;
   /** When it answered again after each of its recent losses. Failed requests in a row are one loss. */
   readonly lossesAtMs: readonly number[];
+  /** Losses from before its first round may still count. */
+  readonly mayLackLosses?: boolean;
 }
 
 export interface ProbesFacts {
@@ -48,6 +50,20 @@ export interface ProbesFacts {
   /** How much older than the facts their first request is. */
   readonly roundSeconds: number;
   readonly selection: ProbeSelection;
+  /** The stored ports that have answered, while there are no `results`. */
+  readonly answeredPorts: readonly AnsweredPort[];
+}
+
+/** The kind of the expected things that are derived probes. */
+export const ANSWERED_PORT = 'answered_port';
+
+export const answeredPortName = ({ name, owner }: ProbeTarget): string => `${name} ${owner}`;
+
+type AnsweredPort = Required<Pick<ProbeTarget, 'name' | 'host' | 'port' | 'owner'>>;
+
+export function parseAnsweredPort(stored: string): AnsweredPort | undefined {
+  const [, name, host, port, owner] = /^(\[?(\S+?)\]?:(\d+)) (.+)$/.exec(stored) ?? [];
+  return name && host && owner ? { name, host, port: Number(port), owner } : undefined;
 }
 
 export const probesFacts = defineFacts<ProbesFacts>('probes');

@@ -16,9 +16,17 @@ export class Probe {
   #isLosing = false;
   #losses: readonly { readonly round: number; readonly atMs: MonotonicMs }[] = [];
   #passedAtMs: MonotonicMs | undefined;
+  #hasAnswered = false;
+  #mayLackLosses = true;
 
   constructor(plan: ProbePlan) {
     this.plan = plan;
+  }
+
+  /** Takes over what was known before its first round. */
+  resume(hasAnswered: boolean, passedAtMs: MonotonicMs | undefined): void {
+    this.#hasAnswered = hasAnswered;
+    this.#passedAtMs = passedAtMs;
   }
 
   /** Sends a request, and repeats it once if it fails. @throws if a secret cannot be read */
@@ -26,15 +34,17 @@ export class Probe {
     const { attempts, onlyLargeFail } = await this.#ask(send);
     this.#remember(attempts, clock.monotonic());
     const attempt = attempts.at(-1) as Attempt;
+    this.#hasAnswered ||= !attempt.failure || onlyLargeFail;
     this.last = {
       ...this.plan.target,
       ...attempt,
       // One failed round does not end the warning about a certificate.
       certificate: attempt.certificate ?? (attempt.failure && !this.last?.failure ? this.last?.certificate : undefined),
       onlyLargeFail,
-      hasAnswered: !attempt.failure || onlyLargeFail || this.last?.hasAnswered === true,
+      hasAnswered: this.#hasAnswered,
       passedAtMs: this.#passedAtMs === undefined ? undefined : toWall(clock, this.#passedAtMs),
       lossesAtMs: this.#losses.map(({ atMs }) => toWall(clock, atMs)),
+      mayLackLosses: this.#mayLackLosses,
     };
     return this.last;
   }
@@ -61,6 +71,7 @@ export class Probe {
       this.#isLosing = failure !== undefined && !failure.isLocal;
     }
     const isClean = round - (this.#losses.at(-1)?.round ?? 0) >= LOSS_ROUNDS.clean;
+    this.#mayLackLosses &&= !isClean && round < LOSS_ROUNDS.kept;
     this.#losses = this.#losses.filter((loss) => !isClean && round - loss.round < LOSS_ROUNDS.kept);
   }
 }

@@ -21,6 +21,7 @@ export const unbound = defineSource<typeof unboundConfig, ServiceClient | Servic
     title: 'unbound',
     healthyTexts: { services: 'All resolvers are working.' },
     unreachableAlert: () => 'UnboundDown',
+    mayRestOnTimeout: ({ answers }: Partial<UnboundFacts>) => answers === false,
     dashboards: { 'name-server': 'rackwatch-dns' },
   },
   configSchema: unboundConfig,

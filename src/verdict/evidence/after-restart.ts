@@ -1,11 +1,13 @@
 import type { DatedFinding } from '../../checks/finding.ts';
 import { partsOfSource } from '../../checks/watching/targets.ts';
 import type { TargetView } from '../../engine/target.ts';
+import type { KnownThing } from '../../model/inventories/things.ts';
+import { thingId } from '../../model/things.ts';
 import { type Gap, gapOf, hasGap, isSilent, type Profiles } from './gaps.ts';
 
 /**
  * The facts of a stored finding are gone. It may rest on each read of its part that fails now, unless it was found while
- * that read failed too.
+ * that read failed too. It may also rest on any target that has not been read again.
  * @param stored the findings of the same verdict
  */
 export function gapsAfterRestart(
@@ -19,12 +21,32 @@ export function gapsAfterRestart(
     // Checks of all parts use the lists of the source that has the instances.
     return profile && partsOfSource(profile).some((covered) => covered === part || covered === 'instances');
   };
-  const read = views.filter((view) => view.lastCycle && hasGap(view, profiles));
-  if (oldEvidence?.unread.length)
-    return read.flatMap((view) => listGaps(view, profiles)).filter(({ id }) => oldEvidence.unread.includes(id));
+  const withGaps = views.filter((view) => hasGap(view, profiles));
+  if (oldEvidence?.unread.length) {
+    const isKnown = ({ id }: Gap) => oldEvidence.unread.includes(id);
+    const hidesKnown = (view: TargetView) =>
+      isSilent(view, profiles) && oldEvidence.unread.some((id) => isCollectorOf(view, id));
+    return withGaps.flatMap((view) => (hidesKnown(view) ? gapOf(view) : listGaps(view, profiles).filter(isKnown)));
+  }
   const known = new Set(stored.map(({ thing }) => thing));
-  const gaps = read.filter((view) => mayMatter(view) && !known.has(gapOf(view).id));
-  return gaps.flatMap((view) => listGaps(view, profiles)).filter(({ id }) => !known.has(id));
+  const failed = withGaps.filter((view) => (!view.lastCycle || mayMatter(view)) && !known.has(gapOf(view).id));
+  return failed.flatMap((view) => listGaps(view, profiles)).filter(({ id }) => !known.has(id));
+}
+
+const isCollectorOf = ({ source, target }: TargetView, id: string): boolean =>
+  id.startsWith(thingId('collector', source, target, ''));
+
+/** A target that its source cannot discover again has failed with the discovery. */
+export function withUndiscovered(
+  views: readonly TargetView[],
+  undiscovered: readonly KnownThing[],
+): readonly TargetView[] {
+  const all = [...views];
+  for (const { name, source } of undiscovered) {
+    const discovery = views.find((view) => view.source === source && !view.up);
+    if (discovery) all.push({ ...discovery, target: name });
+  }
+  return all;
 }
 
 /** Omits what may be unreadable for good without being a fault, such as a list that the rights do not allow. */

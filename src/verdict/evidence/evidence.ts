@@ -1,7 +1,8 @@
 import { type Evidence, needsEvidence } from '../../checks/evidence.ts';
 import { type DatedFinding, type Finding, findingKey, isWorse, type OldEvidence } from '../../checks/finding.ts';
 import type { TargetView } from '../../engine/target.ts';
-import { gapsAfterRestart } from './after-restart.ts';
+import type { KnownThing } from '../../model/inventories/things.ts';
+import { gapsAfterRestart, withUndiscovered } from './after-restart.ts';
 import {
   type Gap,
   hasGap,
@@ -17,6 +18,7 @@ export type Sightings = ReadonlyMap<string, readonly TargetView[]>;
 
 export interface EvidenceInput {
   readonly views: readonly TargetView[];
+  readonly undiscovered: readonly KnownThing[];
   readonly profiles: Profiles;
   readonly nowMs: number;
   /** The last verdict. */
@@ -56,10 +58,11 @@ export class EvidenceOfReads implements Evidence {
 
   ofLost(finding: DatedFinding): OldEvidence | undefined {
     if (!this.#hasGaps) return undefined;
-    const { nowMs, past, profiles, views } = this.#input;
+    const { nowMs, past, profiles, undiscovered, views } = this.#input;
     const { key, oldEvidence } = finding;
     const variant = this.#variantFor(key);
-    const gaps = variant?.gaps ?? gapsAfterRestart(finding, past.findings, views, profiles);
+    const gaps =
+      variant?.gaps ?? gapsAfterRestart(finding, past.findings, withUndiscovered(views, undiscovered), profiles);
     const isOverLimit = oldEvidence?.isExpired && this.#results.size >= MAX_RUNS_FOR_EXPIRED;
     if (gaps.length === 0 || (variant && !isOverLimit && !this.#shows(variant, finding))) return undefined;
     const readAtMs = oldEvidence?.readAtMs ?? past.atMs - ageOf(gaps);

@@ -23,7 +23,7 @@ export interface Variant {
 
 /** @param read absent for the whole target */
 export function gapOf(view: TargetView, read?: CollectorRead): Gap {
-  const { maxAgeMs = 0, source, target } = view;
+  const { maxAgeMs, source, target } = view;
   const id = read ? thingId('collector', source, target, read.collector) : thingId('target', source, target);
   return { id, ageMs: ageMsOf(view, read), maxAgeMs };
 }

@@ -14,6 +14,7 @@ import type { FileFailures } from '../stored-file.ts';
 import { Learner, type Observation } from './learner.ts';
 import { matches, type Pattern, type ThingMemory } from './memory.ts';
 import { MissingTimer } from './missing-timer.ts';
+import { isEntryOfReader } from './reader-memory.ts';
 import { takeAcceptances } from './state-file.ts';
 import { type StateContent, StateStore } from './state-store.ts';
 
@@ -43,6 +44,7 @@ export const expectationMetrics = [expectedGauge, missingGauge, missingSinceGaug
 export interface KnownThings {
   readonly missing: readonly KnownThing[];
   readonly hasSeen: HasSeen;
+  readonly undiscovered: readonly KnownThing[];
 }
 
 export interface ExpectationsOptions {
@@ -96,7 +98,15 @@ export class Expectations {
     const learner = new Learner(this.#listers, this.#learner);
     learner.learn(observation, this.#config.expected);
     this.#forget(learner, (thing) => isDeleted(thing, observation.facts));
-    return { missing: this.#missingIn(learner.memory), hasSeen: learner.memory.has };
+    return this.#knownIn(learner.memory, observation);
+  }
+
+  #knownIn(memory: ThingMemory, { sources, targets }: Observation): KnownThings {
+    const current = new Set(targets.map(({ source, target }) => `${source} ${target}`));
+    const undiscovered = Object.keys(sources)
+      .flatMap((source) => [...memory.thingsOf({ source, target: '', kind: 'target' })])
+      .filter(({ missingSinceMs, name, source }) => missingSinceMs === undefined && !current.has(`${source} ${name}`));
+    return { missing: this.#missingIn(memory), hasSeen: memory.has, undiscovered };
   }
 
   #missingIn(memory: ThingMemory): readonly KnownThing[] {
@@ -112,23 +122,28 @@ export class Expectations {
     return this.#learner.memory.remembered;
   }
 
+  get things(): ThingMemory {
+    return this.#learner.memory;
+  }
+
   get failures(): FileFailures {
     return this.#store.failures;
   }
 
   /** Compares the current things with the expected ones, and learns new ones. */
-  observe(observation: Observation): void {
+  observe(observation: Observation): KnownThings {
     const { facts, nowMs } = observation;
     this.#learner.learn(observation, this.#config.expected);
     const monotonicMs = this.#clock?.monotonic() ?? nowMs;
     this.#missingTimer.update(this.#learner.memory.allMissing(), monotonicMs);
     this.#forgetObsolete(facts);
     this.#store.saveIfDue(this.#config.state_file, this.#stateContent(), monotonicMs);
+    return this.#knownIn(this.#learner.memory, observation);
   }
 
   emit(emit: Emit): void {
     for (const group of this.#learner.memory.groups()) {
-      const things = group.filter((thing) => !this.#isAccepted(thing));
+      const things = group.filter((thing) => !this.#isAccepted(thing) && !isEntryOfReader(thing));
       for (const { kind, source, target } of things.slice(0, 1))
         emit(expectedGauge, { source, target, kind }, things.length);
     }

@@ -62,7 +62,7 @@ export class Learner {
       const sourceTargets = targets.filter((target) => target.source === source);
       const previousDigest = this.sourceDigests[source] ?? digest;
       // Targets may be discovered through others, so the list is incomplete until all were read and one has answered.
-      const isComplete = sourceTargets.some(({ up }) => up) && !sourceTargets.some(({ isUnread }) => isUnread);
+      const isComplete = sourceTargets.some(({ up }) => up) && !sourceTargets.some(mayHideTargets);
       digests[source] = isComplete ? digest : previousDigest;
       if (!isComplete) continue;
       if (previousDigest !== digest)
@@ -82,7 +82,7 @@ export class Learner {
     this.#inventories.set(key, targetInventories);
     for (const { configured = [], kind, restoredNames, things, unread } of inventories) {
       const group = { source, target, kind };
-      if (restoredNames && !this.#isCopy) for (const name of this.memory.namesOf(group)) restoredNames.add(name);
+      if (restoredNames && !this.#isCopy) for (const { name } of this.memory.thingsOf(group)) restoredNames.add(name);
       for (const thing of configured) this.#expect({ ...thing, ...group }, nowMs);
       this.memory.learn(group, things, nowMs, unread);
     }
@@ -96,6 +96,9 @@ export class Learner {
     );
   }
 }
+
+const mayHideTargets = ({ isUnread = false, target, up }: ObservedTarget): boolean =>
+  isUnread || (target === 'discovery' && !up);
 
 /** Whether the thing is a target that no longer exists, or belongs to one. */
 function isOfRemovedTarget({ kind, name, target }: KnownThing, targets: readonly ObservedTarget[]): boolean {

@@ -72,8 +72,17 @@ export class ThingMemory {
   readonly remembered: Remembered = (kind) =>
     [...this.all()].filter((one) => one.kind === kind && one.missingSinceMs === undefined).map(({ name }) => name);
 
-  namesOf(id: GroupId): Iterable<string> {
-    return this.#getOrCreateGroup(id).keys();
+  thingsOf(id: GroupId): Iterable<KnownThing> {
+    return this.#groups.get(groupKey(id))?.values() ?? [];
+  }
+
+  /** Like `learn`, but forgets the other things of the kind, and stores no times. */
+  replace(id: GroupId, things: readonly ListedThing[]): void {
+    const names = new Set(things.map(({ name }) => name));
+    const gone = [...this.thingsOf(id)].filter(({ name }) => !names.has(name));
+    for (const thing of gone) this.#delete(thing);
+    this.changeCount += gone.length;
+    this.learn(id, things, 0);
   }
 
   /** Learns the things of one kind and target. Known things that are in neither `things` nor `unread` are missing. */

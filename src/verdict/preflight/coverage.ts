@@ -141,6 +141,11 @@ function listUnread({ failed, keptAgesMs, partial, refused, shortLists, source }
 function judgeTarget(watched: WatchedTarget): readonly Outcome[] {
   const { isPending, source, target, up } = watched;
   const name = target === source || target === 'cluster' ? source : `${source} ${target}`;
+  if (watched.starvedAgeSeconds !== undefined) {
+    const text = `rackwatch is short of CPU time, and has not read ${name}`;
+    const thing = thingId('target', source, target);
+    return [unknown({ check: 'RackwatchOverloaded', thing, text, remedy: 'raise its CPU limit' })];
+  }
   const remedy = 'wait until rackwatch reads it; rackwatch doctor shows the error';
   if (!up || isPending) {
     const text = `${name} ${isPending ? 'has not been read yet' : 'does not answer'}`;

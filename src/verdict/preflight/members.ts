@@ -1,6 +1,7 @@
 import { type DatedFinding, plural } from '../../checks/finding.ts';
 import type { FactsView } from '../../engine/insight.ts';
 import { viewCluster } from '../../model/cluster-view.ts';
+import { isStranger } from '../../model/hosts.ts';
 import { type KnownMember, membersByName } from '../../model/index-of-members.ts';
 import { knownList } from '../../model/known-list.ts';
 import { reportedPhase } from '../../model/maintenance.ts';
@@ -52,7 +53,7 @@ function judgeMember(facts: FactsView, member: KnownMember): Unsettled | undefin
  */
 export function judgeDisks({ facts, member }: Reboot, findings: readonly DatedFinding[]): readonly Outcome[] {
   const prevents = ({ acceptedUntilMs, blocksDatabase, check, member: owner = '' }: DatedFinding) =>
-    (blocksDatabase && membersByName(facts).has(owner)) ||
+    (blocksDatabase && !isStranger(facts, owner)) ||
     (check === 'HostDiskReadOnly' && owner === member && acceptedUntilMs === undefined);
   return findings.filter(prevents).map(({ check, state, text, thing }) => {
     const remedy = check === 'HostDiskReadOnly' ? 'repair it, with access to the console' : 'make room on it';

@@ -11,6 +11,7 @@ import { listProbes, type PlacedProbe } from '../../model/probes/probes.ts';
 import { dnsThing, instanceThing } from '../../model/things-of-facts.ts';
 import { dnsFacts } from '../../sources/dns/facts.ts';
 import type { InstanceFacts } from '../../sources/lxd/facts.ts';
+import { STOPPED_INSTANCE } from '../../sources/lxd/facts.ts';
 import { SAME_EVENT_MS } from '../start-times.ts';
 import { rememberedInstances } from './last-known.ts';
 import type { States } from './states.ts';
@@ -82,13 +83,25 @@ function judgeUnlisted(findings: readonly DatedFinding[], nowMs: number): Availa
   return nowMs - silent.sinceMs < SAME_EVENT_MS ? 'unconfirmed' : 'unknown';
 }
 
+/** One with a finding has not been stopped on purpose. */
+function listStoredStops({ remembered }: CheckInput, findings: readonly DatedFinding[]): readonly string[] {
+  const faulty = new Set(
+    findings.filter(({ subject }) => subject.kind === 'instance').map(({ subject }) => subject.keys.join('/')),
+  );
+  return remembered?.(STOPPED_INSTANCE).filter((name) => !faulty.has(name)) ?? [];
+}
+
 function listInstances({ findings, input, states }: Judged, earlier: readonly Availability[]): readonly Availability[] {
   const view = viewCluster(input.facts);
   const ofList = findings.filter(hidesInstances);
   const condition = judgeUnlisted(findings, input.nowMs);
   const known = earlier.filter(({ kind }) => kind === 'instance');
   // A server that fails does not affect the instances that were stopped at their last read.
-  const stopped = new Set(known.filter(({ condition }) => condition === 'stopped').map(({ name }) => name));
+  const stopped = new Set(
+    known.length > 0
+      ? known.filter(({ condition }) => condition === 'stopped').map(({ name }) => name)
+      : listStoredStops(input, findings),
+  );
   const unread = (name: string): Availability =>
     stopped.has(name)
       ? { kind: 'instance', name, condition: 'stopped', isUnread: true }

@@ -24,7 +24,7 @@ export interface Recording {
 }
 
 /** The steps that cause the fault: all before the longest pause, which ends with the repair. */
-function stepsOfFault(steps: Scenario['steps']): readonly Step[] {
+export function stepsOfFault(steps: Scenario['steps']): readonly Step[] {
   const pauses = steps.map(({ afterSeconds }) => afterSeconds);
   return steps.slice(0, pauses.indexOf(Math.max(...pauses)));
 }

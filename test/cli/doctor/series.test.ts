@@ -7,6 +7,7 @@ const view = (source: string, target: string, families: Readonly<Record<string, 
   source,
   target,
   up: true,
+  maxAgeMs: 180_000,
   errorCounts: new Map(),
   snapshot: {
     source,
@@ -31,7 +32,7 @@ const views = [
   view('lxd', 'abydos', { lxd_cpu_seconds_total: 30, lxd_disk_reads_completed_total: 20, lxd_empty: 0 }),
   view('lxd', 'langara', { lxd_cpu_seconds_total: 10 }),
   view('ceph', 'ceph', { ceph_latency: 12 }),
-  { source: 'ceph', target: 'silent', up: false, errorCounts: new Map() },
+  { source: 'ceph', target: 'silent', up: false, maxAgeMs: 180_000, errorCounts: new Map() },
 ];
 
 test('lists series by source and family, and unused ones', () => {

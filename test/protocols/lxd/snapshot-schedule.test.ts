@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { createMemory } from '../../../src/engine/memory.ts';
 import { longestInterval, ScheduleHistory } from '../../../src/protocols/lxd/snapshot-schedule.ts';
 
 const HOUR = 3600;
@@ -45,10 +46,24 @@ test.each([
 ])('%s has no interval', (schedule) => expect(longestInterval(schedule)).toBeUndefined());
 
 test('without a snapshot, the schedule may have been set shortly before the start', () => {
+  const memory = createMemory();
   const history = new ScheduleHistory();
   const config = { 'snapshots.schedule': '@monthly' };
-  history.update(new Map([['old', config]]), 100);
+  history.update(new Map([['old', config]]), 100, memory);
   expect([history.validSince('old', true), history.validSince('old', false)]).toEqual([0, 100]);
-  history.update(new Map([['old', { 'snapshots.schedule': '@daily' }]]), 200);
+  history.update(new Map([['old', { 'snapshots.schedule': '@daily' }]]), 200, memory);
   expect([history.validSince('old', true), history.validSince('old', false)]).toEqual([200, 200]);
+});
+
+test('a restart of rackwatch does not move the start of a schedule', () => {
+  const memory = createMemory();
+  const startAt = (now: number, schedule: string) => {
+    const history = new ScheduleHistory();
+    history.update(new Map([['db', { 'snapshots.schedule': schedule }]]), now, memory);
+    return [history.validSince('db', true), history.validSince('db', false)];
+  };
+  startAt(100, '0 3 * * 1');
+  expect(startAt(200, '0 3 * * 1')).toEqual([0, 100]);
+  startAt(300, '@daily');
+  expect(startAt(400, '@daily')).toEqual([300, 300]);
 });

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { createMemory } from '../../../src/engine/memory.ts';
 import { type CycleData, FreshnessTracker } from '../../../src/sources/ceph/freshness-tracker.ts';
 
 type CyclePage = CycleData['pages'][number];
@@ -138,4 +139,18 @@ test('a manager that was silent for a while is used again when it responds', () 
   tracker.evaluate({ ...healthy, nowMs: 0, pages: [both[1] as CyclePage] });
   expect(tracker.evaluate({ ...healthy, nowMs: 5000, pages: [] }).selected).toBeUndefined();
   expect(tracker.evaluate({ ...healthy, nowMs: 10_000, pages: both }).selected).toBe('y');
+});
+
+test('a frozen manager stays so across a restart of rackwatch, until it collects again', () => {
+  const memory = createMemory();
+  const afterStart = (...counts: readonly number[]) => {
+    const tracker = new FreshnessTracker(60_000, memory);
+    return counts.map((count, i) => [
+      ...tracker.evaluate({ ...healthy, nowMs: i * 200_000, ...collected(count) }).reasons,
+    ]);
+  };
+  expect(afterStart(3, 3)).toEqual([[], ['frozen']]);
+  expect(afterStart(3)).toEqual([['frozen']]);
+  expect(afterStart(4)).toEqual([[]]);
+  expect(afterStart(4)).toEqual([[]]);
 });

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { systemClock } from '../../../src/engine/clock.ts';
+import { createMemory } from '../../../src/engine/memory.ts';
 import { decodeEvent } from '../../../src/protocols/lxd/events/event.ts';
 import { Journal } from '../../../src/protocols/lxd/events/journal.ts';
 import { events } from '../../../src/sources/lxd/collectors/events.ts';
@@ -48,7 +49,14 @@ async function checksAfter(steps: readonly Step[], startedAt = 10) {
     memoryTotalBytes: () => undefined,
   };
   const { signal } = new AbortController();
-  const input = { client, clock: systemClock, config: {}, emit: () => undefined, signal } as never;
+  const input = {
+    client,
+    clock: systemClock,
+    config: {},
+    emit: () => undefined,
+    memory: createMemory(),
+    signal,
+  } as never;
   const members = [{ name: 'm1', status: 'online', roles: [], url: '' }];
   const facts = { members, maintenance: [], ...(await instances.collect(input)), ...(await events.collect(input)) };
   return observe()

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { createMemory } from '../../../src/engine/memory.ts';
 import { OsDrives } from '../../../src/protocols/lxd/drives.ts';
 import { verdictOf } from '../../checks/judging.ts';
 import { collectOnce } from './collect.ts';
@@ -50,10 +51,13 @@ test('without write access, the health is not verified', async () => {
   expect(await read(403)).toMatchObject({ faults: [], unverified: [{ remedy: expect.stringContaining('can_edit') }] });
 });
 
-test('reallocated sectors grow from one read to the next', () => {
-  const reader = new OsDrives();
+test('reallocated sectors grow from one read to the next, also across a restart', () => {
+  const memory = createMemory();
+  let reader = new OsDrives();
   const growthAt = (count: number) =>
-    reader.decode({ state: { drives: [{ smart: { ...healthy, reallocated_sectors: count } }] } }, 0)[0]?.smart?.growth
-      ?.reallocated;
+    reader.decode({ state: { drives: [{ smart: { ...healthy, reallocated_sectors: count } }] } }, 0, memory)[0]?.smart
+      ?.growth?.reallocated;
   expect([304, 304, 307].map(growthAt)).toEqual([0, 0, 3]);
+  reader = new OsDrives();
+  expect([307, 309].map(growthAt)).toEqual([3, 5]);
 });

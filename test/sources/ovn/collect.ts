@@ -2,6 +2,7 @@ import pino from 'pino';
 import { expect } from 'vitest';
 import { systemClock } from '../../../src/engine/clock.ts';
 import { runCycle } from '../../../src/engine/cycle.ts';
+import { createMemory, type Memory } from '../../../src/engine/memory.ts';
 import { expose } from '../../../src/engine/text/exposition.ts';
 import type { OvnClient } from '../../../src/sources/ovn/client.ts';
 import type { OvnFacts } from '../../../src/sources/ovn/facts.ts';
@@ -11,6 +12,8 @@ import type { Rows } from './replicas.ts';
 type Members = ReadonlyMap<string, string>;
 
 const noMembers: Members = new Map();
+
+const memories = new WeakMap<OvnClient, Memory>();
 
 /**
  * Runs a collector, and checks that it succeeds without duplicate series.
@@ -25,7 +28,10 @@ export async function collect(name: string, client: OvnClient, members = noMembe
 
 /** Runs a collector that may fail or lack some data, and also returns its outcome. */
 export async function collectPartly(name: string, client: OvnClient, members = noMembers, clock = systemClock) {
+  const memory = memories.get(client) ?? createMemory();
+  memories.set(client, memory);
   const snapshot = await runCycle({
+    memory,
     source: { name: 'ovn', collectors: ovn.collectors.filter((collector) => collector.name === name) },
     spec: { name: 'ovn', client },
     settings: { members, timeout: 10_000 },

@@ -74,7 +74,7 @@ test('the first scrape waits until the databases have been read', async () => {
 
 test('the facts are complete for insights', async () => {
   const { snapshot } = await scrape();
-  const view = { source: 'ovn', target: 'ovn', up: true, snapshot, errorCounts: new Map() };
+  const view = { source: 'ovn', target: 'ovn', up: true, snapshot, maxAgeMs: 180_000, errorCounts: new Map() };
   const [target] = factsView([view]).of(ovnFacts);
   expect(Object.keys(target?.facts ?? {}).sort()).toEqual([
     'addressPools',
@@ -88,6 +88,7 @@ test('the facts are complete for insights', async () => {
     'newestConfigAtSeconds',
     'nextHops',
     'northd',
+    'northdProgress',
     'ports',
     'raftServers',
     'routers',

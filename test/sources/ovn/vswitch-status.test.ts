@@ -4,6 +4,7 @@ import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { createMemory } from '../../../src/engine/memory.ts';
 import { VswitchClient } from '../../../src/sources/ovn/vswitch/client.ts';
 import { parseComputations, parseDatapaths, parseFlowLimits } from '../../../src/sources/ovn/vswitch/status.ts';
 import { generousTimeout } from '../../support/eventually.ts';
@@ -101,10 +102,11 @@ test('an ovn-controller before OVN 21.06 has no statistics, and reports its conn
 test('a missing socket of ovs-vswitchd only means that it has stopped if it has answered before', async () => {
   const path = join(mkdtempSync(join(tmpdir(), 'ctl-')), 'ovs-vswitchd.ctl');
   const client = createClient(path, { vswitchd: path });
-  await expect(client.readVswitchd(generousTimeout())).rejects.toThrow();
+  const memory = createMemory();
+  await expect(client.readVswitchd(generousTimeout(), memory)).rejects.toThrow();
   const vswitchd = await serveControl(path, () => ({ result: '', error: null }));
-  expect(await client.readVswitchd(generousTimeout())).toEqual({ datapaths: [] });
+  expect(await client.readVswitchd(generousTimeout(), memory)).toEqual({ datapaths: [] });
   await once(vswitchd.close(), 'close');
-  expect(await client.readVswitchd(generousTimeout())).toEqual({ datapaths: [], problem: 'stopped' });
+  expect(await client.readVswitchd(generousTimeout(), memory)).toEqual({ datapaths: [], problem: 'stopped' });
   client.close();
 });

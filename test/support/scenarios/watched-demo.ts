@@ -4,6 +4,7 @@ import { parseConfig } from '../../../src/config/problems.ts';
 import { configSchema } from '../../../src/config/schema.ts';
 import { startDemoRack } from '../../../src/demo/index.ts';
 import type { LxdFlavor, RackState } from '../../../src/demo/state.ts';
+import type { CpuWatch } from '../../../src/engine/cpu-shortage.ts';
 import { MINUTE_MS } from '../../../src/engine/units.ts';
 import { insights } from '../../../src/insights/index.ts';
 import { sources, sourcesOn } from '../../../src/sources/index.ts';
@@ -35,6 +36,7 @@ export interface DemoOptions {
   /** Further keys of a source. */
   keysOf?(source: string): object;
   readonly minAge?: string;
+  readonly watchCpu?: CpuWatch;
   readonly server?: LxdFlavor;
   readonly writesStateFile?: boolean;
 }
@@ -44,6 +46,7 @@ export async function watchDemo({
   minAge = MIN_AGE,
   only,
   server,
+  watchCpu,
   writesStateFile = false,
 }: DemoOptions = {}): Promise<WatchedDemo> {
   startSimulatedTime();
@@ -62,6 +65,7 @@ export async function watchDemo({
   const start = () =>
     new App({
       config,
+      watchCpu,
       writesStateFile,
       sources: sourcesOn(rack.probes.network),
       insights,

@@ -15,7 +15,7 @@ const renamed = (thing: string, more: Partial<DatedFinding> = {}) => fault(thing
 
 const target = (name: string, more: Partial<WatchedTarget> = {}): WatchedTarget => ({
   ...{ source: 'box', target: name, profile: fakeProfile, up: true, isPending: false, failed: [], partial: [] },
-  ...{ timedOut: [], refused: [], denied: [], ageSeconds: 0 },
+  ...{ timedOut: [], refused: [], denied: [], ageSeconds: 0, maxAgeMs: 180_000, watchedMs: 0 },
   ...more,
 });
 const pending = { up: false, isPending: true };

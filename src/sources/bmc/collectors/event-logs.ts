@@ -49,7 +49,7 @@ export const eventLogs: BmcCollector = {
     for (const kind of faultKinds) if (log.counts?.has(kind) === false) emit(events, { member, kind }, 0);
     for (const [kind, count] of log.counts ?? []) emit(events, { member, kind }, count);
     for (const [kind, count] of countFaults(log)) emit(recentFaults, { member, kind }, count);
-    return { log: log.recent, logsSensorFaults: bmc.protocol === 'redfish' };
+    return { log: log.recent, isLogUncertain: log.isUncertain === true, logsSensorFaults: bmc.protocol === 'redfish' };
   },
 };
 

@@ -1,5 +1,7 @@
+import type { Memory } from '../../../engine/memory.ts';
 import { emitKnown, gauge } from '../../../engine/metric.ts';
 import { formatAddress } from '../../../protocols/ceph/monitor/address.ts';
+import type { Reading } from '../client.ts';
 import { memberOf } from '../config.ts';
 import { joinMonitors } from '../monitor-join.ts';
 import { type CephCollector, isHealthKnown } from './collector.ts';
@@ -26,11 +28,11 @@ export const monitors: CephCollector = {
   provesReachable: false,
   help: 'Whether rackwatch can reach each monitor, and whether the monitor is in the quorum.',
   metrics: [monReachable, addressReachable, monInQuorum, monitorCount, quorumSize, reachableCount, majority],
-  async collect({ client, config, emit, signal }) {
+  async collect({ client, config, emit, memory, signal }) {
     const reading = await client.read(signal);
     const { freshness, lastCluster } = reading;
     const isQuorumKnown = reading.metrics !== undefined && isHealthKnown(reading);
-    const mons = joinMonitors(reading.monitors, lastCluster?.daemons.mons).map(({ name, host, probed, daemon }) => {
+    const mons = nameMonitors(reading, memory).map(({ name, host, probed, daemon }) => {
       const member = memberOf(config, host);
       const isReachable = probed?.reachable.includes(true);
       const isInQuorum = isQuorumKnown ? daemon?.inQuorum : undefined;
@@ -58,3 +60,22 @@ export const monitors: CephCollector = {
     return { mons: { majority: freshness.majority, mons } };
   },
 };
+
+const MONITOR_NAME = 'monitor_name';
+
+/** If rackwatch starts while the cluster reports nothing, the monitors keep their last names and hosts. */
+function nameMonitors({ lastCluster, monitors: probed }: Reading, memory: Memory) {
+  const joined = joinMonitors(probed, lastCluster?.daemons.mons);
+  if (lastCluster) {
+    const named = joined.filter((one) => one.probed && one.daemon);
+    memory.set(
+      MONITOR_NAME,
+      named.map((one) => [one.probed?.monitor.label ?? '', `${one.name} ${one.host ?? ''}`]),
+    );
+    return joined;
+  }
+  return joined.map((monitor) => {
+    const [name, host] = memory.get(MONITOR_NAME).get(monitor.name)?.split(' ') ?? [];
+    return name ? { ...monitor, name, host: host || undefined } : monitor;
+  });
+}

@@ -46,7 +46,7 @@ export const answers: Collector<DnsClient, DnsFacts, TargetSettings> = {
   scope: 'server',
   help: 'Responses of each server for the configured zones and names.',
   metrics: [up, tcp, recursion, signatureExpiry, serverInfo, responseTime, responseCode, correct, unanswered, serial],
-  async collect({ client, clock, config, emit, signal }) {
+  async collect({ client, clock, config, emit, memory, signal }) {
     const { address, group, member, name, project, role } = client.server;
     if (address === '') throw new SourceError('not_found', `LXD reports no address for ${name}`);
     const [replies, capabilities, delegations] = await Promise.all([
@@ -64,18 +64,9 @@ export const answers: Collector<DnsClient, DnsFacts, TargetSettings> = {
     emitKnown(emit, recursion, labels, capabilities.resolvesUncached);
     if (isUp) emit(serverInfo, { ...labels, address, nsid: nsid ?? '' }, 1);
     for (const reply of replies) emitReply(reply, labels, emit);
-    const serials = replies.flatMap(({ answer, domain }) =>
-      answer?.serial === undefined
-        ? []
-        : [
-            [
-              domain,
-              {
-                ...inWallTime(client.recordSerial(domain, answer.serial, clock.monotonic()), clock),
-                primary: answer.primary,
-              },
-            ] as const,
-          ],
+    const serials = Array.from(
+      client.recordSerials(replies, memory, clock),
+      ([domain, zone]) => [domain, inWallTime(zone, clock)] as const,
     );
     return {
       server: {

@@ -13,8 +13,8 @@ export const instances: Collector<DnsDiscovery, DnsFacts> = {
   scope: 'discovery',
   help: 'Discovers servers in instances. Without this collector, only configured servers are monitored.',
   metrics: [instanceCount],
-  async collect({ client, emit, signal }) {
-    const groups = await client.find(signal);
+  async collect({ client, emit, memory, signal }) {
+    const groups = await client.find(signal, memory);
     for (const role of new Set(groups.map((group) => group.role)))
       emit(instanceCount, { role }, client.specs.filter((spec) => spec.client.server.role === role).length);
     return {

@@ -23,7 +23,7 @@ export function readDrives(
   return input.config.incusos_smart ? withSmart(input, drives) : { drives };
 }
 
-function withSmart({ client, clock }: CollectInput<LxdMember>, drives: readonly HostDisk[]): Partial<LxdFacts> {
+function withSmart({ client, clock, memory }: CollectInput<LxdMember>, drives: readonly HostDisk[]): Partial<LxdFacts> {
   const { cluster, name, osDrives } = client;
   // An added or removed drive causes a new read.
   const key = drives
@@ -32,7 +32,7 @@ function withSmart({ client, clock }: CollectInput<LxdMember>, drives: readonly 
     .join();
   const query = { target: cluster.isClustered ? name : undefined };
   osDrives.reads.refresh(new Set([key]), clock.monotonic(), async (_, signal) =>
-    osDrives.decode(await client.get('/os/1.0/system/storage', signal, query), clock.now()),
+    osDrives.decode(await client.get('/os/1.0/system/storage', signal, query), clock.now(), memory),
   );
   const { error, value } = osDrives.reads.resultOf(key) ?? {};
   if (value && error === undefined) return { drives, osDrives: value };

@@ -11,6 +11,7 @@ import type { DiskFacts, SnapshotDeadlineFacts } from '../limit-facts.ts';
 import type { AttachmentFacts, CopyFacts } from '../upkeep-facts.ts';
 import { type ClusterCollector, itemTimeoutMs } from './collector.ts';
 import { readInstanceFacts, withLastKnownDevices } from './instance-facts.ts';
+import { withStored } from './stored-instances.ts';
 import { readAttachments, readCopies } from './upkeep-facts.ts';
 
 const labels = ['project', 'name'] as const;
@@ -78,7 +79,7 @@ export const instances: ClusterCollector = {
     disks: [...labels, 'mountOrDevice'],
     attachments: ['instance', 'device'],
   },
-  async collect({ client, clock, config, emit, reportItemError, signal }) {
+  async collect({ client, clock, config, emit, memory, reportItemError, signal }) {
     const { info: server } = await client.topology(signal);
     const serverName = server.environment?.server_name ?? '';
     const facts: InstanceFacts[] = [];
@@ -104,7 +105,7 @@ export const instances: ClusterCollector = {
     });
     const { instances: schedules } = client.schedules;
     const configs = new Map(listedInstances.map((instance) => [keyOf(instance), instance.expanded_config ?? {}]));
-    schedules.update(configs, clock.now() / 1000);
+    schedules.update(configs, clock.now() / 1000, memory);
     for (const instance of listedInstances) {
       try {
         const listed = readInstanceFacts(instance, serverName, (name) => client.memoryTotalBytes(name), client.server);
@@ -130,7 +131,7 @@ export const instances: ClusterCollector = {
     }
     previousFacts.set(client, new Map(facts.map((instance) => [keyOf(instance), instance])));
     return {
-      instances: facts,
+      instances: withStored(facts, memory),
       restarts: new Map(client.journal.stops.restarts),
       memoryUsedBytes,
       snapshotDeadlines,

@@ -5,7 +5,7 @@ import type { CollectInput } from '../../../engine/source.ts';
 import { type RegroupOptions, regroupText } from '../../../engine/text/regroup-text.ts';
 import type { Project } from '../../../protocols/lxd/api.ts';
 import type { LxdMember } from '../../../protocols/lxd/member.ts';
-import { findHostPage, HostReader, hostEntryKeys } from '../../../protocols/node-exporter/host-reader.ts';
+import { findHostPage, hostEntryKeys, readHost } from '../../../protocols/node-exporter/host-reader.ts';
 import { withTimeout } from '../../../protocols/with-timeout.ts';
 import type { LxdConfig } from '../config.ts';
 import type { MemoryFacts } from '../facts.ts';
@@ -63,7 +63,7 @@ export const native: MemberCollector = {
       filesystems: relay.filesystems,
       withoutAgent: [...relay.agents.keys()].filter((name) => !relay.agents.get(name)),
       memoryWithoutCache: withReadRates(input, relay),
-      ...readHost(input, relay),
+      ...readHost(relay.hostPage, input),
     };
   },
 };
@@ -77,14 +77,6 @@ async function relayAll(input: CollectInput<LxdMember, LxdConfig>, relay: Native
     await emitByProject(input, relay);
   }
   if (await lacksInstances(client, relay, signal)) await emitMissingInstances(input, relay);
-}
-
-const readersByMember = new WeakMap<LxdMember, HostReader>();
-
-function readHost({ client, reportUnread }: CollectInput<LxdMember, LxdConfig>, { hostPage }: NativeRelay) {
-  const reader = readersByMember.get(client) ?? new HostReader();
-  readersByMember.set(client, reader);
-  return reader.read(hostPage, reportUnread);
 }
 
 const ratesByMember = new WeakMap<LxdMember, ReadRates>();

@@ -1,3 +1,4 @@
+import { type Memory, numbersIn } from '../../../engine/memory.ts';
 import { gauge } from '../../../engine/metric.ts';
 import type { LxdCluster } from '../../../protocols/lxd/cluster.ts';
 import { parseTimestamp } from '../../../protocols/lxd/limits.ts';
@@ -20,7 +21,7 @@ export const operations: ClusterCollector = {
   help: 'Running operations by description and member. They also show evacuations and restores.',
   scope: 'cluster',
   metrics: [runningCount, oldestStartTime],
-  async collect({ client, emit, signal }) {
+  async collect({ client, emit, memory, signal }) {
     const runningOperations = (await client.operations(signal)).filter((operation) => operation.class !== 'token');
     const groups = groupBy(runningOperations, ({ description, location = '' }) => ({
       member: location === 'none' ? '' : location,
@@ -41,7 +42,7 @@ export const operations: ClusterCollector = {
         const maintenance = maintenanceOf(operation);
         return maintenance ? [{ ...maintenance, startedAt: maintenance.startedAt / 1000 }] : [];
       }),
-      histories: readHistories(client),
+      histories: withFinished(readHistories(client), memory),
     };
   },
 };
@@ -52,3 +53,20 @@ const readHistories = ({ journal }: LxdCluster): HistoryFacts[] =>
     member,
     ...Object.fromEntries(Object.entries(times).map(([key, ms]: [string, number]) => [key, ms / 1000])),
   }));
+
+const MAINTENANCE = 'finished_maintenance';
+
+/** Adds those from before a restart. An unfinished one is not stored, because rackwatch may miss its end. */
+function withFinished(observed: readonly HistoryFacts[], memory: Memory): readonly HistoryFacts[] {
+  const stored = new Map(memory.get(MAINTENANCE));
+  for (const { evacuatedAt = 0, member, restoredAt = 0 } of observed)
+    if (restoredAt > evacuatedAt) stored.set(member, `${evacuatedAt} ${restoredAt}`);
+  memory.set(MAINTENANCE, stored);
+  const histories = [...observed];
+  for (const [member, value] of stored) {
+    const [evacuatedAt, restoredAt] = numbersIn(value);
+    if (restoredAt && !observed.some((one) => one.member === member))
+      histories.push(evacuatedAt ? { member, evacuatedAt, restoredAt } : { member, restoredAt });
+  }
+  return histories;
+}

@@ -27,7 +27,7 @@ export const volumes: ClusterCollector = {
   scope: 'cluster',
   metrics: [snapshotCount, newestSnapshot, deadlineGauge],
   entryKeys: { snapshotDeadlines: ['project', 'pool', 'name', 'member'] },
-  async collect({ client, clock, config, emit, reportItemError, reportUnread, signal }) {
+  async collect({ client, clock, config, emit, memory, reportItemError, reportUnread, signal }) {
     const { info, members } = await client.topology(signal);
     if (!info.api_extensions.includes('storage_volumes_created_at')) return undefined;
     const volumeLists = await readEach({
@@ -52,7 +52,7 @@ export const volumes: ClusterCollector = {
     );
     const configs = new Map([...entries].map(([key, { volume }]) => [key, volume.config ?? {}]));
     const { volumes: schedules } = client.schedules;
-    schedules.update(configs, clock.now() / 1000);
+    schedules.update(configs, clock.now() / 1000, memory);
     const snapshotDeadlines: SnapshotDeadlineFacts[] = [];
     for (const [key, { volume, volumeLabels }] of entries) {
       emit(snapshotCount, volumeLabels, volume.snapshots?.length ?? 0);

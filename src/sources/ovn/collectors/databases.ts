@@ -1,9 +1,10 @@
+import { type Memory, remember } from '../../../engine/memory.ts';
 import { counter, type Emit, emitKnown, emitValues, gauge, info } from '../../../engine/metric.ts';
 import type { Database, ServerView } from '../../../protocols/ovsdb/database.ts';
 import type { TableSpecs } from '../../../protocols/ovsdb/tables.ts';
 import type { CertificateFacts } from '../../../protocols/tls/certificate-facts.ts';
 import { shortFingerprint } from '../../../protocols/tls/fingerprint.ts';
-import { type DatabaseName, type OvnClient, type OvnCollector, RELAY } from '../client.ts';
+import { type DatabaseName, type OvnCollector, RELAY } from '../client.ts';
 import type { DatabaseServerFacts } from '../facts.ts';
 
 const serverLabels = ['db', 'server'] as const;
@@ -62,14 +63,14 @@ export const databases: OvnCollector = {
     ...[up, connected, leader, logIndex, serverInfo, certificateExpiry, serverCount, serversConnected],
     ...[renewalDue, loading, upstream, ...Object.values(databaseCounters)],
   ],
-  async collect({ client, emit, log, signal }) {
+  async collect({ client, emit, log, memory, signal }) {
     const collectDatabase = (db: DatabaseName, database: Database<TableSpecs>, views: readonly ServerView[]) => {
       for (const view of views) {
         const { failure, server } = view;
         if (failure) log.debug({ db, server, code: failure.code, reason: failure.message }, 'a server does not answer');
         emitServer(emit, db, view);
       }
-      const relays = new Set(views.filter((view) => isRelay(client, db, view)));
+      const relays = new Set(views.filter((view) => isRelay(memory, db, view)));
       const clusterServers = views.filter((view) => !relays.has(view));
       emit(serverCount, { db }, clusterServers.length);
       emit(serversConnected, { db }, clusterServers.filter(({ answer }) => answer?.state.connected).length);
@@ -127,14 +128,9 @@ function toFacts({ answer, failure, server }: ServerView, isKnownRelay: boolean)
   return model === RELAY ? facts : { ...facts, leader, id: sid?.slice(0, 4) };
 }
 
-/** Servers that last reported the model `relay`, per client. An unreachable server cannot report its model. */
-const relaysByClient = new WeakMap<OvnClient, Set<string>>();
-
-function isRelay(client: OvnClient, db: DatabaseName, { answer, server }: ServerView): boolean {
-  const relays = relaysByClient.get(client) ?? new Set();
-  relaysByClient.set(client, relays);
+/** An unreachable server cannot report its model, so its last one counts. */
+function isRelay(memory: Memory, db: DatabaseName, { answer, server }: ServerView): boolean {
   const id = `${db} ${server}`;
-  if (answer?.state.model === RELAY) relays.add(id);
-  else if (answer) relays.delete(id);
-  return relays.has(id);
+  if (answer) remember(memory, RELAY, id, answer.state.model === RELAY ? '' : undefined);
+  return memory.get(RELAY).has(id);
 }

@@ -1,5 +1,7 @@
-import { type Clock, toWall } from '../../../engine/clock.ts';
-import { type Emit, gauge } from '../../../engine/metric.ts';
+import { toWall } from '../../../engine/clock.ts';
+import type { Memory } from '../../../engine/memory.ts';
+import { gauge } from '../../../engine/metric.ts';
+import type { CollectInput } from '../../../engine/source.ts';
 import type { OvnClient } from '../client.ts';
 import type { OvnFacts } from '../facts.ts';
 import type { Northbound } from '../northbound.ts';
@@ -19,6 +21,9 @@ const overduePorts = gauge('ovn_controller_overdue_ports', {
 
 export const overdueMetrics = [overdueChanges, overduePorts];
 
+const WAITING_CHANGE = 'waiting_change';
+const WAITING_PORT = 'waiting_port';
+
 export interface Databases {
   readonly northbound: Northbound;
   readonly southbound: Southbound;
@@ -28,15 +33,21 @@ export interface Databases {
 type StallFacts = Partial<Pick<OvnFacts, 'northdStalledSinceMs' | 'hasChangesOfUnknownAge' | 'stalledControllers'>>;
 
 /** Follows changes through OVN by their results, which works without sequence numbers. */
-export function collectOverdueChanges(client: OvnClient, databases: Databases, emit: Emit, clock: Clock): StallFacts {
+export function collectOverdueChanges(
+  client: OvnClient,
+  databases: Databases,
+  { clock, emit, memory }: Pick<CollectInput<unknown>, 'clock' | 'emit' | 'memory'>,
+): StallFacts {
   const nowMs = clock.monotonic();
   const { changes, requests } = readWork(client, databases);
-  const history = histories.get(client) ?? createHistory(client, nowMs);
+  const history = histories.get(client) ?? createHistory(client, nowMs, memory);
   histories.set(client, history);
   const { overdue, sinceMs } = history.northd.update(changes, client.northdWrites !== history.northdWrites, nowMs);
   history.northdWrites = client.northdWrites;
   emit(overdueChanges, {}, overdue);
   const controllers = history.claims.update(requests, nowMs);
+  memory.set(WAITING_CHANGE, history.northd.toStored(nowMs));
+  memory.set(WAITING_PORT, history.claims.toStored(nowMs));
   for (const { member, overdue: count } of controllers) emit(overduePorts, { member }, count);
   return {
     ...(sinceMs !== undefined && { northdStalledSinceMs: toWall(clock, sinceMs) }),
@@ -49,11 +60,11 @@ export function collectOverdueChanges(client: OvnClient, databases: Databases, e
   };
 }
 
-const createHistory = ({ northdWrites }: OvnClient, firstReadMs: number) => ({
+const createHistory = ({ northdWrites }: OvnClient, firstReadMs: number, memory: Memory) => ({
   firstReadMs,
   northdWrites,
-  northd: new StallTimer(),
-  claims: new PortClaims(),
+  northd: new StallTimer(memory.get(WAITING_CHANGE)),
+  claims: new PortClaims(memory.get(WAITING_PORT)),
 });
 
 const histories = new WeakMap<OvnClient, ReturnType<typeof createHistory>>();

@@ -1,7 +1,6 @@
-import { type MonotonicMs, toWall } from '../../../engine/clock.ts';
 import { type Emit, emitKnown, gauge, info } from '../../../engine/metric.ts';
 import type { RowOf } from '../../../protocols/ovsdb/tables.ts';
-import type { OvnClient, OvnCollector } from '../client.ts';
+import type { OvnCollector } from '../client.ts';
 import { memberOf } from '../lxd-names.ts';
 import type { northboundTables } from '../northbound.ts';
 import { withFqdnMembers } from './member-names.ts';
@@ -45,7 +44,7 @@ export const propagation: OvnCollector = {
     ...[northdDelay, slowestDelay, chassisDelay, northdInfo, ...overdueMetrics],
   ],
   isNeeded: ({ northbound }) => northbound.length > 0,
-  async collect({ client, clock, config, emit, signal }) {
+  async collect({ client, clock, config, emit, memory, signal }) {
     const [northbound, southbound] = await Promise.all([client.readNorthbound(signal), client.readSouthbound(signal)]);
     const [nbGlobal] = northbound?.table('NB_Global').rows.values() ?? [];
     if (!northbound || !nbGlobal) return undefined;
@@ -60,24 +59,14 @@ export const propagation: OvnCollector = {
     if (databases) emitChassisDelays(emit, nbGlobal, databases);
     const version = nbGlobal.options.get('northd_internal_version');
     if (version) emit(northdInfo, { version }, 1);
-    const overdue = databases && collectOverdueChanges(client, databases, emit, clock);
-    const stalledSinceMs = trackStall(client, nbGlobal, clock.monotonic());
+    const overdue = databases && collectOverdueChanges(client, databases, { clock, emit, memory });
     return {
       ...overdue,
-      ...(stalledSinceMs === undefined ? {} : { northdStalledSinceMs: toWall(clock, stalledSinceMs) }),
+      northdProgress: nbGlobal.nb_cfg > nbGlobal.sb_cfg ? nbGlobal.sb_cfg : 'done',
       ...(nbGlobal.sb_cfg_timestamp > 0 ? { newestConfigAtSeconds: nbGlobal.sb_cfg_timestamp / 1000 } : {}),
     };
   },
 };
-
-/** The current `sb_cfg` and the time at which it was first seen behind `nb_cfg`. Removed when ovn-northd catches up. */
-const stalls = new WeakMap<OvnClient, { readonly sbCfg: number; readonly sinceMs: number }>();
-
-function trackStall(client: OvnClient, { nb_cfg, sb_cfg }: NbGlobal, nowMs: MonotonicMs): MonotonicMs | undefined {
-  if (nb_cfg <= sb_cfg) stalls.delete(client);
-  else if (stalls.get(client)?.sbCfg !== sb_cfg) stalls.set(client, { sbCfg: sb_cfg, sinceMs: nowMs });
-  return stalls.get(client)?.sinceMs;
-}
 
 type NbGlobal = RowOf<typeof northboundTables.NB_Global>;
 

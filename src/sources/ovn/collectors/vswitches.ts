@@ -59,14 +59,14 @@ export const vswitches: VswitchCollector = {
     ...[lookups, ...Object.values(datapathGauges), controllerConnected, computations],
   ],
   isNeeded: (config) => config.vswitches.length > 0,
-  async collect({ client, emit, reportItemError, reportUnread, signal }) {
+  async collect({ client, emit, memory, reportItemError, reportUnread, signal }) {
     const { member } = client;
     const vswitch = await client.read(signal);
     const failedInterfaces = findFailedInterfaces(vswitch);
     emitInterfaces(emit, member, vswitch);
     for (const { name } of failedInterfaces) emit(failedInterface, { member, interface: name }, 1);
     const [vswitchd, controller] = await Promise.all([
-      client.readVswitchd(signal).catch((error: unknown) => reportItemError('ovs-vswitchd', error)),
+      client.readVswitchd(signal, memory).catch((error: unknown) => reportItemError('ovs-vswitchd', error)),
       client.readControllerStatus(signal).catch((error: unknown) => reportItemError('ovn-controller', error)),
     ]);
     if (vswitchd?.problem === 'silent') reportUnread('ovs-vswitchd');

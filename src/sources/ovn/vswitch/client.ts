@@ -1,4 +1,5 @@
 import { codeOf } from '../../../engine/errors.ts';
+import { type Memory, rememberNames } from '../../../engine/memory.ts';
 import type { Collector } from '../../../engine/source.ts';
 import { Database } from '../../../protocols/ovsdb/database.ts';
 import type { Replica } from '../../../protocols/ovsdb/replica.ts';
@@ -8,6 +9,8 @@ import { runUnixctl, stateAfterError } from '../../../protocols/ovsdb/unixctl.ts
 import type { OvnSettings } from '../config.ts';
 import type { ControllerState, OvnFacts, VswitchFacts } from '../facts.ts';
 import { type Datapath, parseComputations, parseDatapaths, parseFlowLimits } from './status.ts';
+
+const ANSWERED_SOCKET = 'answered_socket';
 
 /** Monitored columns of the Open_vSwitch database (ovs-vswitchd.conf.db(5)) on each chassis. */
 export const vswitchTables = {
@@ -64,7 +67,6 @@ export class VswitchClient {
   readonly findPeer: VswitchOptions['findPeer'];
   readonly #options: VswitchOptions;
   readonly #database: Database<typeof vswitchTables>;
-  #hasVswitchdAnswered = false;
 
   constructor(options: VswitchOptions) {
     const { answerTimeoutMs, database, maxMessageBytes, member, tls } = options;
@@ -92,7 +94,7 @@ export class VswitchClient {
   }
 
   /** Returns undefined if the control socket of ovs-vswitchd is not configured. */
-  async readVswitchd(signal: AbortSignal): Promise<VswitchdStatus | undefined> {
+  async readVswitchd(signal: AbortSignal, memory: Memory): Promise<VswitchdStatus | undefined> {
     const { vswitchd } = this.#options;
     if (vswitchd === undefined) return undefined;
     let upcalls: string;
@@ -102,10 +104,10 @@ export class VswitchClient {
     } catch (error) {
       const problem = stateAfterError(vswitchd, error);
       // A socket that has never existed may be a wrong path in the configuration.
-      if (problem === 'stopped' && !this.#hasVswitchdAnswered) throw error;
+      if (problem === 'stopped' && !memory.get(ANSWERED_SOCKET).has(vswitchd)) throw error;
       return { datapaths: [], problem };
     }
-    this.#hasVswitchdAnswered = true;
+    rememberNames(memory, ANSWERED_SOCKET, [vswitchd]);
     return { datapaths: await this.#readDatapaths(vswitchd, upcalls, signal) };
   }
 

@@ -1,7 +1,18 @@
+import { type Clock, wallOffset } from '../../../engine/clock.ts';
+import { type Memory, numbersIn } from '../../../engine/memory.ts';
 import { counter, type Emit, emitKnown, gauge, info } from '../../../engine/metric.ts';
 import type { Collector, TargetSettings } from '../../../engine/source.ts';
 import type { ProbesConfig } from '../config.ts';
-import { MAX_PROBES, type ProbeResult, type ProbesFacts, phases, totalSeconds } from '../facts.ts';
+import {
+  ANSWERED_PORT,
+  answeredPortName,
+  MAX_PROBES,
+  type ProbeResult,
+  type ProbesFacts,
+  parseAnsweredPort,
+  phases,
+  totalSeconds,
+} from '../facts.ts';
 import type { Probe, Send } from '../probe.ts';
 
 export interface ProbeGroup {
@@ -46,9 +57,10 @@ export const results: Collector<ProbeGroup, ProbesFacts, ProbesConfig & TargetSe
   help: 'Result, phases and certificate of each probe.',
   metrics: Object.values(metrics),
   entryKeys: { results: ['name'] },
-  async collect({ client: { probes, send }, clock, config, emit, reportItemError }) {
+  async collect({ client: { probes, send }, clock, config, emit, memory, reportItemError }) {
     // The scrape that starts a round keeps this process busy, which would count as latency. It waits for the first round.
     if (probes.some(({ last }) => last)) await pause(Math.min(config.min_age / 10, shareOf(config.timeout)));
+    resumeNew(probes, memory, clock);
     const startedAt = clock.monotonic();
     const spacingMs = Math.min(20, shareOf(config.timeout) / MAX_PROBES);
     const run = async (probe: Probe, index: number) => {
@@ -62,14 +74,36 @@ export const results: Collector<ProbeGroup, ProbesFacts, ProbesConfig & TargetSe
         run(probe, index).catch((error: unknown) => reportItemError(probe.plan.target.name, error)),
       ),
     );
+    if (probes.length > 0) rememberFailing(probes, memory);
+    const storedPorts = probes.length === 0 ? [...memory.get(ANSWERED_PORT).keys()] : [];
     const { derived, exclude_projects, exclude_targets } = config;
     return {
       results: all.flatMap((result) => result ?? []),
+      answeredPorts: storedPorts.flatMap((name) => parseAnsweredPort(name) ?? []),
       roundSeconds: (clock.monotonic() - startedAt) / 1000,
       selection: { derived, exclude_projects, exclude_targets },
     };
   },
 };
+
+/** The last success of a failing probe decides which faults can have caused its failure. */
+const FAILING_PROBE = 'failing_probe';
+
+function rememberFailing(probes: readonly Probe[], memory: Memory): void {
+  const failing = new Map<string, string>();
+  for (const { last } of probes) if (last?.failure && last.passedAtMs) failing.set(last.name, String(last.passedAtMs));
+  memory.set(FAILING_PROBE, failing);
+}
+
+function resumeNew(probes: readonly Probe[], memory: Memory, clock: Clock): void {
+  const answered = memory.get(ANSWERED_PORT);
+  const failing = memory.get(FAILING_PROBE);
+  for (const probe of probes.filter(({ last }) => !last)) {
+    const { target } = probe.plan;
+    const [passedAtMs] = numbersIn(failing.get(target.name));
+    probe.resume(answered.has(answeredPortName(target)), passedAtMs && passedAtMs - wallOffset(clock));
+  }
+}
 
 /** Unlike `delay`, it keeps a command such as `doctor` alive while no connection is open. */
 const pause = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));

@@ -1,0 +1,14 @@
+import type { FactsView } from '../../engine/insight.ts';
+import { allInstances, instancesByName } from '../../model/index-of-instances.ts';
+import { isIdle } from '../../model/instances.ts';
+import type { CheckInput } from '../check.ts';
+import type { Finding } from '../finding.ts';
+
+/** False if a user has stopped or deleted the instance. @param name with its project */
+export function mayBeInUse(facts: FactsView, name: string): boolean {
+  const instance = instancesByName(facts).get(name);
+  return instance ? !isIdle(instance) : !allInstances(facts);
+}
+
+export const isOfInstanceInUse = ({ subject }: Finding, { facts }: CheckInput): boolean =>
+  mayBeInUse(facts, subject.keys.join('/'));

@@ -1,0 +1,63 @@
+import { thingOf } from '../../model/things.ts';
+import type { CheckInput, WatchedTarget } from '../check.ts';
+import { defineFault } from '../definition.ts';
+import { enumerate, type Fault } from '../finding.ts';
+import { awaitedIf } from '../missing-input.ts';
+import { fromFindings } from '../recordings.ts';
+import { ifItRepeats } from '../settling.ts';
+import { delay, template } from '../template.ts';
+
+const cpu = thingOf('program', 'rackwatch', 'cpu');
+
+/** One good round of reads is no recovery. */
+const RECOVERY_MS = 120_000;
+
+const isStarved = ({ starvedAgeSeconds }: WatchedTarget): boolean => starvedAgeSeconds !== undefined;
+
+/** For the `possibleCauses` of a read that has failed, or has not ended yet. */
+export const overloadOf = (target: WatchedTarget): readonly string[] =>
+  isStarved(target) || target.isPending ? [cpu.id] : [];
+
+function findOverload({ targets }: CheckInput): readonly Fault[] {
+  const starved = targets.filter(isStarved);
+  if (starved.length === 0) return [];
+  const systems = [...new Set(starved.map(({ profile }) => profile.title))];
+  return [
+    {
+      state: 'degraded',
+      thing: cpu,
+      name: 'rackwatch',
+      text: 'rackwatch is short of CPU time',
+      hint: 'Its reads time out, so it may miss faults. Raise its CPU limit, or relieve its host',
+      details: [`Not read in time: ${enumerate(systems, systems.length)}.`],
+      timeout: { ageSeconds: Math.min(...starved.map(({ starvedAgeSeconds = 0 }) => starvedAgeSeconds)) },
+    },
+  ];
+}
+
+export const rackwatchOverloaded = defineFault({
+  name: 'RackwatchOverloaded',
+  action: 'Give rackwatch more CPU time',
+  settles: [ifItRepeats],
+  check: {
+    part: 'watching',
+    find: findOverload,
+    lacksInput: awaitedIf(
+      ({ isUnconfirmed, oldEvidence }, { nowMs }) =>
+        !isUnconfirmed && nowMs - (oldEvidence?.readAtMs ?? nowMs) < RECOVERY_MS,
+    ),
+  },
+  alert: {
+    file: 'rackwatch',
+    component: 'rackwatch',
+    severity: 'warning',
+    expr: fromFindings,
+    for: ['5m', 'a host is busy while it boots, or takes the instances of another'],
+    summary: 'rackwatch is short of CPU time',
+    description: template`
+      For ${delay}, reads have timed out because rackwatch could not process their answers. It may miss faults.
+      Raise the CPU limit of its instance or service, or move it to a host with less load.
+    `,
+    dashboard: ['rackwatch-cluster', 'Faults'],
+  },
+});

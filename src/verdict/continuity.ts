@@ -1,0 +1,76 @@
+import { type Counts, shiftCounts } from '../checks/counts.ts';
+import type { DatedFinding } from '../checks/finding.ts';
+import type { TargetView } from '../engine/target.ts';
+import { HOUR_MS } from '../engine/units.ts';
+import type { Sightings } from './evidence/evidence.ts';
+import { SAME_EVENT_MS } from './start-times.ts';
+import { restoreCounts, storeCounts } from './stored-counts.ts';
+import { allFindingsOf, type PreviousVerdict, shiftVerdict, type Verdict } from './verdict.ts';
+import type { StoredVerdict } from './verdict-format.ts';
+
+/** What one verdict passes on to the next, also across a restart or a reload. */
+export class Continuity {
+  verdict: PreviousVerdict | undefined;
+  counts: Counts = new Map();
+  sightings: Sightings = new Map();
+  /** See `CheckInput.countedSinceMs`. */
+  readonly countedSinceMs: number | undefined;
+  /** Set from a restart or a reload until each target has been read. */
+  #resumption: { sinceMs?: number } | undefined;
+  /** The starts that are from the clock of an earlier process. */
+  #storedStarts: ReadonlySet<number> = new Set();
+
+  constructor(stored: StoredVerdict | undefined, nowMs: number) {
+    if (!stored) return;
+    const absentMs = nowMs - stored.atMs;
+    // After a long absence, a second sighting is no proof that a fault has lasted.
+    const mayContinue = ({ isUnconfirmed }: DatedFinding) => !isUnconfirmed || absentMs <= SAME_EVENT_MS;
+    const parts = stored.verdict.parts.map((part) => ({ ...part, findings: part.findings.filter(mayContinue) }));
+    this.verdict = { ...stored.verdict, parts, switchedOff: stored.switchedOff, atMs: stored.atMs, isStored: true };
+    // A host without a battery boots in the past, until it has set its clock.
+    if (absentMs < -HOUR_MS) this.verdict = shiftVerdict(this.verdict, absentMs);
+    else this.#storedStarts = new Set(this.findings.map(({ sinceMs }) => sinceMs));
+    this.counts = restoreCounts(stored.counts ?? [], this.findings, absentMs);
+    this.countedSinceMs = stored.counts ? stored.countedSinceMs : nowMs;
+    this.#resumption = {};
+  }
+
+  get findings(): readonly DatedFinding[] {
+    return this.verdict ? allFindingsOf(this.verdict) : [];
+  }
+
+  /** For a reload. The sources that it opens again have lost their facts and their discovered targets, as in a restart. */
+  interrupt(): void {
+    this.sightings = new Map();
+    this.#resumption ??= {};
+  }
+
+  /** Until all targets have been read again, each verdict continues the one from before the interruption. */
+  advance(
+    next: { verdict: Verdict; counts: Counts; sightings: Sightings },
+    views: readonly TargetView[],
+    nowMs: number,
+  ): void {
+    this.counts = next.counts;
+    const sinceMs = this.#resumption?.sinceMs ?? nowMs;
+    // A target that nobody scrapes may never be read.
+    const isAwaited = ({ lastCycle, maxAgeMs }: TargetView) => !lastCycle && Math.abs(nowMs - sinceMs) < maxAgeMs;
+    this.#resumption = this.#resumption && views.some(isAwaited) ? { sinceMs } : undefined;
+    if (this.#resumption) return;
+    this.verdict = next.verdict;
+    this.sightings = next.sightings;
+  }
+
+  followClock(stepMs: number): void {
+    this.verdict &&= shiftVerdict(this.verdict, stepMs, this.#storedStarts);
+    this.counts = shiftCounts(this.counts, stepMs);
+  }
+
+  /** Undefined until this process has a verdict of its own. */
+  toStored(): StoredVerdict | undefined {
+    const { countedSinceMs, verdict } = this;
+    if (!verdict || verdict.isStored) return undefined;
+    const { atMs = 0, switchedOff } = verdict;
+    return { atMs, verdict, switchedOff, counts: storeCounts(this.counts, this.findings), countedSinceMs };
+  }
+}

@@ -1,0 +1,138 @@
+import * as z from 'zod';
+import { type DatedFinding, findingStates, verdictStates } from '../checks/finding.ts';
+import { clusterParts } from '../engine/cluster-part.ts';
+import { opaqueThing } from '../model/things.ts';
+import type { PreviousVerdict } from './verdict.ts';
+
+/* The format of `STATE.verdict`. Only these fields are written and read, and each keeps its name and its meaning. */
+
+/** An invalid value costs that field, and not the file. */
+const optional = <T extends z.ZodType>(schema: T) => schema.optional().catch(undefined);
+
+/** The times that `Date` can represent. */
+const time = z.number().min(-8.64e15).max(8.64e15);
+const text = optional(z.string());
+const texts = optional(z.array(z.string()));
+const flag = optional(z.boolean());
+const number = optional(z.number());
+const findingId = optional(z.object({ check: z.string(), thing: z.string() }));
+const labelSet = z.record(z.string(), text);
+
+/** A new field of a finding does not compile until it is listed here, or excluded from this type. */
+const findingFields = {
+  key: z.string(),
+  check: z.string(),
+  thing: z.string(),
+  subject: optional(z.object({ kind: z.string(), keys: z.array(z.string()), id: z.string() })),
+  formerId: findingId,
+  part: z.enum(clusterParts),
+  state: z.enum(findingStates),
+  sinceMs: time,
+  member: text,
+  labels: optional(z.union([z.array(labelSet), labelSet])),
+  items: texts,
+  acceptedUntilMs: number,
+
+  name: z.string(),
+  text: z.string(),
+  title: text,
+  plural: text,
+  brief: text,
+  hint: text,
+  alertHint: text,
+  details: texts,
+
+  cause: findingId,
+  supersededBy: text,
+  dependsOn: texts,
+  possibleCauses: texts,
+  isOutOfService: flag,
+  isEarlyWarning: flag,
+  mayStopService: flag,
+  silence: optional(z.enum(['api', 'total'])),
+  planned: optional(z.enum(['running', 'absent'])),
+  plannedUntilMs: number,
+  isMaintenance: flag,
+
+  affects: optional(z.array(z.object({ thing: z.string(), name: z.string() }))),
+  affectsAll: flag,
+  cuts: text,
+  cutsOnly: texts,
+  missingVoters: texts,
+  blocksDatabase: flag,
+
+  isPending: flag,
+  isCertain: flag,
+  confirmsCauses: flag,
+  isUnconfirmed: flag,
+  timeout: optional(z.object({ ageSeconds: number })),
+  wait: optional(
+    z.object({
+      afterMs: z.number(),
+      ageSeconds: number,
+      state: z.enum(findingStates),
+      isForChange: flag,
+      includesEffects: flag,
+    }),
+  ),
+  ifConfirmed: optional(z.object({ state: z.enum(findingStates), text: z.string(), brief: text, affectsAll: flag })),
+  oldEvidence: optional(z.object({ readAtMs: time, unread: z.array(z.string()), isExpired: z.boolean() })),
+} satisfies Record<keyof DatedFinding, z.ZodType>;
+
+/** These fields have another name in the file. */
+const storedNames = new Map<string, string>([
+  ['possibleCauses', 'lost'],
+  ['plural', 'many'],
+  ['isOutOfService', 'isAbsent'],
+]);
+const internalNames = new Map([...storedNames].map(([internal, stored]) => [stored, internal]));
+
+const renamed = (finding: object, names: ReadonlyMap<string, string>) =>
+  Object.fromEntries(Object.entries(finding).map(([field, value]) => [names.get(field) ?? field, value]));
+
+const countSchema = z.object({
+  check: z.string(),
+  keys: z.array(z.string()).readonly(),
+  value: z.union([z.number(), z.string()]),
+  sinceMs: time,
+  steps: z.array(z.object({ atMs: time, size: z.number() })).readonly(),
+});
+
+export type StoredCount = z.output<typeof countSchema>;
+
+const summary = { state: z.enum(verdictStates), sentence: text, sinceMs: time };
+
+const fileWith = (finding: z.ZodType) =>
+  z.object({
+    atMs: time,
+    verdict: z.object({
+      ...summary,
+      parts: z.array(
+        z.object({ ...summary, part: z.enum(clusterParts), isMaintenance: flag, findings: z.array(finding) }),
+      ),
+      unwatched: texts,
+    }),
+    // Releases before 0.7 lack the rest, and ignore it.
+    switchedOff: optional(z.array(finding)),
+    counts: optional(z.array(countSchema)),
+    countedSinceMs: optional(time),
+  });
+
+export interface StoredVerdict {
+  readonly atMs: number;
+  readonly verdict: PreviousVerdict;
+  readonly switchedOff?: readonly DatedFinding[] | undefined;
+  readonly counts?: readonly StoredCount[] | undefined;
+  readonly countedSinceMs?: number | undefined;
+}
+
+const readFinding = z
+  .preprocess((stored) => renamed(Object(stored), internalNames), z.object(findingFields))
+  .transform((finding) => ({ ...finding, subject: finding.subject ?? opaqueThing(finding.thing) }));
+
+export const verdictSchema = fileWith(readFinding) as unknown as z.ZodType<StoredVerdict>;
+
+const writtenSchema = fileWith(z.object(findingFields).transform((finding) => renamed(finding, storedNames)));
+
+export const formatVerdict = (stored: StoredVerdict): string =>
+  JSON.stringify({ version: 1, ...writtenSchema.parse(stored) });
