@@ -1,0 +1,3 @@
+import { sampleOfScenarios, testRestarts } from '../../verdict/restarts/law.ts';
+
+testRestarts(sampleOfScenarios);

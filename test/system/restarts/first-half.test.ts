@@ -1,0 +1,3 @@
+import { otherScenarios, testRestarts } from '../../verdict/restarts/law.ts';
+
+testRestarts(otherScenarios.filter((_, index) => index % 2 === 0));

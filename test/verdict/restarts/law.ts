@@ -1,0 +1,141 @@
+import fc from 'fast-check';
+import { expect, onTestFinished, test } from 'vitest';
+import type { Scenario } from '../../../src/demo/scenario.ts';
+import { findScenario, scenarioGroups, scenarios } from '../../../src/demo/scenarios/index.ts';
+import { stepsOfFault } from '../../alerts/agreement/recording.ts';
+import { choose } from '../../support/labs/sample.ts';
+import { passTimeTo } from '../../support/scenarios/simulated-time.ts';
+import { seed } from '../../support/seed.ts';
+import { listDifferences, listSecondStarts, look, type Sight } from './sight.ts';
+import { type Interruption, interruptions, type Setup, Twins } from './twins.ts';
+
+/** These collectors take most of the time of a read, and only the faults of LXD itself need them. */
+const lxd = { collectors: { native: false, buckets: false, images: false, volumes: false, software: false } };
+
+/** The sources that can notice the faults of each group of scenarios. */
+const setups: Readonly<Record<string, Setup>> = {
+  Servers: { lxd, ceph: {}, ovn: {}, frr: {}, bmc: {}, node: {}, dns: {}, haproxy: {}, probes: {} },
+  Hosts: { lxd, node: {} },
+  Hardware: { bmc: {}, ceph: {} },
+  Ceph: { ceph: {} },
+  OVN: { lxd, ovn: {}, probes: {} },
+  Routing: { lxd, frr: {}, probes: {} },
+  Switch: { lxd, switch: {} },
+  LXD: { lxd: {} },
+  Services: { lxd, dns: {}, nsd: {}, unbound: {}, haproxy: {}, nginx: {}, probes: {} },
+};
+
+/** A change around an interruption may be seen this much later. The scenarios whose checks have a longer delay follow. */
+const MAX_DELAY_MS = 150_000;
+const longerDelaysMs: Readonly<Record<string, number>> = { 'zone-old': 300_000 };
+const ABSENCE_SECONDS = 10;
+
+interface Plan {
+  readonly setup: Setup;
+  /** During the fault, while a source is silent, and at the repair. */
+  readonly kinds: readonly [Interruption, Interruption, Interruption];
+  /** The pauses between the reads from the last step of the fault to the first interruption. */
+  readonly pauses: readonly number[];
+  readonly silentSource: string;
+}
+
+function planOf(scenario: Scenario): Plan {
+  const setup = setups[scenarioGroups.find((group) => group.scenarios.includes(scenario))?.title ?? ''];
+  if (!setup) throw new Error(`the group of ${scenario.name} has no sources`);
+  const plans = fc.record({
+    kinds: fc.shuffledSubarray([...interruptions], { minLength: 3 }),
+    pauses: fc.array(fc.integer({ min: 60, max: 120 }), { minLength: 2, maxLength: 4 }),
+    silentSource: fc.constantFrom(...Object.keys(setup).filter((name) => name !== 'probes')),
+  });
+  const all = fc.sample(plans, { seed, numRuns: scenarios.length, unbiased: true });
+  return { setup, ...all[scenarios.indexOf(scenario)] } as unknown as Plan;
+}
+
+interface Phase {
+  /** In seconds, before each read. */
+  readonly pauses: readonly number[];
+  readonly delayMs: number;
+  /** The fault ends during the interruption. */
+  readonly isRepair?: true;
+}
+
+/** Interrupts one twin, and compares the two after each of the following reads. */
+async function compareAfter(twins: Twins, kind: Interruption, { delayMs, isRepair, pauses }: Phase) {
+  const before = look(twins.steady.app);
+  // What was late after an earlier interruption keeps its later start.
+  const ownBefore = look(twins.interrupted.app);
+  const sights = [before];
+  await twins.interrupted.interrupt(kind, async () => {
+    if (isRepair) twins.rack.state.resetAll();
+    await passTimeTo(Date.now() + 1000 * ABSENCE_SECONDS);
+  });
+  const ownSights: Sight[] = [];
+  for (const seconds of pauses) {
+    await twins.readAfter(seconds);
+    sights.push(withStartsOf(ownBefore, before, look(twins.steady.app)));
+    ownSights.push(look(twins.interrupted.app));
+  }
+  return ownSights.flatMap((own) => {
+    // Without its caches, the interrupted twin can be the first to see a repair.
+    const allowed = [ownBefore, ...sights].filter(
+      ({ atMs }) => (isRepair || atMs <= own.atMs) && own.atMs - atMs <= delayMs,
+    );
+    const when = `${Math.round((own.atMs - before.atMs) / 1000)} s after a ${kind}`;
+    return listDifferences(own, allowed, sights.at(-1) ?? before, before).map((text) => `${when}: ${text}`);
+  });
+}
+
+function withStartsOf(own: Sight, steady: Sight, { atMs, items }: Sight): Sight {
+  const adjusted = new Map(items);
+  for (const [name, item] of items) {
+    const sinceMs = own.items.get(name)?.sinceMs;
+    if (sinceMs && item.sinceMs === steady.items.get(name)?.sinceMs) adjusted.set(name, { ...item, sinceMs });
+  }
+  return { atMs, items: adjusted };
+}
+
+async function expectNoChange(scenario: Scenario, { kinds, pauses, setup, silentSource }: Plan): Promise<void> {
+  const twins = await Twins.start(setup);
+  onTestFinished(() => twins.close());
+  const { state } = twins.rack;
+  const delayMs = longerDelaysMs[scenario.name] ?? MAX_DELAY_MS;
+  await twins.readAfter(0);
+  for (const { act, afterSeconds } of stepsOfFault(scenario.steps)) {
+    await twins.readAfter(Math.max(afterSeconds, 20));
+    act(state);
+  }
+  for (const seconds of pauses) await twins.readAfter(seconds);
+  const duringFault = await compareAfter(twins, kinds[0], { delayMs, pauses: [0, 40, 120] });
+  duringFault.push(...listSecondStarts(twins.interrupted.app));
+  twins.silentSource = silentSource;
+  await twins.readAfter(20);
+  const duringSilence = await compareAfter(twins, kinds[1], { delayMs, pauses: [0, 200] });
+  twins.silentSource = undefined;
+  await twins.readAfter(20);
+  const afterRepair = await compareAfter(twins, kinds[2], { delayMs, pauses: [0, 360], isRepair: true });
+  expect({ duringFault, duringSilence, afterRepair }).toEqual({ duringFault: [], duringSilence: [], afterRepair: [] });
+}
+
+/** With a restart, `kill -9` and a reload, the owner sees what a twin shows that has kept running. */
+export function testRestarts(selected: readonly Scenario[]): void {
+  for (const scenario of selected) {
+    const plan = planOf(scenario);
+    test(`${scenario.name}: ${plan.kinds.join(', ')}; ${plan.silentSource} is silent`, () =>
+      expectNoChange(scenario, plan));
+  }
+}
+
+/** One for each kind of memory that a fault can need. */
+const mainScenarios = [
+  'member-dies',
+  'clients-paused',
+  'quorum-lost',
+  'osd-flaps',
+  'northd-stuck',
+  'out-of-memory',
+  'log-critical',
+].map((name) => findScenario(name));
+
+export const sampleOfScenarios = [...new Set([...mainScenarios, ...choose(scenarios, 3)])];
+
+export const otherScenarios = scenarios.filter((scenario) => !sampleOfScenarios.includes(scenario));
