@@ -19,6 +19,8 @@ export interface Counter {
   /** rackwatch counts these events itself, so the value lacks those during its absence. */
   readonly isOfRackwatch?: true;
   read(input: CounterInput, visit: Visit): void;
+  /** After an absence of rackwatch: whether the facts show that the thing has had no step within the window. */
+  hasBeenQuiet?(keys: readonly string[], facts: FactsView, sinceMs: number): boolean;
   /** Whether findings of the last verdict explain the steps of a thing. Its count then begins anew. */
   isExplained?(keys: readonly string[], findings: readonly DatedFinding[]): boolean;
 }
@@ -32,6 +34,8 @@ export interface Count {
   /** The reads within the window that found a change or an increase, the oldest first. */
   readonly steps: readonly { readonly atMs: number; readonly size: number }[];
   readonly unreadSinceMs?: number;
+  /** It is from an earlier process, and has not been read since. */
+  readonly isStored?: true;
 }
 
 export type Counts = ReadonlyMap<Counter, ReadonlyMap<string, Count>>;
@@ -60,7 +64,8 @@ function advance(previous: ReadonlyMap<string, Count>, counter: Counter, present
   counter.read(present, (keys, value) => {
     if (value === undefined) return;
     const id = idOfCount(keys);
-    const last = previous.get(id);
+    const known = previous.get(id);
+    const last = known?.isStored && counter.hasBeenQuiet?.(keys, present.facts, fromMs) ? undefined : known;
     next.set(id, last ? withValue(last, value, counter, nowMs) : { keys: [...keys], value, sinceMs: nowMs, steps: [] });
   });
   // What happens during a failed read shows in the next value.
@@ -76,7 +81,8 @@ function advance(previous: ReadonlyMap<string, Count>, counter: Counter, present
 
 function withValue(last: Count, value: Count['value'], { counts }: Counter, nowMs: number): Count {
   const { keys, sinceMs, steps, unreadSinceMs } = last;
-  if (value === last.value) return unreadSinceMs === undefined ? last : { keys, value, sinceMs, steps };
+  if (value === last.value)
+    return unreadSinceMs === undefined && !last.isStored ? last : { keys, value, sinceMs, steps };
   const increase = Number(value) - (value > last.value ? Number(last.value) : 0);
   const size = counts === 'changes' ? 1 : increase;
   return { keys, value, sinceMs: nowMs, steps: size > 0 ? [...steps, { atMs: nowMs, size }] : steps };

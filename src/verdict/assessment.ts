@@ -169,6 +169,8 @@ export class Assessment {
     const evidence = new EvidenceOfReads({
       views,
       undiscovered,
+      isMember: (name) =>
+        ['lxd', 'incus'].some((source) => input.hasSeen({ source, target: 'cluster', kind: 'member', name })),
       nowMs,
       profiles: this.#settings.profiles,
       past: { atMs: previous?.atMs ?? nowMs, findings: previousFindings, sightings },

@@ -1,11 +1,12 @@
 import { type Counts, shiftCounts } from '../checks/counts.ts';
+import { needsEvidence } from '../checks/evidence.ts';
 import type { DatedFinding } from '../checks/finding.ts';
 import type { TargetView } from '../engine/target.ts';
 import { HOUR_MS } from '../engine/units.ts';
 import type { Sightings } from './evidence/evidence.ts';
 import { SAME_EVENT_MS } from './start-times.ts';
 import { restoreCounts, storeCounts } from './stored-counts.ts';
-import { allFindingsOf, type PreviousVerdict, shiftVerdict, type Verdict } from './verdict.ts';
+import { allFindingsOf, findingsOf, type PreviousVerdict, shiftVerdict, type Verdict } from './verdict.ts';
 import type { StoredVerdict } from './verdict-format.ts';
 
 /** What one verdict passes on to the next, also across a restart or a reload. */
@@ -16,7 +17,7 @@ export class Continuity {
   /** See `CheckInput.countedSinceMs`. */
   readonly countedSinceMs: number | undefined;
   /** Set from a restart or a reload until each target has been read. */
-  #resumption: { sinceMs?: number } | undefined;
+  #resumption: { before: PreviousVerdict; sinceMs?: number } | undefined;
   /** The starts that are from the clock of an earlier process. */
   #storedStarts: ReadonlySet<number> = new Set();
 
@@ -32,17 +33,16 @@ export class Continuity {
     else this.#storedStarts = new Set(this.findings.map(({ sinceMs }) => sinceMs));
     this.counts = restoreCounts(stored.counts ?? [], this.findings, absentMs);
     this.countedSinceMs = stored.counts ? stored.countedSinceMs : nowMs;
-    this.#resumption = {};
+    this.#resumption = { before: this.verdict };
   }
 
   get findings(): readonly DatedFinding[] {
     return this.verdict ? allFindingsOf(this.verdict) : [];
   }
 
-  /** For a reload. The sources that it opens again have lost their facts and their discovered targets, as in a restart. */
+  /** For a reload. The sources that it opens again have to be read anew, as after a restart. */
   interrupt(): void {
-    this.sightings = new Map();
-    this.#resumption ??= {};
+    this.#resumption ??= this.verdict && { before: this.verdict };
   }
 
   /** Until all targets have been read again, each verdict continues the one from before the interruption. */
@@ -55,14 +55,19 @@ export class Continuity {
     const sinceMs = this.#resumption?.sinceMs ?? nowMs;
     // A target that nobody scrapes may never be read.
     const isAwaited = ({ lastCycle, maxAgeMs }: TargetView) => !lastCycle && Math.abs(nowMs - sinceMs) < maxAgeMs;
-    this.#resumption = this.#resumption && views.some(isAwaited) ? { sinceMs } : undefined;
-    if (this.#resumption) return;
+    if (this.#resumption && views.some(isAwaited)) {
+      this.#resumption.sinceMs = sinceMs;
+      this.verdict = withNewFindings(this.#resumption.before, next.verdict);
+      return;
+    }
+    this.#resumption = undefined;
     this.verdict = next.verdict;
     this.sightings = next.sightings;
   }
 
   followClock(stepMs: number): void {
     this.verdict &&= shiftVerdict(this.verdict, stepMs, this.#storedStarts);
+    if (this.#resumption) this.#resumption.before = shiftVerdict(this.#resumption.before, stepMs, this.#storedStarts);
     this.counts = shiftCounts(this.counts, stepMs);
   }
 
@@ -73,4 +78,15 @@ export class Continuity {
     const { atMs = 0, switchedOff } = verdict;
     return { atMs, verdict, switchedOff, counts: storeCounts(this.counts, this.findings), countedSinceMs };
   }
+}
+
+/** Adds the faults that have begun meanwhile, so that they keep their starts. A renamed one is not new. */
+function withNewFindings(before: PreviousVerdict, next: Verdict): PreviousVerdict {
+  const known = new Set(allFindingsOf(before).map(({ key }) => key));
+  const added = findingsOf(next).filter((one) => needsEvidence(one) && !known.has(one.key) && !one.formerId);
+  const parts = before.parts.map((own) => ({
+    ...own,
+    findings: [...own.findings, ...added.filter(({ part }) => part === own.part)],
+  }));
+  return { ...before, parts };
 }

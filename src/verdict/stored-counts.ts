@@ -5,14 +5,21 @@ import type { StoredCount } from './verdict-format.ts';
 
 const checksOf = (findings: readonly DatedFinding[]) => new Set<string>(findings.map(({ check }) => check));
 
-/** The counts with steps. A check with a single count may have found that it stands still, so that is stored too. */
+const isOfSystem = ({ counts, isOfRackwatch }: Counter): boolean => counts === 'increase' && !isOfRackwatch;
+
+/** Keeps the file of a very large cluster within its limits. */
+const MAX_WITHOUT_STEPS = 5000;
+
+/** A count without steps matters if a system keeps it, or if its check has found that it stands still. */
 export function storeCounts(counts: Counts, findings: readonly DatedFinding[]): readonly StoredCount[] {
   const withFindings = checksOf(findings);
   const stored: StoredCount[] = [];
-  for (const { check, name } of faults)
-    for (const count of check?.counter ? countsOf(counts, check.counter) : [])
-      if (count.steps.length > 0 || (count.keys.length === 0 && withFindings.has(name)))
-        stored.push({ ...count, check: name });
+  for (const { check, name } of faults) {
+    if (!check?.counter) continue;
+    const room = isOfSystem(check.counter) || withFindings.has(name) ? MAX_WITHOUT_STEPS : 0;
+    for (const [index, count] of countsOf(counts, check.counter).entries())
+      if (count.steps.length > 0 || index < room) stored.push({ ...count, check: name });
+  }
   return stored;
 }
 
@@ -29,10 +36,12 @@ export function restoreCounts(
   const counts = new Map<Counter, Map<string, Count>>();
   for (const { check, ...count } of stored) {
     const counter = faultsByName.get(check)?.check?.counter;
-    if (!counter || (!withFindings.has(check) && absentMs > 60_000 * counter.windowMinutes)) continue;
-    const isPaused = withFindings.has(check) && (counter.counts === 'changes' || counter.isOfRackwatch);
+    const mayBeOfFinding = withFindings.has(check) && (count.steps.length > 0 || count.keys.length === 0);
+    if (!counter || (!mayBeOfFinding && absentMs > 60_000 * counter.windowMinutes)) continue;
+    const isPaused = mayBeOfFinding && !isOfSystem(counter);
+    const shifted = shiftCount(count, isPaused ? absentMs : Math.min(0, absentMs));
     const own = counts.get(counter) ?? new Map<string, Count>();
-    counts.set(counter, own.set(idOfCount(count.keys), shiftCount(count, isPaused ? absentMs : Math.min(0, absentMs))));
+    counts.set(counter, own.set(idOfCount(count.keys), { ...shifted, isStored: true }));
   }
   return counts;
 }

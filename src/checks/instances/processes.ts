@@ -1,7 +1,6 @@
 import { isRunning } from '../../model/cluster-view.ts';
 import { instanceName, instancesByName, knownInstances } from '../../model/index-of-instances.ts';
 import { isIdle } from '../../model/instances.ts';
-import type { InstanceFacts } from '../../sources/lxd/facts.ts';
 import { lxdFacts } from '../../sources/lxd/facts.ts';
 import type { CheckInput } from '../check.ts';
 import { type Counter, countsOf, totalOf } from '../counts.ts';
@@ -26,6 +25,8 @@ const restarts: Counter = {
   counts: 'increase',
   windowMinutes: 30,
   isOfRackwatch: true,
+  hasBeenQuiet: (keys, facts, sinceMs) =>
+    1000 * (instancesByName(facts).get(keys.join())?.lastUsedAt ?? Number.NaN) < sinceMs,
   read({ facts }, visit) {
     const byName = facts.of(lxdFacts).find((target) => target.facts.restarts)?.facts.restarts;
     if (byName) for (const name of instancesByName(facts).keys()) visit([name], byName.get(name) ?? 0);
@@ -61,21 +62,12 @@ const instanceRestartLoop = defineFault({
   },
 });
 
-/** Whether the loop has ended while rackwatch was away: it has seen no restart since, and the last start is old. */
-function hasRecovered(instance: InstanceFacts, restartedAtMs: number, { nowMs, targets }: CheckInput): boolean {
-  const isUnseen = targets.some(({ target, watchedMs }) => target === 'instances' && restartedAtMs < nowMs - watchedMs);
-  const runningMs = nowMs - 1000 * (instance.lastUsedAt ?? Number.NaN);
-  return isUnseen && isRunning(instance) && runningMs > 60_000 * restarts.windowMinutes;
-}
-
-function findRestartLoops(input: CheckInput): readonly Fault[] {
-  const { counts, facts, limits, nowMs } = input;
+function findRestartLoops({ counts, facts, limits, nowMs }: CheckInput): readonly Fault[] {
   const faults: Fault[] = [];
   for (const count of countsOf(counts, restarts).filter((one) => totalOf(one) >= limits.of(loopRestarts))) {
     const instance = instancesByName(facts).get(count.keys.join());
     if (!instance || isIdle(instance)) continue;
     const restartedAtMs = count.steps.at(-1)?.atMs ?? nowMs;
-    if (hasRecovered(instance, restartedAtMs, input)) continue;
     const lastRunMs = restartedAtMs - (count.steps.at(-2)?.atMs ?? restartedAtMs);
     faults.push({
       ...instanceFields(instance),

@@ -6,7 +6,7 @@ import { listProbes, reasonOf } from '../../model/probes/probes.ts';
 import { probeTargets } from '../../model/probes/targets.ts';
 import { partOf, thingId, thingOf } from '../../model/things.ts';
 import { lxdFacts } from '../../sources/lxd/facts.ts';
-import { LOSS_ROUNDS } from '../../sources/probes/facts.ts';
+import { LOSS_ROUNDS, probesFacts } from '../../sources/probes/facts.ts';
 import { servedBy } from '../affected-instances.ts';
 import type { CheckContext, Find, LacksInput } from '../check.ts';
 import { enumerate, type Fault, type Finding, type NamedFault, plural } from '../finding.ts';
@@ -83,13 +83,17 @@ export const findProbeFaults: Find = (context) => {
 export const lacksProbe: LacksInput = ({ isUnconfirmed, name, plural: kind, sinceMs }, context) => {
   if (isUnconfirmed) return undefined;
   const probe = listProbes(context).find((one) => one.name === name);
-  if (!probe) return probeTargets(context.facts)?.some((target) => target.name === name) ? 'awaited' : undefined;
+  if (!probe) return isAboutToStart(name, context) ? 'awaited' : undefined;
   if (probe.condition === 'fails') return mayHaveUnreadCause(probe, context) ? 'unread' : undefined;
   const isCounting = probe.mayLackLosses && countLosses(probe) <= context.limits.of(maxLosses);
   return kind === LOSING && isCounting && probe.condition === 'passes' && sinceMs > bootEndOf(probe)
     ? 'awaited'
     : undefined;
 };
+
+const isAboutToStart = (name: string, { facts }: CheckContext): boolean =>
+  facts.of(probesFacts).some((group) => group.facts.results?.length === 0) &&
+  probeTargets(facts)?.some((target) => target.name === name) === true;
 
 /** No outage begins before the first read of all sources, nor for an old failure while its instances are unknown. */
 function mayHaveUnreadCause({ instances, owner, passedAtMs, thing }: PlacedProbe, context: CheckContext): boolean {

@@ -1,4 +1,6 @@
+import type { WallClock } from '../../engine/clock.ts';
 import { type Memory, rememberNames } from '../../engine/memory.ts';
+import { DAY_MS } from '../../engine/units.ts';
 import { decodeHost, listUnreadMounts } from './decode.ts';
 import type { NodeFacts } from './facts.ts';
 import { WRITABLE_DISK } from './facts.ts';
@@ -14,8 +16,12 @@ export const hostEntryKeys = { hostFilesystems: ['mountpoint'] } as const;
 const HOST_VALUE = 'host_value';
 const MOUNT = 'mount';
 
+/** After this time, the host is taken to have no such value any more, as without its last ZFS pool. */
+const MAX_UNREAD_MS = DAY_MS;
+
 interface Reader {
   readonly memory: Memory;
+  readonly clock: WallClock;
   reportUnread(item: string, lists: readonly string[]): void;
 }
 
@@ -23,11 +29,16 @@ interface Reader {
  * Reads a page of a host. node_exporter reports a failed collector like one for a missing kernel module, and IncusOS
  * omits the whole page without an error. So a value counts as unread if an earlier page had it.
  */
-export function readHost(page: Buffer | undefined, { memory, reportUnread }: Reader): Partial<NodeFacts> {
+export function readHost(page: Buffer | undefined, { clock, memory, reportUnread }: Reader): Partial<NodeFacts> {
   const facts = page ? decodeHost(page) : {};
-  const lost = [...memory.get(HOST_VALUE).keys()].filter((name) => !(name in facts));
-  for (const name of lost) reportUnread(name, [name]);
-  rememberNames(memory, HOST_VALUE, [...lost, ...Object.keys(facts)]);
+  const values = new Map(Object.keys(facts).map((name) => [name, '']));
+  for (const [name, stored] of memory.get(HOST_VALUE)) {
+    const lostAtMs = Number(stored) || clock.now();
+    if (values.has(name) || clock.now() - lostAtMs > MAX_UNREAD_MS) continue;
+    values.set(name, String(lostAtMs));
+    reportUnread(name, [name]);
+  }
+  memory.set(HOST_VALUE, values);
   if (!page || !facts.hostFilesystems) return facts;
   // Release 0.6 has only stored the system disks.
   const known = new Set([...memory.get(MOUNT).keys(), ...memory.get(WRITABLE_DISK).keys()]);

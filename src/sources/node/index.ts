@@ -40,12 +40,12 @@ const hosts: Collector<NodeClient, NodeFacts> = {
   help: 'Values of each server for the pages and findings. They are not exported again.',
   metrics: [],
   entryKeys: hostEntryKeys,
-  async collect({ client: { http, url }, memory, reportUnread, signal }) {
+  async collect({ client: { http, url }, clock, memory, reportUnread, signal }) {
     const response = await http.request({ url, path: url.path === '/' ? '/metrics' : url.path, signal });
     requireOk(response);
     const page = findHostPage(response.body);
     if (!page) throw notMetricsError(response.body, 'node_exporter');
-    return readHost(page, { memory, reportUnread });
+    return readHost(page, { clock, memory, reportUnread });
   },
 };
 

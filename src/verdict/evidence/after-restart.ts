@@ -3,24 +3,27 @@ import { partsOfSource } from '../../checks/watching/targets.ts';
 import type { TargetView } from '../../engine/target.ts';
 import type { KnownThing } from '../../model/inventories/things.ts';
 import { thingId } from '../../model/things.ts';
+import { shippedFaults } from '../fault-index.ts';
 import { type Gap, gapOf, hasGap, isSilent, type Profiles } from './gaps.ts';
 
+export interface Cluster {
+  readonly profiles: Profiles;
+  isMember(name: string): boolean;
+}
+
 /**
- * The facts of a stored finding are gone. It may rest on each read of its part that fails now, unless it was found while
- * that read failed too. It may also rest on any target that has not been read again.
+ * The facts of a stored finding are gone. It may rest on each related read that fails or is pending, unless it was found while
+ * that read failed too.
  * @param stored the findings of the same verdict
  */
 export function gapsAfterRestart(
-  { oldEvidence, part }: DatedFinding,
+  finding: DatedFinding,
   stored: readonly DatedFinding[],
   views: readonly TargetView[],
-  profiles: Profiles,
+  cluster: Cluster,
 ): readonly Gap[] {
-  const mayMatter = ({ source }: TargetView) => {
-    const profile = profiles.get(source);
-    // Checks of all parts use the lists of the source that has the instances.
-    return profile && partsOfSource(profile).some((covered) => covered === part || covered === 'instances');
-  };
+  const { oldEvidence } = finding;
+  const { profiles } = cluster;
   const withGaps = views.filter((view) => hasGap(view, profiles));
   if (oldEvidence?.unread.length) {
     const isKnown = ({ id }: Gap) => oldEvidence.unread.includes(id);
@@ -29,8 +32,21 @@ export function gapsAfterRestart(
     return withGaps.flatMap((view) => (hidesKnown(view) ? gapOf(view) : listGaps(view, profiles).filter(isKnown)));
   }
   const known = new Set(stored.map(({ thing }) => thing));
-  const failed = withGaps.filter((view) => (!view.lastCycle || mayMatter(view)) && !known.has(gapOf(view).id));
+  const failed = withGaps.filter((view) => isRelated(finding, view, cluster) && !known.has(gapOf(view).id));
   return failed.flatMap((view) => listGaps(view, profiles)).filter(({ id }) => !known.has(id));
+}
+
+function isRelated(
+  { check, member, part, subject }: DatedFinding,
+  { source, target }: TargetView,
+  cluster: Cluster,
+): boolean {
+  // The target of a member only reports on that member.
+  if (cluster.isMember(target) && (member ? member !== target : subject.kind === 'probe')) return false;
+  const profile = cluster.profiles.get(source);
+  // Checks of all parts use the lists of the source that has the instances.
+  if (profile && partsOfSource(profile).some((covered) => covered === part || covered === 'instances')) return true;
+  return shippedFaults.ofSource(source).some(({ name }) => name === check);
 }
 
 const isCollectorOf = ({ source, target }: TargetView, id: string): boolean =>

@@ -2,24 +2,16 @@ import { type Evidence, needsEvidence } from '../../checks/evidence.ts';
 import { type DatedFinding, type Finding, findingKey, isWorse, type OldEvidence } from '../../checks/finding.ts';
 import type { TargetView } from '../../engine/target.ts';
 import type { KnownThing } from '../../model/inventories/things.ts';
+import type { Cluster } from './after-restart.ts';
 import { gapsAfterRestart, withUndiscovered } from './after-restart.ts';
-import {
-  type Gap,
-  hasGap,
-  type Profiles,
-  type Variant,
-  withLostFacts,
-  withoutOldFacts,
-  withoutSamples,
-} from './gaps.ts';
+import { type Gap, hasGap, type Variant, withLostFacts, withoutOldFacts, withoutSamples } from './gaps.ts';
 
 /** For each finding, by its key, the targets with the facts from which it followed. */
 export type Sightings = ReadonlyMap<string, readonly TargetView[]>;
 
-export interface EvidenceInput {
+export interface EvidenceInput extends Cluster {
   readonly views: readonly TargetView[];
   readonly undiscovered: readonly KnownThing[];
-  readonly profiles: Profiles;
   readonly nowMs: number;
   /** The last verdict. */
   readonly past: { readonly atMs: number; readonly findings: readonly DatedFinding[]; readonly sightings: Sightings };
@@ -58,11 +50,11 @@ export class EvidenceOfReads implements Evidence {
 
   ofLost(finding: DatedFinding): OldEvidence | undefined {
     if (!this.#hasGaps) return undefined;
-    const { nowMs, past, profiles, undiscovered, views } = this.#input;
+    const { nowMs, past, undiscovered, views } = this.#input;
     const { key, oldEvidence } = finding;
     const variant = this.#variantFor(key);
     const gaps =
-      variant?.gaps ?? gapsAfterRestart(finding, past.findings, withUndiscovered(views, undiscovered), profiles);
+      variant?.gaps ?? gapsAfterRestart(finding, past.findings, withUndiscovered(views, undiscovered), this.#input);
     const isOverLimit = oldEvidence?.isExpired && this.#results.size >= MAX_RUNS_FOR_EXPIRED;
     if (gaps.length === 0 || (variant && !isOverLimit && !this.#shows(variant, finding))) return undefined;
     const readAtMs = oldEvidence?.readAtMs ?? past.atMs - ageOf(gaps);
@@ -92,10 +84,10 @@ export class EvidenceOfReads implements Evidence {
 
   /** Undefined for a finding of an earlier process. */
   #variantFor(key: string): Variant | undefined {
-    const { past, profiles, views } = this.#input;
+    const { past, profiles, undiscovered, views } = this.#input;
     const sighting = past.sightings.get(key);
     if (sighting && !this.#withLost.has(sighting))
-      this.#withLost.set(sighting, withLostFacts(views, sighting, profiles));
+      this.#withLost.set(sighting, withLostFacts(withUndiscovered(views, undiscovered), sighting, profiles));
     return sighting && this.#withLost.get(sighting);
   }
 

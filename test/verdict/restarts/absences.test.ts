@@ -1,12 +1,15 @@
 import { readFileSync, writeFileSync } from 'node:fs';
-import { describe, expect, test } from 'vitest';
+import { describe, expect, onTestFinished, test } from 'vitest';
+import { findScenario } from '../../../src/demo/scenarios/index.ts';
 import { MINUTE_MS } from '../../../src/engine/units.ts';
 import { findingsOf } from '../../../src/verdict/verdict.ts';
 import type { ObservedCluster } from '../../insights/targets.ts';
+import { disk, host } from '../../sources/node/hosts.ts';
 import { temporaryFile } from '../../support/temporary.ts';
 import { start, viewsOf } from '../assessing.ts';
 import { cluster } from '../probes/cluster.ts';
 import { ceph, instance, lxd } from '../small-cluster.ts';
+import { Twins } from './twins.ts';
 
 /** A service that reads given facts once a minute. */
 class Service {
@@ -17,12 +20,15 @@ class Service {
   #firstReadMs: number | undefined;
 
   /** @returns the faults, each with its state and its start */
-  read(observed: ObservedCluster, times = 1, isPending = false): readonly string[] {
+  read(observed: ObservedCluster, times = 1, pending: ObservedCluster = {}): readonly string[] {
     for (let count = 0; count < times; count++) {
       this.nowMs += MINUTE_MS;
       this.#firstReadMs ??= this.nowMs;
       const ages = { watchedMs: this.nowMs - this.#firstReadMs, maxAgeMs: this.maxAgeMs };
-      const views = viewsOf(structuredClone(observed), isPending).map((view) => ({ ...view, ...ages }));
+      const views = [...viewsOf(structuredClone(observed)), ...viewsOf(pending, true)].map((view) => ({
+        ...view,
+        ...ages,
+      }));
       this.assessment.update(views, this.nowMs);
     }
     const faults = findingsOf(this.verdict).filter((one) => one.state !== 'info' && !one.isPending);
@@ -133,6 +139,7 @@ test('a loop ends at once if the instance has run for the whole absence', () => 
   const lastStartMs = service.nowMs;
   service.restart(120);
   expect(service.read(restarted(0, lastStartMs))).toEqual([]);
+  expect(service.read(restarted(1, service.nowMs))).toEqual([]);
 });
 
 test('a fault is shown while its source has not been read again', () => {
@@ -140,7 +147,7 @@ test('a fault is shown while its source has not been read again', () => {
   const before = service.read(ceph([1]));
   expect(before).toContainEqual(expect.stringContaining('CephOsdDown'));
   service.restart();
-  expect(service.read(ceph([1]), 1, true)).toEqual(before);
+  expect(service.read({}, 1, ceph())).toEqual(before);
 });
 
 test('the fault of a machine whose agent is silent stays for the configured stale_after', () => {
@@ -152,4 +159,35 @@ test('the fault of a machine whose agent is silent stays for the configured stal
   const silent = lxd({ instances, memoryWithoutCache: [], withoutAgent: ['p/vm'] });
   expect(service.read(silent, 10)).toEqual(before);
   expect(service.read(silent)).toEqual([expect.stringContaining('InstanceMemoryExhausted unknown')]);
+});
+
+const withDisk = (isReadOnly: boolean) => ({
+  node: [{ target: 'a', facts: host({ hostFilesystems: [disk({ isReadOnly })] }) }],
+});
+
+test('a slow source neither keeps the repaired fault of another, nor moves the start of a new one', () => {
+  const service = new Service();
+  service.read({ ...ceph([1]), ...withDisk(false) });
+  service.restart();
+  const first = service.read(ceph([2]), 1, withDisk(false));
+  expect(first).toEqual([`CephOsdDown degraded ${service.nowMs}`]);
+  expect(service.read({ ...ceph([2]), ...withDisk(false) })).toEqual(first);
+});
+
+test('a member that falls silent does not keep the repaired fault of another', () => {
+  const service = new Service();
+  const withC = (up: boolean) => ({ lxd: [...(lxd().lxd ?? []), { target: 'c', up, facts: {} }] });
+  service.read({ ...withC(true), ...withDisk(false) });
+  expect(service.read({ ...withC(true), ...withDisk(true) }).join()).toContain('HostDiskReadOnly');
+  service.restart();
+  expect(service.read({ ...withC(false), ...withDisk(false) }).join()).not.toContain('HostDiskReadOnly');
+});
+
+test('a kill for lack of memory during a restart is reported', async () => {
+  const twins = await Twins.start({ lxd: {} });
+  onTestFinished(() => twins.close());
+  await twins.readAfter(0);
+  await twins.interrupted.interrupt('kill', async () => findScenario('out-of-memory').steps[0]?.act(twins.rack.state));
+  await twins.readAfter(30);
+  expect(twins.interrupted.app.verdict().headline).toContain('has run out of memory');
 });

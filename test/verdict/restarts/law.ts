@@ -37,6 +37,8 @@ interface Plan {
   /** The pauses between the reads from the last step of the fault to the first interruption. */
   readonly pauses: readonly number[];
   readonly silentSource: string;
+  /** Otherwise the source falls silent with the interruption. */
+  readonly isSilenceSeen: boolean;
 }
 
 function planOf(scenario: Scenario): Plan {
@@ -46,6 +48,7 @@ function planOf(scenario: Scenario): Plan {
     kinds: fc.shuffledSubarray([...interruptions], { minLength: 3 }),
     pauses: fc.array(fc.integer({ min: 60, max: 120 }), { minLength: 2, maxLength: 4 }),
     silentSource: fc.constantFrom(...Object.keys(setup).filter((name) => name !== 'probes')),
+    isSilenceSeen: fc.boolean(),
   });
   const all = fc.sample(plans, { seed, numRuns: scenarios.length, unbiased: true });
   return { setup, ...all[scenarios.indexOf(scenario)] } as unknown as Plan;
@@ -94,7 +97,10 @@ function withStartsOf(own: Sight, steady: Sight, { atMs, items }: Sight): Sight 
   return { atMs, items: adjusted };
 }
 
-async function expectNoChange(scenario: Scenario, { kinds, pauses, setup, silentSource }: Plan): Promise<void> {
+async function expectNoChange(
+  scenario: Scenario,
+  { isSilenceSeen, kinds, pauses, setup, silentSource }: Plan,
+): Promise<void> {
   const twins = await Twins.start(setup);
   onTestFinished(() => twins.close());
   const { state } = twins.rack;
@@ -108,7 +114,7 @@ async function expectNoChange(scenario: Scenario, { kinds, pauses, setup, silent
   const duringFault = await compareAfter(twins, kinds[0], { delayMs, pauses: [0, 40, 120] });
   duringFault.push(...listSecondStarts(twins.interrupted.app));
   twins.silentSource = silentSource;
-  await twins.readAfter(20);
+  if (isSilenceSeen) await twins.readAfter(20);
   const duringSilence = await compareAfter(twins, kinds[1], { delayMs, pauses: [0, 200] });
   twins.silentSource = undefined;
   await twins.readAfter(20);

@@ -22,12 +22,12 @@ function createProcesses() {
   };
 }
 
-test('a disk that hangs stays unread until it is unmounted', async () => {
+test('a disk that hangs stays unread until it is unmounted, and a lost value for a day', async () => {
   const run = createProcesses();
-  const listUnread = (text: string) =>
+  const listUnread = (text: string, nowMs = 1e12) =>
     run((memory) => {
       const unread: string[] = [];
-      readHost(Buffer.from(text), { memory, reportUnread: (item) => unread.push(item) });
+      readHost(Buffer.from(text), { clock: { now: () => nowMs }, memory, reportUnread: (item) => unread.push(item) });
       return unread;
     });
   const page = readFileSync(new URL('../../fixtures/node-exporter/1.13.1.txt', import.meta.url), 'utf8');
@@ -42,6 +42,7 @@ test('a disk that hangs stays unread until it is unmounted', async () => {
   expect([await listUnread(hanging), await listUnread(hanging)]).toEqual([['/var/log'], ['/var/log']]);
   expect(await listUnread(unmounted)).toEqual([]);
   expect(await listUnread('')).toContain('hostFilesystems');
+  expect(await listUnread('', 1e12 + 25 * 3_600_000)).toEqual([]);
 });
 
 test('a stopped instance is not taken for lost with its member', async () => {

@@ -104,7 +104,8 @@ export class Twins {
   }
 
   /** Lets time pass, reads all targets, also the slow and silent ones, and runs the checks. */
-  async readAfter(seconds: number, apps = [this.steady.app, this.interrupted.app]): Promise<void> {
+  async readAfter(seconds: number): Promise<void> {
+    const apps = [this.steady.app, this.interrupted.app];
     await passTimeTo(Date.now() + 1000 * seconds);
     const startedAt = performance.now();
     await finish(Promise.all(apps.map((app) => app.read(app.deadline(120_000)))));
