@@ -129,6 +129,8 @@ export type LacksInput = (previous: DatedFinding, context: CheckContext) => Miss
 export interface Check {
   readonly part: ClusterPart;
   readonly needs?: RequiredCollectors;
+  /** A source of its evidence that neither its part nor its alert shows. */
+  readonly restsOn?: FactsOf<object>;
   /** What `counts` must follow for this check. */
   readonly counter?: Counter;
   readonly find: Find;

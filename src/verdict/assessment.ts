@@ -31,6 +31,7 @@ import { settle } from './acceptances/settle.ts';
 import { AcceptedAlerts } from './accepted-alerts.ts';
 import { AlertPeriods } from './alert-periods.ts';
 import { Continuity } from './continuity.ts';
+import { listUnread } from './evidence/after-restart.ts';
 import { EvidenceOfReads } from './evidence/evidence.ts';
 import { withReachabilityOf } from './evidence/gaps.ts';
 import type { KnownThings } from './expectations/expectations.ts';
@@ -138,7 +139,11 @@ export class Assessment {
     const { added, sightings, verdict } = this.#judge(input, views, past);
     this.#stores.acceptances.add(state_file, added, nowMs);
     const previousFindings = past.findings;
-    past.advance({ verdict, sightings, counts: input.counts }, views, nowMs);
+    past.advance(
+      { verdict, sightings, counts: input.counts, unread: listUnread(views, this.#settings.profiles) },
+      views,
+      nowMs,
+    );
     this.#continuity = past;
     if (this.#stores.isWriter) {
       this.#stores.seenFaults.update(
@@ -164,7 +169,7 @@ export class Assessment {
   #judge(input: CheckInput, views: readonly TargetView[], past: Continuity) {
     const { nowMs, targets, undiscovered = [] } = input;
     const { state_file } = this.#settings.expectations;
-    const { findings: previousFindings, sightings, verdict: previous } = past;
+    const { findings: previousFindings, sightings, unread, verdict: previous } = past;
     const acceptances = this.#stores.acceptances.read(state_file);
     const evidence = new EvidenceOfReads({
       views,
@@ -173,7 +178,7 @@ export class Assessment {
         ['lxd', 'incus'].some((source) => input.hasSeen({ source, target: 'cluster', kind: 'member', name })),
       nowMs,
       profiles: this.#settings.profiles,
-      past: { atMs: previous?.atMs ?? nowMs, findings: previousFindings, sightings },
+      past: { atMs: previous?.atMs ?? nowMs, findings: previousFindings, sightings, unread },
       findWith: (other) => findFaults({ ...this.#withOtherFacts(input, other), previousFindings }),
     });
     const draft = computeVerdict(input, previous, acceptances, evidence);

@@ -14,6 +14,8 @@ export class Continuity {
   verdict: PreviousVerdict | undefined;
   counts: Counts = new Map();
   sightings: Sightings = new Map();
+  /** See `listUnread`. */
+  unread: readonly string[] = [];
   /** See `CheckInput.countedSinceMs`. */
   readonly countedSinceMs: number | undefined;
   /** Set from a restart or a reload until each target has been read. */
@@ -31,6 +33,7 @@ export class Continuity {
     // A host without a battery boots in the past, until it has set its clock.
     if (absentMs < -HOUR_MS) this.verdict = shiftVerdict(this.verdict, absentMs);
     else this.#storedStarts = new Set(this.findings.map(({ sinceMs }) => sinceMs));
+    this.unread = stored.unread ?? [];
     this.counts = restoreCounts(stored.counts ?? [], this.findings, absentMs);
     this.countedSinceMs = stored.counts ? stored.countedSinceMs : nowMs;
     this.#resumption = { before: this.verdict };
@@ -47,7 +50,7 @@ export class Continuity {
 
   /** Until all targets have been read again, each verdict continues the one from before the interruption. */
   advance(
-    next: { verdict: Verdict; counts: Counts; sightings: Sightings },
+    next: { verdict: Verdict; counts: Counts; sightings: Sightings; unread: readonly string[] },
     views: readonly TargetView[],
     nowMs: number,
   ): void {
@@ -63,6 +66,7 @@ export class Continuity {
     this.#resumption = undefined;
     this.verdict = next.verdict;
     this.sightings = next.sightings;
+    this.unread = next.unread;
   }
 
   followClock(stepMs: number): void {
@@ -73,10 +77,10 @@ export class Continuity {
 
   /** Undefined until this process has a verdict of its own. */
   toStored(): StoredVerdict | undefined {
-    const { countedSinceMs, verdict } = this;
+    const { countedSinceMs, unread, verdict } = this;
     if (!verdict || verdict.isStored) return undefined;
     const { atMs = 0, switchedOff } = verdict;
-    return { atMs, verdict, switchedOff, counts: storeCounts(this.counts, this.findings), countedSinceMs };
+    return { atMs, verdict, switchedOff, unread, counts: storeCounts(this.counts, this.findings), countedSinceMs };
   }
 }
 

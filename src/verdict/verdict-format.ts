@@ -114,6 +114,7 @@ const fileWith = (finding: z.ZodType) =>
     }),
     // Releases before 0.7 lack the rest, and ignore it.
     switchedOff: optional(z.array(finding)),
+    unread: texts,
     counts: optional(z.array(countSchema)),
     countedSinceMs: optional(time),
   });
@@ -122,6 +123,7 @@ export interface StoredVerdict {
   readonly atMs: number;
   readonly verdict: PreviousVerdict;
   readonly switchedOff?: readonly DatedFinding[] | undefined;
+  readonly unread?: readonly string[] | undefined;
   readonly counts?: readonly StoredCount[] | undefined;
   readonly countedSinceMs?: number | undefined;
 }

@@ -1,5 +1,6 @@
 import { viewCluster } from '../../model/cluster-view.ts';
 import { thingId, thingOf } from '../../model/things.ts';
+import { bmcFacts } from '../../sources/bmc/facts.ts';
 import { lxdFacts } from '../../sources/lxd/facts.ts';
 import { withSeveralServers } from '../applies.ts';
 import { allOf } from '../check.ts';
@@ -108,6 +109,7 @@ const healedMemberStillPowered = defineFault({
   mutes: [{ faults: ['MemberHealedAway'], equal: ['member'] }],
   check: {
     part: 'members',
+    restsOn: bmcFacts,
     find: findMemberFaults,
   },
   alert: {

@@ -148,7 +148,6 @@ const memberSilent = defineFault({
   settles: [ifItRepeats],
   check: {
     part: 'members',
-    lacksInput: untilDiscovered,
     find: allOf(findUnreachableTargets, findMemberFaults),
   },
   alert: {

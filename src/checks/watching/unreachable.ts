@@ -6,7 +6,7 @@ import { partOf, thingId, thingOf } from '../../model/things.ts';
 import { instanceThing } from '../../model/things-of-facts.ts';
 import { bmcFacts } from '../../sources/bmc/facts.ts';
 import { frrFacts } from '../../sources/frr/facts.ts';
-import type { Find, WatchedTarget } from '../check.ts';
+import type { CheckInput, Find, WatchedTarget } from '../check.ts';
 import type { Fault, NamedFault } from '../finding.ts';
 import { awaitedIf } from '../missing-input.ts';
 import { overloadOf } from './overload.ts';
@@ -88,11 +88,21 @@ function describeUnreachable(
   ];
 }
 
+/** If no server has answered since a restart, the members have no targets yet, and are as silent as their cluster. */
+function listUndiscoveredMembers({ targets, undiscovered = [] }: CheckInput): readonly WatchedTarget[] {
+  const members: WatchedTarget[] = [];
+  for (const { name, source } of undiscovered) {
+    const cluster = targets.find((one) => one.source === source && one.target === 'cluster');
+    if (cluster && !cluster.isPending) members.push({ ...cluster, target: name });
+  }
+  return members;
+}
+
 /** Reports the unreachable targets that belong to the running check. The parts that they cover become `unknown`. */
 export const findUnreachableTargets: Find = (context) => {
   const { check, facts, targets } = context;
   const servers = findSilentServers(context);
-  return targets
+  return [...targets, ...listUndiscoveredMembers(context)]
     .filter(({ hasAnswered, up }) => !up && !hasAnswered)
     .filter(({ profile, target }) => check === 'TargetSilent' || check === profile.unreachableAlert(target))
     .flatMap((target) => describeUnreachable(target, listCauses(target, facts), servers))

@@ -1,4 +1,5 @@
 import type { DatedFinding } from '../../checks/finding.ts';
+import { faultsByName } from '../../checks/index.ts';
 import { partsOfSource } from '../../checks/watching/targets.ts';
 import type { TargetView } from '../../engine/target.ts';
 import type { KnownThing } from '../../model/inventories/things.ts';
@@ -14,11 +15,11 @@ export interface Cluster {
 /**
  * The facts of a stored finding are gone. It may rest on each related read that fails or is pending, unless it was found while
  * that read failed too.
- * @param stored the findings of the same verdict
+ * @param past the verdict that has the finding
  */
 export function gapsAfterRestart(
   finding: DatedFinding,
-  stored: readonly DatedFinding[],
+  past: { readonly findings: readonly DatedFinding[]; readonly unread: readonly string[] },
   views: readonly TargetView[],
   cluster: Cluster,
 ): readonly Gap[] {
@@ -31,10 +32,20 @@ export function gapsAfterRestart(
       isSilent(view, profiles) && oldEvidence.unread.some((id) => isCollectorOf(view, id));
     return withGaps.flatMap((view) => (hidesKnown(view) ? gapOf(view) : listGaps(view, profiles).filter(isKnown)));
   }
-  const known = new Set(stored.map(({ thing }) => thing));
-  const failed = withGaps.filter((view) => isRelated(finding, view, cluster) && !known.has(gapOf(view).id));
-  return failed.flatMap((view) => listGaps(view, profiles)).filter(({ id }) => !known.has(id));
+  const known = new Set([...past.findings.map(({ thing }) => thing), ...past.unread]);
+  const listNew = (view: TargetView) => {
+    if (!view.lastCycle) return gapOf(view);
+    return known.has(gapOf(view).id) ? [] : listGaps(view, profiles).filter(({ id }) => !known.has(id));
+  };
+  return withGaps.filter((view) => isRelated(finding, view, cluster)).flatMap(listNew);
 }
+
+/** The ids of the targets and collectors whose last read lacks facts. Not all of them have a finding with that id. */
+export const listUnread = (views: readonly TargetView[], profiles: Profiles): readonly string[] =>
+  views
+    .filter((view) => view.lastCycle && hasGap(view, profiles))
+    .flatMap((view) => listGaps(view, profiles))
+    .map(({ id }) => id);
 
 function isRelated(
   { check, member, part, subject }: DatedFinding,
@@ -46,6 +57,7 @@ function isRelated(
   const profile = cluster.profiles.get(source);
   // Checks of all parts use the lists of the source that has the instances.
   if (profile && partsOfSource(profile).some((covered) => covered === part || covered === 'instances')) return true;
+  if (faultsByName.get(check)?.check?.restsOn?.source === source) return true;
   return shippedFaults.ofSource(source).some(({ name }) => name === check);
 }
 

@@ -14,7 +14,12 @@ export interface EvidenceInput extends Cluster {
   readonly undiscovered: readonly KnownThing[];
   readonly nowMs: number;
   /** The last verdict. */
-  readonly past: { readonly atMs: number; readonly findings: readonly DatedFinding[]; readonly sightings: Sightings };
+  readonly past: {
+    readonly atMs: number;
+    readonly findings: readonly DatedFinding[];
+    readonly sightings: Sightings;
+    readonly unread: readonly string[];
+  };
   /** Runs all checks on other facts. */
   findWith(views: readonly TargetView[]): readonly Finding[];
 }
@@ -53,8 +58,7 @@ export class EvidenceOfReads implements Evidence {
     const { nowMs, past, undiscovered, views } = this.#input;
     const { key, oldEvidence } = finding;
     const variant = this.#variantFor(key);
-    const gaps =
-      variant?.gaps ?? gapsAfterRestart(finding, past.findings, withUndiscovered(views, undiscovered), this.#input);
+    const gaps = variant?.gaps ?? gapsAfterRestart(finding, past, withUndiscovered(views, undiscovered), this.#input);
     const isOverLimit = oldEvidence?.isExpired && this.#results.size >= MAX_RUNS_FOR_EXPIRED;
     if (gaps.length === 0 || (variant && !isOverLimit && !this.#shows(variant, finding))) return undefined;
     const readAtMs = oldEvidence?.readAtMs ?? past.atMs - ageOf(gaps);

@@ -191,3 +191,17 @@ test('a kill for lack of memory during a restart is reported', async () => {
   await twins.readAfter(30);
   expect(twins.interrupted.app.verdict().headline).toContain('has run out of memory');
 });
+
+test('a daemon that was down before the restart does not keep the repaired fault of another', () => {
+  const service = new Service();
+  const resolvers = (...answering: readonly boolean[]) => ({
+    unbound: answering.map((answers, index) => {
+      const name = `dns${index}`;
+      return { target: name, facts: { answers, service: { project: 'p', name, member: '' } } };
+    }),
+  });
+  const countDown = (faults: readonly string[]) => faults.filter((fault) => fault.startsWith('UnboundDown')).length;
+  expect(countDown(service.read(resolvers(false, false, true)))).toBe(2);
+  service.restart();
+  expect(countDown(service.read(resolvers(false, true, true)))).toBe(1);
+});

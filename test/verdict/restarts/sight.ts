@@ -35,10 +35,19 @@ export function look(app: App): Sight {
 const MAX_JITTER_MS = 2000;
 
 /**
+ * A new process has no caches, so it can be the first to see a fault. It has no last facts either, so what a silent
+ * source has listed is unknown at once. But no fault may end early, or become unknown.
+ */
+function mayBeEarly(name: string, own: Item | undefined, steady: Item | undefined): boolean {
+  if (name.startsWith('preflight')) return own?.value !== 'yes';
+  if (name === 'state') return steady?.value === 'ok';
+  return !steady || steady.value === own?.value || steady.value.startsWith('unknown');
+}
+
+/**
  * The items in which the interrupted twin differs from the steady one. It may be late, so each earlier value counts.
  * @param allowed what the steady twin has shown within the allowed delay, and shows now
- * @param last what it shows at the end. Facts are not stored, so a silent source is unknown at once after a restart, and
- * not only after `stale_after`.
+ * @param last what it shows at the end
  * @param before its last sight before the interruption. What has begun by then must keep its start.
  */
 export function listDifferences(
@@ -58,17 +67,12 @@ export function listDifferences(
   const differences: string[] = [];
   for (const name of new Set([sight, ...allowed].flatMap(({ items }) => [...items.keys()]))) {
     const own = sight.items.get(name);
-    const isOfSilence =
-      name.startsWith('TargetSilent') || (own ?? allowed.at(-1)?.items.get(name))?.value.startsWith('unknown');
-    if (
-      name !== 'state' &&
-      isOfSilence &&
-      own?.value === last.items.get(name)?.value &&
-      last.items.get(name)?.value !== before.items.get(name)?.value
-    )
-      continue;
+    const steady = allowed.at(-1)?.items.get(name);
+    const isEarly =
+      own?.value === last.items.get(name)?.value && (own === undefined || own.value !== before.items.get(name)?.value);
+    if (isEarly && mayBeEarly(name, own, steady)) continue;
     if (!allowed.some(({ items }) => isSame(own, items.get(name))))
-      differences.push(`${name}: ${describe(own)} instead of ${describe(allowed.at(-1)?.items.get(name))}`);
+      differences.push(`${name}: ${describe(own)} instead of ${describe(steady)}`);
   }
   return differences;
 }

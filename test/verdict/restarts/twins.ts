@@ -139,7 +139,12 @@ export class Twins {
       ...source,
       collectors: source.collectors.map((collector) => ({
         ...collector,
-        collect: (input) => (source.name === this.silentSource ? refuse() : collector.collect(input)),
+        collect: async (input) => {
+          if (source.name !== this.silentSource) return collector.collect(input);
+          // A daemon that is down already stays so.
+          const facts = source.profile.isCurrent && (await collector.collect(input));
+          return facts && source.profile.isCurrent?.(facts) === false ? facts : refuse();
+        },
       })),
     };
   }
