@@ -143,14 +143,15 @@ function describeLastUnit(
   const isInDoubt = ({ id }: Thing) =>
     !previousFindings.some(({ isUnconfirmed, thing }) => thing === id && !isUnconfirmed);
   const routers = instancesOfRouters(facts);
-  const mayRoute = ({ source, target, timeout, up }: WatchedTarget) =>
+  const mayRoute = ({ isPending, source, target, timeout, up }: WatchedTarget) =>
     source === frrFacts.source &&
-    (up || (timeout && !isInstance(routers.get(target)) && isInDoubt(thingOf('target', source, target))));
+    (up || isPending || (timeout && !isInstance(routers.get(target)) && isInDoubt(thingOf('target', source, target))));
   if ([...routers.values()].some(isInstance) && !targets.some(mayRoute))
     return { brief: 'no router is left', affectsAll: true, cuts: 'routers' };
   const balancers = facts.of(haproxyFacts).map((target) => target.facts);
   const mayBalance = ({ answers, hasTimedOut, service }: (typeof balancers)[number]) =>
     service && (answers || (hasTimedOut && !isInstance(service) && isInDoubt(programThing('HAProxy', service))));
   const isLastBalancer = balancers.some(({ service }) => isInstance(service)) && !balancers.some(mayBalance);
-  return isLastBalancer ? { brief: 'no load balancer is left' } : undefined;
+  const areAllRead = targets.filter(({ source }) => source === haproxyFacts.source).length === balancers.length;
+  return isLastBalancer && areAllRead ? { brief: 'no load balancer is left' } : undefined;
 }
