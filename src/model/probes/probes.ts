@@ -54,7 +54,8 @@ function locate(
     .flatMap((key) => publicationsByAddress(facts).get(key) ?? [])
     .find((one) => contains(parsePrefix(one.address), parsePrefix(address)) && mappingsOf(one, result.port).length > 0);
   if (!publication) {
-    const owner = knownInstances(facts)?.find((instance) => result.owner?.startsWith(devicesOf(instance)));
+    const owner =
+      result.owner && knownInstances(facts)?.find((instance) => result.owner?.startsWith(devicesOf(instance)));
     return { publication, instances: owner ? [owner] : holdersOf(facts, address, result.failure && hasSeen) };
   }
   const { listener } = publication;

@@ -34,6 +34,7 @@ const MAX_RUNS_FOR_EXPIRED = 3;
 export class EvidenceOfReads implements Evidence {
   readonly #input: EvidenceInput;
   readonly #hasGaps: boolean;
+  readonly #expectedViews: readonly TargetView[];
   #withoutOld: Variant | undefined;
   readonly #withLost = new Map<readonly TargetView[], Variant>();
   readonly #results = new Map<Variant, ReadonlyMap<string, Finding>>();
@@ -41,6 +42,7 @@ export class EvidenceOfReads implements Evidence {
 
   constructor(input: EvidenceInput) {
     this.#input = input;
+    this.#expectedViews = withUndiscovered(input.views, input.undiscovered);
     this.#hasGaps = input.views.some((view) => hasGap(view, input.profiles));
   }
 
@@ -55,10 +57,10 @@ export class EvidenceOfReads implements Evidence {
 
   ofLost(finding: DatedFinding): OldEvidence | undefined {
     if (!this.#hasGaps) return undefined;
-    const { nowMs, past, undiscovered, views } = this.#input;
+    const { nowMs, past } = this.#input;
     const { key, oldEvidence } = finding;
     const variant = this.#variantFor(key);
-    const gaps = variant?.gaps ?? gapsAfterRestart(finding, past, withUndiscovered(views, undiscovered), this.#input);
+    const gaps = variant?.gaps ?? gapsAfterRestart(finding, past, this.#expectedViews, this.#input);
     const isOverLimit = oldEvidence?.isExpired && this.#results.size >= MAX_RUNS_FOR_EXPIRED;
     if (gaps.length === 0 || (variant && !isOverLimit && !this.#shows(variant, finding))) return undefined;
     const readAtMs = oldEvidence?.readAtMs ?? past.atMs - ageOf(gaps);
@@ -88,10 +90,10 @@ export class EvidenceOfReads implements Evidence {
 
   /** Undefined for a finding of an earlier process. */
   #variantFor(key: string): Variant | undefined {
-    const { past, profiles, undiscovered, views } = this.#input;
+    const { past, profiles } = this.#input;
     const sighting = past.sightings.get(key);
     if (sighting && !this.#withLost.has(sighting))
-      this.#withLost.set(sighting, withLostFacts(withUndiscovered(views, undiscovered), sighting, profiles));
+      this.#withLost.set(sighting, withLostFacts(this.#expectedViews, sighting, profiles));
     return sighting && this.#withLost.get(sighting);
   }
 
