@@ -2,7 +2,7 @@
 # pager in the line marked "the pager". To use a receiver that is commented out, remove the `#` from its lines, but
 # not from the description above it.
 # Works with Alertmanager 0.25 and later. Check the file with `amtool check-config alertmanager.yml`, and send a test
-# alert with `rackwatch rehearse MemberOffline`.
+# alert with `rackwatch rehearse Outage`.
 global:
   resolve_timeout: 5m
   smtp_smarthost: mail.example.net:587
@@ -43,6 +43,9 @@ route:
     # These alerts only mute others.
     - matchers: [severity="none"]
       receiver: nobody
+    # The alert Outage reports these faults.
+    - matchers: [explained="true"]
+      receiver: nobody
     - matchers: [severity="critical"]
       receiver: pager # the pager: `pager` (PagerDuty), `webhook`, or a receiver that is commented out below
       # Small groups, because a pager notifies only once per group: nobody would notice an alert that joins an acknowledged group.
@@ -53,12 +56,21 @@ route:
       # Critical alerts are also sent by mail.
       continue: true
       routes:
+        - matchers: [alertname="Outage"]
+          group_by: [cluster, alertname, outage]
         # The healing of a failed member belongs to the incident of its failure.
         - matchers: [alertname=~"MemberOffline|MemberHealedAway"]
           group_by: [cluster, member]
     - matchers: [severity=~"critical|warning"]
       receiver: mail
       #active_time_intervals: [working-hours] # delays mails until working hours, including those about critical alerts
+      routes:
+        # Each outage is one mail, and as fast as a page.
+        - matchers: [alertname="Outage"]
+          group_by: [cluster, alertname, outage]
+          group_wait: 10s
+          group_interval: 1m
+          #active_time_intervals: [working-hours] # a route does not inherit them
     # At most one mail a day with minor problems. If the alerts have not changed, it is only repeated after four days.
     - matchers: [severity="info"]
       receiver: digest

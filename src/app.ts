@@ -347,6 +347,7 @@ export class App {
       diagnoses: listDiagnoses(evaluation),
       acceptedAlerts: this.#assessment.acceptedAlerts.series,
       alertPeriods: this.#assessment.alertPeriods.all,
+      outages: this.#assessment.reportOutages(evaluation),
       rebootReadiness: await this.#assessment.rebootAnswers.recent(evaluation),
       emitExpectations: (emit: Emit) => this.#assessment.emitExpectations(emit),
     };

@@ -68,11 +68,20 @@ groups:
         expr: max without (instance, replica, job) (bmc_sel_free_bytes) or rackwatch_scrapes:bmc_sel_free_bytes and on (cluster, member) bmc:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:bmc_sel_free_bytes[5m]) and on (cluster) bmc:rackwatch_scrapes:down
       - record: rackwatch_scrapes:bmc_sel_overwrites
         expr: max without (instance, replica, job) (bmc_sel_overwrites) or rackwatch_scrapes:bmc_sel_overwrites and on (cluster, member) bmc:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:bmc_sel_overwrites[5m]) and on (cluster) bmc:rackwatch_scrapes:down
+      # The alerts whose findings an outage reports. They get the label `explained`, unless they have fired without it.
+      - record: bmc:rackwatch_alert_explained_info:speaker
+        expr: >-
+          (rackwatch_alert_explained_info{rule_file="bmc"}
+          or bmc:rackwatch_alert_explained_info:speaker unless on (cluster, job, instance) rackwatch_replica_rank > 0) and on (cluster, job, instance) instance:rackwatch_replica_rank:speaker
 
       - alert: BmcPoweredOff
         expr: >-
-          (rackwatch_scrapes:bmc_chassis_power_on == 0)
-          unless on (cluster, member) rackwatch_scrapes:bmc_accepted{alert="BmcPoweredOff"}
+          ((rackwatch_scrapes:bmc_chassis_power_on == 0)
+          unless on (cluster, member) rackwatch_scrapes:bmc_accepted{alert="BmcPoweredOff"})
+          * on (cluster, member) group_left (explained) topk by (cluster, member) (1, bmc:rackwatch_alert_explained_info:speaker{alert="BmcPoweredOff"})
+          unless on (cluster, member) ALERTS{alertname="BmcPoweredOff", alertstate="firing", explained=""}
+          or ignoring (explained) ((rackwatch_scrapes:bmc_chassis_power_on == 0)
+          unless on (cluster, member) rackwatch_scrapes:bmc_accepted{alert="BmcPoweredOff"})
         for: 5m # a power cycle takes a minute
         keep_firing_for: 5m
         labels: { severity: warning, component: hardware, absent: "{{ $labels.member }}", scope: member }
@@ -102,8 +111,12 @@ groups:
 
       - alert: BmcPsuFailed
         expr: >-
-          (rackwatch_scrapes:bmc_psu_failed == 1)
-          unless on (cluster, member, psu, id) rackwatch_scrapes:bmc_accepted{alert="BmcPsuFailed"}
+          ((rackwatch_scrapes:bmc_psu_failed == 1)
+          unless on (cluster, member, psu, id) rackwatch_scrapes:bmc_accepted{alert="BmcPsuFailed"})
+          * on (cluster, member, psu, id) group_left (explained) topk by (cluster, member, psu, id) (1, bmc:rackwatch_alert_explained_info:speaker{alert="BmcPsuFailed"})
+          unless on (cluster, member, psu, id) ALERTS{alertname="BmcPsuFailed", alertstate="firing", explained=""}
+          or ignoring (explained) ((rackwatch_scrapes:bmc_psu_failed == 1)
+          unless on (cluster, member, psu, id) rackwatch_scrapes:bmc_accepted{alert="BmcPsuFailed"})
         for: 2m # two readings of the BMC
         keep_firing_for: 5m
         labels: { severity: warning, component: hardware }
@@ -126,8 +139,12 @@ groups:
 
       - alert: BmcPsuInputLost
         expr: >-
-          (rackwatch_scrapes:bmc_psu_input_lost == 1)
-          unless on (cluster, member, psu, id) rackwatch_scrapes:bmc_accepted{alert="BmcPsuInputLost"}
+          ((rackwatch_scrapes:bmc_psu_input_lost == 1)
+          unless on (cluster, member, psu, id) rackwatch_scrapes:bmc_accepted{alert="BmcPsuInputLost"})
+          * on (cluster, member, psu, id) group_left (explained) topk by (cluster, member, psu, id) (1, bmc:rackwatch_alert_explained_info:speaker{alert="BmcPsuInputLost"})
+          unless on (cluster, member, psu, id) ALERTS{alertname="BmcPsuInputLost", alertstate="firing", explained=""}
+          or ignoring (explained) ((rackwatch_scrapes:bmc_psu_input_lost == 1)
+          unless on (cluster, member, psu, id) rackwatch_scrapes:bmc_accepted{alert="BmcPsuInputLost"})
         for: 2m # ignores the switchover of a transfer switch, and short voltage drops
         keep_firing_for: 5m
         labels: { severity: warning, component: hardware }
@@ -150,8 +167,12 @@ groups:
 
       - alert: BmcPsuFailurePredicted
         expr: >-
-          (rackwatch_scrapes:bmc_psu_failure_predicted == 1)
-          unless on (cluster, member, psu, id) rackwatch_scrapes:bmc_accepted{alert="BmcPsuFailurePredicted"}
+          ((rackwatch_scrapes:bmc_psu_failure_predicted == 1)
+          unless on (cluster, member, psu, id) rackwatch_scrapes:bmc_accepted{alert="BmcPsuFailurePredicted"})
+          * on (cluster, member, psu, id) group_left (explained) topk by (cluster, member, psu, id) (1, bmc:rackwatch_alert_explained_info:speaker{alert="BmcPsuFailurePredicted"})
+          unless on (cluster, member, psu, id) ALERTS{alertname="BmcPsuFailurePredicted", alertstate="firing", explained=""}
+          or ignoring (explained) ((rackwatch_scrapes:bmc_psu_failure_predicted == 1)
+          unless on (cluster, member, psu, id) rackwatch_scrapes:bmc_accepted{alert="BmcPsuFailurePredicted"})
         for: 15m # the cause may be a single reading of a fan or a temperature
         keep_firing_for: 5m
         labels: { severity: warning, component: hardware }
@@ -175,10 +196,16 @@ groups:
       # because a query over the whole absence would read weeks of samples at each evaluation.
       - alert: BmcPsuRemoved
         expr: >-
-          (rackwatch_scrapes:bmc_psu_present == 0
+          ((rackwatch_scrapes:bmc_psu_present == 0
           and on (cluster, member, psu, id) (max_over_time(bmc_psu_present[6h]) == 1 or last_over_time(ALERTS{alertname="BmcPsuRemoved"}[6h])
           or last_over_time(rackwatch_alert_accepted_info{alert="BmcPsuRemoved"}[6h])))
-          unless on (cluster, member, psu, id) rackwatch_scrapes:bmc_accepted{alert="BmcPsuRemoved"}
+          unless on (cluster, member, psu, id) rackwatch_scrapes:bmc_accepted{alert="BmcPsuRemoved"})
+          * on (cluster, member, psu, id) group_left (explained) topk by (cluster, member, psu, id) (1, bmc:rackwatch_alert_explained_info:speaker{alert="BmcPsuRemoved"})
+          unless on (cluster, member, psu, id) ALERTS{alertname="BmcPsuRemoved", alertstate="firing", explained=""}
+          or ignoring (explained) ((rackwatch_scrapes:bmc_psu_present == 0
+          and on (cluster, member, psu, id) (max_over_time(bmc_psu_present[6h]) == 1 or last_over_time(ALERTS{alertname="BmcPsuRemoved"}[6h])
+          or last_over_time(rackwatch_alert_accepted_info{alert="BmcPsuRemoved"}[6h])))
+          unless on (cluster, member, psu, id) rackwatch_scrapes:bmc_accepted{alert="BmcPsuRemoved"})
         for: 15m # time to exchange a power supply
         keep_firing_for: 5m
         labels: { severity: warning, component: hardware }
@@ -203,9 +230,14 @@ groups:
       # Aggregated over the two states that are not healthy.
       - alert: BmcDriveUnhealthy
         expr: >-
-          (max without (state) (rackwatch_scrapes:bmc_drive_health{state=~"warning|critical"}) == 1
+          ((max without (state) (rackwatch_scrapes:bmc_drive_health{state=~"warning|critical"}) == 1
           or rackwatch_scrapes:bmc_drive_life_left_ratio < 0.1)
-          unless on (cluster, member, id) rackwatch_scrapes:bmc_accepted{alert="BmcDriveUnhealthy"}
+          unless on (cluster, member, id) rackwatch_scrapes:bmc_accepted{alert="BmcDriveUnhealthy"})
+          * on (cluster, member, id) group_left (explained) topk by (cluster, member, id) (1, bmc:rackwatch_alert_explained_info:speaker{alert="BmcDriveUnhealthy"})
+          unless on (cluster, member, id) ALERTS{alertname="BmcDriveUnhealthy", alertstate="firing", explained=""}
+          or ignoring (explained) ((max without (state) (rackwatch_scrapes:bmc_drive_health{state=~"warning|critical"}) == 1
+          or rackwatch_scrapes:bmc_drive_life_left_ratio < 0.1)
+          unless on (cluster, member, id) rackwatch_scrapes:bmc_accepted{alert="BmcDriveUnhealthy"})
         for: 5m # two readings of a slow BMC
         keep_firing_for: 5m
         labels: { severity: warning, component: hardware }
@@ -229,8 +261,12 @@ groups:
       # Aggregated over the two states that are not healthy.
       - alert: BmcPartUnhealthy
         expr: >-
-          (max without (state) (rackwatch_scrapes:bmc_part_unhealthy) == 1)
-          unless on (cluster, member, id, module, processor, controller, volume, battery, manager, device, adapter, nic, redundancy) rackwatch_scrapes:bmc_accepted{alert="BmcPartUnhealthy"}
+          ((max without (state) (rackwatch_scrapes:bmc_part_unhealthy) == 1)
+          unless on (cluster, member, id, module, processor, controller, volume, battery, manager, device, adapter, nic, redundancy) rackwatch_scrapes:bmc_accepted{alert="BmcPartUnhealthy"})
+          * on (cluster, member, id, module, processor, controller, volume, battery, manager, device, adapter, nic, redundancy) group_left (explained) topk by (cluster, member, id, module, processor, controller, volume, battery, manager, device, adapter, nic, redundancy) (1, bmc:rackwatch_alert_explained_info:speaker{alert="BmcPartUnhealthy"})
+          unless on (cluster, member, id, module, processor, controller, volume, battery, manager, device, adapter, nic, redundancy) ALERTS{alertname="BmcPartUnhealthy", alertstate="firing", explained=""}
+          or ignoring (explained) ((max without (state) (rackwatch_scrapes:bmc_part_unhealthy) == 1)
+          unless on (cluster, member, id, module, processor, controller, volume, battery, manager, device, adapter, nic, redundancy) rackwatch_scrapes:bmc_accepted{alert="BmcPartUnhealthy"})
         for: 5m # two readings of a slow BMC
         keep_firing_for: 5m
         labels: { severity: warning, component: hardware }
@@ -256,8 +292,12 @@ groups:
       # the two states.
       - alert: BmcSystemUnhealthy
         expr: >-
-          (max without (state) (rackwatch_scrapes:bmc_system_unhealthy) == 1)
-          unless on (cluster, member) rackwatch_scrapes:bmc_accepted{alert="BmcSystemUnhealthy"}
+          ((max without (state) (rackwatch_scrapes:bmc_system_unhealthy) == 1)
+          unless on (cluster, member) rackwatch_scrapes:bmc_accepted{alert="BmcSystemUnhealthy"})
+          * on (cluster, member) group_left (explained) topk by (cluster, member) (1, bmc:rackwatch_alert_explained_info:speaker{alert="BmcSystemUnhealthy"})
+          unless on (cluster, member) ALERTS{alertname="BmcSystemUnhealthy", alertstate="firing", explained=""}
+          or ignoring (explained) ((max without (state) (rackwatch_scrapes:bmc_system_unhealthy) == 1)
+          unless on (cluster, member) rackwatch_scrapes:bmc_accepted{alert="BmcSystemUnhealthy"})
         for: 15m # the alert about the part fires first
         keep_firing_for: 5m
         labels: { severity: warning, component: hardware }
@@ -281,10 +321,16 @@ groups:
       # If a sensor reports that the chassis is open, BmcSensorFault fires instead.
       - alert: BmcChassisFault
         expr: >-
-          (rackwatch_scrapes:bmc_chassis_fault == 1
+          ((rackwatch_scrapes:bmc_chassis_fault == 1
           or label_replace(rackwatch_scrapes:bmc_intrusion == 1, "fault", "intrusion", "", "")
           unless on (cluster, member) rackwatch_scrapes:bmc_state{state="general_chassis_intrusion"})
-          unless on (cluster, member, fault) rackwatch_scrapes:bmc_accepted{alert="BmcChassisFault"}
+          unless on (cluster, member, fault) rackwatch_scrapes:bmc_accepted{alert="BmcChassisFault"})
+          * on (cluster, member, fault) group_left (explained) topk by (cluster, member, fault) (1, bmc:rackwatch_alert_explained_info:speaker{alert="BmcChassisFault"})
+          unless on (cluster, member, fault) ALERTS{alertname="BmcChassisFault", alertstate="firing", explained=""}
+          or ignoring (explained) ((rackwatch_scrapes:bmc_chassis_fault == 1
+          or label_replace(rackwatch_scrapes:bmc_intrusion == 1, "fault", "intrusion", "", "")
+          unless on (cluster, member) rackwatch_scrapes:bmc_state{state="general_chassis_intrusion"})
+          unless on (cluster, member, fault) rackwatch_scrapes:bmc_accepted{alert="BmcChassisFault"})
         for: 5m # some boards report a fault while they start
         keep_firing_for: 5m
         labels: { severity: warning, component: hardware }
@@ -334,10 +380,16 @@ groups:
       # be "critical" as well, so such servers are excluded. Aggregated over the two critical states.
       - alert: BmcSensorCritical
         expr: >-
-          (max without (state) (rackwatch_scrapes:bmc_sensor_state{state=~"critical|nonrecoverable"}) == 1
+          ((max without (state) (rackwatch_scrapes:bmc_sensor_state{state=~"critical|nonrecoverable"}) == 1
           unless on (cluster, member, sensor, number) rackwatch_scrapes:bmc_state
           unless on (cluster, member) rackwatch_scrapes:bmc_chassis_power_on == 0)
-          unless on (cluster, member, sensor, number) rackwatch_scrapes:bmc_accepted{alert="BmcSensorCritical"}
+          unless on (cluster, member, sensor, number) rackwatch_scrapes:bmc_accepted{alert="BmcSensorCritical"})
+          * on (cluster, member, sensor, number) group_left (explained) topk by (cluster, member, sensor, number) (1, bmc:rackwatch_alert_explained_info:speaker{alert="BmcSensorCritical"})
+          unless on (cluster, member, sensor, number) ALERTS{alertname="BmcSensorCritical", alertstate="firing", explained=""}
+          or ignoring (explained) ((max without (state) (rackwatch_scrapes:bmc_sensor_state{state=~"critical|nonrecoverable"}) == 1
+          unless on (cluster, member, sensor, number) rackwatch_scrapes:bmc_state
+          unless on (cluster, member) rackwatch_scrapes:bmc_chassis_power_on == 0)
+          unless on (cluster, member, sensor, number) rackwatch_scrapes:bmc_accepted{alert="BmcSensorCritical"})
         for: 2m # two readings; a single one may be noise on the bus
         keep_firing_for: 5m
         labels: { severity: critical, component: hardware }
@@ -360,10 +412,16 @@ groups:
 
       - alert: BmcSensorWarning
         expr: >-
-          (max without (state) (rackwatch_scrapes:bmc_sensor_state{state="noncritical"}) == 1
+          ((max without (state) (rackwatch_scrapes:bmc_sensor_state{state="noncritical"}) == 1
           unless on (cluster, member, sensor, number) rackwatch_scrapes:bmc_state
           unless on (cluster, member) rackwatch_scrapes:bmc_chassis_power_on == 0)
-          unless on (cluster, member, sensor, number) rackwatch_scrapes:bmc_accepted{alert="BmcSensorWarning"}
+          unless on (cluster, member, sensor, number) rackwatch_scrapes:bmc_accepted{alert="BmcSensorWarning"})
+          * on (cluster, member, sensor, number) group_left (explained) topk by (cluster, member, sensor, number) (1, bmc:rackwatch_alert_explained_info:speaker{alert="BmcSensorWarning"})
+          unless on (cluster, member, sensor, number) ALERTS{alertname="BmcSensorWarning", alertstate="firing", explained=""}
+          or ignoring (explained) ((max without (state) (rackwatch_scrapes:bmc_sensor_state{state="noncritical"}) == 1
+          unless on (cluster, member, sensor, number) rackwatch_scrapes:bmc_state
+          unless on (cluster, member) rackwatch_scrapes:bmc_chassis_power_on == 0)
+          unless on (cluster, member, sensor, number) rackwatch_scrapes:bmc_accepted{alert="BmcSensorWarning"})
         for: 15m # fans pass this range when they change their speed
         keep_firing_for: 5m
         labels: { severity: warning, component: hardware }
@@ -389,12 +447,20 @@ groups:
       # states, the rule excludes sensors that report presence. A reset is only a fault on a watchdog.
       - alert: BmcSensorFault
         expr: >-
-          (rackwatch_scrapes:bmc_state{state=~"ierr|thermal_trip|frb1_bist_failure|frb2_hang_in_post|frb3_startup_failure|smbios_uncorrectable_error|uncorrectable_machine_check|uncorrectable_ecc|parity|scrub_failed|correctable_ecc_limit_reached|critical_overtemperature|redundancy_lost|insufficient_resources|pci_perr|pci_serr|bus_uncorrectable_error|bus_fatal_error|fatal_nmi|front_panel_nmi|software_nmi|io_channel_check_nmi|bus_timeout|eisa_fail_safe_timeout|undetermined_hardware_failure|fault_status|critical_stop_during_os_load|run_time_critical_stop|ac_lost|soft_power_control_failure|general_chassis_intrusion|drive_bay_intrusion|io_card_area_intrusion|processor_area_intrusion|fan_area_intrusion|critical_from_less_severe|critical_from_nonrecoverable|nonrecoverable_from_less_severe|nonrecoverable|battery_failed|battery_low|limit_exceeded|sensor_failure|fru_failure|controller_offline|controller_unavailable|post_error|post_hang|predictive_failure_asserted|performance_lags|degraded|install_error|noncritical_from_.+|redundancy_degraded|nonredundant_from_.+|degraded_from_.+|unauthorized_dock|bus_correctable_error|bus_degraded|timer_expired|power_down|agent_not_responding|sensor_access_degraded|controller_access_degraded"} == 1
+          ((rackwatch_scrapes:bmc_state{state=~"ierr|thermal_trip|frb1_bist_failure|frb2_hang_in_post|frb3_startup_failure|smbios_uncorrectable_error|uncorrectable_machine_check|uncorrectable_ecc|parity|scrub_failed|correctable_ecc_limit_reached|critical_overtemperature|redundancy_lost|insufficient_resources|pci_perr|pci_serr|bus_uncorrectable_error|bus_fatal_error|fatal_nmi|front_panel_nmi|software_nmi|io_channel_check_nmi|bus_timeout|eisa_fail_safe_timeout|undetermined_hardware_failure|fault_status|critical_stop_during_os_load|run_time_critical_stop|ac_lost|soft_power_control_failure|general_chassis_intrusion|drive_bay_intrusion|io_card_area_intrusion|processor_area_intrusion|fan_area_intrusion|critical_from_less_severe|critical_from_nonrecoverable|nonrecoverable_from_less_severe|nonrecoverable|battery_failed|battery_low|limit_exceeded|sensor_failure|fru_failure|controller_offline|controller_unavailable|post_error|post_hang|predictive_failure_asserted|performance_lags|degraded|install_error|noncritical_from_.+|redundancy_degraded|nonredundant_from_.+|degraded_from_.+|unauthorized_dock|bus_correctable_error|bus_degraded|timer_expired|power_down|agent_not_responding|sensor_access_degraded|controller_access_degraded"} == 1
           or rackwatch_scrapes:bmc_state{state=~"failure_detected|configuration_error|predictive_failure|input_(lost|out_of_range).*"} == 1
           unless on (cluster, member, sensor, number) rackwatch_scrapes:bmc_state{state=~"presence_detected|drive_presence"}
           or rackwatch_scrapes:bmc_state{state=~"hard_reset|power_cycle"} == 1
           and on (cluster, member, sensor, number) rackwatch_scrapes:bmc_sensor_state{state="noncritical"} == 1)
-          unless on (cluster, member, sensor, number) rackwatch_scrapes:bmc_accepted{alert="BmcSensorFault"}
+          unless on (cluster, member, sensor, number) rackwatch_scrapes:bmc_accepted{alert="BmcSensorFault"})
+          * on (cluster, member, sensor, number) group_left (explained) topk by (cluster, member, sensor, number) (1, bmc:rackwatch_alert_explained_info:speaker{alert="BmcSensorFault"})
+          unless on (cluster, member, sensor, number) ALERTS{alertname="BmcSensorFault", alertstate="firing", explained=""}
+          or ignoring (explained) ((rackwatch_scrapes:bmc_state{state=~"ierr|thermal_trip|frb1_bist_failure|frb2_hang_in_post|frb3_startup_failure|smbios_uncorrectable_error|uncorrectable_machine_check|uncorrectable_ecc|parity|scrub_failed|correctable_ecc_limit_reached|critical_overtemperature|redundancy_lost|insufficient_resources|pci_perr|pci_serr|bus_uncorrectable_error|bus_fatal_error|fatal_nmi|front_panel_nmi|software_nmi|io_channel_check_nmi|bus_timeout|eisa_fail_safe_timeout|undetermined_hardware_failure|fault_status|critical_stop_during_os_load|run_time_critical_stop|ac_lost|soft_power_control_failure|general_chassis_intrusion|drive_bay_intrusion|io_card_area_intrusion|processor_area_intrusion|fan_area_intrusion|critical_from_less_severe|critical_from_nonrecoverable|nonrecoverable_from_less_severe|nonrecoverable|battery_failed|battery_low|limit_exceeded|sensor_failure|fru_failure|controller_offline|controller_unavailable|post_error|post_hang|predictive_failure_asserted|performance_lags|degraded|install_error|noncritical_from_.+|redundancy_degraded|nonredundant_from_.+|degraded_from_.+|unauthorized_dock|bus_correctable_error|bus_degraded|timer_expired|power_down|agent_not_responding|sensor_access_degraded|controller_access_degraded"} == 1
+          or rackwatch_scrapes:bmc_state{state=~"failure_detected|configuration_error|predictive_failure|input_(lost|out_of_range).*"} == 1
+          unless on (cluster, member, sensor, number) rackwatch_scrapes:bmc_state{state=~"presence_detected|drive_presence"}
+          or rackwatch_scrapes:bmc_state{state=~"hard_reset|power_cycle"} == 1
+          and on (cluster, member, sensor, number) rackwatch_scrapes:bmc_sensor_state{state="noncritical"} == 1)
+          unless on (cluster, member, sensor, number) rackwatch_scrapes:bmc_accepted{alert="BmcSensorFault"})
         for: 2m # two readings of the BMC
         keep_firing_for: 5m
         labels: { severity: warning, component: hardware }
@@ -421,13 +487,22 @@ groups:
       # events are new. Aggregated over the logs of one BMC, because many write the same event to two logs.
       - alert: BmcLogCritical
         expr: >-
-          (sum by (cluster, member) (rackwatch_scrapes:bmc_log_recent_faults{kind!~"memory|power_loss"}
+          ((sum by (cluster, member) (rackwatch_scrapes:bmc_log_recent_faults{kind!~"memory|power_loss"}
           or rackwatch_scrapes:bmc_log_recent_faults{kind="power_loss"} unless on (cluster, member) max_over_time(rackwatch_member_maintenance[1h]) == 1) > 0
           or max by (cluster, member) (rackwatch_scrapes:bmc_finding{check="BmcLogCritical"})
           or max by (cluster, member) (rackwatch_scrapes:bmc_log_entries{severity="critical"} - max without (instance, replica, job) (min_over_time(bmc_log_entries{severity="critical"}[1h]))
           or last_over_time(bmc_sel_events_total{kind=~"processor|critical_interrupt"}[1h]) - min_over_time(bmc_sel_events_total{kind=~"processor|critical_interrupt"}[1h]) * (resets(bmc_sel_events_total{kind=~"processor|critical_interrupt"}[1h]) == bool 0)
           and on (cluster, member) rackwatch_scrapes:bmc_sel_events) > 0 unless on (cluster, member) rackwatch_scrapes:bmc_log_recent_faults)
-          unless on (cluster, member) rackwatch_scrapes:bmc_accepted{alert="BmcLogCritical"}
+          unless on (cluster, member) rackwatch_scrapes:bmc_accepted{alert="BmcLogCritical"})
+          * on (cluster, member) group_left (explained) topk by (cluster, member) (1, bmc:rackwatch_alert_explained_info:speaker{alert="BmcLogCritical"})
+          unless on (cluster, member) ALERTS{alertname="BmcLogCritical", alertstate="firing", explained=""}
+          or ignoring (explained) ((sum by (cluster, member) (rackwatch_scrapes:bmc_log_recent_faults{kind!~"memory|power_loss"}
+          or rackwatch_scrapes:bmc_log_recent_faults{kind="power_loss"} unless on (cluster, member) max_over_time(rackwatch_member_maintenance[1h]) == 1) > 0
+          or max by (cluster, member) (rackwatch_scrapes:bmc_finding{check="BmcLogCritical"})
+          or max by (cluster, member) (rackwatch_scrapes:bmc_log_entries{severity="critical"} - max without (instance, replica, job) (min_over_time(bmc_log_entries{severity="critical"}[1h]))
+          or last_over_time(bmc_sel_events_total{kind=~"processor|critical_interrupt"}[1h]) - min_over_time(bmc_sel_events_total{kind=~"processor|critical_interrupt"}[1h]) * (resets(bmc_sel_events_total{kind=~"processor|critical_interrupt"}[1h]) == bool 0)
+          and on (cluster, member) rackwatch_scrapes:bmc_sel_events) > 0 unless on (cluster, member) rackwatch_scrapes:bmc_log_recent_faults)
+          unless on (cluster, member) rackwatch_scrapes:bmc_accepted{alert="BmcLogCritical"})
         for: 1m # the range of the query already delays the alert
         keep_firing_for: 5m
         labels: { severity: warning, component: hardware }
@@ -454,12 +529,20 @@ groups:
       # kinds, to compare with the oldest series.
       - alert: BmcMemoryErrors
         expr: >-
-          (max without (kind) (rackwatch_scrapes:bmc_log_recent_faults{kind="memory"}) > 0
+          ((max without (kind) (rackwatch_scrapes:bmc_log_recent_faults{kind="memory"}) > 0
           or max without (instance, replica, job, kind) (last_over_time(bmc_sel_events_total{kind="memory"}[1h])
           and ignoring (kind) (resets(bmc_sel_events_total{kind="memory"}[1h]) > 0 or count_over_time(bmc_sel_events_total{kind="memory"}[1h]) < ignoring (kind) max without (kind) (count_over_time(bmc_sel_events_total[1h])))
           or last_over_time(bmc_sel_events_total{kind="memory"}[1h]) - min_over_time(bmc_sel_events_total{kind="memory"}[1h])) > 0
           and on (cluster, member) rackwatch_scrapes:bmc_sel_events unless on (cluster, member) rackwatch_scrapes:bmc_log_recent_faults)
-          unless on (cluster, member) rackwatch_scrapes:bmc_accepted{alert="BmcMemoryErrors"}
+          unless on (cluster, member) rackwatch_scrapes:bmc_accepted{alert="BmcMemoryErrors"})
+          * on (cluster, member) group_left (explained) topk by (cluster, member) (1, bmc:rackwatch_alert_explained_info:speaker{alert="BmcMemoryErrors"})
+          unless on (cluster, member) ALERTS{alertname="BmcMemoryErrors", alertstate="firing", explained=""}
+          or ignoring (explained) ((max without (kind) (rackwatch_scrapes:bmc_log_recent_faults{kind="memory"}) > 0
+          or max without (instance, replica, job, kind) (last_over_time(bmc_sel_events_total{kind="memory"}[1h])
+          and ignoring (kind) (resets(bmc_sel_events_total{kind="memory"}[1h]) > 0 or count_over_time(bmc_sel_events_total{kind="memory"}[1h]) < ignoring (kind) max without (kind) (count_over_time(bmc_sel_events_total[1h])))
+          or last_over_time(bmc_sel_events_total{kind="memory"}[1h]) - min_over_time(bmc_sel_events_total{kind="memory"}[1h])) > 0
+          and on (cluster, member) rackwatch_scrapes:bmc_sel_events unless on (cluster, member) rackwatch_scrapes:bmc_log_recent_faults)
+          unless on (cluster, member) rackwatch_scrapes:bmc_accepted{alert="BmcMemoryErrors"})
         for: 2m # the range of the query already delays the alert
         keep_firing_for: 5m
         labels: { severity: warning, component: hardware }

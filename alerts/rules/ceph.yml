@@ -68,7 +68,7 @@ groups:
       # bridge an outage of rackwatch.
       - record: rackwatch_scrapes:ceph_health_warning_before
         expr: >-
-          max without (alertname, alertstate, component, instance, job, maintenance, replica, severity) (ALERTS{alertname="CephHealthWarning", alertstate="firing"})
+          max without (alertname, alertstate, component, explained, instance, job, maintenance, replica, severity) (ALERTS{alertname="CephHealthWarning", alertstate="firing"})
           and on (cluster) (up{exporter="rackwatch"} or up{job="rackwatch"} or up and on (cluster, job, instance) last_over_time(rackwatch_build_info[1d])) == 0
           unless on (cluster) {__name__=~"rackwatch_(build_info|target_up)"}
       - record: rackwatch_scrapes:ceph_pool_quota_bytes_used
@@ -132,12 +132,22 @@ groups:
           unless on (cluster) (rackwatch_scrapes:ceph_pool_pgs_state{state="active"} or rackwatch_scrapes:ceph_data_fresh == 1 unless on (cluster) rackwatch_scrapes:ceph_pgs_inactive > 0)
       - record: rackwatch_scrapes:ceph_pool_used_ratio
         expr: max without (instance, replica, job) (rackwatch_ceph_pool_used_ratio) or rackwatch_scrapes:ceph_pool_used_ratio and on (cluster) ceph:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ceph_pool_used_ratio[5m]) and on (cluster) ceph:rackwatch_scrapes:down
+      # The alerts whose findings an outage reports. They get the label `explained`, unless they have fired without it.
+      - record: ceph:rackwatch_alert_explained_info:speaker
+        expr: >-
+          (rackwatch_alert_explained_info{rule_file="ceph"}
+          or ceph:rackwatch_alert_explained_info:speaker unless on (cluster, job, instance) rackwatch_replica_rank > 0) and on (cluster, job, instance) instance:rackwatch_replica_rank:speaker
 
       - alert: CephQuorumLost
         expr: >-
-          (rackwatch_scrapes:ceph_quorum_lost unless on (cluster) ceph:rackwatch_scrapes:slow or rackwatch_scrapes:ceph_quorum_lost and rackwatch_scrapes:ceph_quorum_lost offset 1m)
+          ((rackwatch_scrapes:ceph_quorum_lost unless on (cluster) ceph:rackwatch_scrapes:slow or rackwatch_scrapes:ceph_quorum_lost and rackwatch_scrapes:ceph_quorum_lost offset 1m)
           unless on (cluster) rackwatch_scrapes:ceph_outage_effect{check="CephQuorumLost"}
-          unless on (cluster) rackwatch_scrapes:ceph_accepted{alert="CephQuorumLost"}
+          unless on (cluster) rackwatch_scrapes:ceph_accepted{alert="CephQuorumLost"})
+          * on (cluster) group_left (explained) topk by (cluster) (1, ceph:rackwatch_alert_explained_info:speaker{alert="CephQuorumLost"})
+          unless on (cluster) ALERTS{alertname="CephQuorumLost", alertstate="firing", explained=""}
+          or ignoring (explained) ((rackwatch_scrapes:ceph_quorum_lost unless on (cluster) ceph:rackwatch_scrapes:slow or rackwatch_scrapes:ceph_quorum_lost and rackwatch_scrapes:ceph_quorum_lost offset 1m)
+          unless on (cluster) rackwatch_scrapes:ceph_outage_effect{check="CephQuorumLost"}
+          unless on (cluster) rackwatch_scrapes:ceph_accepted{alert="CephQuorumLost"})
         for: 1m # monitors elect a new quorum within seconds
         keep_firing_for: 12m # the warnings that it mutes end later, because managers return after the monitors
         labels: { severity: critical, component: ceph }
@@ -167,8 +177,12 @@ groups:
 
       - alert: CephDataStale
         expr: >-
-          (rackwatch_scrapes:ceph_data_fresh == 0)
-          unless on (cluster) rackwatch_scrapes:ceph_accepted{alert="CephDataStale"}
+          ((rackwatch_scrapes:ceph_data_fresh == 0)
+          unless on (cluster) rackwatch_scrapes:ceph_accepted{alert="CephDataStale"})
+          * on (cluster) group_left (explained) topk by (cluster) (1, ceph:rackwatch_alert_explained_info:speaker{alert="CephDataStale"})
+          unless on (cluster) ALERTS{alertname="CephDataStale", alertstate="firing", explained=""}
+          or ignoring (explained) ((rackwatch_scrapes:ceph_data_fresh == 0)
+          unless on (cluster) rackwatch_scrapes:ceph_accepted{alert="CephDataStale"})
         for: 5m # a failover of the manager takes half a minute to a minute
         keep_firing_for: 5m
         labels: { severity: warning, component: ceph }
@@ -194,9 +208,14 @@ groups:
       # cannot join the quorum. Whether rackwatch reaches a monitor only counts while the quorum is unknown.
       - alert: CephMonitorDown
         expr: >-
-          (rackwatch_scrapes:ceph_mon_in_quorum == 0
+          ((rackwatch_scrapes:ceph_mon_in_quorum == 0
           or rackwatch_scrapes:ceph_mon_reachable == 0 unless on (cluster) rackwatch_scrapes:ceph_mon_in_quorum)
-          unless on (cluster, mon) rackwatch_scrapes:ceph_accepted{alert="CephMonitorDown"}
+          unless on (cluster, mon) rackwatch_scrapes:ceph_accepted{alert="CephMonitorDown"})
+          * on (cluster, mon) group_left (explained) topk by (cluster, mon) (1, ceph:rackwatch_alert_explained_info:speaker{alert="CephMonitorDown"})
+          unless on (cluster, mon) ALERTS{alertname="CephMonitorDown", alertstate="firing", explained=""}
+          or ignoring (explained) ((rackwatch_scrapes:ceph_mon_in_quorum == 0
+          or rackwatch_scrapes:ceph_mon_reachable == 0 unless on (cluster) rackwatch_scrapes:ceph_mon_in_quorum)
+          unless on (cluster, mon) rackwatch_scrapes:ceph_accepted{alert="CephMonitorDown"})
         for: 5m # a monitor that restarts is back within seconds
         keep_firing_for: 5m
         labels: { severity: warning, component: ceph, absent: "{{ $labels.member }}", scope: member }
@@ -219,8 +238,12 @@ groups:
 
       - alert: CephFilesystemDown
         expr: >-
-          (rackwatch_scrapes:ceph_filesystem_ranks == 0)
-          unless on (cluster, filesystem) rackwatch_scrapes:ceph_accepted{alert="CephFilesystemDown"}
+          ((rackwatch_scrapes:ceph_filesystem_ranks == 0)
+          unless on (cluster, filesystem) rackwatch_scrapes:ceph_accepted{alert="CephFilesystemDown"})
+          * on (cluster, filesystem) group_left (explained) topk by (cluster, filesystem) (1, ceph:rackwatch_alert_explained_info:speaker{alert="CephFilesystemDown"})
+          unless on (cluster, filesystem) ALERTS{alertname="CephFilesystemDown", alertstate="firing", explained=""}
+          or ignoring (explained) ((rackwatch_scrapes:ceph_filesystem_ranks == 0)
+          unless on (cluster, filesystem) rackwatch_scrapes:ceph_accepted{alert="CephFilesystemDown"})
         for: 3m # a standby takes over after 15 seconds and replays its journal
         keep_firing_for: 7m # longer than CephHealthError, which it mutes
         labels: { severity: critical, component: ceph }
@@ -242,7 +265,11 @@ groups:
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       - alert: CephManagersConflict
-        expr: rackwatch_scrapes:ceph_finding{check="CephManagersConflict"} == 1
+        expr: >-
+          (rackwatch_scrapes:ceph_finding{check="CephManagersConflict"} == 1)
+          * on (cluster, thing) group_left (explained) topk by (cluster, thing) (1, ceph:rackwatch_alert_explained_info:speaker{alert="CephManagersConflict"})
+          unless on (cluster, thing) ALERTS{alertname="CephManagersConflict", alertstate="firing", explained=""}
+          or ignoring (explained) (rackwatch_scrapes:ceph_finding{check="CephManagersConflict"} == 1)
         for: 10m # a failover takes less time
         keep_firing_for: 5m
         labels: { severity: warning, component: ceph, absent: "{{ $labels.member }}", scope: member }
@@ -268,9 +295,14 @@ groups:
       # which has only one value here.
       - alert: CephHealthError
         expr: >-
-          (max without (level) (rackwatch_scrapes:ceph_health_check_active{level="error", check!~"AUTH_EMERGENCY_CIPHERS.*|AUTH_INSECURE_.*(KEY|TICKETS).*"}) == 1
+          ((max without (level) (rackwatch_scrapes:ceph_health_check_active{level="error", check!~"AUTH_EMERGENCY_CIPHERS.*|AUTH_INSECURE_.*(KEY|TICKETS).*"}) == 1
           or label_replace(max without (state) (rackwatch_scrapes:ceph_health_state{state="error"}) unless on (cluster) rackwatch_scrapes:ceph_health_check_active{level="error"}, "check", "HEALTH_ERR", "", "") == 1)
-          unless on (cluster, check) rackwatch_scrapes:ceph_accepted{alert="CephHealthError"}
+          unless on (cluster, check) rackwatch_scrapes:ceph_accepted{alert="CephHealthError"})
+          * on (cluster, check) group_left (explained) topk by (cluster, check) (1, ceph:rackwatch_alert_explained_info:speaker{alert="CephHealthError"})
+          unless on (cluster, check) ALERTS{alertname="CephHealthError", alertstate="firing", explained=""}
+          or ignoring (explained) ((max without (level) (rackwatch_scrapes:ceph_health_check_active{level="error", check!~"AUTH_EMERGENCY_CIPHERS.*|AUTH_INSECURE_.*(KEY|TICKETS).*"}) == 1
+          or label_replace(max without (state) (rackwatch_scrapes:ceph_health_state{state="error"}) unless on (cluster) rackwatch_scrapes:ceph_health_check_active{level="error"}, "check", "HEALTH_ERR", "", "") == 1)
+          unless on (cluster, check) rackwatch_scrapes:ceph_accepted{alert="CephHealthError"})
         for: 5m # health checks appear and disappear while daemons start
         keep_firing_for: 5m
         labels: { severity: critical, component: ceph }
@@ -295,8 +327,12 @@ groups:
       # Managers before 16.2.8 only report that there is a warning, without its name.
       - alert: CephHealthWarning
         expr: >-
-          (label_replace(rackwatch_scrapes:ceph_health_warning or rackwatch_scrapes:ceph_health_warning_before, "maintenance", "expected", "check", "MON_(DOWN|NETSPLIT)|MGR_DOWN|OSD_([A-Z_]+_)?DOWN|OSD_SLOW_PING_TIME_.*|PG_(AVAILABILITY|DEGRADED)|OBJECT_MISPLACED|TOO_FEW_OSDS|FS_(DEGRADED|WITH_FAILED_MDS)|MDS_(INSUFFICIENT_STANDBY|UP_LESS_THAN_MAX)|HOST_IN_MAINTENANCE|CEPHADM_.*|NVMEOF_GATEWAY_DOWN|(DEGRADED|RECOVERING)_STRETCH_MODE|OSD(MAP)?_FLAGS|UPGRADE_.*|HEALTH_WARN") == 1)
-          unless on (cluster, check) rackwatch_scrapes:ceph_accepted{alert="CephHealthWarning"}
+          ((label_replace(rackwatch_scrapes:ceph_health_warning or rackwatch_scrapes:ceph_health_warning_before, "maintenance", "expected", "check", "MON_(DOWN|NETSPLIT)|MGR_DOWN|OSD_([A-Z_]+_)?DOWN|OSD_SLOW_PING_TIME_.*|PG_(AVAILABILITY|DEGRADED)|OBJECT_MISPLACED|TOO_FEW_OSDS|FS_(DEGRADED|WITH_FAILED_MDS)|MDS_(INSUFFICIENT_STANDBY|UP_LESS_THAN_MAX)|HOST_IN_MAINTENANCE|CEPHADM_.*|NVMEOF_GATEWAY_DOWN|(DEGRADED|RECOVERING)_STRETCH_MODE|OSD(MAP)?_FLAGS|UPGRADE_.*|HEALTH_WARN") == 1)
+          unless on (cluster, check) rackwatch_scrapes:ceph_accepted{alert="CephHealthWarning"})
+          * on (cluster, check) group_left (explained) topk by (cluster, check) (1, ceph:rackwatch_alert_explained_info:speaker{alert="CephHealthWarning"})
+          unless on (cluster, check) ALERTS{alertname="CephHealthWarning", alertstate="firing", explained=""}
+          or ignoring (explained) ((label_replace(rackwatch_scrapes:ceph_health_warning or rackwatch_scrapes:ceph_health_warning_before, "maintenance", "expected", "check", "MON_(DOWN|NETSPLIT)|MGR_DOWN|OSD_([A-Z_]+_)?DOWN|OSD_SLOW_PING_TIME_.*|PG_(AVAILABILITY|DEGRADED)|OBJECT_MISPLACED|TOO_FEW_OSDS|FS_(DEGRADED|WITH_FAILED_MDS)|MDS_(INSUFFICIENT_STANDBY|UP_LESS_THAN_MAX)|HOST_IN_MAINTENANCE|CEPHADM_.*|NVMEOF_GATEWAY_DOWN|(DEGRADED|RECOVERING)_STRETCH_MODE|OSD(MAP)?_FLAGS|UPGRADE_.*|HEALTH_WARN") == 1)
+          unless on (cluster, check) rackwatch_scrapes:ceph_accepted{alert="CephHealthWarning"})
         for: 15m # many checks end by themselves, such as a late scrub, and a daemon restarts in less time
         keep_firing_for: 1m # shorter than CephOsdDown and CephMonitorDown, which mute it
         labels: { severity: warning, component: ceph }
@@ -381,8 +417,12 @@ groups:
 
       - alert: CephWritesRefused
         expr: >-
-          (rackwatch_scrapes:ceph_writes_refused unless on (cluster) ceph:rackwatch_scrapes:slow or rackwatch_scrapes:ceph_writes_refused and rackwatch_scrapes:ceph_writes_refused offset 1m)
-          unless on (cluster, check) rackwatch_scrapes:ceph_accepted{alert="CephWritesRefused"}
+          ((rackwatch_scrapes:ceph_writes_refused unless on (cluster) ceph:rackwatch_scrapes:slow or rackwatch_scrapes:ceph_writes_refused and rackwatch_scrapes:ceph_writes_refused offset 1m)
+          unless on (cluster, check) rackwatch_scrapes:ceph_accepted{alert="CephWritesRefused"})
+          * on (cluster, check) group_left (explained) topk by (cluster, check) (1, ceph:rackwatch_alert_explained_info:speaker{alert="CephWritesRefused"})
+          unless on (cluster, check) ALERTS{alertname="CephWritesRefused", alertstate="firing", explained=""}
+          or ignoring (explained) ((rackwatch_scrapes:ceph_writes_refused unless on (cluster) ceph:rackwatch_scrapes:slow or rackwatch_scrapes:ceph_writes_refused and rackwatch_scrapes:ceph_writes_refused offset 1m)
+          unless on (cluster, check) rackwatch_scrapes:ceph_accepted{alert="CephWritesRefused"})
         for: 1m # none of these faults ends by itself
         keep_firing_for: 7m # longer than CephHealthError, which it mutes
         labels: { severity: critical, component: ceph }
@@ -416,12 +456,20 @@ groups:
       # pools.
       - alert: CephPaused
         expr: >-
-          (max by (cluster) (rackwatch_scrapes:ceph_flag_set{flag=~"pause|pauserd|pausewr|full"}) == 1
+          ((max by (cluster) (rackwatch_scrapes:ceph_flag_set{flag=~"pause|pauserd|pausewr|full"}) == 1
           or max by (cluster) (rackwatch_scrapes:ceph_health_check_active{check="OSDMAP_FLAGS"}) == 1
           unless on (cluster) (rackwatch_scrapes:ceph_flag_set == 1 or rackwatch_scrapes:ceph_flag_set{flag="pauserd"})
           and on (cluster) rackwatch_scrapes:ceph_operations == 0
           and on (cluster) quantile_over_time(0.5, sum by (cluster) (rate(rackwatch_ceph_pool_operations_total[5m]))[1d:5m]) > 0)
-          unless on (cluster) rackwatch_scrapes:ceph_accepted{alert="CephPaused"}
+          unless on (cluster) rackwatch_scrapes:ceph_accepted{alert="CephPaused"})
+          * on (cluster) group_left (explained) topk by (cluster) (1, ceph:rackwatch_alert_explained_info:speaker{alert="CephPaused"})
+          unless on (cluster) ALERTS{alertname="CephPaused", alertstate="firing", explained=""}
+          or ignoring (explained) ((max by (cluster) (rackwatch_scrapes:ceph_flag_set{flag=~"pause|pauserd|pausewr|full"}) == 1
+          or max by (cluster) (rackwatch_scrapes:ceph_health_check_active{check="OSDMAP_FLAGS"}) == 1
+          unless on (cluster) (rackwatch_scrapes:ceph_flag_set == 1 or rackwatch_scrapes:ceph_flag_set{flag="pauserd"})
+          and on (cluster) rackwatch_scrapes:ceph_operations == 0
+          and on (cluster) quantile_over_time(0.5, sum by (cluster) (rate(rackwatch_ceph_pool_operations_total[5m]))[1d:5m]) > 0)
+          unless on (cluster) rackwatch_scrapes:ceph_accepted{alert="CephPaused"})
         for: 2m # time to correct a mistake
         keep_firing_for: 5m
         labels: { severity: critical, component: ceph }
@@ -446,8 +494,12 @@ groups:
       # notieragent and noautoscale do not prevent recovery; CephHealthWarning reports them.
       - alert: CephFlagLeftSet
         expr: >-
-          (rackwatch_scrapes:ceph_flag_set{flag!~"noscrub|nodeep_scrub|nosnaptrim|notieragent|noautoscale|pause|pauserd|pausewr|full"} == 1)
-          unless on (cluster, flag) rackwatch_scrapes:ceph_accepted{alert="CephFlagLeftSet"}
+          ((rackwatch_scrapes:ceph_flag_set{flag!~"noscrub|nodeep_scrub|nosnaptrim|notieragent|noautoscale|pause|pauserd|pausewr|full"} == 1)
+          unless on (cluster, flag) rackwatch_scrapes:ceph_accepted{alert="CephFlagLeftSet"})
+          * on (cluster, flag) group_left (explained) topk by (cluster, flag) (1, ceph:rackwatch_alert_explained_info:speaker{alert="CephFlagLeftSet"})
+          unless on (cluster, flag) ALERTS{alertname="CephFlagLeftSet", alertstate="firing", explained=""}
+          or ignoring (explained) ((rackwatch_scrapes:ceph_flag_set{flag!~"noscrub|nodeep_scrub|nosnaptrim|notieragent|noautoscale|pause|pauserd|pausewr|full"} == 1)
+          unless on (cluster, flag) rackwatch_scrapes:ceph_accepted{alert="CephFlagLeftSet"})
         for: 1h # work on an OSD takes less time
         keep_firing_for: 5m
         labels: { severity: warning, component: ceph, maintenance: expected }
@@ -488,8 +540,12 @@ groups:
       # An OSD that was destroyed or has never started has no member and device class.
       - alert: CephOsdDown
         expr: >-
-          (rackwatch_scrapes:ceph_osd_up == 0)
-          unless on (cluster, osd) rackwatch_scrapes:ceph_accepted{alert="CephOsdDown"}
+          ((rackwatch_scrapes:ceph_osd_up == 0)
+          unless on (cluster, osd) rackwatch_scrapes:ceph_accepted{alert="CephOsdDown"})
+          * on (cluster, osd) group_left (explained) topk by (cluster, osd) (1, ceph:rackwatch_alert_explained_info:speaker{alert="CephOsdDown"})
+          unless on (cluster, osd) ALERTS{alertname="CephOsdDown", alertstate="firing", explained=""}
+          or ignoring (explained) ((rackwatch_scrapes:ceph_osd_up == 0)
+          unless on (cluster, osd) rackwatch_scrapes:ceph_accepted{alert="CephOsdDown"})
         for: 5m # an OSD restarts within one or two minutes
         keep_firing_for: 5m
         labels: { severity: warning, component: ceph, absent: "{{ $labels.member }}", scope: member }
@@ -515,8 +571,12 @@ groups:
       # starts to move its data.
       - alert: CephOsdFlapping
         expr: >-
-          (rackwatch_scrapes:ceph_osd_up_changes30m >= 4)
-          unless on (cluster, osd) rackwatch_scrapes:ceph_accepted{alert="CephOsdFlapping"}
+          ((rackwatch_scrapes:ceph_osd_up_changes30m >= 4)
+          unless on (cluster, osd) rackwatch_scrapes:ceph_accepted{alert="CephOsdFlapping"})
+          * on (cluster, osd) group_left (explained) topk by (cluster, osd) (1, ceph:rackwatch_alert_explained_info:speaker{alert="CephOsdFlapping"})
+          unless on (cluster, osd) ALERTS{alertname="CephOsdFlapping", alertstate="firing", explained=""}
+          or ignoring (explained) ((rackwatch_scrapes:ceph_osd_up_changes30m >= 4)
+          unless on (cluster, osd) rackwatch_scrapes:ceph_accepted{alert="CephOsdFlapping"})
         for: 1m # the range of the query already delays the alert
         keep_firing_for: 15m # an OSD that has been up for a while may still be unstable
         labels: { severity: warning, component: ceph }
@@ -542,9 +602,14 @@ groups:
       # Aggregated like in CephOsdNearlyFull.
       - alert: CephOsdFull
         expr: >-
-          (rackwatch_scrapes:ceph_osd_used_ratio > 0.9
+          ((rackwatch_scrapes:ceph_osd_used_ratio > 0.9
           or rackwatch_scrapes:ceph_osd_used_ratio > on (cluster) group_left () (max by (cluster) (rackwatch_scrapes:ceph_full_ratio{threshold="full"}) - 0.05))
-          unless on (cluster, osd) rackwatch_scrapes:ceph_accepted{alert="CephOsdFull"}
+          unless on (cluster, osd) rackwatch_scrapes:ceph_accepted{alert="CephOsdFull"})
+          * on (cluster, osd) group_left (explained) topk by (cluster, osd) (1, ceph:rackwatch_alert_explained_info:speaker{alert="CephOsdFull"})
+          unless on (cluster, osd) ALERTS{alertname="CephOsdFull", alertstate="firing", explained=""}
+          or ignoring (explained) ((rackwatch_scrapes:ceph_osd_used_ratio > 0.9
+          or rackwatch_scrapes:ceph_osd_used_ratio > on (cluster) group_left () (max by (cluster) (rackwatch_scrapes:ceph_full_ratio{threshold="full"}) - 0.05))
+          unless on (cluster, osd) rackwatch_scrapes:ceph_accepted{alert="CephOsdFull"})
         for: 5m # short, because the remaining space can run out within minutes
         keep_firing_for: 7m # longer than CephOsdNearlyFull, which it mutes
         labels: { severity: critical, component: ceph }
@@ -571,9 +636,14 @@ groups:
       # ratios, because they apply to the whole cluster, and two rackwatch replicas may label them differently.
       - alert: CephOsdNearlyFull
         expr: >-
-          (rackwatch_scrapes:ceph_osd_used_ratio > 0.8
+          ((rackwatch_scrapes:ceph_osd_used_ratio > 0.8
           or rackwatch_scrapes:ceph_osd_used_ratio > on (cluster) group_left () max by (cluster) (rackwatch_scrapes:ceph_full_ratio{threshold="nearfull"}))
-          unless on (cluster, osd) rackwatch_scrapes:ceph_accepted{alert="CephOsdNearlyFull"}
+          unless on (cluster, osd) rackwatch_scrapes:ceph_accepted{alert="CephOsdNearlyFull"})
+          * on (cluster, osd) group_left (explained) topk by (cluster, osd) (1, ceph:rackwatch_alert_explained_info:speaker{alert="CephOsdNearlyFull"})
+          unless on (cluster, osd) ALERTS{alertname="CephOsdNearlyFull", alertstate="firing", explained=""}
+          or ignoring (explained) ((rackwatch_scrapes:ceph_osd_used_ratio > 0.8
+          or rackwatch_scrapes:ceph_osd_used_ratio > on (cluster) group_left () max by (cluster) (rackwatch_scrapes:ceph_full_ratio{threshold="nearfull"}))
+          unless on (cluster, osd) rackwatch_scrapes:ceph_accepted{alert="CephOsdNearlyFull"})
         for: 15m # recovery temporarily fills OSDs
         keep_firing_for: 5m
         labels: { severity: warning, component: ceph }
@@ -598,8 +668,12 @@ groups:
       # A daemon reports an operation as slow after 30 s. With a failing disk, slow operations persist.
       - alert: CephSlowOps
         expr: >-
-          (rackwatch_scrapes:ceph_daemon_slow_ops > 0)
-          unless on (cluster, daemon) rackwatch_scrapes:ceph_accepted{alert="CephSlowOps"}
+          ((rackwatch_scrapes:ceph_daemon_slow_ops > 0)
+          unless on (cluster, daemon) rackwatch_scrapes:ceph_accepted{alert="CephSlowOps"})
+          * on (cluster, daemon) group_left (explained) topk by (cluster, daemon) (1, ceph:rackwatch_alert_explained_info:speaker{alert="CephSlowOps"})
+          unless on (cluster, daemon) ALERTS{alertname="CephSlowOps", alertstate="firing", explained=""}
+          or ignoring (explained) ((rackwatch_scrapes:ceph_daemon_slow_ops > 0)
+          unless on (cluster, daemon) rackwatch_scrapes:ceph_accepted{alert="CephSlowOps"})
         for: 5m # peering after a reboot slows some operations down for a minute
         keep_firing_for: 5m
         labels: { severity: warning, component: ceph }
@@ -649,7 +723,11 @@ groups:
           last_seen_local: '{{ range printf "time() + ceph:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
 
       - alert: CephWritesStalled
-        expr: rackwatch_scrapes:ceph_finding{check="CephWritesStalled"} == 1
+        expr: >-
+          (rackwatch_scrapes:ceph_finding{check="CephWritesStalled"} == 1)
+          * on (cluster, thing) group_left (explained) topk by (cluster, thing) (1, ceph:rackwatch_alert_explained_info:speaker{alert="CephWritesStalled"})
+          unless on (cluster, thing) ALERTS{alertname="CephWritesStalled", alertstate="firing", explained=""}
+          or ignoring (explained) (rackwatch_scrapes:ceph_finding{check="CephWritesStalled"} == 1)
         for: 3m # peering after a reboot blocks some operations for a minute
         keep_firing_for: 5m
         labels: { severity: critical, component: ceph }
@@ -672,7 +750,11 @@ groups:
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       - alert: CephClientEvicted
-        expr: rackwatch_scrapes:ceph_finding{check="CephClientEvicted"} == 1
+        expr: >-
+          (rackwatch_scrapes:ceph_finding{check="CephClientEvicted"} == 1)
+          * on (cluster, thing) group_left (explained) topk by (cluster, thing) (1, ceph:rackwatch_alert_explained_info:speaker{alert="CephClientEvicted"})
+          unless on (cluster, thing) ALERTS{alertname="CephClientEvicted", alertstate="firing", explained=""}
+          or ignoring (explained) (rackwatch_scrapes:ceph_finding{check="CephClientEvicted"} == 1)
         for: 2m # a server that has failed is reported first
         keep_firing_for: 5m
         labels: { severity: warning, component: ceph, absent: "{{ $labels.member }}", scope: member }
@@ -695,8 +777,12 @@ groups:
 
       - alert: CephObjectsUnfound
         expr: >-
-          (rackwatch_scrapes:ceph_objects_unfound > 0)
-          unless on (cluster) rackwatch_scrapes:ceph_accepted{alert="CephObjectsUnfound"}
+          ((rackwatch_scrapes:ceph_objects_unfound > 0)
+          unless on (cluster) rackwatch_scrapes:ceph_accepted{alert="CephObjectsUnfound"})
+          * on (cluster) group_left (explained) topk by (cluster) (1, ceph:rackwatch_alert_explained_info:speaker{alert="CephObjectsUnfound"})
+          unless on (cluster) ALERTS{alertname="CephObjectsUnfound", alertstate="firing", explained=""}
+          or ignoring (explained) ((rackwatch_scrapes:ceph_objects_unfound > 0)
+          unless on (cluster) rackwatch_scrapes:ceph_accepted{alert="CephObjectsUnfound"})
         for: 5m # Ceph searches for copies while an OSD starts
         keep_firing_for: 7m # longer than CephHealthError, which it mutes
         labels: { severity: critical, component: ceph }
@@ -724,12 +810,20 @@ groups:
       # placement group without any remaining OSD keeps its last state and is stale.
       - alert: CephPgsInactive
         expr: >-
-          (max without (check, member, thing, name) (label_replace(rackwatch_scrapes:ceph_finding{check="CephPgsInactive"}, "pool", "$1", "thing", "cephpool[.](.+)"))
+          ((max without (check, member, thing, name) (label_replace(rackwatch_scrapes:ceph_finding{check="CephPgsInactive"}, "pool", "$1", "thing", "cephpool[.](.+)"))
           or rackwatch_scrapes:ceph_pool_pgs - max without (state) (rackwatch_scrapes:ceph_pool_pgs_state{state="active"}) > 0
           or max without (state) (rackwatch_scrapes:ceph_pool_pgs_state{state="stale"}) > 0
           or on (cluster, pool) rackwatch_scrapes:ceph_pgs_inactive_before
           or on (cluster) rackwatch_scrapes:ceph_pgs_inactive > 0)
-          unless on (cluster, pool) rackwatch_scrapes:ceph_accepted{alert="CephPgsInactive"}
+          unless on (cluster, pool) rackwatch_scrapes:ceph_accepted{alert="CephPgsInactive"})
+          * on (cluster, pool) group_left (explained) topk by (cluster, pool) (1, ceph:rackwatch_alert_explained_info:speaker{alert="CephPgsInactive"})
+          unless on (cluster, pool) ALERTS{alertname="CephPgsInactive", alertstate="firing", explained=""}
+          or ignoring (explained) ((max without (check, member, thing, name) (label_replace(rackwatch_scrapes:ceph_finding{check="CephPgsInactive"}, "pool", "$1", "thing", "cephpool[.](.+)"))
+          or rackwatch_scrapes:ceph_pool_pgs - max without (state) (rackwatch_scrapes:ceph_pool_pgs_state{state="active"}) > 0
+          or max without (state) (rackwatch_scrapes:ceph_pool_pgs_state{state="stale"}) > 0
+          or on (cluster, pool) rackwatch_scrapes:ceph_pgs_inactive_before
+          or on (cluster) rackwatch_scrapes:ceph_pgs_inactive > 0)
+          unless on (cluster, pool) rackwatch_scrapes:ceph_accepted{alert="CephPgsInactive"})
         for: 5m # placement groups peer for seconds when an OSD stops or starts; a new pool takes a minute
         keep_firing_for: 7m # longer than CephHealthError, which it mutes
         labels: { severity: critical, component: ceph }
@@ -756,8 +850,12 @@ groups:
 
       - alert: CephPgsInconsistent
         expr: >-
-          (max without (state) (rackwatch_scrapes:ceph_pool_pgs_state{state="inconsistent"}) > 0)
-          unless on (cluster, pool) rackwatch_scrapes:ceph_accepted{alert="CephPgsInconsistent"}
+          ((max without (state) (rackwatch_scrapes:ceph_pool_pgs_state{state="inconsistent"}) > 0)
+          unless on (cluster, pool) rackwatch_scrapes:ceph_accepted{alert="CephPgsInconsistent"})
+          * on (cluster, pool) group_left (explained) topk by (cluster, pool) (1, ceph:rackwatch_alert_explained_info:speaker{alert="CephPgsInconsistent"})
+          unless on (cluster, pool) ALERTS{alertname="CephPgsInconsistent", alertstate="firing", explained=""}
+          or ignoring (explained) ((max without (state) (rackwatch_scrapes:ceph_pool_pgs_state{state="inconsistent"}) > 0)
+          unless on (cluster, pool) rackwatch_scrapes:ceph_accepted{alert="CephPgsInconsistent"})
         for: 15m # a repair may already be running
         keep_firing_for: 5m
         labels: { severity: warning, component: ceph }
@@ -782,8 +880,12 @@ groups:
       # clients that write hang.
       - alert: CephPoolNearQuota
         expr: >-
-          (rackwatch_scrapes:ceph_pool_quota_bytes_used >= 0.9 or rackwatch_scrapes:ceph_pool_quota_objects_used >= 0.9)
-          unless on (cluster, pool) rackwatch_scrapes:ceph_accepted{alert="CephPoolNearQuota"}
+          ((rackwatch_scrapes:ceph_pool_quota_bytes_used >= 0.9 or rackwatch_scrapes:ceph_pool_quota_objects_used >= 0.9)
+          unless on (cluster, pool) rackwatch_scrapes:ceph_accepted{alert="CephPoolNearQuota"})
+          * on (cluster, pool) group_left (explained) topk by (cluster, pool) (1, ceph:rackwatch_alert_explained_info:speaker{alert="CephPoolNearQuota"})
+          unless on (cluster, pool) ALERTS{alertname="CephPoolNearQuota", alertstate="firing", explained=""}
+          or ignoring (explained) ((rackwatch_scrapes:ceph_pool_quota_bytes_used >= 0.9 or rackwatch_scrapes:ceph_pool_quota_objects_used >= 0.9)
+          unless on (cluster, pool) rackwatch_scrapes:ceph_accepted{alert="CephPoolNearQuota"})
         for: 5m # ignores a large file that is soon deleted
         keep_firing_for: 5m
         labels: { severity: warning, component: ceph }

@@ -45,12 +45,22 @@ groups:
         expr: max without (instance, replica, job) (dns_answer_correct) or rackwatch_scrapes:dns_answer_correct and on (cluster) dns:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:dns_answer_correct[5m]) and on (cluster) dns:rackwatch_scrapes:down
       - record: rackwatch_scrapes:dns_zone_serial_lag
         expr: max without (instance, replica, job) (dns_zone_serial_lag) or rackwatch_scrapes:dns_zone_serial_lag and on (cluster) dns:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:dns_zone_serial_lag[5m]) and on (cluster) dns:rackwatch_scrapes:down
+      # The alerts whose findings an outage reports. They get the label `explained`, unless they have fired without it.
+      - record: dns:rackwatch_alert_explained_info:speaker
+        expr: >-
+          (rackwatch_alert_explained_info{rule_file="dns"}
+          or dns:rackwatch_alert_explained_info:speaker unless on (cluster, job, instance) rackwatch_replica_rank > 0) and on (cluster, job, instance) instance:rackwatch_replica_rank:speaker
 
       - alert: DnsServiceDown
         expr: >-
-          (rackwatch_scrapes:dns_service_down unless on (cluster) dns:rackwatch_scrapes:slow or rackwatch_scrapes:dns_service_down and rackwatch_scrapes:dns_service_down offset 1m)
+          ((rackwatch_scrapes:dns_service_down unless on (cluster) dns:rackwatch_scrapes:slow or rackwatch_scrapes:dns_service_down and rackwatch_scrapes:dns_service_down offset 1m)
           unless on (cluster) rackwatch_scrapes:dns_outage_effect{check="DnsServiceDown"}
-          unless on (cluster, role, name) rackwatch_scrapes:dns_accepted{alert="DnsServiceDown"}
+          unless on (cluster, role, name) rackwatch_scrapes:dns_accepted{alert="DnsServiceDown"})
+          * on (cluster, role, name) group_left (explained) topk by (cluster, role, name) (1, dns:rackwatch_alert_explained_info:speaker{alert="DnsServiceDown"})
+          unless on (cluster, role, name) ALERTS{alertname="DnsServiceDown", alertstate="firing", explained=""}
+          or ignoring (explained) ((rackwatch_scrapes:dns_service_down unless on (cluster) dns:rackwatch_scrapes:slow or rackwatch_scrapes:dns_service_down and rackwatch_scrapes:dns_service_down offset 1m)
+          unless on (cluster) rackwatch_scrapes:dns_outage_effect{check="DnsServiceDown"}
+          unless on (cluster, role, name) rackwatch_scrapes:dns_accepted{alert="DnsServiceDown"})
         for: 1m # a route moves to the next server within seconds
         keep_firing_for: 7m # the alerts that it mutes end later, because their data is read once a minute
         labels: { severity: critical, component: services }
@@ -81,8 +91,12 @@ groups:
 
       - alert: DnsOriginDown
         expr: >-
-          (rackwatch_scrapes:dns_up{role!="anycast"} == 0)
-          unless on (cluster, role, project, name) rackwatch_scrapes:dns_accepted{alert="DnsOriginDown"}
+          ((rackwatch_scrapes:dns_up{role!="anycast"} == 0)
+          unless on (cluster, role, project, name) rackwatch_scrapes:dns_accepted{alert="DnsOriginDown"})
+          * on (cluster, role, project, name) group_left (explained) topk by (cluster, role, project, name) (1, dns:rackwatch_alert_explained_info:speaker{alert="DnsOriginDown"})
+          unless on (cluster, role, project, name) ALERTS{alertname="DnsOriginDown", alertstate="firing", explained=""}
+          or ignoring (explained) ((rackwatch_scrapes:dns_up{role!="anycast"} == 0)
+          unless on (cluster, role, project, name) rackwatch_scrapes:dns_accepted{alert="DnsOriginDown"})
         for: 2m # longer than a restart, or the start of a container that was moved
         keep_firing_for: 7m # NsdDown and UnboundDown, which it mutes, end later: their data is read once a minute
         labels: { severity: warning, component: services, absent: "{{ $labels.member }}", scope: member }
@@ -107,8 +121,12 @@ groups:
       # Queries to the anycast address reach different servers, so an unknown server answers only some of them.
       - alert: DnsOriginMismatch
         expr: >-
-          (rackwatch_scrapes:dns_anycast_server_known_min10m == 0)
-          unless on (cluster, name) rackwatch_scrapes:dns_accepted{alert="DnsOriginMismatch"}
+          ((rackwatch_scrapes:dns_anycast_server_known_min10m == 0)
+          unless on (cluster, name) rackwatch_scrapes:dns_accepted{alert="DnsOriginMismatch"})
+          * on (cluster, name) group_left (explained) topk by (cluster, name) (1, dns:rackwatch_alert_explained_info:speaker{alert="DnsOriginMismatch"})
+          unless on (cluster, name) ALERTS{alertname="DnsOriginMismatch", alertstate="firing", explained=""}
+          or ignoring (explained) ((rackwatch_scrapes:dns_anycast_server_known_min10m == 0)
+          unless on (cluster, name) rackwatch_scrapes:dns_accepted{alert="DnsOriginMismatch"})
         for: 15m # a new server is unknown for a minute after its route appears, and the 10m minimum stays 0 for ten more
         keep_firing_for: 5m
         labels: { severity: warning, component: services }
@@ -130,7 +148,11 @@ groups:
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       - alert: DnsTcpFailing
-        expr: rackwatch_scrapes:dns_finding{check="DnsTcpFailing"} == 1
+        expr: >-
+          (rackwatch_scrapes:dns_finding{check="DnsTcpFailing"} == 1)
+          * on (cluster, thing) group_left (explained) topk by (cluster, thing) (1, dns:rackwatch_alert_explained_info:speaker{alert="DnsTcpFailing"})
+          unless on (cluster, thing) ALERTS{alertname="DnsTcpFailing", alertstate="firing", explained=""}
+          or ignoring (explained) (rackwatch_scrapes:dns_finding{check="DnsTcpFailing"} == 1)
         for: 10m # a restart, and a few lost packets
         keep_firing_for: 5m
         labels: { severity: warning, component: services, absent: "{{ $labels.member }}", scope: member }
@@ -152,7 +174,11 @@ groups:
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       - alert: DnsRecursionFailing
-        expr: rackwatch_scrapes:dns_finding{check="DnsRecursionFailing"} == 1
+        expr: >-
+          (rackwatch_scrapes:dns_finding{check="DnsRecursionFailing"} == 1)
+          * on (cluster, thing) group_left (explained) topk by (cluster, thing) (1, dns:rackwatch_alert_explained_info:speaker{alert="DnsRecursionFailing"})
+          unless on (cluster, thing) ALERTS{alertname="DnsRecursionFailing", alertstate="firing", explained=""}
+          or ignoring (explained) (rackwatch_scrapes:dns_finding{check="DnsRecursionFailing"} == 1)
         for: 5m # a route change or a restart of the uplink
         keep_firing_for: 5m
         labels: { severity: warning, component: services, absent: "{{ $labels.member }}", scope: member }
@@ -175,9 +201,14 @@ groups:
 
       - alert: DnsAnswerWrong
         expr: >-
-          (rackwatch_scrapes:dns_answer_correct{role!="anycast"} == 0
+          ((rackwatch_scrapes:dns_answer_correct{role!="anycast"} == 0
           and on (cluster, project, name, role) rackwatch_scrapes:dns_up == 1)
-          unless on (cluster, role, project, name) rackwatch_scrapes:dns_accepted{alert="DnsAnswerWrong"}
+          unless on (cluster, role, project, name) rackwatch_scrapes:dns_accepted{alert="DnsAnswerWrong"})
+          * on (cluster, role, project, name) group_left (explained) topk by (cluster, role, project, name) (1, dns:rackwatch_alert_explained_info:speaker{alert="DnsAnswerWrong"})
+          unless on (cluster, role, project, name) ALERTS{alertname="DnsAnswerWrong", alertstate="firing", explained=""}
+          or ignoring (explained) ((rackwatch_scrapes:dns_answer_correct{role!="anycast"} == 0
+          and on (cluster, project, name, role) rackwatch_scrapes:dns_up == 1)
+          unless on (cluster, role, project, name) rackwatch_scrapes:dns_accepted{alert="DnsAnswerWrong"})
         for: 5m # ignores a resolver whose default route has just changed, and a zone that is loading
         keep_firing_for: 5m
         labels: { severity: warning, component: services }
@@ -205,8 +236,12 @@ groups:
       # zone.
       - alert: DnsSerialLag
         expr: >-
-          (rackwatch_scrapes:dns_zone_serial_lag > 0 unless resets(rackwatch_scrapes:dns_zone_serial_lag[10m]) > 0)
-          unless on (cluster, project, name, zone) rackwatch_scrapes:dns_accepted{alert="DnsSerialLag"}
+          ((rackwatch_scrapes:dns_zone_serial_lag > 0 unless resets(rackwatch_scrapes:dns_zone_serial_lag[10m]) > 0)
+          unless on (cluster, project, name, zone) rackwatch_scrapes:dns_accepted{alert="DnsSerialLag"})
+          * on (cluster, project, name, zone) group_left (explained) topk by (cluster, project, name, zone) (1, dns:rackwatch_alert_explained_info:speaker{alert="DnsSerialLag"})
+          unless on (cluster, project, name, zone) ALERTS{alertname="DnsSerialLag", alertstate="firing", explained=""}
+          or ignoring (explained) ((rackwatch_scrapes:dns_zone_serial_lag > 0 unless resets(rackwatch_scrapes:dns_zone_serial_lag[10m]) > 0)
+          unless on (cluster, project, name, zone) rackwatch_scrapes:dns_accepted{alert="DnsSerialLag"})
         for: 15m # a server that missed the notification checks for changes after the refresh time of the zone
         keep_firing_for: 5m
         labels: { severity: warning, component: services }
@@ -228,7 +263,11 @@ groups:
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       - alert: DnsSerialWentBack
-        expr: rackwatch_scrapes:dns_finding{check="DnsSerialWentBack"} == 1
+        expr: >-
+          (rackwatch_scrapes:dns_finding{check="DnsSerialWentBack"} == 1)
+          * on (cluster, thing) group_left (explained) topk by (cluster, thing) (1, dns:rackwatch_alert_explained_info:speaker{alert="DnsSerialWentBack"})
+          unless on (cluster, thing) ALERTS{alertname="DnsSerialWentBack", alertstate="firing", explained=""}
+          or ignoring (explained) (rackwatch_scrapes:dns_finding{check="DnsSerialWentBack"} == 1)
         for: 15m # a server that starts with an old file fetches the newest version
         keep_firing_for: 5m
         labels: { severity: warning, component: services, absent: "{{ $labels.member }}", scope: member }
@@ -250,7 +289,11 @@ groups:
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       - alert: DnsSignatureExpiring
-        expr: rackwatch_scrapes:dns_finding{check="DnsSignatureExpiring"} == 1
+        expr: >-
+          (rackwatch_scrapes:dns_finding{check="DnsSignatureExpiring"} == 1)
+          * on (cluster, thing) group_left (explained) topk by (cluster, thing) (1, dns:rackwatch_alert_explained_info:speaker{alert="DnsSignatureExpiring"})
+          unless on (cluster, thing) ALERTS{alertname="DnsSignatureExpiring", alertstate="firing", explained=""}
+          or ignoring (explained) (rackwatch_scrapes:dns_finding{check="DnsSignatureExpiring"} == 1)
         for: 30m # time to sign the zone and to transfer it to all servers
         keep_firing_for: 5m
         labels: { severity: warning, component: services, absent: "{{ $labels.member }}", scope: member }
@@ -272,7 +315,11 @@ groups:
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       - alert: DnsDelegationBroken
-        expr: rackwatch_scrapes:dns_finding{check="DnsDelegationBroken"} == 1
+        expr: >-
+          (rackwatch_scrapes:dns_finding{check="DnsDelegationBroken"} == 1)
+          * on (cluster, thing) group_left (explained) topk by (cluster, thing) (1, dns:rackwatch_alert_explained_info:speaker{alert="DnsDelegationBroken"})
+          unless on (cluster, thing) ALERTS{alertname="DnsDelegationBroken", alertstate="firing", explained=""}
+          or ignoring (explained) (rackwatch_scrapes:dns_finding{check="DnsDelegationBroken"} == 1)
         for: 10m # time for a server to fetch the new keys
         keep_firing_for: 5m
         labels: { severity: warning, component: services, absent: "{{ $labels.member }}", scope: member }

@@ -73,13 +73,22 @@ groups:
         expr: rackwatch_scrapes:frr_vrrp_masters != 1
       - record: rackwatch_scrapes:frr_vrrp_state_transitions_increase30m
         expr: max without (instance, replica, job) (increase(frr_vrrp_state_transitions_total[30m]) and frr_vrrp_state_transitions_total) or rackwatch_scrapes:frr_vrrp_state_transitions_increase30m and on (cluster) frr:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:frr_vrrp_state_transitions_increase30m[5m]) and on (cluster) frr:rackwatch_scrapes:down
+      # The alerts whose findings an outage reports. They get the label `explained`, unless they have fired without it.
+      - record: frr:rackwatch_alert_explained_info:speaker
+        expr: >-
+          (rackwatch_alert_explained_info{rule_file="frr"}
+          or frr:rackwatch_alert_explained_info:speaker unless on (cluster, job, instance) rackwatch_replica_rank > 0) and on (cluster, job, instance) instance:rackwatch_replica_rank:speaker
 
       # watchfrr restarts a daemon that crashes repeatedly, so only some scrapes find it down. BgpdCrashing covers
       # bgpd.
       - alert: FrrDaemonDown
         expr: >-
-          (rackwatch_scrapes:frr_daemon_up == 0 or rackwatch_scrapes:frr_daemon_restarts30m >= 3)
-          unless on (cluster, router, daemon) rackwatch_scrapes:frr_accepted{alert="FrrDaemonDown"}
+          ((rackwatch_scrapes:frr_daemon_up == 0 or rackwatch_scrapes:frr_daemon_restarts30m >= 3)
+          unless on (cluster, router, daemon) rackwatch_scrapes:frr_accepted{alert="FrrDaemonDown"})
+          * on (cluster, router, daemon) group_left (explained) topk by (cluster, router, daemon) (1, frr:rackwatch_alert_explained_info:speaker{alert="FrrDaemonDown"})
+          unless on (cluster, router, daemon) ALERTS{alertname="FrrDaemonDown", alertstate="firing", explained=""}
+          or ignoring (explained) ((rackwatch_scrapes:frr_daemon_up == 0 or rackwatch_scrapes:frr_daemon_restarts30m >= 3)
+          unless on (cluster, router, daemon) rackwatch_scrapes:frr_accepted{alert="FrrDaemonDown"})
         for: 2m # watchfrr restarts a stopped daemon within a minute
         keep_firing_for: 5m
         labels: { severity: warning, component: frr }
@@ -150,8 +159,12 @@ groups:
 
       - alert: BgpTransitLost
         expr: >-
-          (rackwatch_scrapes:frr_transit_lost unless on (cluster) frr:rackwatch_scrapes:slow or rackwatch_scrapes:frr_transit_lost and rackwatch_scrapes:frr_transit_lost offset 1m)
-          unless on (cluster) rackwatch_scrapes:frr_accepted{alert="BgpTransitLost"}
+          ((rackwatch_scrapes:frr_transit_lost unless on (cluster) frr:rackwatch_scrapes:slow or rackwatch_scrapes:frr_transit_lost and rackwatch_scrapes:frr_transit_lost offset 1m)
+          unless on (cluster) rackwatch_scrapes:frr_accepted{alert="BgpTransitLost"})
+          * on (cluster) group_left (explained) topk by (cluster) (1, frr:rackwatch_alert_explained_info:speaker{alert="BgpTransitLost"})
+          unless on (cluster) ALERTS{alertname="BgpTransitLost", alertstate="firing", explained=""}
+          or ignoring (explained) ((rackwatch_scrapes:frr_transit_lost unless on (cluster) frr:rackwatch_scrapes:slow or rackwatch_scrapes:frr_transit_lost and rackwatch_scrapes:frr_transit_lost offset 1m)
+          unless on (cluster) rackwatch_scrapes:frr_accepted{alert="BgpTransitLost"})
         for: 1m # longer than a reset of a session
         keep_firing_for: 11m # longer than BgpTransitPeerDown, which it mutes
         labels: { severity: critical, component: frr }
@@ -178,10 +191,16 @@ groups:
       # of the last day, because rackwatch reads the role of a peer later than its state.
       - alert: BgpTransitGone
         expr: >-
-          (max by (cluster, vrf, afi) (max_over_time(frr_bgp_peer_state{safi="unicast"}[1d]) and on (cluster, router, vrf, local_as, peer, peer_as) max_over_time(frr_bgp_peer_info{role="transit"}[1d])) == 1
+          ((max by (cluster, vrf, afi) (max_over_time(frr_bgp_peer_state{safi="unicast"}[1d]) and on (cluster, router, vrf, local_as, peer, peer_as) max_over_time(frr_bgp_peer_info{role="transit"}[1d])) == 1
           unless max by (cluster, vrf, afi) (rackwatch_scrapes:frr_bgp_peer_state{safi="unicast"} and on (cluster, router, vrf, local_as, peer, peer_as) max_over_time(frr_bgp_peer_info{role="transit"}[1d]))
           and on (cluster) rackwatch_scrapes:frr_router_up == 1)
-          unless on (cluster) rackwatch_scrapes:frr_accepted{alert="BgpTransitGone"}
+          unless on (cluster) rackwatch_scrapes:frr_accepted{alert="BgpTransitGone"})
+          * on (cluster) group_left (explained) topk by (cluster) (1, frr:rackwatch_alert_explained_info:speaker{alert="BgpTransitGone"})
+          unless on (cluster) ALERTS{alertname="BgpTransitGone", alertstate="firing", explained=""}
+          or ignoring (explained) ((max by (cluster, vrf, afi) (max_over_time(frr_bgp_peer_state{safi="unicast"}[1d]) and on (cluster, router, vrf, local_as, peer, peer_as) max_over_time(frr_bgp_peer_info{role="transit"}[1d])) == 1
+          unless max by (cluster, vrf, afi) (rackwatch_scrapes:frr_bgp_peer_state{safi="unicast"} and on (cluster, router, vrf, local_as, peer, peer_as) max_over_time(frr_bgp_peer_info{role="transit"}[1d]))
+          and on (cluster) rackwatch_scrapes:frr_router_up == 1)
+          unless on (cluster) rackwatch_scrapes:frr_accepted{alert="BgpTransitGone"})
         for: 2m # a restarted bgpd lists its sessions immediately
         keep_firing_for: 5m
         labels: { severity: critical, component: frr }
@@ -207,9 +226,14 @@ groups:
       # shut down on all routers.
       - alert: BgpTransitPeerDown
         expr: >-
-          (max by (cluster, vrf, afi, peer, peer_as) (rackwatch_scrapes:frr_transit_up) == 0
+          ((max by (cluster, vrf, afi, peer, peer_as) (rackwatch_scrapes:frr_transit_up) == 0
           and on (cluster, vrf, afi, peer) rackwatch_scrapes:frr_bgp_peer_state{safi="unicast"} == 0)
-          unless on (cluster, vrf, peer) rackwatch_scrapes:frr_accepted{alert="BgpTransitPeerDown"}
+          unless on (cluster, vrf, peer) rackwatch_scrapes:frr_accepted{alert="BgpTransitPeerDown"})
+          * on (cluster, vrf, peer) group_left (explained) topk by (cluster, vrf, peer) (1, frr:rackwatch_alert_explained_info:speaker{alert="BgpTransitPeerDown"})
+          unless on (cluster, vrf, peer) ALERTS{alertname="BgpTransitPeerDown", alertstate="firing", explained=""}
+          or ignoring (explained) ((max by (cluster, vrf, afi, peer, peer_as) (rackwatch_scrapes:frr_transit_up) == 0
+          and on (cluster, vrf, afi, peer) rackwatch_scrapes:frr_bgp_peer_state{safi="unicast"} == 0)
+          unless on (cluster, vrf, peer) rackwatch_scrapes:frr_accepted{alert="BgpTransitPeerDown"})
         for: 3m # ignores a reset, and a restart of the only router with a session
         keep_firing_for: 9m # longer than BgpTransitSessionDown, which it mutes
         labels: { severity: warning, component: frr }
@@ -233,8 +257,12 @@ groups:
 
       - alert: BgpTransitSessionDown
         expr: >-
-          (max without (safi) (rackwatch_scrapes:frr_bgp_peer_state{safi="unicast"} and on (cluster, router, vrf, local_as, peer, peer_as) rackwatch_scrapes:frr_bgp_peer_info{role="transit"}) == 0)
-          unless on (cluster, router, vrf, peer) rackwatch_scrapes:frr_accepted{alert="BgpTransitSessionDown"}
+          ((max without (safi) (rackwatch_scrapes:frr_bgp_peer_state{safi="unicast"} and on (cluster, router, vrf, local_as, peer, peer_as) rackwatch_scrapes:frr_bgp_peer_info{role="transit"}) == 0)
+          unless on (cluster, router, vrf, peer) rackwatch_scrapes:frr_accepted{alert="BgpTransitSessionDown"})
+          * on (cluster, router, vrf, peer) group_left (explained) topk by (cluster, router, vrf, peer) (1, frr:rackwatch_alert_explained_info:speaker{alert="BgpTransitSessionDown"})
+          unless on (cluster, router, vrf, peer) ALERTS{alertname="BgpTransitSessionDown", alertstate="firing", explained=""}
+          or ignoring (explained) ((max without (safi) (rackwatch_scrapes:frr_bgp_peer_state{safi="unicast"} and on (cluster, router, vrf, local_as, peer, peer_as) rackwatch_scrapes:frr_bgp_peer_info{role="transit"}) == 0)
+          unless on (cluster, router, vrf, peer) rackwatch_scrapes:frr_accepted{alert="BgpTransitSessionDown"})
         for: 3m # a router opens its sessions within a minute after its start
         keep_firing_for: 7m # longer than BfdSessionDown, which it mutes
         labels: { severity: warning, component: frr }
@@ -260,10 +288,16 @@ groups:
       # peers with their first session, which starts a new series. The last `unless` ignores the old series.
       - alert: BgpSessionDown
         expr: >-
-          (((rackwatch_scrapes:frr_bgp_peer_state == 0) * on (cluster, router, vrf, peer) group_left (absent, member) rackwatch_scrapes:frr_absent or ignoring (absent, member) rackwatch_scrapes:frr_bgp_peer_state == 0)
+          ((((rackwatch_scrapes:frr_bgp_peer_state == 0) * on (cluster, router, vrf, peer) group_left (absent, member) rackwatch_scrapes:frr_absent or ignoring (absent, member) rackwatch_scrapes:frr_bgp_peer_state == 0)
           unless on (cluster, router, vrf, local_as, peer, peer_as) rackwatch_scrapes:frr_bgp_peer_info{role="transit"}
           unless on (cluster, router, vrf, afi, safi, peer) rackwatch_scrapes:frr_bgp_peer_state == 1)
-          unless on (cluster, router, vrf, peer) rackwatch_scrapes:frr_accepted{alert="BgpSessionDown"}
+          unless on (cluster, router, vrf, peer) rackwatch_scrapes:frr_accepted{alert="BgpSessionDown"})
+          * on (cluster, router, vrf, peer) group_left (explained) topk by (cluster, router, vrf, peer) (1, frr:rackwatch_alert_explained_info:speaker{alert="BgpSessionDown"})
+          unless on (cluster, router, vrf, peer) ALERTS{alertname="BgpSessionDown", alertstate="firing", explained=""}
+          or ignoring (explained) ((((rackwatch_scrapes:frr_bgp_peer_state == 0) * on (cluster, router, vrf, peer) group_left (absent, member) rackwatch_scrapes:frr_absent or ignoring (absent, member) rackwatch_scrapes:frr_bgp_peer_state == 0)
+          unless on (cluster, router, vrf, local_as, peer, peer_as) rackwatch_scrapes:frr_bgp_peer_info{role="transit"}
+          unless on (cluster, router, vrf, afi, safi, peer) rackwatch_scrapes:frr_bgp_peer_state == 1)
+          unless on (cluster, router, vrf, peer) rackwatch_scrapes:frr_accepted{alert="BgpSessionDown"})
         for: 10m # ignores a host that reboots without an evacuation
         keep_firing_for: 5m
         labels: { severity: warning, component: frr, maintenance: expected }
@@ -288,8 +322,12 @@ groups:
       # Maintenance of either side drops the session fewer than three times in half an hour.
       - alert: BgpSessionFlapping
         expr: >-
-          (rackwatch_scrapes:frr_bgp_peer_dropped_increase30m >= 3)
-          unless on (cluster, router, vrf, peer) rackwatch_scrapes:frr_accepted{alert="BgpSessionFlapping"}
+          ((rackwatch_scrapes:frr_bgp_peer_dropped_increase30m >= 3)
+          unless on (cluster, router, vrf, peer) rackwatch_scrapes:frr_accepted{alert="BgpSessionFlapping"})
+          * on (cluster, router, vrf, peer) group_left (explained) topk by (cluster, router, vrf, peer) (1, frr:rackwatch_alert_explained_info:speaker{alert="BgpSessionFlapping"})
+          unless on (cluster, router, vrf, peer) ALERTS{alertname="BgpSessionFlapping", alertstate="firing", explained=""}
+          or ignoring (explained) ((rackwatch_scrapes:frr_bgp_peer_dropped_increase30m >= 3)
+          unless on (cluster, router, vrf, peer) rackwatch_scrapes:frr_accepted{alert="BgpSessionFlapping"})
         for: 1m # the range of the query already delays the alert
         keep_firing_for: 5m
         labels: { severity: warning, component: frr }
@@ -312,7 +350,11 @@ groups:
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       - alert: BgpPolicyMissing
-        expr: rackwatch_scrapes:frr_finding{check="BgpPolicyMissing"} == 1
+        expr: >-
+          (rackwatch_scrapes:frr_finding{check="BgpPolicyMissing"} == 1)
+          * on (cluster, thing) group_left (explained) topk by (cluster, thing) (1, frr:rackwatch_alert_explained_info:speaker{alert="BgpPolicyMissing"})
+          unless on (cluster, thing) ALERTS{alertname="BgpPolicyMissing", alertstate="firing", explained=""}
+          or ignoring (explained) (rackwatch_scrapes:frr_finding{check="BgpPolicyMissing"} == 1)
         for: 10m # an operator may still be configuring the session
         keep_firing_for: 5m
         labels: { severity: warning, component: frr, absent: "{{ $labels.member }}", scope: member }
@@ -335,8 +377,12 @@ groups:
 
       - alert: BgpPrefixLimitHit
         expr: >-
-          (rackwatch_scrapes:frr_bgp_peer_prefix_limit_hit == 1)
-          unless on (cluster, router, vrf, peer) rackwatch_scrapes:frr_accepted{alert="BgpPrefixLimitHit"}
+          ((rackwatch_scrapes:frr_bgp_peer_prefix_limit_hit == 1)
+          unless on (cluster, router, vrf, peer) rackwatch_scrapes:frr_accepted{alert="BgpPrefixLimitHit"})
+          * on (cluster, router, vrf, peer) group_left (explained) topk by (cluster, router, vrf, peer) (1, frr:rackwatch_alert_explained_info:speaker{alert="BgpPrefixLimitHit"})
+          unless on (cluster, router, vrf, peer) ALERTS{alertname="BgpPrefixLimitHit", alertstate="firing", explained=""}
+          or ignoring (explained) ((rackwatch_scrapes:frr_bgp_peer_prefix_limit_hit == 1)
+          unless on (cluster, router, vrf, peer) rackwatch_scrapes:frr_accepted{alert="BgpPrefixLimitHit"})
         for: 2m # the session stays down unless a restart timer is configured
         keep_firing_for: 5m
         labels: { severity: warning, component: frr }
@@ -376,7 +422,11 @@ groups:
           last_seen_local: '{{ range printf "time() + frr:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
 
       - alert: BgpTransitWithoutRoutes
-        expr: rackwatch_scrapes:frr_finding{check="BgpTransitWithoutRoutes"} == 1
+        expr: >-
+          (rackwatch_scrapes:frr_finding{check="BgpTransitWithoutRoutes"} == 1)
+          * on (cluster, thing) group_left (explained) topk by (cluster, thing) (1, frr:rackwatch_alert_explained_info:speaker{alert="BgpTransitWithoutRoutes"})
+          unless on (cluster, thing) ALERTS{alertname="BgpTransitWithoutRoutes", alertstate="firing", explained=""}
+          or ignoring (explained) (rackwatch_scrapes:frr_finding{check="BgpTransitWithoutRoutes"} == 1)
         for: 3m # a new session gets its routes within a minute
         keep_firing_for: 5m
         labels: { severity: critical, component: frr }
@@ -398,7 +448,11 @@ groups:
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       - alert: BgpRoutesGone
-        expr: rackwatch_scrapes:frr_finding{check="BgpRoutesGone"} == 1
+        expr: >-
+          (rackwatch_scrapes:frr_finding{check="BgpRoutesGone"} == 1)
+          * on (cluster, thing) group_left (explained) topk by (cluster, thing) (1, frr:rackwatch_alert_explained_info:speaker{alert="BgpRoutesGone"})
+          unless on (cluster, thing) ALERTS{alertname="BgpRoutesGone", alertstate="firing", explained=""}
+          or ignoring (explained) (rackwatch_scrapes:frr_finding{check="BgpRoutesGone"} == 1)
         for: 10m # an operator may be draining the router
         keep_firing_for: 5m
         labels: { severity: warning, component: frr }
@@ -420,7 +474,11 @@ groups:
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       - alert: BgpRoutesNotInstalled
-        expr: rackwatch_scrapes:frr_finding{check="BgpRoutesNotInstalled"} == 1
+        expr: >-
+          (rackwatch_scrapes:frr_finding{check="BgpRoutesNotInstalled"} == 1)
+          * on (cluster, thing) group_left (explained) topk by (cluster, thing) (1, frr:rackwatch_alert_explained_info:speaker{alert="BgpRoutesNotInstalled"})
+          unless on (cluster, thing) ALERTS{alertname="BgpRoutesNotInstalled", alertstate="firing", explained=""}
+          or ignoring (explained) (rackwatch_scrapes:frr_finding{check="BgpRoutesNotInstalled"} == 1)
         for: 3m # the kernel's table is read once a minute
         keep_firing_for: 5m
         labels: { severity: critical, component: frr }
@@ -442,7 +500,11 @@ groups:
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       - alert: RouterNotForwarding
-        expr: rackwatch_scrapes:frr_finding{check="RouterNotForwarding"} == 1
+        expr: >-
+          (rackwatch_scrapes:frr_finding{check="RouterNotForwarding"} == 1)
+          * on (cluster, thing) group_left (explained) topk by (cluster, thing) (1, frr:rackwatch_alert_explained_info:speaker{alert="RouterNotForwarding"})
+          unless on (cluster, thing) ALERTS{alertname="RouterNotForwarding", alertstate="firing", explained=""}
+          or ignoring (explained) (rackwatch_scrapes:frr_finding{check="RouterNotForwarding"} == 1)
         for: 2m # a router that starts may enable forwarding after its sessions
         keep_firing_for: 5m
         labels: { severity: critical, component: frr }
@@ -465,9 +527,14 @@ groups:
 
       - alert: BfdSessionDown
         expr: >-
-          (((rackwatch_scrapes:frr_bfd_peer_state == 0) * on (cluster, router, vrf, peer) group_left (absent, member) rackwatch_scrapes:frr_absent or ignoring (absent, member) rackwatch_scrapes:frr_bfd_peer_state == 0)
+          ((((rackwatch_scrapes:frr_bfd_peer_state == 0) * on (cluster, router, vrf, peer) group_left (absent, member) rackwatch_scrapes:frr_absent or ignoring (absent, member) rackwatch_scrapes:frr_bfd_peer_state == 0)
           unless ignoring (absent, member) rackwatch_scrapes:frr_bfd_peer_admin_down == 1)
-          unless on (cluster, router, vrf, peer, interface) rackwatch_scrapes:frr_accepted{alert="BfdSessionDown"}
+          unless on (cluster, router, vrf, peer, interface) rackwatch_scrapes:frr_accepted{alert="BfdSessionDown"})
+          * on (cluster, router, vrf, peer, interface) group_left (explained) topk by (cluster, router, vrf, peer, interface) (1, frr:rackwatch_alert_explained_info:speaker{alert="BfdSessionDown"})
+          unless on (cluster, router, vrf, peer, interface) ALERTS{alertname="BfdSessionDown", alertstate="firing", explained=""}
+          or ignoring (explained) ((((rackwatch_scrapes:frr_bfd_peer_state == 0) * on (cluster, router, vrf, peer) group_left (absent, member) rackwatch_scrapes:frr_absent or ignoring (absent, member) rackwatch_scrapes:frr_bfd_peer_state == 0)
+          unless ignoring (absent, member) rackwatch_scrapes:frr_bfd_peer_admin_down == 1)
+          unless on (cluster, router, vrf, peer, interface) rackwatch_scrapes:frr_accepted{alert="BfdSessionDown"})
         for: 5m # longer than the restart of a router
         keep_firing_for: 5m
         labels: { severity: warning, component: frr, maintenance: expected }
@@ -491,8 +558,12 @@ groups:
       # Maintenance of either side drops the session fewer than three times in half an hour.
       - alert: BfdSessionFlapping
         expr: >-
-          (rackwatch_scrapes:frr_bfd_peer_session_down_increase30m >= 3)
-          unless on (cluster, router, vrf, peer, interface) rackwatch_scrapes:frr_accepted{alert="BfdSessionFlapping"}
+          ((rackwatch_scrapes:frr_bfd_peer_session_down_increase30m >= 3)
+          unless on (cluster, router, vrf, peer, interface) rackwatch_scrapes:frr_accepted{alert="BfdSessionFlapping"})
+          * on (cluster, router, vrf, peer, interface) group_left (explained) topk by (cluster, router, vrf, peer, interface) (1, frr:rackwatch_alert_explained_info:speaker{alert="BfdSessionFlapping"})
+          unless on (cluster, router, vrf, peer, interface) ALERTS{alertname="BfdSessionFlapping", alertstate="firing", explained=""}
+          or ignoring (explained) ((rackwatch_scrapes:frr_bfd_peer_session_down_increase30m >= 3)
+          unless on (cluster, router, vrf, peer, interface) rackwatch_scrapes:frr_accepted{alert="BfdSessionFlapping"})
         for: 1m # the range of the query already delays the alert
         keep_firing_for: 5m
         labels: { severity: warning, component: frr }
@@ -516,8 +587,12 @@ groups:
 
       - alert: VrrpMasterCount
         expr: >-
-          (rackwatch_scrapes:frr_vrrp_masters_wrong unless on (cluster) frr:rackwatch_scrapes:slow or rackwatch_scrapes:frr_vrrp_masters_wrong and rackwatch_scrapes:frr_vrrp_masters_wrong offset 1m)
-          unless on (cluster, vrid, address) rackwatch_scrapes:frr_accepted{alert="VrrpMasterCount"}
+          ((rackwatch_scrapes:frr_vrrp_masters_wrong unless on (cluster) frr:rackwatch_scrapes:slow or rackwatch_scrapes:frr_vrrp_masters_wrong and rackwatch_scrapes:frr_vrrp_masters_wrong offset 1m)
+          unless on (cluster, vrid, address) rackwatch_scrapes:frr_accepted{alert="VrrpMasterCount"})
+          * on (cluster, vrid, address) group_left (explained) topk by (cluster, vrid, address) (1, frr:rackwatch_alert_explained_info:speaker{alert="VrrpMasterCount"})
+          unless on (cluster, vrid, address) ALERTS{alertname="VrrpMasterCount", alertstate="firing", explained=""}
+          or ignoring (explained) ((rackwatch_scrapes:frr_vrrp_masters_wrong unless on (cluster) frr:rackwatch_scrapes:slow or rackwatch_scrapes:frr_vrrp_masters_wrong and rackwatch_scrapes:frr_vrrp_masters_wrong offset 1m)
+          unless on (cluster, vrid, address) rackwatch_scrapes:frr_accepted{alert="VrrpMasterCount"})
         for: 1m # an election takes three to four advertisement intervals, which are seconds
         keep_firing_for: 6m # includes the minute for a second reading after an outage of rackwatch
         labels: { severity: critical, component: frr }
@@ -542,8 +617,12 @@ groups:
       # VrrpMasterCount misses an address that moves between two scrapes, because each scrape finds one master.
       - alert: VrrpFlapping
         expr: >-
-          (rackwatch_scrapes:frr_vrrp_state_transitions_increase30m > 6)
-          unless on (cluster, router, vrid) rackwatch_scrapes:frr_accepted{alert="VrrpFlapping"}
+          ((rackwatch_scrapes:frr_vrrp_state_transitions_increase30m > 6)
+          unless on (cluster, router, vrid) rackwatch_scrapes:frr_accepted{alert="VrrpFlapping"})
+          * on (cluster, router, vrid) group_left (explained) topk by (cluster, router, vrid) (1, frr:rackwatch_alert_explained_info:speaker{alert="VrrpFlapping"})
+          unless on (cluster, router, vrid) ALERTS{alertname="VrrpFlapping", alertstate="firing", explained=""}
+          or ignoring (explained) ((rackwatch_scrapes:frr_vrrp_state_transitions_increase30m > 6)
+          unless on (cluster, router, vrid) rackwatch_scrapes:frr_accepted{alert="VrrpFlapping"})
         for: 1m # the range of the query already delays the alert
         keep_firing_for: 5m
         labels: { severity: warning, component: frr }

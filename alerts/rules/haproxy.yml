@@ -48,11 +48,20 @@ groups:
         expr: max without (instance, replica, job) (rate(haproxy_frontend_http_responses_total[5m]) and haproxy_frontend_http_responses_total) or rackwatch_scrapes:haproxy_frontend_http_responses_rate5m and on (cluster) haproxy:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:haproxy_frontend_http_responses_rate5m[5m]) and on (cluster) haproxy:rackwatch_scrapes:down
       - record: rackwatch_scrapes:haproxy_backend_current_queue
         expr: max without (instance, replica, job) (haproxy_backend_current_queue) or rackwatch_scrapes:haproxy_backend_current_queue and on (cluster) haproxy:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:haproxy_backend_current_queue[5m]) and on (cluster) haproxy:rackwatch_scrapes:down
+      # The alerts whose findings an outage reports. They get the label `explained`, unless they have fired without it.
+      - record: haproxy:rackwatch_alert_explained_info:speaker
+        expr: >-
+          (rackwatch_alert_explained_info{rule_file="haproxy"}
+          or haproxy:rackwatch_alert_explained_info:speaker unless on (cluster, job, instance) rackwatch_replica_rank > 0) and on (cluster, job, instance) instance:rackwatch_replica_rank:speaker
 
       - alert: HaproxyDown
         expr: >-
-          (rackwatch_scrapes:haproxy_up == 0)
-          unless on (cluster, project, name) rackwatch_scrapes:haproxy_accepted{alert="HaproxyDown"}
+          ((rackwatch_scrapes:haproxy_up == 0)
+          unless on (cluster, project, name) rackwatch_scrapes:haproxy_accepted{alert="HaproxyDown"})
+          * on (cluster, project, name) group_left (explained) topk by (cluster, project, name) (1, haproxy:rackwatch_alert_explained_info:speaker{alert="HaproxyDown"})
+          unless on (cluster, project, name) ALERTS{alertname="HaproxyDown", alertstate="firing", explained=""}
+          or ignoring (explained) ((rackwatch_scrapes:haproxy_up == 0)
+          unless on (cluster, project, name) rackwatch_scrapes:haproxy_accepted{alert="HaproxyDown"})
         for: 2m # longer than a restart, or the start of a container that was moved
         keep_firing_for: 5m
         labels: { severity: warning, component: services, absent: "{{ $labels.member }}", scope: member }
@@ -82,7 +91,11 @@ groups:
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       - alert: HaproxyFrontendStopped
-        expr: rackwatch_scrapes:haproxy_finding{check="HaproxyFrontendStopped"} == 1
+        expr: >-
+          (rackwatch_scrapes:haproxy_finding{check="HaproxyFrontendStopped"} == 1)
+          * on (cluster, thing) group_left (explained) topk by (cluster, thing) (1, haproxy:rackwatch_alert_explained_info:speaker{alert="HaproxyFrontendStopped"})
+          unless on (cluster, thing) ALERTS{alertname="HaproxyFrontendStopped", alertstate="firing", explained=""}
+          or ignoring (explained) (rackwatch_scrapes:haproxy_finding{check="HaproxyFrontendStopped"} == 1)
         for: 10m # an operator may stop a frontend briefly to move its clients
         keep_firing_for: 5m
         labels: { severity: warning, component: services, absent: "{{ $labels.member }}", scope: member }
@@ -105,9 +118,14 @@ groups:
 
       - alert: HaproxySessionsNearLimit
         expr: >-
-          (rackwatch_scrapes:haproxy_frontend_current_sessions / (rackwatch_scrapes:haproxy_frontend_limit_sessions > 0) > 0.9
+          ((rackwatch_scrapes:haproxy_frontend_current_sessions / (rackwatch_scrapes:haproxy_frontend_limit_sessions > 0) > 0.9
           or rackwatch_scrapes:haproxy_process_current_connections / (rackwatch_scrapes:haproxy_process_max_connections > 0) > 0.9)
-          unless on (cluster, project, name, proxy) rackwatch_scrapes:haproxy_accepted{alert="HaproxySessionsNearLimit"}
+          unless on (cluster, project, name, proxy) rackwatch_scrapes:haproxy_accepted{alert="HaproxySessionsNearLimit"})
+          * on (cluster, project, name, proxy) group_left (explained) topk by (cluster, project, name, proxy) (1, haproxy:rackwatch_alert_explained_info:speaker{alert="HaproxySessionsNearLimit"})
+          unless on (cluster, project, name, proxy) ALERTS{alertname="HaproxySessionsNearLimit", alertstate="firing", explained=""}
+          or ignoring (explained) ((rackwatch_scrapes:haproxy_frontend_current_sessions / (rackwatch_scrapes:haproxy_frontend_limit_sessions > 0) > 0.9
+          or rackwatch_scrapes:haproxy_process_current_connections / (rackwatch_scrapes:haproxy_process_max_connections > 0) > 0.9)
+          unless on (cluster, project, name, proxy) rackwatch_scrapes:haproxy_accepted{alert="HaproxySessionsNearLimit"})
         for: 5m # ignores a short peak of requests
         keep_firing_for: 5m
         labels: { severity: warning, component: services }
@@ -130,8 +148,12 @@ groups:
 
       - alert: HaproxyReloadFailed
         expr: >-
-          (rackwatch_scrapes:haproxy_failed_reloads > 0)
-          unless on (cluster, project, name) rackwatch_scrapes:haproxy_accepted{alert="HaproxyReloadFailed"}
+          ((rackwatch_scrapes:haproxy_failed_reloads > 0)
+          unless on (cluster, project, name) rackwatch_scrapes:haproxy_accepted{alert="HaproxyReloadFailed"})
+          * on (cluster, project, name) group_left (explained) topk by (cluster, project, name) (1, haproxy:rackwatch_alert_explained_info:speaker{alert="HaproxyReloadFailed"})
+          unless on (cluster, project, name) ALERTS{alertname="HaproxyReloadFailed", alertstate="firing", explained=""}
+          or ignoring (explained) ((rackwatch_scrapes:haproxy_failed_reloads > 0)
+          unless on (cluster, project, name) rackwatch_scrapes:haproxy_accepted{alert="HaproxyReloadFailed"})
         for: 2m # ignores a mistake that is corrected immediately
         keep_firing_for: 5m
         labels: { severity: warning, component: services }
@@ -179,9 +201,14 @@ groups:
       # server. Only rackwatch can determine this, so the rule also uses its finding.
       - alert: HaproxyNoServers
         expr: >-
-          (min without (name, member, state) (rackwatch_scrapes:haproxy_backend_status{state="DOWN"}) == 1
+          ((min without (name, member, state) (rackwatch_scrapes:haproxy_backend_status{state="DOWN"}) == 1
           or max without (check, member, thing, name) (label_replace(label_replace(rackwatch_scrapes:haproxy_backend_lost, "proxy", "$1", "name", "(?:.+/)?([^ /]+)(?: of .+)?"), "project", "$1", "name", "(.+)/.+")) == 1)
-          unless on (cluster, project, proxy) rackwatch_scrapes:haproxy_accepted{alert="HaproxyNoServers"}
+          unless on (cluster, project, proxy) rackwatch_scrapes:haproxy_accepted{alert="HaproxyNoServers"})
+          * on (cluster, project, proxy) group_left (explained) topk by (cluster, project, proxy) (1, haproxy:rackwatch_alert_explained_info:speaker{alert="HaproxyNoServers"})
+          unless on (cluster, project, proxy) ALERTS{alertname="HaproxyNoServers", alertstate="firing", explained=""}
+          or ignoring (explained) ((min without (name, member, state) (rackwatch_scrapes:haproxy_backend_status{state="DOWN"}) == 1
+          or max without (check, member, thing, name) (label_replace(label_replace(rackwatch_scrapes:haproxy_backend_lost, "proxy", "$1", "name", "(?:.+/)?([^ /]+)(?: of .+)?"), "project", "$1", "name", "(.+)/.+")) == 1)
+          unless on (cluster, project, proxy) rackwatch_scrapes:haproxy_accepted{alert="HaproxyNoServers"})
         for: 2m # ignores a restart of the only server, or its move to another member
         keep_firing_for: 12m # longer than the alerts that it mutes, which would otherwise be sent after the repair
         labels: { severity: critical, component: services }
@@ -207,10 +234,16 @@ groups:
       # insights are disabled. Aggregated over load balancers: the one that reports the most servers as down counts.
       - alert: HaproxyServerDown
         expr: >-
-          (label_replace(rackwatch_scrapes:backend_servers_down > 0, "absent", "$1", "member", "(.*)")
+          ((label_replace(rackwatch_scrapes:backend_servers_down > 0, "absent", "$1", "member", "(.*)")
           or max without (name, member, state) (rackwatch_scrapes:haproxy_backend_agg_server_status{state="DOWN"}) > 0
           unless on (cluster, project, proxy) rackwatch_scrapes:backend_servers_down)
-          unless on (cluster, project, proxy) rackwatch_scrapes:haproxy_accepted{alert="HaproxyServerDown"}
+          unless on (cluster, project, proxy) rackwatch_scrapes:haproxy_accepted{alert="HaproxyServerDown"})
+          * on (cluster, project, proxy) group_left (explained) topk by (cluster, project, proxy) (1, haproxy:rackwatch_alert_explained_info:speaker{alert="HaproxyServerDown"})
+          unless on (cluster, project, proxy) ALERTS{alertname="HaproxyServerDown", alertstate="firing", explained=""}
+          or ignoring (explained) ((label_replace(rackwatch_scrapes:backend_servers_down > 0, "absent", "$1", "member", "(.*)")
+          or max without (name, member, state) (rackwatch_scrapes:haproxy_backend_agg_server_status{state="DOWN"}) > 0
+          unless on (cluster, project, proxy) rackwatch_scrapes:backend_servers_down)
+          unless on (cluster, project, proxy) rackwatch_scrapes:haproxy_accepted{alert="HaproxyServerDown"})
         for: 5m # ignores a restart, and an instance that moves
         keep_firing_for: 5m
         labels: { severity: warning, component: services, maintenance: expected }
@@ -233,7 +266,11 @@ groups:
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       - alert: HaproxyAgentSilent
-        expr: rackwatch_scrapes:haproxy_finding{check="HaproxyAgentSilent"} == 1
+        expr: >-
+          (rackwatch_scrapes:haproxy_finding{check="HaproxyAgentSilent"} == 1)
+          * on (cluster, thing) group_left (explained) topk by (cluster, thing) (1, haproxy:rackwatch_alert_explained_info:speaker{alert="HaproxyAgentSilent"})
+          unless on (cluster, thing) ALERTS{alertname="HaproxyAgentSilent", alertstate="firing", explained=""}
+          or ignoring (explained) (rackwatch_scrapes:haproxy_finding{check="HaproxyAgentSilent"} == 1)
         for: 10m # a restart of the agent
         keep_firing_for: 5m
         labels: { severity: warning, component: services, absent: "{{ $labels.member }}", scope: member }
@@ -258,9 +295,14 @@ groups:
       # second, because with less traffic a single error gives a high ratio.
       - alert: HaproxyErrors
         expr: >-
-          (sum without (name, member, code) (rackwatch_scrapes:haproxy_frontend_http_responses_rate5m{code="5xx"})
+          ((sum without (name, member, code) (rackwatch_scrapes:haproxy_frontend_http_responses_rate5m{code="5xx"})
           / (sum without (name, member, code) (rackwatch_scrapes:haproxy_frontend_http_responses_rate5m) > 0.2) > 0.05)
-          unless on (cluster, project, proxy) rackwatch_scrapes:haproxy_accepted{alert="HaproxyErrors"}
+          unless on (cluster, project, proxy) rackwatch_scrapes:haproxy_accepted{alert="HaproxyErrors"})
+          * on (cluster, project, proxy) group_left (explained) topk by (cluster, project, proxy) (1, haproxy:rackwatch_alert_explained_info:speaker{alert="HaproxyErrors"})
+          unless on (cluster, project, proxy) ALERTS{alertname="HaproxyErrors", alertstate="firing", explained=""}
+          or ignoring (explained) ((sum without (name, member, code) (rackwatch_scrapes:haproxy_frontend_http_responses_rate5m{code="5xx"})
+          / (sum without (name, member, code) (rackwatch_scrapes:haproxy_frontend_http_responses_rate5m) > 0.2) > 0.05)
+          unless on (cluster, project, proxy) rackwatch_scrapes:haproxy_accepted{alert="HaproxyErrors"})
         for: 5m # ignores the deployment of a new version
         keep_firing_for: 5m
         labels: { severity: warning, component: services }

@@ -35,13 +35,23 @@ groups:
         expr: max without (replica, job) (node_md_disks_required - ignoring (state) node_md_disks{state="active"}) or host:node_md_disks:missing and on (cluster, instance) max_over_time(up[5m]) > up
       - record: host:node_filesystem_used:ratio
         expr: max without (replica, job) (1 - node_filesystem_avail_bytes{mountpoint=~"/|/var(/log|/lib|/lib/ceph|/snap|/snap/lxd|/snap/lxd/common)?|/var/(lib/lxd|lib/incus|snap/lxd/common/lxd)(/database)?", fstype!="tmpfs"} / (node_filesystem_size_bytes > 0)) or host:node_filesystem_used:ratio and on (cluster, instance) max_over_time(up[5m]) > up
+      # The alerts whose findings an outage reports. They get the label `explained`, unless they have fired without it.
+      - record: hosts:rackwatch_alert_explained_info:speaker
+        expr: >-
+          (rackwatch_alert_explained_info{rule_file="hosts"}
+          or hosts:rackwatch_alert_explained_info:speaker unless on (cluster, job, instance) rackwatch_replica_rank > 0) and on (cluster, job, instance) instance:rackwatch_replica_rank:speaker
 
       # Aggregated over the states, so that a pool that gets worse remains one alert.
       - alert: HostZfsPoolUnhealthy
         expr: >-
-          (host:node_zfs_zpool_state:not_online == 1
+          ((host:node_zfs_zpool_state:not_online == 1
           or on (cluster, member, zpool) label_replace(rackwatch_scrapes:hosts_finding{check="HostZfsPoolUnhealthy"} == 1, "zpool", "$1", "name", "(.*) of .*"))
-          unless on (cluster, member, zpool) rackwatch_scrapes:hosts_accepted{alert="HostZfsPoolUnhealthy"}
+          unless on (cluster, member, zpool) rackwatch_scrapes:hosts_accepted{alert="HostZfsPoolUnhealthy"})
+          * on (cluster, member, zpool) group_left (explained) topk by (cluster, member, zpool) (1, hosts:rackwatch_alert_explained_info:speaker{alert="HostZfsPoolUnhealthy"})
+          unless on (cluster, member, zpool) ALERTS{alertname="HostZfsPoolUnhealthy", alertstate="firing", explained=""}
+          or ignoring (explained) ((host:node_zfs_zpool_state:not_online == 1
+          or on (cluster, member, zpool) label_replace(rackwatch_scrapes:hosts_finding{check="HostZfsPoolUnhealthy"} == 1, "zpool", "$1", "name", "(.*) of .*"))
+          unless on (cluster, member, zpool) rackwatch_scrapes:hosts_accepted{alert="HostZfsPoolUnhealthy"})
         for: 5m # ignores a disk that returns after a reset
         keep_firing_for: 5m
         labels: { severity: warning, component: hardware }
@@ -91,9 +101,14 @@ groups:
 
       - alert: HostArrayDegraded
         expr: >-
-          (host:node_md_disks:missing > 0
+          ((host:node_md_disks:missing > 0
           or on (cluster, member, device) label_replace(rackwatch_scrapes:hosts_finding{check="HostArrayDegraded"} == 1, "device", "$1", "name", "(.*) of .*"))
-          unless on (cluster, member, device) rackwatch_scrapes:hosts_accepted{alert="HostArrayDegraded"}
+          unless on (cluster, member, device) rackwatch_scrapes:hosts_accepted{alert="HostArrayDegraded"})
+          * on (cluster, member, device) group_left (explained) topk by (cluster, member, device) (1, hosts:rackwatch_alert_explained_info:speaker{alert="HostArrayDegraded"})
+          unless on (cluster, member, device) ALERTS{alertname="HostArrayDegraded", alertstate="firing", explained=""}
+          or ignoring (explained) ((host:node_md_disks:missing > 0
+          or on (cluster, member, device) label_replace(rackwatch_scrapes:hosts_finding{check="HostArrayDegraded"} == 1, "device", "$1", "name", "(.*) of .*"))
+          unless on (cluster, member, device) rackwatch_scrapes:hosts_accepted{alert="HostArrayDegraded"})
         for: 5m # ignores a disk that returns after a reset
         keep_firing_for: 5m
         labels: { severity: warning, component: hardware }
@@ -117,9 +132,14 @@ groups:
       # File systems of the operating system and of Ceph's monitors. Instances have their own disks and alerts.
       - alert: HostDiskNearlyFull
         expr: >-
-          (host:node_filesystem_used:ratio > 0.9
+          ((host:node_filesystem_used:ratio > 0.9
           or on (cluster, member, mountpoint) label_replace(rackwatch_scrapes:hosts_finding{check="HostDiskNearlyFull"} == 1, "mountpoint", "$1", "name", "(.*) of .*"))
-          unless on (cluster, member, mountpoint) rackwatch_scrapes:hosts_accepted{alert="HostDiskNearlyFull"}
+          unless on (cluster, member, mountpoint) rackwatch_scrapes:hosts_accepted{alert="HostDiskNearlyFull"})
+          * on (cluster, member, mountpoint) group_left (explained) topk by (cluster, member, mountpoint) (1, hosts:rackwatch_alert_explained_info:speaker{alert="HostDiskNearlyFull"})
+          unless on (cluster, member, mountpoint) ALERTS{alertname="HostDiskNearlyFull", alertstate="firing", explained=""}
+          or ignoring (explained) ((host:node_filesystem_used:ratio > 0.9
+          or on (cluster, member, mountpoint) label_replace(rackwatch_scrapes:hosts_finding{check="HostDiskNearlyFull"} == 1, "mountpoint", "$1", "name", "(.*) of .*"))
+          unless on (cluster, member, mountpoint) rackwatch_scrapes:hosts_accepted{alert="HostDiskNearlyFull"})
         for: 5m # unpacking a package temporarily needs space
         keep_firing_for: 5m
         labels: { severity: warning, component: lxd }
@@ -141,7 +161,11 @@ groups:
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       - alert: HostDiskReadOnly
-        expr: rackwatch_scrapes:hosts_finding{check="HostDiskReadOnly"} == 1
+        expr: >-
+          (rackwatch_scrapes:hosts_finding{check="HostDiskReadOnly"} == 1)
+          * on (cluster, thing) group_left (explained) topk by (cluster, thing) (1, hosts:rackwatch_alert_explained_info:speaker{alert="HostDiskReadOnly"})
+          unless on (cluster, thing) ALERTS{alertname="HostDiskReadOnly", alertstate="firing", explained=""}
+          or ignoring (explained) (rackwatch_scrapes:hosts_finding{check="HostDiskReadOnly"} == 1)
         for: 5m # a shutdown also remounts the disks
         keep_firing_for: 5m
         labels: { severity: critical, component: hardware }

@@ -40,6 +40,11 @@ groups:
         expr: max without (instance, replica, job) (max without (component) (label_replace(rackwatch_redundancy_faults_tolerated, "part", "$1", "component", "(.*)"))) or rackwatch_scrapes:redundancy_faults_tolerated and on (cluster) insights:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:redundancy_faults_tolerated[5m]) and on (cluster) insights:rackwatch_scrapes:down
       - record: rackwatch_scrapes:redundancy_designed
         expr: max without (instance, replica, job) (max without (component) (label_replace(rackwatch_redundancy_expected - rackwatch_redundancy_minimum, "part", "$1", "component", "(.*)"))) or rackwatch_scrapes:redundancy_designed and on (cluster) insights:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:redundancy_designed[5m]) and on (cluster) insights:rackwatch_scrapes:down
+      # The alerts whose findings an outage reports. They get the label `explained`, unless they have fired without it.
+      - record: insights:rackwatch_alert_explained_info:speaker
+        expr: >-
+          (rackwatch_alert_explained_info{rule_file="insights"}
+          or insights:rackwatch_alert_explained_info:speaker unless on (cluster, job, instance) rackwatch_replica_rank > 0) and on (cluster, job, instance) instance:rackwatch_replica_rank:speaker
 
       # Below 1, the member of some instance or OSD is unknown, and alerts about it lack the label `member`.
       - alert: JoinIncomplete
@@ -67,7 +72,11 @@ groups:
           last_seen_local: '{{ range printf "time() + insights:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
 
       - alert: DriveFailing
-        expr: rackwatch_scrapes:insights_finding{check="DriveFailing"} == 1
+        expr: >-
+          (rackwatch_scrapes:insights_finding{check="DriveFailing"} == 1)
+          * on (cluster, thing) group_left (explained) topk by (cluster, thing) (1, insights:rackwatch_alert_explained_info:speaker{alert="DriveFailing"})
+          unless on (cluster, thing) ALERTS{alertname="DriveFailing", alertstate="firing", explained=""}
+          or ignoring (explained) (rackwatch_scrapes:insights_finding{check="DriveFailing"} == 1)
         for: 5m # the other sources add the bay and the OSD meanwhile
         keep_firing_for: 7m # longer than DriveWornOut and DriveTooHot, which it mutes
         labels: { severity: warning, component: hardware }
@@ -89,7 +98,11 @@ groups:
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       - alert: DriveWornOut
-        expr: rackwatch_scrapes:insights_finding{check="DriveWornOut"} == 1
+        expr: >-
+          (rackwatch_scrapes:insights_finding{check="DriveWornOut"} == 1)
+          * on (cluster, thing) group_left (explained) topk by (cluster, thing) (1, insights:rackwatch_alert_explained_info:speaker{alert="DriveWornOut"})
+          unless on (cluster, thing) ALERTS{alertname="DriveWornOut", alertstate="firing", explained=""}
+          or ignoring (explained) (rackwatch_scrapes:insights_finding{check="DriveWornOut"} == 1)
         for: 15m # DriveFailing fires first
         keep_firing_for: 5m
         labels: { severity: warning, component: hardware }
@@ -111,7 +124,11 @@ groups:
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       - alert: DriveTooHot
-        expr: rackwatch_scrapes:insights_finding{check="DriveTooHot"} == 1
+        expr: >-
+          (rackwatch_scrapes:insights_finding{check="DriveTooHot"} == 1)
+          * on (cluster, thing) group_left (explained) topk by (cluster, thing) (1, insights:rackwatch_alert_explained_info:speaker{alert="DriveTooHot"})
+          unless on (cluster, thing) ALERTS{alertname="DriveTooHot", alertstate="firing", explained=""}
+          or ignoring (explained) (rackwatch_scrapes:insights_finding{check="DriveTooHot"} == 1)
         for: 15m # DriveFailing fires first
         keep_firing_for: 5m
         labels: { severity: warning, component: hardware }
@@ -135,8 +152,12 @@ groups:
       # Aggregated over routers, because a route that all of them lack is one fault, at the peer that announces it.
       - alert: RouteMissing
         expr: >-
-          (max without (router) (rackwatch_scrapes:route_missing) == 1)
-          unless on (cluster, prefix) rackwatch_scrapes:insights_accepted{alert="RouteMissing"}
+          ((max without (router) (rackwatch_scrapes:route_missing) == 1)
+          unless on (cluster, prefix) rackwatch_scrapes:insights_accepted{alert="RouteMissing"})
+          * on (cluster, prefix) group_left (explained) topk by (cluster, prefix) (1, insights:rackwatch_alert_explained_info:speaker{alert="RouteMissing"})
+          unless on (cluster, prefix) ALERTS{alertname="RouteMissing", alertstate="firing", explained=""}
+          or ignoring (explained) ((max without (router) (rackwatch_scrapes:route_missing) == 1)
+          unless on (cluster, prefix) rackwatch_scrapes:insights_accepted{alert="RouteMissing"})
         for: 5m # a router learns its routes within a minute after its start
         keep_firing_for: 5m
         labels: { severity: warning, component: routes }
@@ -162,8 +183,12 @@ groups:
       # Aggregated over routers and next hops, because one route is sufficient.
       - alert: PrefixUnreachable
         expr: >-
-          (max without (router, nexthop) (rackwatch_scrapes:route_received) == 0)
-          unless on (cluster, prefix) rackwatch_scrapes:insights_accepted{alert="PrefixUnreachable"}
+          ((max without (router, nexthop) (rackwatch_scrapes:route_received) == 0)
+          unless on (cluster, prefix) rackwatch_scrapes:insights_accepted{alert="PrefixUnreachable"})
+          * on (cluster, prefix) group_left (explained) topk by (cluster, prefix) (1, insights:rackwatch_alert_explained_info:speaker{alert="PrefixUnreachable"})
+          unless on (cluster, prefix) ALERTS{alertname="PrefixUnreachable", alertstate="firing", explained=""}
+          or ignoring (explained) ((max without (router, nexthop) (rackwatch_scrapes:route_received) == 0)
+          unless on (cluster, prefix) rackwatch_scrapes:insights_accepted{alert="PrefixUnreachable"})
         for: 3m # after a failure, graceful restart keeps routes for two minutes
         keep_firing_for: 7m # longer than RouteMissing, which it mutes
         labels: { severity: critical, component: routes }
@@ -188,8 +213,12 @@ groups:
       # Aggregated over routers, because a route that all of them have is one fault, at the peer that announces it.
       - alert: RouteUnexpected
         expr: >-
-          (max without (router) (rackwatch_scrapes:route_unexpected) == 1)
-          unless on (cluster, prefix, nexthop) rackwatch_scrapes:insights_accepted{alert="RouteUnexpected"}
+          ((max without (router) (rackwatch_scrapes:route_unexpected) == 1)
+          unless on (cluster, prefix, nexthop) rackwatch_scrapes:insights_accepted{alert="RouteUnexpected"})
+          * on (cluster, prefix, nexthop) group_left (explained) topk by (cluster, prefix, nexthop) (1, insights:rackwatch_alert_explained_info:speaker{alert="RouteUnexpected"})
+          unless on (cluster, prefix, nexthop) ALERTS{alertname="RouteUnexpected", alertstate="firing", explained=""}
+          or ignoring (explained) ((max without (router) (rackwatch_scrapes:route_unexpected) == 1)
+          unless on (cluster, prefix, nexthop) rackwatch_scrapes:insights_accepted{alert="RouteUnexpected"})
         for: 15m # both members may announce a moved instance until graceful restart ends
         keep_firing_for: 5m
         labels: { severity: warning, component: routes }
@@ -213,7 +242,11 @@ groups:
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       - alert: ServedCertificateExpiring
-        expr: rackwatch_scrapes:insights_finding{check="ServedCertificateExpiring"} == 1
+        expr: >-
+          (rackwatch_scrapes:insights_finding{check="ServedCertificateExpiring"} == 1)
+          * on (cluster, thing) group_left (explained) topk by (cluster, thing) (1, insights:rackwatch_alert_explained_info:speaker{alert="ServedCertificateExpiring"})
+          unless on (cluster, thing) ALERTS{alertname="ServedCertificateExpiring", alertstate="firing", explained=""}
+          or ignoring (explained) (rackwatch_scrapes:insights_finding{check="ServedCertificateExpiring"} == 1)
         for: 5m # a certificate of twelve hours only has 90 minutes left
         keep_firing_for: 5m
         labels: { severity: warning, component: services }
@@ -235,7 +268,11 @@ groups:
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       - alert: ServedCertificateInvalid
-        expr: rackwatch_scrapes:insights_finding{check="ServedCertificateInvalid"} == 1
+        expr: >-
+          (rackwatch_scrapes:insights_finding{check="ServedCertificateInvalid"} == 1)
+          * on (cluster, thing) group_left (explained) topk by (cluster, thing) (1, insights:rackwatch_alert_explained_info:speaker{alert="ServedCertificateInvalid"})
+          unless on (cluster, thing) ALERTS{alertname="ServedCertificateInvalid", alertstate="firing", explained=""}
+          or ignoring (explained) (rackwatch_scrapes:insights_finding{check="ServedCertificateInvalid"} == 1)
         for: 2m # a service that was stopped renews its certificate when it starts
         keep_firing_for: 5m
         labels: { severity: critical, component: services }
@@ -257,7 +294,11 @@ groups:
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       - alert: LeaderUnstable
-        expr: rackwatch_scrapes:insights_finding{check="LeaderUnstable"} == 1
+        expr: >-
+          (rackwatch_scrapes:insights_finding{check="LeaderUnstable"} == 1)
+          * on (cluster, thing) group_left (explained) topk by (cluster, thing) (1, insights:rackwatch_alert_explained_info:speaker{alert="LeaderUnstable"})
+          unless on (cluster, thing) ALERTS{alertname="LeaderUnstable", alertstate="firing", explained=""}
+          or ignoring (explained) (rackwatch_scrapes:insights_finding{check="LeaderUnstable"} == 1)
         for: 5m # a restart of all servers causes several elections
         keep_firing_for: 5m
         labels: { severity: warning, component: redundancy }
@@ -325,8 +366,12 @@ groups:
       # `component` of the metric is renamed to `part`, because alerts have their own label `component`.
       - alert: RedundancyBelowMinimum
         expr: >-
-          (rackwatch_scrapes:redundancy_faults_tolerated{part=~"ceph_mgr|ceph_mds|ceph_osd_host|ovn_northd|lxd_voter|anycast_origin"} < 0)
-          unless on (cluster, part, member, name) rackwatch_scrapes:insights_accepted{alert="RedundancyBelowMinimum"}
+          ((rackwatch_scrapes:redundancy_faults_tolerated{part=~"ceph_mgr|ceph_mds|ceph_osd_host|ovn_northd|lxd_voter|anycast_origin"} < 0)
+          unless on (cluster, part, member, name) rackwatch_scrapes:insights_accepted{alert="RedundancyBelowMinimum"})
+          * on (cluster, part, member, name) group_left (explained) topk by (cluster, part, member, name) (1, insights:rackwatch_alert_explained_info:speaker{alert="RedundancyBelowMinimum"})
+          unless on (cluster, part, member, name) ALERTS{alertname="RedundancyBelowMinimum", alertstate="firing", explained=""}
+          or ignoring (explained) ((rackwatch_scrapes:redundancy_faults_tolerated{part=~"ceph_mgr|ceph_mds|ceph_osd_host|ovn_northd|lxd_voter|anycast_origin"} < 0)
+          unless on (cluster, part, member, name) rackwatch_scrapes:insights_accepted{alert="RedundancyBelowMinimum"})
         for: 3m # failovers take at most a minute
         keep_firing_for: 5m
         labels: { severity: critical, component: redundancy }
@@ -353,8 +398,12 @@ groups:
       # a gateway is that of its network in OVN. The texts look up the name in LXD or Incus.
       - alert: RedundancyExhausted
         expr: >-
-          (rackwatch_scrapes:redundancy_faults_tolerated{part!~"psu|fan|bond_leg|mesh_link"} == 0 and rackwatch_scrapes:redundancy_designed > 0)
-          unless on (cluster, part, member, name) rackwatch_scrapes:insights_accepted{alert="RedundancyExhausted"}
+          ((rackwatch_scrapes:redundancy_faults_tolerated{part!~"psu|fan|bond_leg|mesh_link"} == 0 and rackwatch_scrapes:redundancy_designed > 0)
+          unless on (cluster, part, member, name) rackwatch_scrapes:insights_accepted{alert="RedundancyExhausted"})
+          * on (cluster, part, member, name) group_left (explained) topk by (cluster, part, member, name) (1, insights:rackwatch_alert_explained_info:speaker{alert="RedundancyExhausted"})
+          unless on (cluster, part, member, name) ALERTS{alertname="RedundancyExhausted", alertstate="firing", explained=""}
+          or ignoring (explained) ((rackwatch_scrapes:redundancy_faults_tolerated{part!~"psu|fan|bond_leg|mesh_link"} == 0 and rackwatch_scrapes:redundancy_designed > 0)
+          unless on (cluster, part, member, name) rackwatch_scrapes:insights_accepted{alert="RedundancyExhausted"})
         for: 10m # longer than a restart
         keep_firing_for: 5m
         labels: { severity: warning, component: redundancy, maintenance: expected }
@@ -378,7 +427,11 @@ groups:
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       - alert: ProbeFailing
-        expr: rackwatch_scrapes:insights_finding{check="ProbeFailing"} == 1
+        expr: >-
+          (rackwatch_scrapes:insights_finding{check="ProbeFailing"} == 1)
+          * on (cluster, thing) group_left (explained) topk by (cluster, thing) (1, insights:rackwatch_alert_explained_info:speaker{alert="ProbeFailing"})
+          unless on (cluster, thing) ALERTS{alertname="ProbeFailing", alertstate="firing", explained=""}
+          or ignoring (explained) (rackwatch_scrapes:insights_finding{check="ProbeFailing"} == 1)
         for: 3m # longer than the boot of an instance, and than the other sources need to find a cause
         keep_firing_for: 7m # longer than ProbeLosingRequests, which it mutes
         labels: { severity: critical, component: services }
@@ -423,7 +476,11 @@ groups:
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       - alert: ProbeLosingRequests
-        expr: rackwatch_scrapes:insights_finding{check="ProbeLosingRequests"} == 1
+        expr: >-
+          (rackwatch_scrapes:insights_finding{check="ProbeLosingRequests"} == 1)
+          * on (cluster, thing) group_left (explained) topk by (cluster, thing) (1, insights:rackwatch_alert_explained_info:speaker{alert="ProbeLosingRequests"})
+          unless on (cluster, thing) ALERTS{alertname="ProbeLosingRequests", alertstate="firing", explained=""}
+          or ignoring (explained) (rackwatch_scrapes:insights_finding{check="ProbeLosingRequests"} == 1)
         for: 10m # the finding ends after 15 rounds without a loss
         keep_firing_for: 5m
         labels: { severity: warning, component: services, maintenance: expected }
@@ -445,7 +502,11 @@ groups:
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       - alert: ProbesCutOff
-        expr: rackwatch_scrapes:insights_finding{check="ProbesCutOff"} == 1
+        expr: >-
+          (rackwatch_scrapes:insights_finding{check="ProbesCutOff"} == 1)
+          * on (cluster, thing) group_left (explained) topk by (cluster, thing) (1, insights:rackwatch_alert_explained_info:speaker{alert="ProbesCutOff"})
+          unless on (cluster, thing) ALERTS{alertname="ProbesCutOff", alertstate="firing", explained=""}
+          or ignoring (explained) (rackwatch_scrapes:insights_finding{check="ProbesCutOff"} == 1)
         for: 5m # longer than the alerts about a silent cluster, which mute it
         keep_firing_for: 5m
         labels: { severity: warning, component: rackwatch }

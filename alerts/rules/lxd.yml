@@ -130,14 +130,24 @@ groups:
           / max without (instance, replica, job) (last_over_time({__name__=~"(lxd|incus)_link_speed_bytes_per_second"}[5m]) > 0)
       - record: rackwatch_scrapes:link_utilization
         expr: max without (instance, replica, job) (member_device:link_utilization:ratio5m and on (cluster, member, device) {__name__=~"(lxd|incus)_link_speed_bytes_per_second"}) or rackwatch_scrapes:link_utilization and on (cluster) lxd:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:link_utilization[5m]) and on (cluster) lxd:rackwatch_scrapes:down
+      # The alerts whose findings an outage reports. They get the label `explained`, unless they have fired without it.
+      - record: lxd:rackwatch_alert_explained_info:speaker
+        expr: >-
+          (rackwatch_alert_explained_info{rule_file="lxd"}
+          or lxd:rackwatch_alert_explained_info:speaker unless on (cluster, job, instance) rackwatch_replica_rank > 0) and on (cluster, job, instance) instance:rackwatch_replica_rank:speaker
 
       # Once it fires, one reading keeps it firing. After the return of the member, MemberInMaintenance mutes the
       # effects, which end later.
       - alert: MemberOffline
         expr: >-
-          (rackwatch_scrapes:member_offline unless on (cluster) lxd:rackwatch_scrapes:slow or rackwatch_scrapes:member_offline and rackwatch_scrapes:member_offline offset 1m
+          ((rackwatch_scrapes:member_offline unless on (cluster) lxd:rackwatch_scrapes:slow or rackwatch_scrapes:member_offline and rackwatch_scrapes:member_offline offset 1m
           or rackwatch_scrapes:member_offline and on (cluster, member) ALERTS{alertname="MemberOffline", alertstate="firing"})
-          unless on (cluster, member) rackwatch_scrapes:lxd_accepted{alert="MemberOffline"}
+          unless on (cluster, member) rackwatch_scrapes:lxd_accepted{alert="MemberOffline"})
+          * on (cluster, member) group_left (explained) topk by (cluster, member) (1, lxd:rackwatch_alert_explained_info:speaker{alert="MemberOffline"})
+          unless on (cluster, member) ALERTS{alertname="MemberOffline", alertstate="firing", explained=""}
+          or ignoring (explained) ((rackwatch_scrapes:member_offline unless on (cluster) lxd:rackwatch_scrapes:slow or rackwatch_scrapes:member_offline and rackwatch_scrapes:member_offline offset 1m
+          or rackwatch_scrapes:member_offline and on (cluster, member) ALERTS{alertname="MemberOffline", alertstate="firing"})
+          unless on (cluster, member) rackwatch_scrapes:lxd_accepted{alert="MemberOffline"})
         for: 1m # LXD itself waits for 20 s (cluster.offline_threshold)
         keep_firing_for: 5m
         labels: { severity: critical, component: lxd, absent: "{{ $labels.member }}" }
@@ -171,8 +181,12 @@ groups:
       # Immediate, because two writers on one RBD image destroy it.
       - alert: HealedMemberStillPowered
         expr: >-
-          (rackwatch_scrapes:member_healed_while_powered == 1)
-          unless on (cluster, member) rackwatch_scrapes:lxd_accepted{alert="HealedMemberStillPowered"}
+          ((rackwatch_scrapes:member_healed_while_powered == 1)
+          unless on (cluster, member) rackwatch_scrapes:lxd_accepted{alert="HealedMemberStillPowered"})
+          * on (cluster, member) group_left (explained) topk by (cluster, member) (1, lxd:rackwatch_alert_explained_info:speaker{alert="HealedMemberStillPowered"})
+          unless on (cluster, member) ALERTS{alertname="HealedMemberStillPowered", alertstate="firing", explained=""}
+          or ignoring (explained) ((rackwatch_scrapes:member_healed_while_powered == 1)
+          unless on (cluster, member) rackwatch_scrapes:lxd_accepted{alert="HealedMemberStillPowered"})
         keep_firing_for: 7m # longer than MemberHealedAway, which it mutes
         labels: { severity: critical, component: lxd }
         annotations:
@@ -197,8 +211,12 @@ groups:
       # a member. Immediate, because LXD has already waited for cluster.healing_threshold.
       - alert: MemberHealedAway
         expr: >-
-          (rackwatch_scrapes:member_healed == 1)
-          unless on (cluster, member) rackwatch_scrapes:lxd_accepted{alert="MemberHealedAway"}
+          ((rackwatch_scrapes:member_healed == 1)
+          unless on (cluster, member) rackwatch_scrapes:lxd_accepted{alert="MemberHealedAway"})
+          * on (cluster, member) group_left (explained) topk by (cluster, member) (1, lxd:rackwatch_alert_explained_info:speaker{alert="MemberHealedAway"})
+          unless on (cluster, member) ALERTS{alertname="MemberHealedAway", alertstate="firing", explained=""}
+          or ignoring (explained) ((rackwatch_scrapes:member_healed == 1)
+          unless on (cluster, member) rackwatch_scrapes:lxd_accepted{alert="MemberHealedAway"})
         keep_firing_for: 5m
         labels: { severity: critical, component: lxd, absent: "{{ $labels.member }}" }
         annotations:
@@ -221,8 +239,12 @@ groups:
 
       - alert: MemberBlocked
         expr: >-
-          (max without (status) (rackwatch_scrapes:member_status{status="blocked"}) == 1)
-          unless on (cluster, member) rackwatch_scrapes:lxd_accepted{alert="MemberBlocked"}
+          ((max without (status) (rackwatch_scrapes:member_status{status="blocked"}) == 1)
+          unless on (cluster, member) rackwatch_scrapes:lxd_accepted{alert="MemberBlocked"})
+          * on (cluster, member) group_left (explained) topk by (cluster, member) (1, lxd:rackwatch_alert_explained_info:speaker{alert="MemberBlocked"})
+          unless on (cluster, member) ALERTS{alertname="MemberBlocked", alertstate="firing", explained=""}
+          or ignoring (explained) ((max without (status) (rackwatch_scrapes:member_status{status="blocked"}) == 1)
+          unless on (cluster, member) rackwatch_scrapes:lxd_accepted{alert="MemberBlocked"})
         for: 30m # during an upgrade, members wait for each other for minutes
         keep_firing_for: 5m
         labels: { severity: warning, component: lxd }
@@ -248,8 +270,12 @@ groups:
       # connection.
       - alert: EvacuatedMemberUnreachable
         expr: >-
-          (rackwatch_scrapes:member_maintenance == 1 and on (cluster, member) rackwatch_scrapes:member_reachable == 0)
-          unless on (cluster, member) rackwatch_scrapes:lxd_accepted{alert="EvacuatedMemberUnreachable"}
+          ((rackwatch_scrapes:member_maintenance == 1 and on (cluster, member) rackwatch_scrapes:member_reachable == 0)
+          unless on (cluster, member) rackwatch_scrapes:lxd_accepted{alert="EvacuatedMemberUnreachable"})
+          * on (cluster, member) group_left (explained) topk by (cluster, member) (1, lxd:rackwatch_alert_explained_info:speaker{alert="EvacuatedMemberUnreachable"})
+          unless on (cluster, member) ALERTS{alertname="EvacuatedMemberUnreachable", alertstate="firing", explained=""}
+          or ignoring (explained) ((rackwatch_scrapes:member_maintenance == 1 and on (cluster, member) rackwatch_scrapes:member_reachable == 0)
+          unless on (cluster, member) rackwatch_scrapes:lxd_accepted{alert="EvacuatedMemberUnreachable"})
         for: 30m # a reboot with memory test and firmware updates takes up to 20 minutes
         keep_firing_for: 7m # longer than MaintenanceOverrun, which it mutes
         labels: { severity: critical, component: lxd }
@@ -298,8 +324,12 @@ groups:
 
       - alert: MaintenanceOverrun
         expr: >-
-          (rackwatch_scrapes:member_maintenance == 1)
-          unless on (cluster, member) rackwatch_scrapes:lxd_accepted{alert="MaintenanceOverrun"}
+          ((rackwatch_scrapes:member_maintenance == 1)
+          unless on (cluster, member) rackwatch_scrapes:lxd_accepted{alert="MaintenanceOverrun"})
+          * on (cluster, member) group_left (explained) topk by (cluster, member) (1, lxd:rackwatch_alert_explained_info:speaker{alert="MaintenanceOverrun"})
+          unless on (cluster, member) ALERTS{alertname="MaintenanceOverrun", alertstate="firing", explained=""}
+          or ignoring (explained) ((rackwatch_scrapes:member_maintenance == 1)
+          unless on (cluster, member) rackwatch_scrapes:lxd_accepted{alert="MaintenanceOverrun"})
         for: 2h # four times the duration of evacuation, reboot and restore with 20 instances
         keep_firing_for: 5m
         labels: { severity: warning, component: lxd }
@@ -323,9 +353,14 @@ groups:
       # over members, to count them.
       - alert: SeveralMembersInMaintenance
         expr: >-
-          (count by (cluster) (rackwatch_scrapes:member_maintenance == 1) > 1
+          ((count by (cluster) (rackwatch_scrapes:member_maintenance == 1) > 1
           and on (cluster) (count by (cluster) (rackwatch_scrapes:member_maintenance == 1) >= 0.5 * count by (cluster) (rackwatch_scrapes:member_maintenance) or rackwatch_scrapes:spare_needed))
-          unless on (cluster) rackwatch_scrapes:lxd_accepted{alert="SeveralMembersInMaintenance"}
+          unless on (cluster) rackwatch_scrapes:lxd_accepted{alert="SeveralMembersInMaintenance"})
+          * on (cluster) group_left (explained) topk by (cluster) (1, lxd:rackwatch_alert_explained_info:speaker{alert="SeveralMembersInMaintenance"})
+          unless on (cluster) ALERTS{alertname="SeveralMembersInMaintenance", alertstate="firing", explained=""}
+          or ignoring (explained) ((count by (cluster) (rackwatch_scrapes:member_maintenance == 1) > 1
+          and on (cluster) (count by (cluster) (rackwatch_scrapes:member_maintenance == 1) >= 0.5 * count by (cluster) (rackwatch_scrapes:member_maintenance) or rackwatch_scrapes:spare_needed))
+          unless on (cluster) rackwatch_scrapes:lxd_accepted{alert="SeveralMembersInMaintenance"})
         for: 2m # a restore may end after the next evacuation has started
         keep_firing_for: 5m
         labels: { severity: critical, component: lxd }
@@ -349,8 +384,12 @@ groups:
 
       - alert: StoragePoolUnavailable
         expr: >-
-          (rackwatch_scrapes:storage_pool_up == 0)
-          unless on (cluster, member, pool) rackwatch_scrapes:lxd_accepted{alert="StoragePoolUnavailable"}
+          ((rackwatch_scrapes:storage_pool_up == 0)
+          unless on (cluster, member, pool) rackwatch_scrapes:lxd_accepted{alert="StoragePoolUnavailable"})
+          * on (cluster, member, pool) group_left (explained) topk by (cluster, member, pool) (1, lxd:rackwatch_alert_explained_info:speaker{alert="StoragePoolUnavailable"})
+          unless on (cluster, member, pool) ALERTS{alertname="StoragePoolUnavailable", alertstate="firing", explained=""}
+          or ignoring (explained) ((rackwatch_scrapes:storage_pool_up == 0)
+          unless on (cluster, member, pool) rackwatch_scrapes:lxd_accepted{alert="StoragePoolUnavailable"})
         for: 5m # Ceph does not respond during an election, and a host imports its pools one after the other when it starts
         keep_firing_for: 5m
         labels: { severity: critical, component: lxd }
@@ -375,8 +414,12 @@ groups:
       # replication.
       - alert: StoragePoolNearlyFull
         expr: >-
-          (rackwatch_scrapes:local_pool_used_ratio > 0.85 or rackwatch_scrapes:local_pool_inodes_used_ratio > 0.85)
-          unless on (cluster, member, pool) rackwatch_scrapes:lxd_accepted{alert="StoragePoolNearlyFull"}
+          ((rackwatch_scrapes:local_pool_used_ratio > 0.85 or rackwatch_scrapes:local_pool_inodes_used_ratio > 0.85)
+          unless on (cluster, member, pool) rackwatch_scrapes:lxd_accepted{alert="StoragePoolNearlyFull"})
+          * on (cluster, member, pool) group_left (explained) topk by (cluster, member, pool) (1, lxd:rackwatch_alert_explained_info:speaker{alert="StoragePoolNearlyFull"})
+          unless on (cluster, member, pool) ALERTS{alertname="StoragePoolNearlyFull", alertstate="firing", explained=""}
+          or ignoring (explained) ((rackwatch_scrapes:local_pool_used_ratio > 0.85 or rackwatch_scrapes:local_pool_inodes_used_ratio > 0.85)
+          unless on (cluster, member, pool) rackwatch_scrapes:lxd_accepted{alert="StoragePoolNearlyFull"})
         for: 30m # a backup temporarily needs space
         keep_firing_for: 5m
         labels: { severity: warning, component: lxd }
@@ -402,8 +445,12 @@ groups:
       # 0.945 for the driver dir, because ext4 reserves the rest for root.
       - alert: StoragePoolFull
         expr: >-
-          (rackwatch_scrapes:local_pool_used_ratio > 0.97 or rackwatch_scrapes:local_pool_used_ratio{driver="dir"} > 0.945 or rackwatch_scrapes:local_pool_inodes_used_ratio > 0.97)
-          unless on (cluster, member, pool) rackwatch_scrapes:lxd_accepted{alert="StoragePoolFull"}
+          ((rackwatch_scrapes:local_pool_used_ratio > 0.97 or rackwatch_scrapes:local_pool_used_ratio{driver="dir"} > 0.945 or rackwatch_scrapes:local_pool_inodes_used_ratio > 0.97)
+          unless on (cluster, member, pool) rackwatch_scrapes:lxd_accepted{alert="StoragePoolFull"})
+          * on (cluster, member, pool) group_left (explained) topk by (cluster, member, pool) (1, lxd:rackwatch_alert_explained_info:speaker{alert="StoragePoolFull"})
+          unless on (cluster, member, pool) ALERTS{alertname="StoragePoolFull", alertstate="firing", explained=""}
+          or ignoring (explained) ((rackwatch_scrapes:local_pool_used_ratio > 0.97 or rackwatch_scrapes:local_pool_used_ratio{driver="dir"} > 0.945 or rackwatch_scrapes:local_pool_inodes_used_ratio > 0.97)
+          unless on (cluster, member, pool) rackwatch_scrapes:lxd_accepted{alert="StoragePoolFull"})
         for: 2m # short, because the remaining space can run out within minutes
         keep_firing_for: 7m # longer than StoragePoolNearlyFull, which it mutes
         labels: { severity: critical, component: lxd }
@@ -429,10 +476,16 @@ groups:
       # move stops a container for a minute or two.
       - alert: InstanceDown
         expr: >-
-          (rackwatch_scrapes:instance_failed unless on (cluster) lxd:rackwatch_scrapes:slow or rackwatch_scrapes:instance_failed and rackwatch_scrapes:instance_failed offset 1m
+          ((rackwatch_scrapes:instance_failed unless on (cluster) lxd:rackwatch_scrapes:slow or rackwatch_scrapes:instance_failed and rackwatch_scrapes:instance_failed offset 1m
           or rackwatch_scrapes:instance_down == 1 and on (cluster, project, name, member) ALERTS{alertname="InstanceDown", alertstate="firing"}
           or rackwatch_scrapes:instance_down == 1 and rackwatch_scrapes:instance_down offset 4m == 1 and min_over_time(rackwatch_scrapes:instance_down[4m]) == 1)
-          unless on (cluster, project, name) rackwatch_scrapes:lxd_accepted{alert="InstanceDown"}
+          unless on (cluster, project, name) rackwatch_scrapes:lxd_accepted{alert="InstanceDown"})
+          * on (cluster, project, name) group_left (explained) topk by (cluster, project, name) (1, lxd:rackwatch_alert_explained_info:speaker{alert="InstanceDown"})
+          unless on (cluster, project, name) ALERTS{alertname="InstanceDown", alertstate="firing", explained=""}
+          or ignoring (explained) ((rackwatch_scrapes:instance_failed unless on (cluster) lxd:rackwatch_scrapes:slow or rackwatch_scrapes:instance_failed and rackwatch_scrapes:instance_failed offset 1m
+          or rackwatch_scrapes:instance_down == 1 and on (cluster, project, name, member) ALERTS{alertname="InstanceDown", alertstate="firing"}
+          or rackwatch_scrapes:instance_down == 1 and rackwatch_scrapes:instance_down offset 4m == 1 and min_over_time(rackwatch_scrapes:instance_down[4m]) == 1)
+          unless on (cluster, project, name) rackwatch_scrapes:lxd_accepted{alert="InstanceDown"})
         for: 1m # an instance that restarts itself stops first
         keep_firing_for: 5m
         labels: { severity: warning, component: instances, absent: "{{ $labels.member }}", scope: member }
@@ -502,9 +555,14 @@ groups:
       # If an instance is expected to run, InstanceDown fires instead.
       - alert: InstanceEndedByItself
         expr: >-
-          (rackwatch_scrapes:instance_ended_by_itself unless on (cluster) lxd:rackwatch_scrapes:slow or rackwatch_scrapes:instance_ended_by_itself and rackwatch_scrapes:instance_ended_by_itself offset 1m
+          ((rackwatch_scrapes:instance_ended_by_itself unless on (cluster) lxd:rackwatch_scrapes:slow or rackwatch_scrapes:instance_ended_by_itself and rackwatch_scrapes:instance_ended_by_itself offset 1m
           or rackwatch_scrapes:instance_ended_by_itself and on (cluster, project, name, member) ALERTS{alertname="InstanceEndedByItself", alertstate="firing"})
-          unless on (cluster, project, name) rackwatch_scrapes:lxd_accepted{alert="InstanceEndedByItself"}
+          unless on (cluster, project, name) rackwatch_scrapes:lxd_accepted{alert="InstanceEndedByItself"})
+          * on (cluster, project, name) group_left (explained) topk by (cluster, project, name) (1, lxd:rackwatch_alert_explained_info:speaker{alert="InstanceEndedByItself"})
+          unless on (cluster, project, name) ALERTS{alertname="InstanceEndedByItself", alertstate="firing", explained=""}
+          or ignoring (explained) ((rackwatch_scrapes:instance_ended_by_itself unless on (cluster) lxd:rackwatch_scrapes:slow or rackwatch_scrapes:instance_ended_by_itself and rackwatch_scrapes:instance_ended_by_itself offset 1m
+          or rackwatch_scrapes:instance_ended_by_itself and on (cluster, project, name, member) ALERTS{alertname="InstanceEndedByItself", alertstate="firing"})
+          unless on (cluster, project, name) rackwatch_scrapes:lxd_accepted{alert="InstanceEndedByItself"})
         for: 1m # an instance that restarts itself stops first
         keep_firing_for: 5m
         labels: { severity: warning, component: instances, absent: "{{ $labels.member }}", scope: member }
@@ -549,7 +607,11 @@ groups:
           last_seen_local: '{{ range printf "time() + lxd:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
 
       - alert: InstanceAddressLost
-        expr: rackwatch_scrapes:lxd_finding{check="InstanceAddressLost"} == 1
+        expr: >-
+          (rackwatch_scrapes:lxd_finding{check="InstanceAddressLost"} == 1)
+          * on (cluster, thing) group_left (explained) topk by (cluster, thing) (1, lxd:rackwatch_alert_explained_info:speaker{alert="InstanceAddressLost"})
+          unless on (cluster, thing) ALERTS{alertname="InstanceAddressLost", alertstate="firing", explained=""}
+          or ignoring (explained) (rackwatch_scrapes:lxd_finding{check="InstanceAddressLost"} == 1)
         for: 7m # the addresses of an instance are read every five minutes
         keep_firing_for: 5m
         labels: { severity: warning, component: instances, absent: "{{ $labels.member }}", scope: member }
@@ -571,7 +633,11 @@ groups:
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       - alert: InstanceAddressDuplicate
-        expr: rackwatch_scrapes:lxd_finding{check="InstanceAddressDuplicate"} == 1
+        expr: >-
+          (rackwatch_scrapes:lxd_finding{check="InstanceAddressDuplicate"} == 1)
+          * on (cluster, thing) group_left (explained) topk by (cluster, thing) (1, lxd:rackwatch_alert_explained_info:speaker{alert="InstanceAddressDuplicate"})
+          unless on (cluster, thing) ALERTS{alertname="InstanceAddressDuplicate", alertstate="firing", explained=""}
+          or ignoring (explained) (rackwatch_scrapes:lxd_finding{check="InstanceAddressDuplicate"} == 1)
         for: 7m # the addresses of an instance are read every five minutes
         keep_firing_for: 5m
         labels: { severity: warning, component: instances, absent: "{{ $labels.member }}", scope: member }
@@ -593,7 +659,11 @@ groups:
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       - alert: InstanceOutsideBridge
-        expr: rackwatch_scrapes:lxd_finding{check="InstanceOutsideBridge"} == 1
+        expr: >-
+          (rackwatch_scrapes:lxd_finding{check="InstanceOutsideBridge"} == 1)
+          * on (cluster, thing) group_left (explained) topk by (cluster, thing) (1, lxd:rackwatch_alert_explained_info:speaker{alert="InstanceOutsideBridge"})
+          unless on (cluster, thing) ALERTS{alertname="InstanceOutsideBridge", alertstate="firing", explained=""}
+          or ignoring (explained) (rackwatch_scrapes:lxd_finding{check="InstanceOutsideBridge"} == 1)
         for: 3m # the ports of a bridge are read once a minute
         keep_firing_for: 5m
         labels: { severity: warning, component: instances, absent: "{{ $labels.member }}", scope: member }
@@ -615,7 +685,11 @@ groups:
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       - alert: InstanceMemoryExhausted
-        expr: rackwatch_scrapes:lxd_finding{check="InstanceMemoryExhausted"} == 1
+        expr: >-
+          (rackwatch_scrapes:lxd_finding{check="InstanceMemoryExhausted"} == 1)
+          * on (cluster, thing) group_left (explained) topk by (cluster, thing) (1, lxd:rackwatch_alert_explained_info:speaker{alert="InstanceMemoryExhausted"})
+          unless on (cluster, thing) ALERTS{alertname="InstanceMemoryExhausted", alertstate="firing", explained=""}
+          or ignoring (explained) (rackwatch_scrapes:lxd_finding{check="InstanceMemoryExhausted"} == 1)
         for: 5m # a short peak ends by itself, or the kernel kills a process
         keep_firing_for: 5m
         labels: { severity: warning, component: instances }
@@ -639,8 +713,12 @@ groups:
       # Aggregated over members, because a moved instance has series on two members.
       - alert: InstanceOutOfMemory
         expr: >-
-          (sum without (member) (rackwatch_scrapes:instance_out_of_memory) > 0)
-          unless on (cluster, project, name) rackwatch_scrapes:lxd_accepted{alert="InstanceOutOfMemory"}
+          ((sum without (member) (rackwatch_scrapes:instance_out_of_memory) > 0)
+          unless on (cluster, project, name) rackwatch_scrapes:lxd_accepted{alert="InstanceOutOfMemory"})
+          * on (cluster, project, name) group_left (explained) topk by (cluster, project, name) (1, lxd:rackwatch_alert_explained_info:speaker{alert="InstanceOutOfMemory"})
+          unless on (cluster, project, name) ALERTS{alertname="InstanceOutOfMemory", alertstate="firing", explained=""}
+          or ignoring (explained) ((sum without (member) (rackwatch_scrapes:instance_out_of_memory) > 0)
+          unless on (cluster, project, name) rackwatch_scrapes:lxd_accepted{alert="InstanceOutOfMemory"})
         keep_firing_for: 30m # a job that fails every few minutes is one fault
         labels: { severity: warning, component: instances }
         annotations:
@@ -662,7 +740,11 @@ groups:
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       - alert: InstanceRestartLoop
-        expr: rackwatch_scrapes:lxd_finding{check="InstanceRestartLoop"} == 1
+        expr: >-
+          (rackwatch_scrapes:lxd_finding{check="InstanceRestartLoop"} == 1)
+          * on (cluster, thing) group_left (explained) topk by (cluster, thing) (1, lxd:rackwatch_alert_explained_info:speaker{alert="InstanceRestartLoop"})
+          unless on (cluster, thing) ALERTS{alertname="InstanceRestartLoop", alertstate="firing", explained=""}
+          or ignoring (explained) (rackwatch_scrapes:lxd_finding{check="InstanceRestartLoop"} == 1)
         for: 2m # the count already delays the alert
         keep_firing_for: 5m
         labels: { severity: warning, component: instances, absent: "{{ $labels.member }}", scope: member }
@@ -684,7 +766,11 @@ groups:
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       - alert: InstanceProcessesExhausted
-        expr: rackwatch_scrapes:lxd_finding{check="InstanceProcessesExhausted"} == 1
+        expr: >-
+          (rackwatch_scrapes:lxd_finding{check="InstanceProcessesExhausted"} == 1)
+          * on (cluster, thing) group_left (explained) topk by (cluster, thing) (1, lxd:rackwatch_alert_explained_info:speaker{alert="InstanceProcessesExhausted"})
+          unless on (cluster, thing) ALERTS{alertname="InstanceProcessesExhausted", alertstate="firing", explained=""}
+          or ignoring (explained) (rackwatch_scrapes:lxd_finding{check="InstanceProcessesExhausted"} == 1)
         for: 7m # the state of an instance is read every five minutes
         keep_firing_for: 5m
         labels: { severity: warning, component: instances, absent: "{{ $labels.member }}", scope: member }
@@ -708,8 +794,12 @@ groups:
       # The ratio excludes caches. At 0.95, the kernel has already freed them and is about to kill processes.
       - alert: MemberMemoryFull
         expr: >-
-          (rackwatch_scrapes:member_memory_used_ratio > 0.95)
-          unless on (cluster, member) rackwatch_scrapes:lxd_accepted{alert="MemberMemoryFull"}
+          ((rackwatch_scrapes:member_memory_used_ratio > 0.95)
+          unless on (cluster, member) rackwatch_scrapes:lxd_accepted{alert="MemberMemoryFull"})
+          * on (cluster, member) group_left (explained) topk by (cluster, member) (1, lxd:rackwatch_alert_explained_info:speaker{alert="MemberMemoryFull"})
+          unless on (cluster, member) ALERTS{alertname="MemberMemoryFull", alertstate="firing", explained=""}
+          or ignoring (explained) ((rackwatch_scrapes:member_memory_used_ratio > 0.95)
+          unless on (cluster, member) rackwatch_scrapes:lxd_accepted{alert="MemberMemoryFull"})
         for: 10m # an evacuation causes a peak
         keep_firing_for: 5m
         labels: { severity: warning, component: lxd }
@@ -735,8 +825,12 @@ groups:
       # for their median.
       - alert: MemberClockOff
         expr: >-
-          (abs(rackwatch_scrapes:member_clock_offset_seconds - on (cluster) group_left quantile by (cluster) (0.5, rackwatch_scrapes:member_clock_offset_seconds)) > 3)
-          unless on (cluster, member) rackwatch_scrapes:lxd_accepted{alert="MemberClockOff"}
+          ((abs(rackwatch_scrapes:member_clock_offset_seconds - on (cluster) group_left quantile by (cluster) (0.5, rackwatch_scrapes:member_clock_offset_seconds)) > 3)
+          unless on (cluster, member) rackwatch_scrapes:lxd_accepted{alert="MemberClockOff"})
+          * on (cluster, member) group_left (explained) topk by (cluster, member) (1, lxd:rackwatch_alert_explained_info:speaker{alert="MemberClockOff"})
+          unless on (cluster, member) ALERTS{alertname="MemberClockOff", alertstate="firing", explained=""}
+          or ignoring (explained) ((abs(rackwatch_scrapes:member_clock_offset_seconds - on (cluster) group_left quantile by (cluster) (0.5, rackwatch_scrapes:member_clock_offset_seconds)) > 3)
+          unless on (cluster, member) rackwatch_scrapes:lxd_accepted{alert="MemberClockOff"})
         for: 5m # a host contacts its time servers after a boot
         keep_firing_for: 5m
         labels: { severity: warning, component: lxd, absent: "{{ $labels.member }}", scope: member }
@@ -789,10 +883,16 @@ groups:
       # MicroOVN renews those of its servers.
       - alert: CertificateExpiring
         expr: >-
-          (rackwatch_scrapes:certificate_expiry_timestamp_seconds{kind!="pinned"} - time() < 30 * 86400
+          ((rackwatch_scrapes:certificate_expiry_timestamp_seconds{kind!="pinned"} - time() < 30 * 86400
           unless rackwatch_scrapes:certificate_expiry_timestamp_seconds{kind="cluster", name="acme"} > time() + 14 * 86400
           unless rackwatch_scrapes:ovn_certificate_renewal_due_timestamp_seconds > time())
-          unless on (cluster, kind, name, fingerprint) rackwatch_scrapes:lxd_accepted{alert="CertificateExpiring"}
+          unless on (cluster, kind, name, fingerprint) rackwatch_scrapes:lxd_accepted{alert="CertificateExpiring"})
+          * on (cluster, kind, name, fingerprint) group_left (explained) topk by (cluster, kind, name, fingerprint) (1, lxd:rackwatch_alert_explained_info:speaker{alert="CertificateExpiring"})
+          unless on (cluster, kind, name, fingerprint) ALERTS{alertname="CertificateExpiring", alertstate="firing", explained=""}
+          or ignoring (explained) ((rackwatch_scrapes:certificate_expiry_timestamp_seconds{kind!="pinned"} - time() < 30 * 86400
+          unless rackwatch_scrapes:certificate_expiry_timestamp_seconds{kind="cluster", name="acme"} > time() + 14 * 86400
+          unless rackwatch_scrapes:ovn_certificate_renewal_due_timestamp_seconds > time())
+          unless on (cluster, kind, name, fingerprint) rackwatch_scrapes:lxd_accepted{alert="CertificateExpiring"})
         for: 1h # not urgent after years of validity
         keep_firing_for: 5m
         labels: { severity: warning, component: lxd }
@@ -815,8 +915,12 @@ groups:
 
       - alert: CertificateExpiresSoon
         expr: >-
-          (rackwatch_scrapes:member_certificate_expiry_timestamp_seconds{kind=~"cluster|own|server|ovn"} - time() < 7 * 86400)
-          unless on (cluster, kind, name, fingerprint) rackwatch_scrapes:lxd_accepted{alert="CertificateExpiresSoon"}
+          ((rackwatch_scrapes:member_certificate_expiry_timestamp_seconds{kind=~"cluster|own|server|ovn"} - time() < 7 * 86400)
+          unless on (cluster, kind, name, fingerprint) rackwatch_scrapes:lxd_accepted{alert="CertificateExpiresSoon"})
+          * on (cluster, kind, name, fingerprint) group_left (explained) topk by (cluster, kind, name, fingerprint) (1, lxd:rackwatch_alert_explained_info:speaker{alert="CertificateExpiresSoon"})
+          unless on (cluster, kind, name, fingerprint) ALERTS{alertname="CertificateExpiresSoon", alertstate="firing", explained=""}
+          or ignoring (explained) ((rackwatch_scrapes:member_certificate_expiry_timestamp_seconds{kind=~"cluster|own|server|ovn"} - time() < 7 * 86400)
+          unless on (cluster, kind, name, fingerprint) rackwatch_scrapes:lxd_accepted{alert="CertificateExpiresSoon"})
         for: 10m # time to correct a wrong clock on the host of Prometheus
         keep_firing_for: 5m
         labels: { severity: critical, component: lxd }
@@ -842,8 +946,12 @@ groups:
       # they are used.
       - alert: OperationHangs
         expr: >-
-          (time() - rackwatch_scrapes:operations_oldest_start_timestamp_seconds{description!~"Executing command|Showing console"} > 6 * 3600)
-          unless on (cluster, member, description) rackwatch_scrapes:lxd_accepted{alert="OperationHangs"}
+          ((time() - rackwatch_scrapes:operations_oldest_start_timestamp_seconds{description!~"Executing command|Showing console"} > 6 * 3600)
+          unless on (cluster, member, description) rackwatch_scrapes:lxd_accepted{alert="OperationHangs"})
+          * on (cluster, member, description) group_left (explained) topk by (cluster, member, description) (1, lxd:rackwatch_alert_explained_info:speaker{alert="OperationHangs"})
+          unless on (cluster, member, description) ALERTS{alertname="OperationHangs", alertstate="firing", explained=""}
+          or ignoring (explained) ((time() - rackwatch_scrapes:operations_oldest_start_timestamp_seconds{description!~"Executing command|Showing console"} > 6 * 3600)
+          unless on (cluster, member, description) rackwatch_scrapes:lxd_accepted{alert="OperationHangs"})
         keep_firing_for: 5m
         labels: { severity: warning, component: lxd }
         annotations:
@@ -870,8 +978,12 @@ groups:
       # member.
       - alert: ServerWarningActive
         expr: >-
-          (sum without (project, severity_level) (rackwatch_scrapes:warnings{warning!~".*CGroup.*|.*AppArmor.*|SELinux.*|.*netfilter.*|Missing virtiofsd|IPv6 networks.*|Instance type not operational|Offline cluster member"}) > 0)
-          unless on (cluster, member, warning) rackwatch_scrapes:lxd_accepted{alert="ServerWarningActive"}
+          ((sum without (project, severity_level) (rackwatch_scrapes:warnings{warning!~".*CGroup.*|.*AppArmor.*|SELinux.*|.*netfilter.*|Missing virtiofsd|IPv6 networks.*|Instance type not operational|Offline cluster member"}) > 0)
+          unless on (cluster, member, warning) rackwatch_scrapes:lxd_accepted{alert="ServerWarningActive"})
+          * on (cluster, member, warning) group_left (explained) topk by (cluster, member, warning) (1, lxd:rackwatch_alert_explained_info:speaker{alert="ServerWarningActive"})
+          unless on (cluster, member, warning) ALERTS{alertname="ServerWarningActive", alertstate="firing", explained=""}
+          or ignoring (explained) ((sum without (project, severity_level) (rackwatch_scrapes:warnings{warning!~".*CGroup.*|.*AppArmor.*|SELinux.*|.*netfilter.*|Missing virtiofsd|IPv6 networks.*|Instance type not operational|Offline cluster member"}) > 0)
+          unless on (cluster, member, warning) rackwatch_scrapes:lxd_accepted{alert="ServerWarningActive"})
         for: 15m # LXD resolves many of its warnings itself
         keep_firing_for: 5m
         labels: { severity: warning, component: lxd, maintenance: expected }
@@ -947,8 +1059,12 @@ groups:
       # reported.
       - alert: SnapshotOverdue
         expr: >-
-          (time() - rackwatch_scrapes:snapshot_deadline_timestamp_seconds > 0)
-          unless on (cluster, project, name, pool, volume) rackwatch_scrapes:lxd_accepted{alert="SnapshotOverdue"}
+          ((time() - rackwatch_scrapes:snapshot_deadline_timestamp_seconds > 0)
+          unless on (cluster, project, name, pool, volume) rackwatch_scrapes:lxd_accepted{alert="SnapshotOverdue"})
+          * on (cluster, project, name, pool, volume) group_left (explained) topk by (cluster, project, name, pool, volume) (1, lxd:rackwatch_alert_explained_info:speaker{alert="SnapshotOverdue"})
+          unless on (cluster, project, name, pool, volume) ALERTS{alertname="SnapshotOverdue", alertstate="firing", explained=""}
+          or ignoring (explained) ((time() - rackwatch_scrapes:snapshot_deadline_timestamp_seconds > 0)
+          unless on (cluster, project, name, pool, volume) rackwatch_scrapes:lxd_accepted{alert="SnapshotOverdue"})
         for: 1h # the server creates its snapshots one after the other
         keep_firing_for: 5m
         labels: { severity: warning, component: instances }
@@ -978,10 +1094,16 @@ groups:
       # instance has series on two members.
       - alert: InstanceDiskNearlyFull
         expr: >-
-          (rackwatch_scrapes:filesystem_used_ratio{device!=""} > 0.9
+          ((rackwatch_scrapes:filesystem_used_ratio{device!=""} > 0.9
           or rackwatch_scrapes:instance_disk_used_ratio > 0.9
           unless on (cluster, project, name) (rackwatch_scrapes:filesystem_used_ratio{mountpoint="/", device!=""} or rackwatch_scrapes:instance_info{kind="virtual-machine"}))
-          unless on (cluster, project, name) rackwatch_scrapes:lxd_accepted{alert="InstanceDiskNearlyFull"}
+          unless on (cluster, project, name) rackwatch_scrapes:lxd_accepted{alert="InstanceDiskNearlyFull"})
+          * on (cluster, project, name) group_left (explained) topk by (cluster, project, name) (1, lxd:rackwatch_alert_explained_info:speaker{alert="InstanceDiskNearlyFull"})
+          unless on (cluster, project, name) ALERTS{alertname="InstanceDiskNearlyFull", alertstate="firing", explained=""}
+          or ignoring (explained) ((rackwatch_scrapes:filesystem_used_ratio{device!=""} > 0.9
+          or rackwatch_scrapes:instance_disk_used_ratio > 0.9
+          unless on (cluster, project, name) (rackwatch_scrapes:filesystem_used_ratio{mountpoint="/", device!=""} or rackwatch_scrapes:instance_info{kind="virtual-machine"}))
+          unless on (cluster, project, name) rackwatch_scrapes:lxd_accepted{alert="InstanceDiskNearlyFull"})
         for: 30m # a build or a database dump temporarily needs space
         keep_firing_for: 5m
         labels: { severity: warning, component: instances }
@@ -1005,8 +1127,12 @@ groups:
 
       - alert: NetworkUnavailable
         expr: >-
-          (rackwatch_scrapes:network_up == 0)
-          unless on (cluster, project, network, member) rackwatch_scrapes:lxd_accepted{alert="NetworkUnavailable"}
+          ((rackwatch_scrapes:network_up == 0)
+          unless on (cluster, project, network, member) rackwatch_scrapes:lxd_accepted{alert="NetworkUnavailable"})
+          * on (cluster, project, network, member) group_left (explained) topk by (cluster, project, network, member) (1, lxd:rackwatch_alert_explained_info:speaker{alert="NetworkUnavailable"})
+          unless on (cluster, project, network, member) ALERTS{alertname="NetworkUnavailable", alertstate="firing", explained=""}
+          or ignoring (explained) ((rackwatch_scrapes:network_up == 0)
+          unless on (cluster, project, network, member) rackwatch_scrapes:lxd_accepted{alert="NetworkUnavailable"})
         for: 10m # the server tries again every minute, and OVN may need to elect a leader first
         keep_firing_for: 5m
         labels: { severity: warning, component: network, maintenance: expected }
@@ -1032,8 +1158,12 @@ groups:
       # instances.
       - alert: NetworkAddressesFew
         expr: >-
-          (rackwatch_scrapes:network_addresses_free_ratio < 0.05)
-          unless on (cluster, project, network, member) rackwatch_scrapes:lxd_accepted{alert="NetworkAddressesFew"}
+          ((rackwatch_scrapes:network_addresses_free_ratio < 0.05)
+          unless on (cluster, project, network, member) rackwatch_scrapes:lxd_accepted{alert="NetworkAddressesFew"})
+          * on (cluster, project, network, member) group_left (explained) topk by (cluster, project, network, member) (1, lxd:rackwatch_alert_explained_info:speaker{alert="NetworkAddressesFew"})
+          unless on (cluster, project, network, member) ALERTS{alertname="NetworkAddressesFew", alertstate="firing", explained=""}
+          or ignoring (explained) ((rackwatch_scrapes:network_addresses_free_ratio < 0.05)
+          unless on (cluster, project, network, member) rackwatch_scrapes:lxd_accepted{alert="NetworkAddressesFew"})
         for: 15m # CI jobs temporarily create many instances
         keep_firing_for: 5m
         labels: { severity: warning, component: network }
@@ -1057,8 +1187,12 @@ groups:
 
       - alert: NetworkPeerDown
         expr: >-
-          (rackwatch_scrapes:network_peer_state{state=~"pending|errored"} == 1)
-          unless on (cluster, project, network, peer) rackwatch_scrapes:lxd_accepted{alert="NetworkPeerDown"}
+          ((rackwatch_scrapes:network_peer_state{state=~"pending|errored"} == 1)
+          unless on (cluster, project, network, peer) rackwatch_scrapes:lxd_accepted{alert="NetworkPeerDown"})
+          * on (cluster, project, network, peer) group_left (explained) topk by (cluster, project, network, peer) (1, lxd:rackwatch_alert_explained_info:speaker{alert="NetworkPeerDown"})
+          unless on (cluster, project, network, peer) ALERTS{alertname="NetworkPeerDown", alertstate="firing", explained=""}
+          or ignoring (explained) ((rackwatch_scrapes:network_peer_state{state=~"pending|errored"} == 1)
+          unless on (cluster, project, network, peer) rackwatch_scrapes:lxd_accepted{alert="NetworkPeerDown"})
         for: 1h # both peers are created manually, possibly by different people
         keep_firing_for: 5m
         labels: { severity: warning, component: network }
@@ -1083,8 +1217,12 @@ groups:
       # Excludes mesh links, which are down while the member at the other end reboots. MeshLinkDown covers them.
       - alert: LinkDown
         expr: >-
-          (rackwatch_scrapes:link_up{role!="mesh"} == 0)
-          unless on (cluster, member, device) rackwatch_scrapes:lxd_accepted{alert="LinkDown"}
+          ((rackwatch_scrapes:link_up{role!="mesh"} == 0)
+          unless on (cluster, member, device) rackwatch_scrapes:lxd_accepted{alert="LinkDown"})
+          * on (cluster, member, device) group_left (explained) topk by (cluster, member, device) (1, lxd:rackwatch_alert_explained_info:speaker{alert="LinkDown"})
+          unless on (cluster, member, device) ALERTS{alertname="LinkDown", alertstate="firing", explained=""}
+          or ignoring (explained) ((rackwatch_scrapes:link_up{role!="mesh"} == 0)
+          unless on (cluster, member, device) rackwatch_scrapes:lxd_accepted{alert="LinkDown"})
         for: 2m # spanning tree and LACP take up to a minute
         keep_firing_for: 7m # longer than BondLegLost, which it mutes
         labels: { severity: warning, component: network, absent: "{{ $labels.member }}", scope: member }
@@ -1107,9 +1245,14 @@ groups:
 
       - alert: MeshLinkDown
         expr: >-
-          ((rackwatch_scrapes:link_up{role="mesh"} == 0) * on (cluster, member, device) group_left (absent) rackwatch_scrapes:lxd_absent
+          (((rackwatch_scrapes:link_up{role="mesh"} == 0) * on (cluster, member, device) group_left (absent) rackwatch_scrapes:lxd_absent
           or ignoring (absent) rackwatch_scrapes:link_up{role="mesh"} == 0)
-          unless on (cluster, member, device) rackwatch_scrapes:lxd_accepted{alert="MeshLinkDown"}
+          unless on (cluster, member, device) rackwatch_scrapes:lxd_accepted{alert="MeshLinkDown"})
+          * on (cluster, member, device) group_left (explained) topk by (cluster, member, device) (1, lxd:rackwatch_alert_explained_info:speaker{alert="MeshLinkDown"})
+          unless on (cluster, member, device) ALERTS{alertname="MeshLinkDown", alertstate="firing", explained=""}
+          or ignoring (explained) (((rackwatch_scrapes:link_up{role="mesh"} == 0) * on (cluster, member, device) group_left (absent) rackwatch_scrapes:lxd_absent
+          or ignoring (absent) rackwatch_scrapes:link_up{role="mesh"} == 0)
+          unless on (cluster, member, device) rackwatch_scrapes:lxd_accepted{alert="MeshLinkDown"})
         for: 2m # LACP takes up to a minute
         keep_firing_for: 7m # longer than MeshBondLegLost, which it mutes
         labels: { severity: warning, component: network, maintenance: expected }
@@ -1132,8 +1275,12 @@ groups:
 
       - alert: BondLegLost
         expr: >-
-          (rackwatch_scrapes:link_bond_legs_lost{role!="mesh"} > 0)
-          unless on (cluster, member, device) rackwatch_scrapes:lxd_accepted{alert="BondLegLost"}
+          ((rackwatch_scrapes:link_bond_legs_lost{role!="mesh"} > 0)
+          unless on (cluster, member, device) rackwatch_scrapes:lxd_accepted{alert="BondLegLost"})
+          * on (cluster, member, device) group_left (explained) topk by (cluster, member, device) (1, lxd:rackwatch_alert_explained_info:speaker{alert="BondLegLost"})
+          unless on (cluster, member, device) ALERTS{alertname="BondLegLost", alertstate="firing", explained=""}
+          or ignoring (explained) ((rackwatch_scrapes:link_bond_legs_lost{role!="mesh"} > 0)
+          unless on (cluster, member, device) rackwatch_scrapes:lxd_accepted{alert="BondLegLost"})
         for: 2m # LACP takes up to a minute
         keep_firing_for: 5m
         labels: { severity: warning, component: network, absent: "{{ $labels.member }}", scope: member }
@@ -1156,9 +1303,14 @@ groups:
 
       - alert: MeshBondLegLost
         expr: >-
-          ((rackwatch_scrapes:link_bond_legs_lost{role="mesh"} > 0) * on (cluster, member, device) group_left (absent) rackwatch_scrapes:lxd_absent
+          (((rackwatch_scrapes:link_bond_legs_lost{role="mesh"} > 0) * on (cluster, member, device) group_left (absent) rackwatch_scrapes:lxd_absent
           or ignoring (absent) rackwatch_scrapes:link_bond_legs_lost{role="mesh"} > 0)
-          unless on (cluster, member, device) rackwatch_scrapes:lxd_accepted{alert="MeshBondLegLost"}
+          unless on (cluster, member, device) rackwatch_scrapes:lxd_accepted{alert="MeshBondLegLost"})
+          * on (cluster, member, device) group_left (explained) topk by (cluster, member, device) (1, lxd:rackwatch_alert_explained_info:speaker{alert="MeshBondLegLost"})
+          unless on (cluster, member, device) ALERTS{alertname="MeshBondLegLost", alertstate="firing", explained=""}
+          or ignoring (explained) (((rackwatch_scrapes:link_bond_legs_lost{role="mesh"} > 0) * on (cluster, member, device) group_left (absent) rackwatch_scrapes:lxd_absent
+          or ignoring (absent) rackwatch_scrapes:link_bond_legs_lost{role="mesh"} > 0)
+          unless on (cluster, member, device) rackwatch_scrapes:lxd_accepted{alert="MeshBondLegLost"})
         for: 2m # LACP takes up to a minute
         keep_firing_for: 5m
         labels: { severity: warning, component: network, maintenance: expected }
@@ -1198,7 +1350,11 @@ groups:
           last_seen_local: '{{ range printf "time() + lxd:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
 
       - alert: ForwardTargetMissing
-        expr: rackwatch_scrapes:lxd_finding{check="ForwardTargetMissing"} == 1
+        expr: >-
+          (rackwatch_scrapes:lxd_finding{check="ForwardTargetMissing"} == 1)
+          * on (cluster, thing) group_left (explained) topk by (cluster, thing) (1, lxd:rackwatch_alert_explained_info:speaker{alert="ForwardTargetMissing"})
+          unless on (cluster, thing) ALERTS{alertname="ForwardTargetMissing", alertstate="firing", explained=""}
+          or ignoring (explained) (rackwatch_scrapes:lxd_finding{check="ForwardTargetMissing"} == 1)
         for: 7m # the addresses of an instance are read every five minutes
         keep_firing_for: 5m
         labels: { severity: warning, component: network }

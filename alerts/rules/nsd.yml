@@ -27,11 +27,20 @@ groups:
         expr: max without (instance, replica, job) (max without (part, state) (rackwatch_finding{state!~"unknown|accepted"})) or rackwatch_scrapes:nsd_finding and on (cluster) nsd:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:nsd_finding[5m]) and on (cluster) nsd:rackwatch_scrapes:down
       - record: rackwatch_scrapes:nsd_zone_state
         expr: max without (instance, replica, job) (nsd_zone_state) or rackwatch_scrapes:nsd_zone_state and on (cluster) nsd:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:nsd_zone_state[5m]) and on (cluster) nsd:rackwatch_scrapes:down
+      # The alerts whose findings an outage reports. They get the label `explained`, unless they have fired without it.
+      - record: nsd:rackwatch_alert_explained_info:speaker
+        expr: >-
+          (rackwatch_alert_explained_info{rule_file="nsd"}
+          or nsd:rackwatch_alert_explained_info:speaker unless on (cluster, job, instance) rackwatch_replica_rank > 0) and on (cluster, job, instance) instance:rackwatch_replica_rank:speaker
 
       - alert: NsdDown
         expr: >-
-          (rackwatch_scrapes:nsd_up == 0)
-          unless on (cluster, project, name) rackwatch_scrapes:nsd_accepted{alert="NsdDown"}
+          ((rackwatch_scrapes:nsd_up == 0)
+          unless on (cluster, project, name) rackwatch_scrapes:nsd_accepted{alert="NsdDown"})
+          * on (cluster, project, name) group_left (explained) topk by (cluster, project, name) (1, nsd:rackwatch_alert_explained_info:speaker{alert="NsdDown"})
+          unless on (cluster, project, name) ALERTS{alertname="NsdDown", alertstate="firing", explained=""}
+          or ignoring (explained) ((rackwatch_scrapes:nsd_up == 0)
+          unless on (cluster, project, name) rackwatch_scrapes:nsd_accepted{alert="NsdDown"})
         for: 2m # longer than a restart, or the start of a container that was moved
         keep_firing_for: 5m
         labels: { severity: warning, component: services, absent: "{{ $labels.member }}", scope: member }
@@ -61,7 +70,11 @@ groups:
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       - alert: NsdCatalogInvalid
-        expr: rackwatch_scrapes:nsd_finding{check="NsdCatalogInvalid"} == 1
+        expr: >-
+          (rackwatch_scrapes:nsd_finding{check="NsdCatalogInvalid"} == 1)
+          * on (cluster, thing) group_left (explained) topk by (cluster, thing) (1, nsd:rackwatch_alert_explained_info:speaker{alert="NsdCatalogInvalid"})
+          unless on (cluster, thing) ALERTS{alertname="NsdCatalogInvalid", alertstate="firing", explained=""}
+          or ignoring (explained) (rackwatch_scrapes:nsd_finding{check="NsdCatalogInvalid"} == 1)
         for: 10m # the next version of the catalog may be valid
         keep_firing_for: 5m
         labels: { severity: warning, component: services, absent: "{{ $labels.member }}", scope: member }
@@ -84,8 +97,12 @@ groups:
 
       - alert: NsdZoneExpired
         expr: >-
-          (rackwatch_scrapes:nsd_zone_state{state="expired"} == 1)
-          unless on (cluster, project, name, zone) rackwatch_scrapes:nsd_accepted{alert="NsdZoneExpired"}
+          ((rackwatch_scrapes:nsd_zone_state{state="expired"} == 1)
+          unless on (cluster, project, name, zone) rackwatch_scrapes:nsd_accepted{alert="NsdZoneExpired"})
+          * on (cluster, project, name, zone) group_left (explained) topk by (cluster, project, name, zone) (1, nsd:rackwatch_alert_explained_info:speaker{alert="NsdZoneExpired"})
+          unless on (cluster, project, name, zone) ALERTS{alertname="NsdZoneExpired", alertstate="firing", explained=""}
+          or ignoring (explained) ((rackwatch_scrapes:nsd_zone_state{state="expired"} == 1)
+          unless on (cluster, project, name, zone) rackwatch_scrapes:nsd_accepted{alert="NsdZoneExpired"})
         for: 2m # short, because NSD has already failed to refresh the zone for days
         keep_firing_for: 7m # longer than DnsAnswerWrong, which it mutes
         labels: { severity: warning, component: services }
@@ -109,8 +126,12 @@ groups:
 
       - alert: NsdZoneNotRefreshed
         expr: >-
-          (rackwatch_scrapes:nsd_zone_state{state="refreshing"} == 1)
-          unless on (cluster, project, name, zone) rackwatch_scrapes:nsd_accepted{alert="NsdZoneNotRefreshed"}
+          ((rackwatch_scrapes:nsd_zone_state{state="refreshing"} == 1)
+          unless on (cluster, project, name, zone) rackwatch_scrapes:nsd_accepted{alert="NsdZoneNotRefreshed"})
+          * on (cluster, project, name, zone) group_left (explained) topk by (cluster, project, name, zone) (1, nsd:rackwatch_alert_explained_info:speaker{alert="NsdZoneNotRefreshed"})
+          unless on (cluster, project, name, zone) ALERTS{alertname="NsdZoneNotRefreshed", alertstate="firing", explained=""}
+          or ignoring (explained) ((rackwatch_scrapes:nsd_zone_state{state="refreshing"} == 1)
+          unless on (cluster, project, name, zone) rackwatch_scrapes:nsd_accepted{alert="NsdZoneNotRefreshed"})
         for: 1h # longer than a reboot of the primary server and some attempts after it
         keep_firing_for: 5m
         labels: { severity: warning, component: services }

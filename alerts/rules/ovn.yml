@@ -109,12 +109,21 @@ groups:
         expr: max without (instance, replica, job) (topk by (cluster, network, backend) (1, rackwatch_absence_info{backend!=""} or on (cluster, network, backend) last_over_time(rackwatch_absence_info{backend!=""}[1h]))) or rackwatch_scrapes:ovn_absent_backend and on (cluster) ovn:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ovn_absent_backend[5m]) and on (cluster) ovn:rackwatch_scrapes:down
       - record: rackwatch_scrapes:load_balancer_backend_state
         expr: max without (instance, replica, job) ({__name__=~"(lxd|incus)_load_balancer_backend_state"}) or rackwatch_scrapes:load_balancer_backend_state and on (cluster) ovn:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:load_balancer_backend_state[5m]) and on (cluster) ovn:rackwatch_scrapes:down
+      # The alerts whose findings an outage reports. They get the label `explained`, unless they have fired without it.
+      - record: ovn:rackwatch_alert_explained_info:speaker
+        expr: >-
+          (rackwatch_alert_explained_info{rule_file="ovn"}
+          or ovn:rackwatch_alert_explained_info:speaker unless on (cluster, job, instance) rackwatch_replica_rank > 0) and on (cluster, job, instance) instance:rackwatch_replica_rank:speaker
 
       # The label `network` is the name in OVN. Texts look up the name in LXD or Incus.
       - alert: OvnGatewayUnbound
         expr: >-
-          (rackwatch_scrapes:ovn_gateway_unbound == 1)
-          unless on (cluster, network) rackwatch_scrapes:ovn_accepted{alert="OvnGatewayUnbound"}
+          ((rackwatch_scrapes:ovn_gateway_unbound == 1)
+          unless on (cluster, network) rackwatch_scrapes:ovn_accepted{alert="OvnGatewayUnbound"})
+          * on (cluster, network) group_left (explained) topk by (cluster, network) (1, ovn:rackwatch_alert_explained_info:speaker{alert="OvnGatewayUnbound"})
+          unless on (cluster, network) ALERTS{alertname="OvnGatewayUnbound", alertstate="firing", explained=""}
+          or ignoring (explained) ((rackwatch_scrapes:ovn_gateway_unbound == 1)
+          unless on (cluster, network) rackwatch_scrapes:ovn_accepted{alert="OvnGatewayUnbound"})
         for: 2m # a failover takes seconds with BFD, or up to a minute without
         keep_firing_for: 5m
         labels: { severity: critical, component: ovn }
@@ -180,7 +189,11 @@ groups:
           last_seen_local: '{{ range printf "time() + ovn:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
 
       - alert: OvnNextHopDown
-        expr: rackwatch_scrapes:ovn_finding{check="OvnNextHopDown"} == 1
+        expr: >-
+          (rackwatch_scrapes:ovn_finding{check="OvnNextHopDown"} == 1)
+          * on (cluster, thing) group_left (explained) topk by (cluster, thing) (1, ovn:rackwatch_alert_explained_info:speaker{alert="OvnNextHopDown"})
+          unless on (cluster, thing) ALERTS{alertname="OvnNextHopDown", alertstate="firing", explained=""}
+          or ignoring (explained) (rackwatch_scrapes:ovn_finding{check="OvnNextHopDown"} == 1)
         for: 5m # a router that restarts
         keep_firing_for: 5m
         labels: { severity: warning, component: ovn, absent: "{{ $labels.member }}", scope: member }
@@ -202,7 +215,11 @@ groups:
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       - alert: OvnUplinkDown
-        expr: rackwatch_scrapes:ovn_finding{check="OvnUplinkDown"} == 1
+        expr: >-
+          (rackwatch_scrapes:ovn_finding{check="OvnUplinkDown"} == 1)
+          * on (cluster, thing) group_left (explained) topk by (cluster, thing) (1, ovn:rackwatch_alert_explained_info:speaker{alert="OvnUplinkDown"})
+          unless on (cluster, thing) ALERTS{alertname="OvnUplinkDown", alertstate="firing", explained=""}
+          or ignoring (explained) (rackwatch_scrapes:ovn_finding{check="OvnUplinkDown"} == 1)
         for: 2m # a switch that restarts a port
         keep_firing_for: 5m
         labels: { severity: critical, component: ovn, absent: "{{ $labels.member }}", scope: member }
@@ -225,8 +242,12 @@ groups:
 
       - alert: OvnPortMisplaced
         expr: >-
-          (rackwatch_scrapes:ovn_port_location_mismatch == 1)
-          unless on (cluster, project, name, device) rackwatch_scrapes:ovn_accepted{alert="OvnPortMisplaced"}
+          ((rackwatch_scrapes:ovn_port_location_mismatch == 1)
+          unless on (cluster, project, name, device) rackwatch_scrapes:ovn_accepted{alert="OvnPortMisplaced"})
+          * on (cluster, project, name, device) group_left (explained) topk by (cluster, project, name, device) (1, ovn:rackwatch_alert_explained_info:speaker{alert="OvnPortMisplaced"})
+          unless on (cluster, project, name, device) ALERTS{alertname="OvnPortMisplaced", alertstate="firing", explained=""}
+          or ignoring (explained) ((rackwatch_scrapes:ovn_port_location_mismatch == 1)
+          unless on (cluster, project, name, device) rackwatch_scrapes:ovn_accepted{alert="OvnPortMisplaced"})
         for: 5m # a live migration temporarily binds the port on both members
         keep_firing_for: 5m
         labels: { severity: warning, component: ovn }
@@ -250,8 +271,12 @@ groups:
 
       - alert: OvnPortDown
         expr: >-
-          (rackwatch_scrapes:ovn_port_up == 0 and on (cluster, project, name) rackwatch_scrapes:ovn_running_instance == 1)
-          unless on (cluster, project, name, device) rackwatch_scrapes:ovn_accepted{alert="OvnPortDown"}
+          ((rackwatch_scrapes:ovn_port_up == 0 and on (cluster, project, name) rackwatch_scrapes:ovn_running_instance == 1)
+          unless on (cluster, project, name, device) rackwatch_scrapes:ovn_accepted{alert="OvnPortDown"})
+          * on (cluster, project, name, device) group_left (explained) topk by (cluster, project, name, device) (1, ovn:rackwatch_alert_explained_info:speaker{alert="OvnPortDown"})
+          unless on (cluster, project, name, device) ALERTS{alertname="OvnPortDown", alertstate="firing", explained=""}
+          or ignoring (explained) ((rackwatch_scrapes:ovn_port_up == 0 and on (cluster, project, name) rackwatch_scrapes:ovn_running_instance == 1)
+          unless on (cluster, project, name, device) rackwatch_scrapes:ovn_accepted{alert="OvnPortDown"})
         for: 5m # a port is up within seconds after an instance has started or moved
         keep_firing_for: 5m
         labels: { severity: warning, component: ovn, absent: "{{ $labels.member }}", scope: member }
@@ -273,7 +298,11 @@ groups:
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       - alert: OvnPortMissing
-        expr: rackwatch_scrapes:ovn_finding{check="OvnPortMissing"} == 1
+        expr: >-
+          (rackwatch_scrapes:ovn_finding{check="OvnPortMissing"} == 1)
+          * on (cluster, thing) group_left (explained) topk by (cluster, thing) (1, ovn:rackwatch_alert_explained_info:speaker{alert="OvnPortMissing"})
+          unless on (cluster, thing) ALERTS{alertname="OvnPortMissing", alertstate="firing", explained=""}
+          or ignoring (explained) (rackwatch_scrapes:ovn_finding{check="OvnPortMissing"} == 1)
         for: 5m # a port exists within seconds after an instance has started
         keep_firing_for: 5m
         labels: { severity: warning, component: ovn, absent: "{{ $labels.member }}", scope: member }
@@ -296,9 +325,14 @@ groups:
 
       - alert: OvnDatabaseServerDown
         expr: >-
-          ((rackwatch_scrapes:ovn_db_up == 0) * on (cluster, server) group_left (absent) rackwatch_scrapes:ovn_absent_server
+          (((rackwatch_scrapes:ovn_db_up == 0) * on (cluster, server) group_left (absent) rackwatch_scrapes:ovn_absent_server
           or ignoring (absent) rackwatch_scrapes:ovn_db_up == 0)
-          unless on (cluster, db, server) rackwatch_scrapes:ovn_accepted{alert="OvnDatabaseServerDown"}
+          unless on (cluster, db, server) rackwatch_scrapes:ovn_accepted{alert="OvnDatabaseServerDown"})
+          * on (cluster, db, server) group_left (explained) topk by (cluster, db, server) (1, ovn:rackwatch_alert_explained_info:speaker{alert="OvnDatabaseServerDown"})
+          unless on (cluster, db, server) ALERTS{alertname="OvnDatabaseServerDown", alertstate="firing", explained=""}
+          or ignoring (explained) (((rackwatch_scrapes:ovn_db_up == 0) * on (cluster, server) group_left (absent) rackwatch_scrapes:ovn_absent_server
+          or ignoring (absent) rackwatch_scrapes:ovn_db_up == 0)
+          unless on (cluster, db, server) rackwatch_scrapes:ovn_accepted{alert="OvnDatabaseServerDown"})
         for: 5m # a server reads its log for some seconds after a restart
         keep_firing_for: 5m
         labels: { severity: warning, component: ovn, maintenance: expected }
@@ -321,9 +355,14 @@ groups:
 
       - alert: OvnDatabaseServerCutOff
         expr: >-
-          (((rackwatch_scrapes:ovn_db_connected == 0) * on (cluster, server) group_left (absent) rackwatch_scrapes:ovn_absent_server or ignoring (absent) rackwatch_scrapes:ovn_db_connected == 0)
+          ((((rackwatch_scrapes:ovn_db_connected == 0) * on (cluster, server) group_left (absent) rackwatch_scrapes:ovn_absent_server or ignoring (absent) rackwatch_scrapes:ovn_db_connected == 0)
           and on (cluster, db, server) rackwatch_scrapes:ovn_db_up == 1)
-          unless on (cluster, db, server) rackwatch_scrapes:ovn_accepted{alert="OvnDatabaseServerCutOff"}
+          unless on (cluster, db, server) rackwatch_scrapes:ovn_accepted{alert="OvnDatabaseServerCutOff"})
+          * on (cluster, db, server) group_left (explained) topk by (cluster, db, server) (1, ovn:rackwatch_alert_explained_info:speaker{alert="OvnDatabaseServerCutOff"})
+          unless on (cluster, db, server) ALERTS{alertname="OvnDatabaseServerCutOff", alertstate="firing", explained=""}
+          or ignoring (explained) ((((rackwatch_scrapes:ovn_db_connected == 0) * on (cluster, server) group_left (absent) rackwatch_scrapes:ovn_absent_server or ignoring (absent) rackwatch_scrapes:ovn_db_connected == 0)
+          and on (cluster, db, server) rackwatch_scrapes:ovn_db_up == 1)
+          unless on (cluster, db, server) rackwatch_scrapes:ovn_accepted{alert="OvnDatabaseServerCutOff"})
         for: 5m # a server that joins again first needs to catch up
         keep_firing_for: 5m
         labels: { severity: warning, component: ovn, maintenance: expected }
@@ -345,7 +384,11 @@ groups:
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       - alert: OvnDatabaseMemberDead
-        expr: rackwatch_scrapes:ovn_finding{check="OvnDatabaseMemberDead"} == 1
+        expr: >-
+          (rackwatch_scrapes:ovn_finding{check="OvnDatabaseMemberDead"} == 1)
+          * on (cluster, thing) group_left (explained) topk by (cluster, thing) (1, ovn:rackwatch_alert_explained_info:speaker{alert="OvnDatabaseMemberDead"})
+          unless on (cluster, thing) ALERTS{alertname="OvnDatabaseMemberDead", alertstate="firing", explained=""}
+          or ignoring (explained) (rackwatch_scrapes:ovn_finding{check="OvnDatabaseMemberDead"} == 1)
         for: 5m # a server that restarts
         keep_firing_for: 5m
         labels: { severity: warning, component: ovn, absent: "{{ $labels.member }}", scope: member }
@@ -369,9 +412,14 @@ groups:
 
       - alert: OvnDatabaseNoQuorum
         expr: >-
-          (rackwatch_scrapes:ovn_db_no_quorum unless on (cluster) ovn:rackwatch_scrapes:slow or rackwatch_scrapes:ovn_db_no_quorum and rackwatch_scrapes:ovn_db_no_quorum offset 1m)
+          ((rackwatch_scrapes:ovn_db_no_quorum unless on (cluster) ovn:rackwatch_scrapes:slow or rackwatch_scrapes:ovn_db_no_quorum and rackwatch_scrapes:ovn_db_no_quorum offset 1m)
           unless on (cluster) rackwatch_scrapes:ovn_outage_effect{check="OvnSilent"}
-          unless on (cluster, db) rackwatch_scrapes:ovn_accepted{alert="OvnDatabaseNoQuorum"}
+          unless on (cluster, db) rackwatch_scrapes:ovn_accepted{alert="OvnDatabaseNoQuorum"})
+          * on (cluster, db) group_left (explained) topk by (cluster, db) (1, ovn:rackwatch_alert_explained_info:speaker{alert="OvnDatabaseNoQuorum"})
+          unless on (cluster, db) ALERTS{alertname="OvnDatabaseNoQuorum", alertstate="firing", explained=""}
+          or ignoring (explained) ((rackwatch_scrapes:ovn_db_no_quorum unless on (cluster) ovn:rackwatch_scrapes:slow or rackwatch_scrapes:ovn_db_no_quorum and rackwatch_scrapes:ovn_db_no_quorum offset 1m)
+          unless on (cluster) rackwatch_scrapes:ovn_outage_effect{check="OvnSilent"}
+          unless on (cluster, db) rackwatch_scrapes:ovn_accepted{alert="OvnDatabaseNoQuorum"})
         for: 1m # an election takes one to two election timers, which are seconds
         keep_firing_for: 12m # mutes warnings until servers and daemons have reconnected
         labels: { severity: critical, component: ovn }
@@ -394,8 +442,12 @@ groups:
 
       - alert: OvnDatabaseNoLeader
         expr: >-
-          (rackwatch_scrapes:ovn_db_no_leader unless on (cluster) ovn:rackwatch_scrapes:slow or rackwatch_scrapes:ovn_db_no_leader and rackwatch_scrapes:ovn_db_no_leader offset 1m)
-          unless on (cluster, db) rackwatch_scrapes:ovn_accepted{alert="OvnDatabaseNoLeader"}
+          ((rackwatch_scrapes:ovn_db_no_leader unless on (cluster) ovn:rackwatch_scrapes:slow or rackwatch_scrapes:ovn_db_no_leader and rackwatch_scrapes:ovn_db_no_leader offset 1m)
+          unless on (cluster, db) rackwatch_scrapes:ovn_accepted{alert="OvnDatabaseNoLeader"})
+          * on (cluster, db) group_left (explained) topk by (cluster, db) (1, ovn:rackwatch_alert_explained_info:speaker{alert="OvnDatabaseNoLeader"})
+          unless on (cluster, db) ALERTS{alertname="OvnDatabaseNoLeader", alertstate="firing", explained=""}
+          or ignoring (explained) ((rackwatch_scrapes:ovn_db_no_leader unless on (cluster) ovn:rackwatch_scrapes:slow or rackwatch_scrapes:ovn_db_no_leader and rackwatch_scrapes:ovn_db_no_leader offset 1m)
+          unless on (cluster, db) rackwatch_scrapes:ovn_accepted{alert="OvnDatabaseNoLeader"})
         for: 1m # an election takes one to two election timers, which are seconds
         keep_firing_for: 6m # includes the minute for a second reading after an outage of rackwatch
         labels: { severity: critical, component: ovn }
@@ -416,8 +468,12 @@ groups:
       # Aggregated over servers, to count the different cluster ids of a database.
       - alert: OvnDatabaseSplit
         expr: >-
-          (count by (cluster, db) (count by (cluster, db, cid) (rackwatch_scrapes:ovn_db_info{cid!=""})) > 1)
-          unless on (cluster, db) rackwatch_scrapes:ovn_accepted{alert="OvnDatabaseSplit"}
+          ((count by (cluster, db) (count by (cluster, db, cid) (rackwatch_scrapes:ovn_db_info{cid!=""})) > 1)
+          unless on (cluster, db) rackwatch_scrapes:ovn_accepted{alert="OvnDatabaseSplit"})
+          * on (cluster, db) group_left (explained) topk by (cluster, db) (1, ovn:rackwatch_alert_explained_info:speaker{alert="OvnDatabaseSplit"})
+          unless on (cluster, db) ALERTS{alertname="OvnDatabaseSplit", alertstate="firing", explained=""}
+          or ignoring (explained) ((count by (cluster, db) (count by (cluster, db, cid) (rackwatch_scrapes:ovn_db_info{cid!=""})) > 1)
+          unless on (cluster, db) rackwatch_scrapes:ovn_accepted{alert="OvnDatabaseSplit"})
         for: 5m # a server that is being recreated temporarily has its own cluster
         keep_firing_for: 5m
         labels: { severity: critical, component: ovn }
@@ -443,9 +499,14 @@ groups:
       # progress. Incus never increments nb_cfg, so rackwatch also compares the contents of the two databases.
       - alert: OvnNorthdStuck
         expr: >-
-          (rackwatch_scrapes:ovn_nb_cfg - rackwatch_scrapes:ovn_sb_cfg > 0 unless rackwatch_scrapes:ovn_sb_cfg_changes5m > 0
+          ((rackwatch_scrapes:ovn_nb_cfg - rackwatch_scrapes:ovn_sb_cfg > 0 unless rackwatch_scrapes:ovn_sb_cfg_changes5m > 0
           or rackwatch_scrapes:ovn_northd_overdue_changes > 0)
-          unless on (cluster) rackwatch_scrapes:ovn_accepted{alert="OvnNorthdStuck"}
+          unless on (cluster) rackwatch_scrapes:ovn_accepted{alert="OvnNorthdStuck"})
+          * on (cluster) group_left (explained) topk by (cluster) (1, ovn:rackwatch_alert_explained_info:speaker{alert="OvnNorthdStuck"})
+          unless on (cluster) ALERTS{alertname="OvnNorthdStuck", alertstate="firing", explained=""}
+          or ignoring (explained) ((rackwatch_scrapes:ovn_nb_cfg - rackwatch_scrapes:ovn_sb_cfg > 0 unless rackwatch_scrapes:ovn_sb_cfg_changes5m > 0
+          or rackwatch_scrapes:ovn_northd_overdue_changes > 0)
+          unless on (cluster) rackwatch_scrapes:ovn_accepted{alert="OvnNorthdStuck"})
         for: 5m # northd takes seconds, even for a large change
         keep_firing_for: 5m
         labels: { severity: critical, component: ovn }
@@ -467,7 +528,11 @@ groups:
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       - alert: OvnNorthdCutOff
-        expr: rackwatch_scrapes:ovn_finding{check="OvnNorthdCutOff"} == 1
+        expr: >-
+          (rackwatch_scrapes:ovn_finding{check="OvnNorthdCutOff"} == 1)
+          * on (cluster, thing) group_left (explained) topk by (cluster, thing) (1, ovn:rackwatch_alert_explained_info:speaker{alert="OvnNorthdCutOff"})
+          unless on (cluster, thing) ALERTS{alertname="OvnNorthdCutOff", alertstate="firing", explained=""}
+          or ignoring (explained) (rackwatch_scrapes:ovn_finding{check="OvnNorthdCutOff"} == 1)
         for: 5m # an upgrade or a restart of the databases
         keep_firing_for: 5m
         labels: { severity: warning, component: ovn, absent: "{{ $labels.member }}", scope: member }
@@ -492,8 +557,12 @@ groups:
       # After each crash, a new northd process takes over and responds, so no other alert detects the crashes.
       - alert: OvnNorthdCrashing
         expr: >-
-          (rackwatch_scrapes:ovn_northd_start_timestamp_seconds_changes15m >= 4)
-          unless on (cluster) rackwatch_scrapes:ovn_accepted{alert="OvnNorthdCrashing"}
+          ((rackwatch_scrapes:ovn_northd_start_timestamp_seconds_changes15m >= 4)
+          unless on (cluster) rackwatch_scrapes:ovn_accepted{alert="OvnNorthdCrashing"})
+          * on (cluster) group_left (explained) topk by (cluster) (1, ovn:rackwatch_alert_explained_info:speaker{alert="OvnNorthdCrashing"})
+          unless on (cluster) ALERTS{alertname="OvnNorthdCrashing", alertstate="firing", explained=""}
+          or ignoring (explained) ((rackwatch_scrapes:ovn_northd_start_timestamp_seconds_changes15m >= 4)
+          unless on (cluster) rackwatch_scrapes:ovn_accepted{alert="OvnNorthdCrashing"})
         for: 1m # the range of the query already delays the alert
         keep_firing_for: 15m # a process that has been up for a while may still be unstable
         labels: { severity: warning, component: ovn }
@@ -518,8 +587,12 @@ groups:
       # Muted while the member at either end is offline or in maintenance.
       - alert: OvnTunnelDown
         expr: >-
-          (rackwatch_scrapes:ovn_tunnel_up == 0)
-          unless on (cluster, member, peer) rackwatch_scrapes:ovn_accepted{alert="OvnTunnelDown"}
+          ((rackwatch_scrapes:ovn_tunnel_up == 0)
+          unless on (cluster, member, peer) rackwatch_scrapes:ovn_accepted{alert="OvnTunnelDown"})
+          * on (cluster, member, peer) group_left (explained) topk by (cluster, member, peer) (1, ovn:rackwatch_alert_explained_info:speaker{alert="OvnTunnelDown"})
+          unless on (cluster, member, peer) ALERTS{alertname="OvnTunnelDown", alertstate="firing", explained=""}
+          or ignoring (explained) ((rackwatch_scrapes:ovn_tunnel_up == 0)
+          unless on (cluster, member, peer) rackwatch_scrapes:ovn_accepted{alert="OvnTunnelDown"})
         for: 2m # BFD takes seconds, and the failure of a member is detected by then
         keep_firing_for: 5m
         labels: { severity: warning, component: ovn, absent: "{{ $labels.peer }}", maintenance: expected }
@@ -544,8 +617,12 @@ groups:
       # BFD counts both the loss and the return, so a reboot counts as two.
       - alert: OvnTunnelFlapping
         expr: >-
-          (rackwatch_scrapes:ovn_tunnel_flaps_increase30m > 6)
-          unless on (cluster, member, peer) rackwatch_scrapes:ovn_accepted{alert="OvnTunnelFlapping"}
+          ((rackwatch_scrapes:ovn_tunnel_flaps_increase30m > 6)
+          unless on (cluster, member, peer) rackwatch_scrapes:ovn_accepted{alert="OvnTunnelFlapping"})
+          * on (cluster, member, peer) group_left (explained) topk by (cluster, member, peer) (1, ovn:rackwatch_alert_explained_info:speaker{alert="OvnTunnelFlapping"})
+          unless on (cluster, member, peer) ALERTS{alertname="OvnTunnelFlapping", alertstate="firing", explained=""}
+          or ignoring (explained) ((rackwatch_scrapes:ovn_tunnel_flaps_increase30m > 6)
+          unless on (cluster, member, peer) rackwatch_scrapes:ovn_accepted{alert="OvnTunnelFlapping"})
         for: 1m # the range of the query already delays the alert
         keep_firing_for: 5m
         labels: { severity: warning, component: ovn }
@@ -574,11 +651,18 @@ groups:
       # of starting instances.
       - alert: OvnChassisBehind
         expr: >-
-          (rackwatch_scrapes:ovn_chassis_nb_cfg_lag > 0
+          ((rackwatch_scrapes:ovn_chassis_nb_cfg_lag > 0
           unless rackwatch_scrapes:ovn_chassis_nb_cfg_lag_delta5m < on (cluster) group_left () 0.5 * max by (cluster) (delta(ovn_sb_cfg[5m]))
           unless (rackwatch_scrapes:ovn_chassis_nb_cfg_timestamp_seconds_changes5m > 0 unless on (cluster) rackwatch_scrapes:ovn_sb_cfg)
           or rackwatch_scrapes:ovn_controller_overdue_ports > 0)
-          unless on (cluster, member) rackwatch_scrapes:ovn_accepted{alert="OvnChassisBehind"}
+          unless on (cluster, member) rackwatch_scrapes:ovn_accepted{alert="OvnChassisBehind"})
+          * on (cluster, member) group_left (explained) topk by (cluster, member) (1, ovn:rackwatch_alert_explained_info:speaker{alert="OvnChassisBehind"})
+          unless on (cluster, member) ALERTS{alertname="OvnChassisBehind", alertstate="firing", explained=""}
+          or ignoring (explained) ((rackwatch_scrapes:ovn_chassis_nb_cfg_lag > 0
+          unless rackwatch_scrapes:ovn_chassis_nb_cfg_lag_delta5m < on (cluster) group_left () 0.5 * max by (cluster) (delta(ovn_sb_cfg[5m]))
+          unless (rackwatch_scrapes:ovn_chassis_nb_cfg_timestamp_seconds_changes5m > 0 unless on (cluster) rackwatch_scrapes:ovn_sb_cfg)
+          or rackwatch_scrapes:ovn_controller_overdue_ports > 0)
+          unless on (cluster, member) rackwatch_scrapes:ovn_accepted{alert="OvnChassisBehind"})
         for: 5m # a large change takes seconds
         keep_firing_for: 5m
         labels: { severity: warning, component: ovn, absent: "{{ $labels.member }}", scope: member }
@@ -623,7 +707,11 @@ groups:
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       - alert: OvnSystemIdShared
-        expr: rackwatch_scrapes:ovn_finding{check="OvnSystemIdShared"} == 1
+        expr: >-
+          (rackwatch_scrapes:ovn_finding{check="OvnSystemIdShared"} == 1)
+          * on (cluster, thing) group_left (explained) topk by (cluster, thing) (1, ovn:rackwatch_alert_explained_info:speaker{alert="OvnSystemIdShared"})
+          unless on (cluster, thing) ALERTS{alertname="OvnSystemIdShared", alertstate="firing", explained=""}
+          or ignoring (explained) (rackwatch_scrapes:ovn_finding{check="OvnSystemIdShared"} == 1)
         for: 2m # a host that is replaced by its clone
         keep_firing_for: 5m
         labels: { severity: warning, component: ovn, absent: "{{ $labels.member }}", scope: member }
@@ -645,7 +733,11 @@ groups:
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       - alert: OvnControllerCutOff
-        expr: rackwatch_scrapes:ovn_finding{check="OvnControllerCutOff"} == 1
+        expr: >-
+          (rackwatch_scrapes:ovn_finding{check="OvnControllerCutOff"} == 1)
+          * on (cluster, thing) group_left (explained) topk by (cluster, thing) (1, ovn:rackwatch_alert_explained_info:speaker{alert="OvnControllerCutOff"})
+          unless on (cluster, thing) ALERTS{alertname="OvnControllerCutOff", alertstate="firing", explained=""}
+          or ignoring (explained) (rackwatch_scrapes:ovn_finding{check="OvnControllerCutOff"} == 1)
         for: 5m # an upgrade or a restart of the database
         keep_firing_for: 5m
         labels: { severity: warning, component: ovn, absent: "{{ $labels.member }}", scope: member }
@@ -688,7 +780,11 @@ groups:
           last_seen_local: '{{ range printf "time() + ovn:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
 
       - alert: OvnVswitchDown
-        expr: rackwatch_scrapes:ovn_finding{check="OvnVswitchDown"} == 1
+        expr: >-
+          (rackwatch_scrapes:ovn_finding{check="OvnVswitchDown"} == 1)
+          * on (cluster, thing) group_left (explained) topk by (cluster, thing) (1, ovn:rackwatch_alert_explained_info:speaker{alert="OvnVswitchDown"})
+          unless on (cluster, thing) ALERTS{alertname="OvnVswitchDown", alertstate="firing", explained=""}
+          or ignoring (explained) (rackwatch_scrapes:ovn_finding{check="OvnVswitchDown"} == 1)
         for: 2m # an upgrade restarts ovs-vswitchd within seconds
         keep_firing_for: 5m
         labels: { severity: warning, component: ovn, absent: "{{ $labels.member }}", scope: member }
@@ -710,7 +806,11 @@ groups:
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       - alert: OvnVswitchPortFailed
-        expr: rackwatch_scrapes:ovn_finding{check="OvnVswitchPortFailed"} == 1
+        expr: >-
+          (rackwatch_scrapes:ovn_finding{check="OvnVswitchPortFailed"} == 1)
+          * on (cluster, thing) group_left (explained) topk by (cluster, thing) (1, ovn:rackwatch_alert_explained_info:speaker{alert="OvnVswitchPortFailed"})
+          unless on (cluster, thing) ALERTS{alertname="OvnVswitchPortFailed", alertstate="firing", explained=""}
+          or ignoring (explained) (rackwatch_scrapes:ovn_finding{check="OvnVswitchPortFailed"} == 1)
         for: 5m # a card that is being replaced, or a driver that is reloaded
         keep_firing_for: 5m
         labels: { severity: warning, component: ovn, absent: "{{ $labels.member }}", scope: member }
@@ -735,8 +835,12 @@ groups:
       # reports the table of a userspace datapath.
       - alert: ConnectionsNearlyFull
         expr: >-
-          (rackwatch_scrapes:ovn_vswitch_connections_ratio > 0.9 or host:node_nf_conntrack_entries:ratio > 0.9)
-          unless on (cluster, member) rackwatch_scrapes:ovn_accepted{alert="ConnectionsNearlyFull"}
+          ((rackwatch_scrapes:ovn_vswitch_connections_ratio > 0.9 or host:node_nf_conntrack_entries:ratio > 0.9)
+          unless on (cluster, member) rackwatch_scrapes:ovn_accepted{alert="ConnectionsNearlyFull"})
+          * on (cluster, member) group_left (explained) topk by (cluster, member) (1, ovn:rackwatch_alert_explained_info:speaker{alert="ConnectionsNearlyFull"})
+          unless on (cluster, member) ALERTS{alertname="ConnectionsNearlyFull", alertstate="firing", explained=""}
+          or ignoring (explained) ((rackwatch_scrapes:ovn_vswitch_connections_ratio > 0.9 or host:node_nf_conntrack_entries:ratio > 0.9)
+          unless on (cluster, member) rackwatch_scrapes:ovn_accepted{alert="ConnectionsNearlyFull"})
         for: 5m # closed connections remain in the table for up to two minutes
         keep_firing_for: 5m
         labels: { severity: warning, component: network }
@@ -802,10 +906,16 @@ groups:
       # Without access to OVN, this uses the states that LXD or Incus report.
       - alert: OvnLoadBalancerDown
         expr: >-
-          (rackwatch_scrapes:ovn_load_balancer_backends_online == 0
+          ((rackwatch_scrapes:ovn_load_balancer_backends_online == 0
           or rackwatch_scrapes:load_balancer_backends_online == 0
           unless on (cluster) rackwatch_scrapes:ovn_load_balancer_backends_online)
-          unless on (cluster, vip, protocol) rackwatch_scrapes:ovn_accepted{alert="OvnLoadBalancerDown"}
+          unless on (cluster, vip, protocol) rackwatch_scrapes:ovn_accepted{alert="OvnLoadBalancerDown"})
+          * on (cluster, vip, protocol) group_left (explained) topk by (cluster, vip, protocol) (1, ovn:rackwatch_alert_explained_info:speaker{alert="OvnLoadBalancerDown"})
+          unless on (cluster, vip, protocol) ALERTS{alertname="OvnLoadBalancerDown", alertstate="firing", explained=""}
+          or ignoring (explained) ((rackwatch_scrapes:ovn_load_balancer_backends_online == 0
+          or rackwatch_scrapes:load_balancer_backends_online == 0
+          unless on (cluster) rackwatch_scrapes:ovn_load_balancer_backends_online)
+          unless on (cluster, vip, protocol) rackwatch_scrapes:ovn_accepted{alert="OvnLoadBalancerDown"})
         for: 3m # backends that are moved one after the other may all be down for a minute or two
         keep_firing_for: 5m
         labels: { severity: critical, component: ovn }
@@ -830,11 +940,18 @@ groups:
       # Without access to OVN, this uses the states that LXD or Incus report.
       - alert: OvnBackendDown
         expr: >-
-          ((rackwatch_scrapes:ovn_service_monitor_state{state=~"offline|error"} == 1) * on (cluster, network, backend) group_left (absent) rackwatch_scrapes:ovn_absent_backend
+          (((rackwatch_scrapes:ovn_service_monitor_state{state=~"offline|error"} == 1) * on (cluster, network, backend) group_left (absent) rackwatch_scrapes:ovn_absent_backend
           or ignoring (absent) rackwatch_scrapes:ovn_service_monitor_state{state=~"offline|error"} == 1
           or rackwatch_scrapes:load_balancer_backend_state{state=~"offline|error"} == 1
           unless on (cluster) rackwatch_scrapes:ovn_service_monitor_state)
-          unless on (cluster, network, backend, protocol) rackwatch_scrapes:ovn_accepted{alert="OvnBackendDown"}
+          unless on (cluster, network, backend, protocol) rackwatch_scrapes:ovn_accepted{alert="OvnBackendDown"})
+          * on (cluster, network, backend, protocol) group_left (explained) topk by (cluster, network, backend, protocol) (1, ovn:rackwatch_alert_explained_info:speaker{alert="OvnBackendDown"})
+          unless on (cluster, network, backend, protocol) ALERTS{alertname="OvnBackendDown", alertstate="firing", explained=""}
+          or ignoring (explained) (((rackwatch_scrapes:ovn_service_monitor_state{state=~"offline|error"} == 1) * on (cluster, network, backend) group_left (absent) rackwatch_scrapes:ovn_absent_backend
+          or ignoring (absent) rackwatch_scrapes:ovn_service_monitor_state{state=~"offline|error"} == 1
+          or rackwatch_scrapes:load_balancer_backend_state{state=~"offline|error"} == 1
+          unless on (cluster) rackwatch_scrapes:ovn_service_monitor_state)
+          unless on (cluster, network, backend, protocol) rackwatch_scrapes:ovn_accepted{alert="OvnBackendDown"})
         for: 5m # ignores the restart of a backend
         keep_firing_for: 5m
         labels: { severity: warning, component: ovn, maintenance: expected }

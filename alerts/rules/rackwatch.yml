@@ -21,6 +21,16 @@ groups:
       # Faults that `rackwatch accept` has accepted. The last line of an alert excludes them.
       - record: rackwatch_scrapes:rackwatch_accepted
         expr: max without (instance, replica, job) (rackwatch_alert_accepted_info) or rackwatch_scrapes:rackwatch_accepted and on (cluster) rackwatch:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:rackwatch_accepted[5m]) and on (cluster) rackwatch:rackwatch_scrapes:down
+      # The replicas that reach the most targets. One that is cut off would report a blackout.
+      - record: instance:rackwatch_replica_rank:best
+        expr: (rackwatch_replica_rank > 0) == on (cluster, sources) group_left max by (cluster, sources) (rackwatch_replica_rank)
+      # The one replica that reports outages. It keeps that task until another one is better, also while it is absent.
+      - record: instance:rackwatch_replica_rank:speaker
+        expr: >-
+          instance:rackwatch_replica_rank:best and instance:rackwatch_replica_rank:speaker
+          or on (cluster, sources) topk by (cluster, sources) (1, instance:rackwatch_replica_rank:best)
+          or on (cluster, sources) (instance:rackwatch_replica_rank:speaker unless on (cluster, job, instance) rackwatch_replica_rank > 0)
+          and on (cluster, job) (rackwatch_replica_rank == 0 or last_over_time(up[5m]) unless on (cluster, job, instance) rackwatch_build_info)
       # The time zone of rackwatch, also while it is down. See "Times in messages" in ../README.md.
       - record: rackwatch:rackwatch_utc_offset_seconds:last
         expr: topk by (cluster) (1, max by (cluster, utc_offset) (rackwatch_utc_offset_seconds)) or on (cluster) rackwatch:rackwatch_utc_offset_seconds:last and on (cluster) up
@@ -44,6 +54,19 @@ groups:
         expr: max without (instance, replica, job) (rackwatch_insight_success) or rackwatch_scrapes:insight_success and on (cluster) rackwatch:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:insight_success[5m]) and on (cluster) rackwatch:rackwatch_scrapes:down
       - record: rackwatch_scrapes:expected_missing
         expr: max without (instance, replica, job) (rackwatch_expected_missing) or rackwatch_scrapes:expected_missing and on (cluster) rackwatch:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:expected_missing[5m]) and on (cluster) rackwatch:rackwatch_scrapes:down
+      # The outages with their texts. One that fires under the id of another process keeps that id.
+      - record: instance:rackwatch_outage_info:speaker
+        expr: >-
+          (label_replace((rackwatch_outage_alias_info and on (cluster, alias) label_replace(ALERTS{alertname="Outage"}, "alias", "$1", "outage", "(.+)"))
+          * on (cluster, job, instance, outage) group_left (member, urgency, check, title, action, hint, affected, since, until) rackwatch_outage_info
+          or on (cluster, job, instance, outage) rackwatch_outage_info, "outage", "$1", "alias", "(.+)")
+          or instance:rackwatch_outage_info:speaker unless on (cluster, job, instance) rackwatch_replica_rank > 0) and on (cluster, job, instance) instance:rackwatch_replica_rank:speaker
+      # A warning that has become critical keeps firing, because its end would be sent as "Resolved".
+      - record: outage:rackwatch_outage_info:announced
+        expr: >-
+          outage:rackwatch_outage_info:announced and on (cluster, outage) instance:rackwatch_outage_info:speaker
+          or on (cluster, outage, severity) max without (instance, replica, job, alias, urgency, check, title, action, hint, affected, since, until) (label_replace(instance:rackwatch_outage_info:speaker{until=""}, "severity", "$1", "urgency", "(.+)"))
+          unless on (cluster, outage) outage:rackwatch_outage_info:announced{severity="critical"}
       # A scrape target counts as rackwatch if it has the label `exporter: rackwatch` from prometheus.yml, if its job
       # is called rackwatch, or if a rackwatch has responded in its job within the last day. The last case excludes
       # targets that responded as another program, and includes targets that have never responded. The window is three
@@ -92,6 +115,11 @@ groups:
         expr: prometheus_config_last_reload_successful or alertmanager_config_last_reload_successful or instance:alerting_config_last_reload_successful:newest and on (cluster, instance) max_over_time(up[5m]) > up
       - record: instance:alertmanager_cluster_members:newest
         expr: alertmanager_cluster_members or instance:alertmanager_cluster_members:newest and on (cluster, instance) max_over_time(up[5m]) > up
+      # The alerts whose findings an outage reports. They get the label `explained`, unless they have fired without it.
+      - record: rackwatch:rackwatch_alert_explained_info:speaker
+        expr: >-
+          (rackwatch_alert_explained_info{rule_file="rackwatch"}
+          or rackwatch:rackwatch_alert_explained_info:speaker unless on (cluster, job, instance) rackwatch_replica_rank > 0) and on (cluster, job, instance) instance:rackwatch_replica_rank:speaker
 
       # Each target is covered by one of the following *Silent alerts, which test/alerts/targets.test.ts checks.
       # This alert fires before those about single sources, and mutes them. It ignores BMCs and switches, which work
@@ -99,9 +127,14 @@ groups:
       # one cause. Ceph counts as up for a while with the last page of its manager, so its monitors decide.
       - alert: AllSourcesSilent
         expr: >-
-          (max by (cluster) (rackwatch_scrapes:target_up{source=~"lxd|incus|ovn|frr"} or rackwatch_scrapes:target_up{source="ceph"} unless on (cluster) rackwatch_scrapes:monitors_reachable == 0) == 0
+          ((max by (cluster) (rackwatch_scrapes:target_up{source=~"lxd|incus|ovn|frr"} or rackwatch_scrapes:target_up{source="ceph"} unless on (cluster) rackwatch_scrapes:monitors_reachable == 0) == 0
           and count by (cluster) (count by (cluster, source) (rackwatch_scrapes:target_up{source=~"lxd|incus|ceph|ovn|frr"})) > 1)
-          unless on (cluster) rackwatch_scrapes:rackwatch_accepted{alert="AllSourcesSilent"}
+          unless on (cluster) rackwatch_scrapes:rackwatch_accepted{alert="AllSourcesSilent"})
+          * on (cluster) group_left (explained) topk by (cluster) (1, rackwatch:rackwatch_alert_explained_info:speaker{alert="AllSourcesSilent"})
+          unless on (cluster) ALERTS{alertname="AllSourcesSilent", alertstate="firing", explained=""}
+          or ignoring (explained) ((max by (cluster) (rackwatch_scrapes:target_up{source=~"lxd|incus|ovn|frr"} or rackwatch_scrapes:target_up{source="ceph"} unless on (cluster) rackwatch_scrapes:monitors_reachable == 0) == 0
+          and count by (cluster) (count by (cluster, source) (rackwatch_scrapes:target_up{source=~"lxd|incus|ceph|ovn|frr"})) > 1)
+          unless on (cluster) rackwatch_scrapes:rackwatch_accepted{alert="AllSourcesSilent"})
         for: 2m # same as FrrAllRoutersSilent, the fastest alert about a single source
         keep_firing_for: 14m # longer than the alerts of single sources, which it mutes
         labels: { severity: critical, component: rackwatch }
@@ -132,10 +165,16 @@ groups:
       # Targets of all sources that none of the following alerts covers. An absent member mutes its node_exporter.
       - alert: TargetSilent
         expr: >-
-          (rackwatch_scrapes:target_up{source!~"lxd|incus|ceph|ovn|frr|bmc|node"} == 0
+          ((rackwatch_scrapes:target_up{source!~"lxd|incus|ceph|ovn|frr|bmc|node"} == 0
           or label_replace(rackwatch_scrapes:target_up{source="node"}, "absent", "$1", "target", "(.*)") == 0
           or rackwatch_scrapes:target_up{source=~"lxd|incus", target="instances"} == 0)
-          unless on (cluster, source, target) rackwatch_scrapes:rackwatch_accepted{alert="TargetSilent"}
+          unless on (cluster, source, target) rackwatch_scrapes:rackwatch_accepted{alert="TargetSilent"})
+          * on (cluster, source, target) group_left (explained) topk by (cluster, source, target) (1, rackwatch:rackwatch_alert_explained_info:speaker{alert="TargetSilent"})
+          unless on (cluster, source, target) ALERTS{alertname="TargetSilent", alertstate="firing", explained=""}
+          or ignoring (explained) ((rackwatch_scrapes:target_up{source!~"lxd|incus|ceph|ovn|frr|bmc|node"} == 0
+          or label_replace(rackwatch_scrapes:target_up{source="node"}, "absent", "$1", "target", "(.*)") == 0
+          or rackwatch_scrapes:target_up{source=~"lxd|incus", target="instances"} == 0)
+          unless on (cluster, source, target) rackwatch_scrapes:rackwatch_accepted{alert="TargetSilent"})
         for: 5m # longer than a restart
         keep_firing_for: 5m
         labels: { severity: warning, component: rackwatch }
@@ -159,8 +198,12 @@ groups:
 
       - alert: ClusterSilent
         expr: >-
-          (max without (target) (rackwatch_scrapes:target_up{source=~"lxd|incus", target="cluster"}) == 0)
-          unless on (cluster) rackwatch_scrapes:rackwatch_accepted{alert="ClusterSilent"}
+          ((max without (target) (rackwatch_scrapes:target_up{source=~"lxd|incus", target="cluster"}) == 0)
+          unless on (cluster) rackwatch_scrapes:rackwatch_accepted{alert="ClusterSilent"})
+          * on (cluster) group_left (explained) topk by (cluster) (1, rackwatch:rackwatch_alert_explained_info:speaker{alert="ClusterSilent"})
+          unless on (cluster) ALERTS{alertname="ClusterSilent", alertstate="firing", explained=""}
+          or ignoring (explained) ((max without (target) (rackwatch_scrapes:target_up{source=~"lxd|incus", target="cluster"}) == 0)
+          unless on (cluster) rackwatch_scrapes:rackwatch_accepted{alert="ClusterSilent"})
         for: 3m # rackwatch uses any member; three minutes are longer than an election of the leader
         keep_firing_for: 7m # longer than TargetSilent, which it mutes
         labels: { severity: critical, component: lxd }
@@ -184,8 +227,12 @@ groups:
       # Aggregated over source and target, because the label `member` has the name of the target.
       - alert: MemberSilent
         expr: >-
-          (max without (source, target) (label_replace(rackwatch_scrapes:target_up{source=~"lxd|incus", target!~"cluster|instances"}, "member", "$1", "target", "(.*)")) == 0)
-          unless on (cluster, member) rackwatch_scrapes:rackwatch_accepted{alert="MemberSilent"}
+          ((max without (source, target) (label_replace(rackwatch_scrapes:target_up{source=~"lxd|incus", target!~"cluster|instances"}, "member", "$1", "target", "(.*)")) == 0)
+          unless on (cluster, member) rackwatch_scrapes:rackwatch_accepted{alert="MemberSilent"})
+          * on (cluster, member) group_left (explained) topk by (cluster, member) (1, rackwatch:rackwatch_alert_explained_info:speaker{alert="MemberSilent"})
+          unless on (cluster, member) ALERTS{alertname="MemberSilent", alertstate="firing", explained=""}
+          or ignoring (explained) ((max without (source, target) (label_replace(rackwatch_scrapes:target_up{source=~"lxd|incus", target!~"cluster|instances"}, "member", "$1", "target", "(.*)")) == 0)
+          unless on (cluster, member) rackwatch_scrapes:rackwatch_accepted{alert="MemberSilent"})
         for: 5m # an upgrade stops the LXD daemon for one or two minutes
         keep_firing_for: 5m
         labels: { severity: warning, component: lxd, absent: "{{ $labels.member }}", scope: member }
@@ -210,8 +257,12 @@ groups:
       # clusters of one configuration.
       - alert: CephSilent
         expr: >-
-          (max without (target) (rackwatch_scrapes:target_up{source="ceph"}) == 0 unless on (cluster) rackwatch_scrapes:monitors_reachable > 0)
-          unless on (cluster) rackwatch_scrapes:rackwatch_accepted{alert="CephSilent"}
+          ((max without (target) (rackwatch_scrapes:target_up{source="ceph"}) == 0 unless on (cluster) rackwatch_scrapes:monitors_reachable > 0)
+          unless on (cluster) rackwatch_scrapes:rackwatch_accepted{alert="CephSilent"})
+          * on (cluster) group_left (explained) topk by (cluster) (1, rackwatch:rackwatch_alert_explained_info:speaker{alert="CephSilent"})
+          unless on (cluster) ALERTS{alertname="CephSilent", alertstate="firing", explained=""}
+          or ignoring (explained) ((max without (target) (rackwatch_scrapes:target_up{source="ceph"}) == 0 unless on (cluster) rackwatch_scrapes:monitors_reachable > 0)
+          unless on (cluster) rackwatch_scrapes:rackwatch_accepted{alert="CephSilent"})
         for: 3m # a failover of the manager takes half a minute, and the monitors respond meanwhile
         keep_firing_for: 12m # the warnings that it mutes end later, because managers return after the monitors
         labels: { severity: critical, component: ceph }
@@ -235,8 +286,12 @@ groups:
       # Aggregated over target, because the databases form a single one.
       - alert: OvnSilent
         expr: >-
-          (max without (target) (rackwatch_scrapes:target_up{source="ovn", target="ovn"}) == 0)
-          unless on (cluster) rackwatch_scrapes:rackwatch_accepted{alert="OvnSilent"}
+          ((max without (target) (rackwatch_scrapes:target_up{source="ovn", target="ovn"}) == 0)
+          unless on (cluster) rackwatch_scrapes:rackwatch_accepted{alert="OvnSilent"})
+          * on (cluster) group_left (explained) topk by (cluster) (1, rackwatch:rackwatch_alert_explained_info:speaker{alert="OvnSilent"})
+          unless on (cluster) ALERTS{alertname="OvnSilent", alertstate="firing", explained=""}
+          or ignoring (explained) ((max without (target) (rackwatch_scrapes:target_up{source="ovn", target="ovn"}) == 0)
+          unless on (cluster) rackwatch_scrapes:rackwatch_accepted{alert="OvnSilent"})
         for: 3m # an election of the databases takes seconds
         keep_firing_for: 12m # mutes warnings until servers and daemons have reconnected
         labels: { severity: critical, component: ovn }
@@ -260,8 +315,12 @@ groups:
       # Aggregated over source and target, because the label `member` has the name of the target.
       - alert: OvnVswitchSilent
         expr: >-
-          (max without (source, target) (label_replace(rackwatch_scrapes:target_up{source="ovn", target!="ovn"}, "member", "$1", "target", "(.*)")) == 0)
-          unless on (cluster, member) rackwatch_scrapes:rackwatch_accepted{alert="OvnVswitchSilent"}
+          ((max without (source, target) (label_replace(rackwatch_scrapes:target_up{source="ovn", target!="ovn"}, "member", "$1", "target", "(.*)")) == 0)
+          unless on (cluster, member) rackwatch_scrapes:rackwatch_accepted{alert="OvnVswitchSilent"})
+          * on (cluster, member) group_left (explained) topk by (cluster, member) (1, rackwatch:rackwatch_alert_explained_info:speaker{alert="OvnVswitchSilent"})
+          unless on (cluster, member) ALERTS{alertname="OvnVswitchSilent", alertstate="firing", explained=""}
+          or ignoring (explained) ((max without (source, target) (label_replace(rackwatch_scrapes:target_up{source="ovn", target!="ovn"}, "member", "$1", "target", "(.*)")) == 0)
+          unless on (cluster, member) rackwatch_scrapes:rackwatch_accepted{alert="OvnVswitchSilent"})
         for: 5m # longer than a restart
         keep_firing_for: 5m
         labels: { severity: warning, component: ovn, absent: "{{ $labels.member }}", scope: member }
@@ -285,8 +344,12 @@ groups:
       # Aggregated over the routers, because the alert fires only if all of them are silent.
       - alert: FrrAllRoutersSilent
         expr: >-
-          (max without (target) (rackwatch_scrapes:target_up{source="frr"}) == 0)
-          unless on (cluster) rackwatch_scrapes:rackwatch_accepted{alert="FrrAllRoutersSilent"}
+          ((max without (target) (rackwatch_scrapes:target_up{source="frr"}) == 0)
+          unless on (cluster) rackwatch_scrapes:rackwatch_accepted{alert="FrrAllRoutersSilent"})
+          * on (cluster) group_left (explained) topk by (cluster) (1, rackwatch:rackwatch_alert_explained_info:speaker{alert="FrrAllRoutersSilent"})
+          unless on (cluster) ALERTS{alertname="FrrAllRoutersSilent", alertstate="firing", explained=""}
+          or ignoring (explained) ((max without (target) (rackwatch_scrapes:target_up{source="frr"}) == 0)
+          unless on (cluster) rackwatch_scrapes:rackwatch_accepted{alert="FrrAllRoutersSilent"})
         for: 2m # routers restart one after the other, never all together
         keep_firing_for: 10m # the routers do not return together
         labels: { severity: critical, component: frr }
@@ -309,9 +372,14 @@ groups:
 
       - alert: FrrRouterSilent
         expr: >-
-          ((max without (source) (rackwatch_scrapes:target_up{source="frr"}) == 0) * on (cluster, target) group_left (absent) rackwatch_scrapes:target_absent
+          (((max without (source) (rackwatch_scrapes:target_up{source="frr"}) == 0) * on (cluster, target) group_left (absent) rackwatch_scrapes:target_absent
           or ignoring (absent) max without (source) (rackwatch_scrapes:target_up{source="frr"}) == 0)
-          unless on (cluster, target) rackwatch_scrapes:rackwatch_accepted{alert="FrrRouterSilent"}
+          unless on (cluster, target) rackwatch_scrapes:rackwatch_accepted{alert="FrrRouterSilent"})
+          * on (cluster, target) group_left (explained) topk by (cluster, target) (1, rackwatch:rackwatch_alert_explained_info:speaker{alert="FrrRouterSilent"})
+          unless on (cluster, target) ALERTS{alertname="FrrRouterSilent", alertstate="firing", explained=""}
+          or ignoring (explained) (((max without (source) (rackwatch_scrapes:target_up{source="frr"}) == 0) * on (cluster, target) group_left (absent) rackwatch_scrapes:target_absent
+          or ignoring (absent) max without (source) (rackwatch_scrapes:target_up{source="frr"}) == 0)
+          unless on (cluster, target) rackwatch_scrapes:rackwatch_accepted{alert="FrrRouterSilent"})
         for: 5m # time for the instance to restart and for its daemons to load their routes
         keep_firing_for: 5m
         labels: { severity: warning, component: frr, maintenance: expected }
@@ -336,8 +404,12 @@ groups:
       # protocols with which rackwatch reads the BMC.
       - alert: BmcSilent
         expr: >-
-          (max without (protocol) (rackwatch_scrapes:bmc_up) == 0)
-          unless on (cluster, member) rackwatch_scrapes:rackwatch_accepted{alert="BmcSilent"}
+          ((max without (protocol) (rackwatch_scrapes:bmc_up) == 0)
+          unless on (cluster, member) rackwatch_scrapes:rackwatch_accepted{alert="BmcSilent"})
+          * on (cluster, member) group_left (explained) topk by (cluster, member) (1, rackwatch:rackwatch_alert_explained_info:speaker{alert="BmcSilent"})
+          unless on (cluster, member) ALERTS{alertname="BmcSilent", alertstate="firing", explained=""}
+          or ignoring (explained) ((max without (protocol) (rackwatch_scrapes:bmc_up) == 0)
+          unless on (cluster, member) rackwatch_scrapes:rackwatch_accepted{alert="BmcSilent"})
         for: 15m # BMCs sometimes hang and recover, and take minutes to restart
         keep_firing_for: 5m
         labels: { severity: warning, component: hardware }
@@ -361,9 +433,14 @@ groups:
 
       - alert: RackwatchCollectorFailing
         expr: >-
-          (rackwatch_scrapes:collector_success == 0
+          ((rackwatch_scrapes:collector_success == 0
           and on (cluster, source, target) rackwatch_scrapes:target_up == 1)
-          unless on (cluster, source, target, collector) rackwatch_scrapes:rackwatch_accepted{alert="RackwatchCollectorFailing"}
+          unless on (cluster, source, target, collector) rackwatch_scrapes:rackwatch_accepted{alert="RackwatchCollectorFailing"})
+          * on (cluster, source, target, collector) group_left (explained) topk by (cluster, source, target, collector) (1, rackwatch:rackwatch_alert_explained_info:speaker{alert="RackwatchCollectorFailing"})
+          unless on (cluster, source, target, collector) ALERTS{alertname="RackwatchCollectorFailing", alertstate="firing", explained=""}
+          or ignoring (explained) ((rackwatch_scrapes:collector_success == 0
+          and on (cluster, source, target) rackwatch_scrapes:target_up == 1)
+          unless on (cluster, source, target, collector) rackwatch_scrapes:rackwatch_accepted{alert="RackwatchCollectorFailing"})
         for: 10m # LXD and Ceph are "busy" for minutes while a member leaves or returns
         keep_firing_for: 5m
         labels: { severity: warning, component: rackwatch, maintenance: expected }
@@ -457,8 +534,12 @@ groups:
       # are missing while an evacuation has stopped their instances, so they get the label `maintenance: expected`.
       - alert: ExpectedMissing
         expr: >-
-          (label_replace(rackwatch_scrapes:expected_missing, "maintenance", "expected", "kind", "target") == 1)
-          unless on (cluster, source, target, kind, name) rackwatch_scrapes:rackwatch_accepted{alert="ExpectedMissing"}
+          ((label_replace(rackwatch_scrapes:expected_missing, "maintenance", "expected", "kind", "target") == 1)
+          unless on (cluster, source, target, kind, name) rackwatch_scrapes:rackwatch_accepted{alert="ExpectedMissing"})
+          * on (cluster, source, target, kind, name) group_left (explained) topk by (cluster, source, target, kind, name) (1, rackwatch:rackwatch_alert_explained_info:speaker{alert="ExpectedMissing"})
+          unless on (cluster, source, target, kind, name) ALERTS{alertname="ExpectedMissing", alertstate="firing", explained=""}
+          or ignoring (explained) ((label_replace(rackwatch_scrapes:expected_missing, "maintenance", "expected", "kind", "target") == 1)
+          unless on (cluster, source, target, kind, name) rackwatch_scrapes:rackwatch_accepted{alert="ExpectedMissing"})
         for: 15m # longer than any restart
         keep_firing_for: 5m
         labels: { severity: warning, component: rackwatch, absent: "{{ $labels.member }}", scope: member }
@@ -480,6 +561,21 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:rackwatch_period{alert='ExpectedMissing', cluster=%q, source=%q, target=%q, kind=%q, name=%q}" $labels.cluster $labels.source $labels.target $labels.kind $labels.name | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+
+      # Immediate, because rackwatch has confirmed the outage. See "Outages" in ../README.md.
+      - alert: Outage
+        expr: outage:rackwatch_outage_info:announced
+        keep_firing_for: 1m # shorter than usual, because the recording rules keep the outage while rackwatch is down
+        labels: { severity: "{{ $labels.severity }}", component: rackwatch }
+        annotations:
+          summary: '{{ range printf "topk(1, instance:rackwatch_outage_info:speaker{cluster=%q, outage=%q})" $labels.cluster $labels.outage | query }}{{ .Labels.title }}{{ end }}'
+          description: '{{ range printf "topk(1, instance:rackwatch_outage_info:speaker{cluster=%q, outage=%q})" $labels.cluster $labels.outage | query }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ .Labels.action }}.{{ with .Labels.affected }} Affected: {{ . }}.{{ end }}{{ end }}'
+          runbook_url: /runbooks/{{ range printf "topk(1, instance:rackwatch_outage_info:speaker{cluster=%q, outage=%q})" $labels.cluster $labels.outage | query }}{{ .Labels.check }}{{ else }}Outage{{ end }}.md
+          dashboard_url: /d/rackwatch-cluster
+          dashboard_panel: "59633" # Faults
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + rackwatch:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: '{{ range printf "topk(1, instance:rackwatch_outage_info:speaker{cluster=%q, outage=%q})" $labels.cluster $labels.outage | query }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ range printf "time() + rackwatch:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}'
 
       # Aggregated over replicas, because one that responds is sufficient. The threshold is 25 %: an occasional
       # successful scrape is not enough to monitor the cluster, and a restart fails only two to four scrapes.
@@ -593,7 +689,11 @@ groups:
           last_seen_local: '{{ range printf "time() + rackwatch:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
 
       - alert: RackwatchOverloaded
-        expr: rackwatch_scrapes:rackwatch_finding{check="RackwatchOverloaded"} == 1
+        expr: >-
+          (rackwatch_scrapes:rackwatch_finding{check="RackwatchOverloaded"} == 1)
+          * on (cluster, thing) group_left (explained) topk by (cluster, thing) (1, rackwatch:rackwatch_alert_explained_info:speaker{alert="RackwatchOverloaded"})
+          unless on (cluster, thing) ALERTS{alertname="RackwatchOverloaded", alertstate="firing", explained=""}
+          or ignoring (explained) (rackwatch_scrapes:rackwatch_finding{check="RackwatchOverloaded"} == 1)
         for: 5m # a host is busy while it boots, or takes the instances of another
         keep_firing_for: 5m
         labels: { severity: warning, component: rackwatch }
@@ -639,8 +739,12 @@ groups:
       # Per replica, because each has its own state file.
       - alert: RackwatchStateNotSaved
         expr: >-
-          (instance:rackwatch_expectations_saved:newest == 0)
-          unless on (cluster) rackwatch_scrapes:rackwatch_accepted{alert="RackwatchStateNotSaved"}
+          ((instance:rackwatch_expectations_saved:newest == 0)
+          unless on (cluster) rackwatch_scrapes:rackwatch_accepted{alert="RackwatchStateNotSaved"})
+          * on (cluster) group_left (explained) topk by (cluster) (1, rackwatch:rackwatch_alert_explained_info:speaker{alert="RackwatchStateNotSaved"})
+          unless on (cluster) ALERTS{alertname="RackwatchStateNotSaved", alertstate="firing", explained=""}
+          or ignoring (explained) ((instance:rackwatch_expectations_saved:newest == 0)
+          unless on (cluster) rackwatch_scrapes:rackwatch_accepted{alert="RackwatchStateNotSaved"})
         for: 10m # rackwatch tries again at each change
         keep_firing_for: 5m
         labels: { severity: warning, component: rackwatch }
@@ -759,7 +863,11 @@ groups:
 
       # Arrives after the repair, or through a second Alertmanager. If the scrapes stop, rackwatch posts it itself.
       - alert: AlertingInterrupted
-        expr: rackwatch_scrapes:rackwatch_finding{check="AlertingInterrupted"} == 1
+        expr: >-
+          (rackwatch_scrapes:rackwatch_finding{check="AlertingInterrupted"} == 1)
+          * on (cluster, thing) group_left (explained) topk by (cluster, thing) (1, rackwatch:rackwatch_alert_explained_info:speaker{alert="AlertingInterrupted"})
+          unless on (cluster, thing) ALERTS{alertname="AlertingInterrupted", alertstate="firing", explained=""}
+          or ignoring (explained) (rackwatch_scrapes:rackwatch_finding{check="AlertingInterrupted"} == 1)
         for: 10m # longer than an upgrade of Prometheus or Alertmanager
         keep_firing_for: 5m
         labels: { severity: warning, component: rackwatch }

@@ -58,11 +58,20 @@ groups:
         expr: max without (instance, replica, job) (switch_neighbor_info) or rackwatch_scrapes:switch_neighbor_info and on (cluster) switch:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:switch_neighbor_info[5m]) and on (cluster) switch:rackwatch_scrapes:down
       - record: rackwatch_scrapes:switch_finding
         expr: max without (instance, replica, job) (max without (part, state) (rackwatch_finding{state!~"unknown|accepted"})) or rackwatch_scrapes:switch_finding and on (cluster) switch:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:switch_finding[5m]) and on (cluster) switch:rackwatch_scrapes:down
+      # The alerts whose findings an outage reports. They get the label `explained`, unless they have fired without it.
+      - record: switch:rackwatch_alert_explained_info:speaker
+        expr: >-
+          (rackwatch_alert_explained_info{rule_file="switch"}
+          or switch:rackwatch_alert_explained_info:speaker unless on (cluster, job, instance) rackwatch_replica_rank > 0) and on (cluster, job, instance) instance:rackwatch_replica_rank:speaker
 
       - alert: SwitchDown
         expr: >-
-          (rackwatch_scrapes:switch_up == 0)
-          unless on (cluster, switch) rackwatch_scrapes:switch_accepted{alert="SwitchDown"}
+          ((rackwatch_scrapes:switch_up == 0)
+          unless on (cluster, switch) rackwatch_scrapes:switch_accepted{alert="SwitchDown"})
+          * on (cluster, switch) group_left (explained) topk by (cluster, switch) (1, switch:rackwatch_alert_explained_info:speaker{alert="SwitchDown"})
+          unless on (cluster, switch) ALERTS{alertname="SwitchDown", alertstate="firing", explained=""}
+          or ignoring (explained) ((rackwatch_scrapes:switch_up == 0)
+          unless on (cluster, switch) rackwatch_scrapes:switch_accepted{alert="SwitchDown"})
         for: 2m # a busy switch gives SNMP the lowest priority
         keep_firing_for: 5m
         labels: { severity: critical, component: switch }
@@ -95,10 +104,16 @@ groups:
       # Switches without CISCO-ENVMON-MIB only have switch_part_healthy.
       - alert: SwitchSupplyFailed
         expr: >-
-          (rackwatch_scrapes:ciscoEnvMonSupplyState > 1 != 5
+          ((rackwatch_scrapes:ciscoEnvMonSupplyState > 1 != 5
           or rackwatch_scrapes:switch_part_healthy{kind="supply"} == 0
           unless on (cluster, switch) rackwatch_scrapes:ciscoEnvMonSupplyState > 1 != 5)
-          unless on (cluster, switch, part, ciscoEnvMonSupplyStatusDescr) rackwatch_scrapes:switch_accepted{alert="SwitchSupplyFailed"}
+          unless on (cluster, switch, part, ciscoEnvMonSupplyStatusDescr) rackwatch_scrapes:switch_accepted{alert="SwitchSupplyFailed"})
+          * on (cluster, switch, part, ciscoEnvMonSupplyStatusDescr) group_left (explained) topk by (cluster, switch, part, ciscoEnvMonSupplyStatusDescr) (1, switch:rackwatch_alert_explained_info:speaker{alert="SwitchSupplyFailed"})
+          unless on (cluster, switch, part, ciscoEnvMonSupplyStatusDescr) ALERTS{alertname="SwitchSupplyFailed", alertstate="firing", explained=""}
+          or ignoring (explained) ((rackwatch_scrapes:ciscoEnvMonSupplyState > 1 != 5
+          or rackwatch_scrapes:switch_part_healthy{kind="supply"} == 0
+          unless on (cluster, switch) rackwatch_scrapes:ciscoEnvMonSupplyState > 1 != 5)
+          unless on (cluster, switch, part, ciscoEnvMonSupplyStatusDescr) rackwatch_scrapes:switch_accepted{alert="SwitchSupplyFailed"})
         for: 2m # two readings of the switch
         keep_firing_for: 5m
         labels: { severity: warning, component: switch }
@@ -121,10 +136,16 @@ groups:
 
       - alert: SwitchFanFailed
         expr: >-
-          (rackwatch_scrapes:ciscoEnvMonFanState > 1 != 5
+          ((rackwatch_scrapes:ciscoEnvMonFanState > 1 != 5
           or rackwatch_scrapes:switch_part_healthy{kind="fan"} == 0
           unless on (cluster, switch) rackwatch_scrapes:ciscoEnvMonFanState > 1 != 5)
-          unless on (cluster, switch, part, ciscoEnvMonFanStatusDescr) rackwatch_scrapes:switch_accepted{alert="SwitchFanFailed"}
+          unless on (cluster, switch, part, ciscoEnvMonFanStatusDescr) rackwatch_scrapes:switch_accepted{alert="SwitchFanFailed"})
+          * on (cluster, switch, part, ciscoEnvMonFanStatusDescr) group_left (explained) topk by (cluster, switch, part, ciscoEnvMonFanStatusDescr) (1, switch:rackwatch_alert_explained_info:speaker{alert="SwitchFanFailed"})
+          unless on (cluster, switch, part, ciscoEnvMonFanStatusDescr) ALERTS{alertname="SwitchFanFailed", alertstate="firing", explained=""}
+          or ignoring (explained) ((rackwatch_scrapes:ciscoEnvMonFanState > 1 != 5
+          or rackwatch_scrapes:switch_part_healthy{kind="fan"} == 0
+          unless on (cluster, switch) rackwatch_scrapes:ciscoEnvMonFanState > 1 != 5)
+          unless on (cluster, switch, part, ciscoEnvMonFanStatusDescr) rackwatch_scrapes:switch_accepted{alert="SwitchFanFailed"})
         for: 2m # two readings of the switch
         keep_firing_for: 5m
         labels: { severity: warning, component: switch }
@@ -147,10 +168,16 @@ groups:
 
       - alert: SwitchTooWarm
         expr: >-
-          (rackwatch_scrapes:ciscoEnvMonTemperatureState > 1 != 5
+          ((rackwatch_scrapes:ciscoEnvMonTemperatureState > 1 != 5
           or rackwatch_scrapes:switch_part_healthy{kind="temperature"} == 0
           unless on (cluster, switch) rackwatch_scrapes:ciscoEnvMonTemperatureState > 1 != 5)
-          unless on (cluster, switch, part, ciscoEnvMonTemperatureStatusDescr) rackwatch_scrapes:switch_accepted{alert="SwitchTooWarm"}
+          unless on (cluster, switch, part, ciscoEnvMonTemperatureStatusDescr) rackwatch_scrapes:switch_accepted{alert="SwitchTooWarm"})
+          * on (cluster, switch, part, ciscoEnvMonTemperatureStatusDescr) group_left (explained) topk by (cluster, switch, part, ciscoEnvMonTemperatureStatusDescr) (1, switch:rackwatch_alert_explained_info:speaker{alert="SwitchTooWarm"})
+          unless on (cluster, switch, part, ciscoEnvMonTemperatureStatusDescr) ALERTS{alertname="SwitchTooWarm", alertstate="firing", explained=""}
+          or ignoring (explained) ((rackwatch_scrapes:ciscoEnvMonTemperatureState > 1 != 5
+          or rackwatch_scrapes:switch_part_healthy{kind="temperature"} == 0
+          unless on (cluster, switch) rackwatch_scrapes:ciscoEnvMonTemperatureState > 1 != 5)
+          unless on (cluster, switch, part, ciscoEnvMonTemperatureStatusDescr) rackwatch_scrapes:switch_accepted{alert="SwitchTooWarm"})
         for: 5m # a person may block the air inlet briefly
         keep_firing_for: 5m
         labels: { severity: warning, component: switch }
@@ -175,8 +202,12 @@ groups:
       # Only stacks of two or more switches have this series.
       - alert: SwitchStackRingOpen
         expr: >-
-          (rackwatch_scrapes:cswRingRedundant == 2)
-          unless on (cluster, switch) rackwatch_scrapes:switch_accepted{alert="SwitchStackRingOpen"}
+          ((rackwatch_scrapes:cswRingRedundant == 2)
+          unless on (cluster, switch) rackwatch_scrapes:switch_accepted{alert="SwitchStackRingOpen"})
+          * on (cluster, switch) group_left (explained) topk by (cluster, switch) (1, switch:rackwatch_alert_explained_info:speaker{alert="SwitchStackRingOpen"})
+          unless on (cluster, switch) ALERTS{alertname="SwitchStackRingOpen", alertstate="firing", explained=""}
+          or ignoring (explained) ((rackwatch_scrapes:cswRingRedundant == 2)
+          unless on (cluster, switch) rackwatch_scrapes:switch_accepted{alert="SwitchStackRingOpen"})
         for: 5m # ignores the restart of a switch in the stack
         keep_firing_for: 5m
         labels: { severity: warning, component: switch }
@@ -200,9 +231,14 @@ groups:
       # A port that never had a link during the last week counts as unused, and is ignored.
       - alert: SwitchPortDown
         expr: >-
-          ((rackwatch_scrapes:ifOperStatus != 1 and on (cluster, switch, ifName) rackwatch_scrapes:ifAdminStatus == 1 and on (cluster, switch, ifName) min_over_time(ifOperStatus[7d]) == 1)
+          (((rackwatch_scrapes:ifOperStatus != 1 and on (cluster, switch, ifName) rackwatch_scrapes:ifAdminStatus == 1 and on (cluster, switch, ifName) min_over_time(ifOperStatus[7d]) == 1)
           * on (cluster, switch, ifName) group_left (role) rackwatch_scrapes:switch_port_info)
-          unless on (cluster, switch, ifName) rackwatch_scrapes:switch_accepted{alert="SwitchPortDown"}
+          unless on (cluster, switch, ifName) rackwatch_scrapes:switch_accepted{alert="SwitchPortDown"})
+          * on (cluster, switch, ifName) group_left (explained) topk by (cluster, switch, ifName) (1, switch:rackwatch_alert_explained_info:speaker{alert="SwitchPortDown"})
+          unless on (cluster, switch, ifName) ALERTS{alertname="SwitchPortDown", alertstate="firing", explained=""}
+          or ignoring (explained) (((rackwatch_scrapes:ifOperStatus != 1 and on (cluster, switch, ifName) rackwatch_scrapes:ifAdminStatus == 1 and on (cluster, switch, ifName) min_over_time(ifOperStatus[7d]) == 1)
+          * on (cluster, switch, ifName) group_left (role) rackwatch_scrapes:switch_port_info)
+          unless on (cluster, switch, ifName) rackwatch_scrapes:switch_accepted{alert="SwitchPortDown"})
         for: 2m # ignores a port reset by the device at the other end
         keep_firing_for: 5m
         labels: { severity: warning, component: switch }
@@ -225,8 +261,12 @@ groups:
 
       - alert: SwitchHalfDuplex
         expr: >-
-          (rackwatch_scrapes:dot3StatsDuplexStatus == 2 and on (cluster, switch, ifName) rackwatch_scrapes:ifOperStatus == 1)
-          unless on (cluster, switch, ifName) rackwatch_scrapes:switch_accepted{alert="SwitchHalfDuplex"}
+          ((rackwatch_scrapes:dot3StatsDuplexStatus == 2 and on (cluster, switch, ifName) rackwatch_scrapes:ifOperStatus == 1)
+          unless on (cluster, switch, ifName) rackwatch_scrapes:switch_accepted{alert="SwitchHalfDuplex"})
+          * on (cluster, switch, ifName) group_left (explained) topk by (cluster, switch, ifName) (1, switch:rackwatch_alert_explained_info:speaker{alert="SwitchHalfDuplex"})
+          unless on (cluster, switch, ifName) ALERTS{alertname="SwitchHalfDuplex", alertstate="firing", explained=""}
+          or ignoring (explained) ((rackwatch_scrapes:dot3StatsDuplexStatus == 2 and on (cluster, switch, ifName) rackwatch_scrapes:ifOperStatus == 1)
+          unless on (cluster, switch, ifName) rackwatch_scrapes:switch_accepted{alert="SwitchHalfDuplex"})
         for: 15m # a BMC may change the duplex mode while its server starts
         keep_firing_for: 5m
         labels: { severity: warning, component: switch }
@@ -250,8 +290,12 @@ groups:
       # The series exists while the port is disabled.
       - alert: SwitchPortErrDisabled
         expr: >-
-          (rackwatch_scrapes:cErrDisableIfStatusCause > 0)
-          unless on (cluster, switch, ifName) rackwatch_scrapes:switch_accepted{alert="SwitchPortErrDisabled"}
+          ((rackwatch_scrapes:cErrDisableIfStatusCause > 0)
+          unless on (cluster, switch, ifName) rackwatch_scrapes:switch_accepted{alert="SwitchPortErrDisabled"})
+          * on (cluster, switch, ifName) group_left (explained) topk by (cluster, switch, ifName) (1, switch:rackwatch_alert_explained_info:speaker{alert="SwitchPortErrDisabled"})
+          unless on (cluster, switch, ifName) ALERTS{alertname="SwitchPortErrDisabled", alertstate="firing", explained=""}
+          or ignoring (explained) ((rackwatch_scrapes:cErrDisableIfStatusCause > 0)
+          unless on (cluster, switch, ifName) rackwatch_scrapes:switch_accepted{alert="SwitchPortErrDisabled"})
         for: 2m # two readings of the switch
         keep_firing_for: 5m
         labels: { severity: warning, component: switch }
@@ -276,9 +320,14 @@ groups:
       # has a link but is not in the bundle.
       - alert: SwitchLagLegMissing
         expr: >-
-          (((rackwatch_scrapes:switch_lag_member_in_sync == 0) * on (cluster, switch, ifName) group_left (absent) rackwatch_scrapes:switch_absent or ignoring (absent) rackwatch_scrapes:switch_lag_member_in_sync == 0)
+          ((((rackwatch_scrapes:switch_lag_member_in_sync == 0) * on (cluster, switch, ifName) group_left (absent) rackwatch_scrapes:switch_absent or ignoring (absent) rackwatch_scrapes:switch_lag_member_in_sync == 0)
           and on (cluster, switch, ifName) rackwatch_scrapes:ifOperStatus == 1)
-          unless on (cluster, switch, ifName) rackwatch_scrapes:switch_accepted{alert="SwitchLagLegMissing"}
+          unless on (cluster, switch, ifName) rackwatch_scrapes:switch_accepted{alert="SwitchLagLegMissing"})
+          * on (cluster, switch, ifName) group_left (explained) topk by (cluster, switch, ifName) (1, switch:rackwatch_alert_explained_info:speaker{alert="SwitchLagLegMissing"})
+          unless on (cluster, switch, ifName) ALERTS{alertname="SwitchLagLegMissing", alertstate="firing", explained=""}
+          or ignoring (explained) ((((rackwatch_scrapes:switch_lag_member_in_sync == 0) * on (cluster, switch, ifName) group_left (absent) rackwatch_scrapes:switch_absent or ignoring (absent) rackwatch_scrapes:switch_lag_member_in_sync == 0)
+          and on (cluster, switch, ifName) rackwatch_scrapes:ifOperStatus == 1)
+          unless on (cluster, switch, ifName) rackwatch_scrapes:switch_accepted{alert="SwitchLagLegMissing"})
         for: 15m # longer than the start of a server
         keep_firing_for: 5m
         labels: { severity: warning, component: switch, maintenance: expected }
@@ -337,8 +386,12 @@ groups:
       # The switch is read once a minute and the member at each scrape, so they can disagree briefly after a change.
       - alert: SwitchCableWrong
         expr: >-
-          (rackwatch_scrapes:cable_fault == 1)
-          unless on (cluster, switch, ifName) rackwatch_scrapes:switch_accepted{alert="SwitchCableWrong"}
+          ((rackwatch_scrapes:cable_fault == 1)
+          unless on (cluster, switch, ifName) rackwatch_scrapes:switch_accepted{alert="SwitchCableWrong"})
+          * on (cluster, switch, ifName) group_left (explained) topk by (cluster, switch, ifName) (1, switch:rackwatch_alert_explained_info:speaker{alert="SwitchCableWrong"})
+          unless on (cluster, switch, ifName) ALERTS{alertname="SwitchCableWrong", alertstate="firing", explained=""}
+          or ignoring (explained) ((rackwatch_scrapes:cable_fault == 1)
+          unless on (cluster, switch, ifName) rackwatch_scrapes:switch_accepted{alert="SwitchCableWrong"})
         for: 5m # someone may be moving cables
         keep_firing_for: 5m
         labels: { severity: warning, component: switch }
@@ -386,7 +439,11 @@ groups:
           last_seen_local: '{{ range printf "time() + switch:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
 
       - alert: SwitchLightOutOfRange
-        expr: rackwatch_scrapes:switch_finding{check="SwitchLightOutOfRange"} == 1
+        expr: >-
+          (rackwatch_scrapes:switch_finding{check="SwitchLightOutOfRange"} == 1)
+          * on (cluster, thing) group_left (explained) topk by (cluster, thing) (1, switch:rackwatch_alert_explained_info:speaker{alert="SwitchLightOutOfRange"})
+          unless on (cluster, thing) ALERTS{alertname="SwitchLightOutOfRange", alertstate="firing", explained=""}
+          or ignoring (explained) (rackwatch_scrapes:switch_finding{check="SwitchLightOutOfRange"} == 1)
         for: 15m # a person cleans or moves the fibre
         keep_firing_for: 5m
         labels: { severity: warning, component: switch, absent: "{{ $labels.member }}", scope: member }
@@ -408,7 +465,11 @@ groups:
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       - alert: SwitchTransceiverFailing
-        expr: rackwatch_scrapes:switch_finding{check="SwitchTransceiverFailing"} == 1
+        expr: >-
+          (rackwatch_scrapes:switch_finding{check="SwitchTransceiverFailing"} == 1)
+          * on (cluster, thing) group_left (explained) topk by (cluster, thing) (1, switch:rackwatch_alert_explained_info:speaker{alert="SwitchTransceiverFailing"})
+          unless on (cluster, thing) ALERTS{alertname="SwitchTransceiverFailing", alertstate="firing", explained=""}
+          or ignoring (explained) (rackwatch_scrapes:switch_finding{check="SwitchTransceiverFailing"} == 1)
         for: 15m # a laser warms up after the start
         keep_firing_for: 5m
         labels: { severity: warning, component: switch, absent: "{{ $labels.member }}", scope: member }

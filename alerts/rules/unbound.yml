@@ -36,11 +36,20 @@ groups:
         expr: max without (instance, replica, job) (unbound:queries_dropped:rate5m) or rackwatch_scrapes:unbound_dropped and on (cluster) unbound:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:unbound_dropped[5m]) and on (cluster) unbound:rackwatch_scrapes:down
       - record: rackwatch_scrapes:unbound_answers
         expr: max without (instance, replica, job) (rate(unbound_answer_rcodes_total[10m]) and unbound_answer_rcodes_total) or rackwatch_scrapes:unbound_answers and on (cluster) unbound:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:unbound_answers[5m]) and on (cluster) unbound:rackwatch_scrapes:down
+      # The alerts whose findings an outage reports. They get the label `explained`, unless they have fired without it.
+      - record: unbound:rackwatch_alert_explained_info:speaker
+        expr: >-
+          (rackwatch_alert_explained_info{rule_file="unbound"}
+          or unbound:rackwatch_alert_explained_info:speaker unless on (cluster, job, instance) rackwatch_replica_rank > 0) and on (cluster, job, instance) instance:rackwatch_replica_rank:speaker
 
       - alert: UnboundDown
         expr: >-
-          (rackwatch_scrapes:unbound_up == 0)
-          unless on (cluster, project, name) rackwatch_scrapes:unbound_accepted{alert="UnboundDown"}
+          ((rackwatch_scrapes:unbound_up == 0)
+          unless on (cluster, project, name) rackwatch_scrapes:unbound_accepted{alert="UnboundDown"})
+          * on (cluster, project, name) group_left (explained) topk by (cluster, project, name) (1, unbound:rackwatch_alert_explained_info:speaker{alert="UnboundDown"})
+          unless on (cluster, project, name) ALERTS{alertname="UnboundDown", alertstate="firing", explained=""}
+          or ignoring (explained) ((rackwatch_scrapes:unbound_up == 0)
+          unless on (cluster, project, name) rackwatch_scrapes:unbound_accepted{alert="UnboundDown"})
         for: 2m # longer than a restart, or the start of a container that was moved
         keep_firing_for: 5m
         labels: { severity: warning, component: services, absent: "{{ $labels.member }}", scope: member }

@@ -591,6 +591,29 @@ tests:
         eval_time: 85m # in maintenance
         exp_samples: [{ value: 1, labels: '{component="rackwatch", severity="warning", source="lxd", target="instances"}' }]
 
+  - name: Outage
+    interval: 1m
+    input_series:
+      - series: 'rackwatch_replica_rank{sources="lxd"}'
+        values: '4x90'
+      - series: 'rackwatch_outage_info{outage="server.orilla",member="orilla",urgency="critical",check="MemberOffline",title="orilla is offline",action="Check the power and the console of orilla",affected="web/www"}'
+        values: '_x10 1x20 stale _x29 1x30'
+      - series: 'rackwatch_member_maintenance{member="abydos"}'
+        values: '0x59 1x31'
+    promql_expr_test:
+      - expr: &Outage sum without (alertname, alertstate) (ALERTS{alertname="Outage", alertstate="firing"})
+        eval_time: 9m # silent
+        exp_samples: []
+      - expr: *Outage
+        eval_time: 10m # fires
+        exp_samples: [{ value: 1, labels: '{component="rackwatch", member="orilla", outage="server.orilla", severity="critical"}' }]
+      - expr: *Outage
+        eval_time: 33m # recovers
+        exp_samples: []
+      - expr: *Outage
+        eval_time: 85m # in maintenance
+        exp_samples: [{ value: 1, labels: '{component="rackwatch", member="orilla", outage="server.orilla", severity="critical"}' }]
+
   - name: AllSourcesSilent
     interval: 1m
     input_series:

@@ -1,8 +1,9 @@
 import type { CheckInput } from './check.ts';
-import type { FaultDefinition } from './definition.ts';
+import type { AlertDefinition, FaultDefinition } from './definition.ts';
 import type { DatedFinding } from './finding.ts';
 import { type Labels, labelSetsOf, lacksCollector } from './finding.ts';
 import { faults, faultsWithoutPromql } from './index.ts';
+import { fromFindings } from './recordings.ts';
 
 /** One thing for which an alert can fire, and the findings that it reports. */
 export interface AlertSeries {
@@ -20,6 +21,13 @@ export const thingLabelNames: readonly string[] = [
 /** False for alerts on rates and trends. They only list the findings of other faults for their acceptances. */
 export const hasFindings = ({ check, judgedAs }: FaultDefinition): boolean =>
   check !== undefined || judgedAs !== undefined;
+
+/** The labels by which rackwatch's metrics name a series of the alert. */
+export const identityOf = ({ expr, thingLabels }: AlertDefinition) => (expr === fromFindings ? ['thing'] : thingLabels);
+
+/** Whether the alert gets the label `explained` while an outage reports its findings. */
+export const mayBeExplained = ({ alert }: FaultDefinition): boolean =>
+  identityOf(alert) !== undefined && (alert.severity === 'critical' || alert.severity === 'warning');
 
 const alertsOfFindings = new Set(faultsWithoutPromql.map(({ name }) => name));
 

@@ -60,8 +60,10 @@ export function shareWaits(findings: readonly Finding[], past: Past): readonly F
   const causes = findDirectCauses(findings);
   return findings.map((finding) => {
     const chain = chainOfCauses(finding, causes);
-    const { wait } =
-      chain.find((one) => one.wait?.includesEffects && (!one.wait.isForChange || one === chain.at(-1))) ?? {};
+    const root = chain.at(-1);
+    // An evacuation or a restore is the change itself.
+    const mayPass = (one: Finding) => one === root || (root?.planned === 'running' && one.state === 'broken');
+    const { wait } = chain.find((one) => one.wait?.includesEffects && (!one.wait.isForChange || mayPass(one))) ?? {};
     return wait && mayWait(finding, past) ? lower(asConfirmed(finding), wait) : finding;
   });
 }

@@ -83,8 +83,13 @@ export interface AlertDefinition {
   readonly for?: Duration;
   /** Five minutes by default, which keeps the alert firing while rackwatch is down. */
   readonly keepFiringFor?: Duration | false;
-  /** See "Muted during maintenance" in alerts/README.md. */
-  readonly labels?: { readonly absent?: string; readonly scope?: 'member'; readonly maintenance?: 'expected' };
+  /** See "Muted during maintenance" in alerts/README.md. A template in `severity` makes the field above its maximum. */
+  readonly labels?: {
+    readonly severity?: string;
+    readonly absent?: string;
+    readonly scope?: 'member';
+    readonly maintenance?: 'expected';
+  };
   /**
    * The labels of `expr` that identify the faulty thing; none for a fault of the whole cluster. A series does not fire
    * while all findings with the same values of these labels are accepted. Not needed with `fromFindings`.

@@ -71,6 +71,8 @@ export interface Fault {
   readonly possibleCauses?: readonly string[];
   /** The thing is gone or out of service, which explains the faults of everything that depends on it. */
   readonly isOutOfService?: boolean;
+  /** Nothing shows that the instance has failed: a user, a backup or a move may have stopped it. */
+  readonly mayBeRequested?: boolean;
   /** An instance runs, but may have lost its service. That explains a failing probe, which keeps its critical alert. */
   readonly mayStopService?: boolean;
   /** The API answers on no server. `total`: nothing else does either, which explains the faults that begin with it. */

@@ -76,6 +76,7 @@ import { stallFaults } from './storage/stalled.ts';
 import { alertingFaults } from './watching/alerting.ts';
 import { collectorFaults } from './watching/collectors.ts';
 import { expectationFaults } from './watching/expectations.ts';
+import { outage } from './watching/outage.ts';
 import { processFaults } from './watching/process.ts';
 import { scrapeFaults } from './watching/scrapes.ts';
 import { silentDeviceFaults } from './watching/silent-devices.ts';
@@ -147,6 +148,7 @@ export const faults: readonly FaultDefinition[] = [
   ...ovnBalancerFaults,
   ...forwardFaults,
   ...expectationFaults,
+  outage,
   ...scrapeFaults,
   ...processFaults,
   ...alertingFaults,

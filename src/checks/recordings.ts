@@ -23,7 +23,7 @@ export const rackwatchScrapes = promql`up{exporter="rackwatch"} or up{job="rackw
 export const scrapedSeries = '{__name__=~"rackwatch_(build_info|target_up)"}';
 
 /** Each file has its own rules about the state of scrapes, so that users can load any subset of the files. */
-const perFile = (create: (file: string) => Template): Template => ({
+export const perFile = (create: (file: string) => Template): Template => ({
   render: (context) => create(context.file).render(context),
 });
 

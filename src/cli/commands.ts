@@ -118,6 +118,7 @@ const definitions = {
   },
   rehearse: {
     help: 'send a test alert and its recovery to Alertmanager, and list the notified receivers',
+    extraHelp: '`rackwatch rehearse Outage` takes the way of a critical outage.',
     failureCondition: 'a notification failed or was not sent',
     optionNames: ['alertmanager', 'member', 'cluster'],
     argument: { name: 'ALERT' },

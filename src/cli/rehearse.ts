@@ -42,7 +42,7 @@ export async function rehearse(options: CliOptions, name: string): Promise<numbe
   if (!isAccepted) return 1;
   const resolving = routed.filter(({ sendsResolved }) => sendsResolved);
   if (resolving.length === 0) return 0;
-  print('Waiting for the recovery, which Alertmanager sends after group_interval (five minutes as shipped)');
+  print('Waiting for the recovery, which Alertmanager sends after group_interval (up to five minutes as shipped)');
   return (await awaitResults(alertmanager, id, createProofs(resolving, integrations, beforeRecovery))) ? 0 : 1;
 }
 
@@ -69,6 +69,7 @@ function createAlert(
     startsAt: new Date().toISOString(),
     labels: {
       ...Object.fromEntries(ruleLabels),
+      ...(alert === 'Outage' && { severity: 'critical', outage: id }),
       ...ownLabel,
       alertname: alert,
       cluster,
@@ -78,7 +79,8 @@ function createAlert(
     annotations: {
       summary: `Rehearsal of ${alert}${member ? ` (${member})` : ''}`,
       description: 'This is a test by `rackwatch rehearse`. Nothing is wrong.',
-      ...Object.fromEntries(Object.entries(annotations).filter(([name]) => /^(runbook|dashboard)_/.test(name))),
+      runbook_url: `/runbooks/${alert}.md`,
+      ...Object.fromEntries(Object.entries(annotations).filter(([name]) => /^dashboard_/.test(name))),
     },
   };
 }

@@ -8,6 +8,7 @@ import { insights } from '../insights/index.ts';
 import { fetchUrl } from '../protocols/http/fetch.ts';
 import { renderRuleFiles } from '../rules/render.ts';
 import { sources } from '../sources/index.ts';
+import { REHEARSAL_CLUSTER } from './configure/additions.ts';
 import { describeSite } from './configure/site.ts';
 import { DEFAULT_CONFIG, findConfig } from './default-config.ts';
 import type { CliOptions } from './options.ts';
@@ -18,6 +19,7 @@ import {
   checkAlertmanager,
   type Silence,
 } from './upgrade-check/check-alertmanager.ts';
+import { checkOutageRoutes } from './upgrade-check/check-outage-routes.ts';
 import { checkPrometheus, type LoadedGroup, type ScrapeTarget } from './upgrade-check/check-prometheus.ts';
 import { findRouteProblem, ROUTE_REMEDY } from './weekly/route.ts';
 
@@ -41,6 +43,7 @@ export async function upgradeCheck(options: CliOptions): Promise<number> {
       renderRuleFiles({ limits: createLimits(config?.limits ?? {}) }),
     ),
     ...checkAlertmanager(parse(status.config.original) as AlertmanagerConfig, silences),
+    ...checkOutageRoutes(status.config.original, config ? describeSite(config).cluster : REHEARSAL_CLUSTER),
     ...checkWeeklyReport(config, status.config.original),
   ];
   process.stdout.write(changes.map(formatChange).join('') || 'Nothing to change for this release.\n');

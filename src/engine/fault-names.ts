@@ -144,6 +144,7 @@ export type FaultName =
   | 'NsdZoneNotRefreshed'
   | 'OperationHangs'
   | 'OsdLossNotSurvivable'
+  | 'Outage'
   | 'OvnBackendDown'
   | 'OvnChassisBehind'
   | 'OvnChassisStale'

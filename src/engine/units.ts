@@ -10,3 +10,12 @@ export const percent = (ratio: number): string => `${Math.floor(100 * ratio)} %`
 
 /** `IPv4` for `ipv4`. */
 export const familyTitle = (family: string): string => family.replaceAll('ipv', 'IPv');
+
+const unitMs = { ms: 1, s: 1000, m: MINUTE_MS, h: HOUR_MS, d: DAY_MS, w: 7 * DAY_MS, y: 365 * DAY_MS };
+
+/** Converts a duration of Prometheus, such as `1h30m`. */
+export const durationMsOf = (duration: string): number =>
+  [...duration.matchAll(/(\d+)([a-z]+)/g)].reduce(
+    (sum, [, count, unit]) => sum + Number(count) * unitMs[unit as keyof typeof unitMs],
+    0,
+  );

@@ -1,5 +1,4 @@
 import { affectsState, type DatedFinding, enumerate, type Finding } from '../checks/finding.ts';
-import { fillIn } from '../checks/index.ts';
 import type { FaultName } from '../engine/fault-names.ts';
 import type { FactsView } from '../engine/insight.ts';
 import { groupBy } from '../engine/list-at.ts';
@@ -8,7 +7,7 @@ import { thingOf } from '../model/things.ts';
 import { listRebootNeeds } from '../model/upkeep.ts';
 import { formatDay } from '../verdict/acceptances/acceptance.ts';
 import { faultKey } from '../verdict/clauses.ts';
-import { describeIncident } from '../verdict/description.ts';
+import { actionOf, describeIncident } from '../verdict/description.ts';
 import type { Incident } from '../verdict/incidents.ts';
 import type { LatestResult } from '../verdict/records.ts';
 import type { Look } from '../verdict/states/looks.ts';
@@ -74,10 +73,7 @@ function ofIncidents({ input, verdict }: LatestResult, certificates: readonly Ex
 
 function actionFor(findings: Incident['causes']): Pick<Task, 'text' | 'check' | 'about'> {
   const [first] = findings;
-  // The action of a check would repair a fault that it has not seen.
-  const isUnread = first.state === 'unknown' && !['target', 'server'].includes(first.subject.kind);
-  const action = isUnread ? undefined : fillIn('action', findings);
-  return { text: action ?? 'Find out with rackwatch doctor why data are missing', check: first.check, about: first };
+  return { text: actionOf(findings), check: first.check, about: first };
 }
 
 /** Accepted faults and notes. */

@@ -1,7 +1,8 @@
-import { hasFindings } from '../checks/alert-series.ts';
+import { hasFindings, identityOf } from '../checks/alert-series.ts';
 import type { AlertDefinition, FaultDefinition } from '../checks/definition.ts';
 import { fromFindings, heldPeriods, utcOffset } from '../checks/recordings.ts';
 import { cluster, type RenderContext, render, template } from '../checks/template.ts';
+import { ofOutage, outage } from '../checks/watching/outage.ts';
 import { panelId } from './panel-id.ts';
 
 /** Addresses that complete the links. Without them, annotations have only paths, and Alertmanager adds the host. */
@@ -15,18 +16,21 @@ export function renderAnnotations(
   { dashboards, runbooks = '' }: Links,
   context: RenderContext,
 ): Readonly<Record<string, string>> {
-  const { alert, name } = fault;
+  const { alert } = fault;
+  const isOutage = fault === outage;
+  const runbook = isOutage ? ofOutage('{{ .Labels.check }}{{ else }}Outage').render(context) : fault.name;
   const [uid, title, id] = alert.dashboard;
   const panel = title === undefined ? undefined : String(id ?? panelId(title));
   return {
     summary: renderText(alert, 'summary', context),
     description: renderDiagnosis(alert, context) + renderText(alert, 'description', context),
-    runbook_url: `${withoutTrailingSlash(runbooks)}/runbooks/${name}.md`,
+    runbook_url: `${withoutTrailingSlash(runbooks)}/runbooks/${runbook}.md`,
     dashboard_url: dashboards
       ? `${withoutTrailingSlash(dashboards)}/d/${uid}?${dashboardQuery(panel, context.clusterLabel)}`
       : `/d/${uid}`,
     ...(panel && { dashboard_panel: panel }),
-    ...(alert.hasVerdict !== false && { verdict: verdict.render(context), ...renderTimes(fault, context) }),
+    ...(alert.hasVerdict !== false && !isOutage && { verdict: verdict.render(context) }),
+    ...(alert.hasVerdict !== false && renderTimes(fault, context)),
   };
 }
 
@@ -89,9 +93,14 @@ const localTime = '{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_of
 /** `lastSeen` in the time zone of rackwatch. */
 const lastSeenLocal = template`{{ range printf "time() + ${utcOffset}{${cluster}=%q}" $labels.${cluster} | query }}${localTime}{{ end }}`;
 
+const periodOfOutage = ofOutage(
+  template`{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}${lastSeenLocal}{{ end }}`,
+);
+
 /** See "Times in messages" in alerts/README.md. Of several replicas, the one that saw the fault first counts. */
 function renderTimes(fault: FaultDefinition, context: RenderContext): Readonly<Record<string, string>> {
   const times = { last_seen: lastSeen, last_seen_local: lastSeenLocal.render(context) };
+  if (fault === outage) return { ...times, fault_period: periodOfOutage.render(context) };
   const identity = identityOf(fault.alert);
   if (!identity || !hasFindings(fault)) return times;
   const labels = [context.clusterLabel, ...identity];
@@ -102,9 +111,6 @@ function renderTimes(fault: FaultDefinition, context: RenderContext): Readonly<R
   ].join('\n');
   return { ...times, fault_period: period };
 }
-
-/** The labels by which rackwatch's metrics name a series of the alert. */
-const identityOf = ({ expr, thingLabels }: AlertDefinition) => (expr === fromFindings ? ['thing'] : thingLabels);
 
 /** One sentence: `The overall state is broken, with 19 instances down, mainly because of langara.` */
 const verdict = template`

@@ -1,10 +1,12 @@
+import { identityOf, mayBeExplained } from '../checks/alert-series.ts';
 import type { FaultDefinition } from '../checks/definition.ts';
 import { faults } from '../checks/index.ts';
 import { defaultLimits } from '../checks/limits.ts';
 import { heldAcceptances, heldAs } from '../checks/recordings.ts';
 import type { Limits } from '../checks/template.ts';
 import { type Recording, type RenderContext, render } from '../checks/template.ts';
-import { fasterAlerts } from '../checks/watching/outage-alerts.ts';
+import { fasterAlerts } from '../checks/watching/blackout-alerts.ts';
+import { explainedAlerts } from '../checks/watching/outage.ts';
 import { type Links, renderAnnotations } from './annotations.ts';
 import { alertFiles, type RecordingFile } from './files.ts';
 import { dashboardRecordings } from './recording.ts';
@@ -24,7 +26,10 @@ export function renderRuleFiles(settings: RuleSettings = {}): readonly RuleFile[
     const alerts = selected
       .map((fault) => renderAlert(fault, settings, context))
       .filter(({ rule }) => !context.limits.isOff(rule.alert ?? ''));
-    return { name, comment, groups: [{ name, rules: [...recordings(), ...alerts] }] };
+    // A scrape can arrive between two rules. An alert must not see its fault before the explanation.
+    const isExplanation = ({ rule }: CommentedRule) => Number(rule.record === explainedAlerts.render(context));
+    const inputs = recordings().toSorted((a, b) => isExplanation(a) - isExplanation(b));
+    return { name, comment, groups: [{ name, rules: [...inputs, ...alerts] }] };
   });
   return [...withAlerts, renderRecordingFile(dashboardRecordings, settings)].toSorted((a, b) =>
     a.name < b.name ? -1 : 1,
@@ -37,7 +42,7 @@ export const renderRules = (settings?: RuleSettings): readonly Rule[] =>
     .flatMap(groupsOf)
     .flatMap(({ rules }) => rules);
 
-/** The PromQL of one alert. */
+/** The condition of one alert, without the label `explained`. */
 export const renderExpression = (fault: FaultDefinition, limits: Limits): string =>
   withoutAccepted(fault, { ...createContext(fault.alert.file, { limits }).context, alert: fault.name });
 
@@ -82,7 +87,7 @@ function renderAlert(fault: FaultDefinition, settings: RuleSettings, fileContext
     notes: { for: alert.for?.[1], keep_firing_for: keepFiringReason, dashboard_panel: alert.dashboard[1] },
     rule: {
       alert: name,
-      expr: withoutAccepted(fault, context),
+      expr: withExplained(fault, context),
       ...(delay && { for: delay }),
       ...(keepFiring && { keep_firing_for: keepFiring }),
       labels: { severity, component, ...labels },
@@ -106,4 +111,20 @@ function withoutAccepted({ alert: { expr, thingLabels }, name }: FaultDefinition
   if (!thingLabels) return fault;
   const labels = [context.clusterLabel, ...thingLabels].join(', ');
   return `(${fault})${withoutOutage(name, context)}\nunless on (${labels}) ${heldAcceptances.render(context)}{alert="${name}"}`;
+}
+
+/**
+ * Adds the label `explained`. A new label ends the alert without it, so one that has fired stays as it is. A template
+ * would be shorter, but Prometheus 2 writes its text into `ALERTS` if the result is empty.
+ */
+function withExplained(fault: FaultDefinition, context: RenderContext): string {
+  const expr = withoutAccepted(fault, context);
+  if (!mayBeExplained(fault)) return expr;
+  const labels = [context.clusterLabel, ...(identityOf(fault.alert) ?? [])].join(', ');
+  return [
+    `(${expr})`,
+    `* on (${labels}) group_left (explained) topk by (${labels}) (1, ${explainedAlerts.render(context)}{alert="${fault.name}"})`,
+    `unless on (${labels}) ALERTS{alertname="${fault.name}", alertstate="firing", explained=""}`,
+    `or ignoring (explained) (${expr})`,
+  ].join('\n');
 }

@@ -15,6 +15,7 @@ import type { Preflight } from '../verdict/preflight/preflight.ts';
 import { countLostInstances, type Verdict } from '../verdict/verdict.ts';
 import { revision, version } from '../version.ts';
 import { formatLocalTime, formatUtcOffset, utcOffsetMs } from './local-time.ts';
+import { emitOutages, type OutageReport, outageMetrics } from './outage-metrics.ts';
 
 const targetLabels = ['source', 'target'] as const;
 const collectorLabels = ['source', 'target', 'collector'] as const;
@@ -130,7 +131,7 @@ const metrics = {
 };
 
 /** Used to generate METRICS.md. */
-export const selfMetrics: readonly Metric[] = Object.values(metrics);
+export const selfMetrics: readonly Metric[] = [...Object.values(metrics), ...Object.values(outageMetrics)];
 
 interface SelfMetricsInput {
   readonly views: readonly TargetView[];
@@ -149,6 +150,7 @@ interface Conclusions {
   readonly ownCertificates?: CheckInput['ownCertificates'];
   readonly acceptedAlerts: readonly AcceptedSeries[];
   readonly alertPeriods: readonly AlertPeriod[];
+  readonly outages: OutageReport;
   readonly diagnoses: readonly Diagnosis[];
   /** Whether each member can be rebooted now. */
   readonly rebootReadiness: ReadonlyMap<string, Pick<Preflight, 'answer'>>;
@@ -197,6 +199,7 @@ function emitCluster(emit: Emit, conclusions: Conclusions): void {
     emit({ ...metrics.alertDiagnosis, labels: Object.keys(all) }, all, 1);
   }
   for (const period of conclusions.alertPeriods) emitPeriod(emit, period);
+  emitOutages(emit, conclusions.outages);
   emitExpectations(emit);
   for (const [member, { answer }] of rebootReadiness)
     if (answer !== 'unknown') emit(metrics.preflightReady, { member }, answer === 'yes' ? 1 : 0);

@@ -1,4 +1,5 @@
 import type { z } from 'zod';
+import { listAlertSeries } from '../checks/alert-series.ts';
 import type { CheckInput } from '../checks/check.ts';
 import { advanceCounts } from '../checks/counts.ts';
 import { counters, findFaults } from '../checks/index.ts';
@@ -37,6 +38,7 @@ import { withReachabilityOf } from './evidence/gaps.ts';
 import type { KnownThings } from './expectations/expectations.ts';
 import type { Observation } from './expectations/learner.ts';
 import { memoryIn } from './expectations/reader-memory.ts';
+import { ExplainedAlerts } from './outages/explained-alerts.ts';
 import { type Preflight, preparePreflight } from './preflight/preflight.ts';
 import { RebootAnswers } from './reboot-answers.ts';
 import { type Evaluation, Records } from './records.ts';
@@ -75,6 +77,7 @@ export class Assessment {
   readonly remembered = (kind: string) => this.#stores.expectations.remembered(kind);
   readonly memoryOf = (source: string, target: string) =>
     memoryIn(() => this.#stores.expectations.things, source, target);
+  readonly #explainedAlerts = new ExplainedAlerts();
   readonly #folder: StateFolder;
   readonly #writesStateFile: boolean;
   #settings: AssessmentSettings;
@@ -104,6 +107,7 @@ export class Assessment {
   followClock(stepMs: number): void {
     this.#continuity?.followClock(stepMs);
     this.acceptedAlerts.followClock(stepMs);
+    this.#explainedAlerts.followClock(stepMs);
     this.records.followClock(stepMs);
   }
 
@@ -145,6 +149,8 @@ export class Assessment {
       nowMs,
     );
     this.#continuity = past;
+    const series = listAlertSeries(findingsOf(verdict), input);
+    this.#explainedAlerts.update(series, past.outages.update(verdict, series, input), nowMs);
     if (this.#stores.isWriter) {
       this.#stores.seenFaults.update(
         state_file,
@@ -301,6 +307,12 @@ export class Assessment {
       await yieldIfNeeded();
     }
     return results;
+  }
+
+  /** The outages after an update. */
+  reportOutages({ input: { nowMs, targets } }: Evaluation) {
+    const sources = Object.keys(this.#settings.digests);
+    return { outages: this.#pastAt(nowMs).outages, explained: this.#explainedAlerts.series, sources, targets };
   }
 
   emitExpectations(emit: Emit): void {

@@ -12,7 +12,9 @@ export function listUnjudgedAlerts(
   { activeAlerts = [] }: CheckInput,
   notVerified: readonly NotVerifiedItem[],
 ): readonly ActiveAlert[] {
-  const unjudged = activeAlerts.filter(({ labels: { alertname = '', component, rehearsal } }) => {
+  const unjudged = activeAlerts.filter(({ labels: { alertname = '', component, explained, outage, rehearsal } }) => {
+    // These outlast the findings that they have reported.
+    if (outage || explained) return false;
     const fault = faultsByName.get(alertname);
     if (!fault || rehearsal || (component ?? fault.alert.component) !== fault.alert.component) return false;
     // Prometheus can have an input that the check lacks, such as node_exporter.

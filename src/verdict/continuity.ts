@@ -4,6 +4,7 @@ import type { DatedFinding } from '../checks/finding.ts';
 import type { TargetView } from '../engine/target.ts';
 import { HOUR_MS } from '../engine/units.ts';
 import type { Sightings } from './evidence/evidence.ts';
+import { Outages } from './outages/outages.ts';
 import { SAME_EVENT_MS } from './start-times.ts';
 import { restoreCounts, storeCounts } from './stored-counts.ts';
 import { allFindingsOf, findingsOf, type PreviousVerdict, shiftVerdict, type Verdict } from './verdict.ts';
@@ -14,6 +15,7 @@ export class Continuity {
   verdict: PreviousVerdict | undefined;
   counts: Counts = new Map();
   sightings: Sightings = new Map();
+  readonly outages: Outages = new Outages();
   /** See `listUnread`. */
   unread: readonly string[] = [];
   /** See `CheckInput.countedSinceMs`. */
@@ -33,6 +35,9 @@ export class Continuity {
     // A host without a battery boots in the past, until it has set its clock.
     if (absentMs < -HOUR_MS) this.verdict = shiftVerdict(this.verdict, absentMs);
     else this.#storedStarts = new Set(this.findings.map(({ sinceMs }) => sinceMs));
+    const { list = [], waits = [] } = stored.outages ?? {};
+    this.outages = new Outages({ list, waits: absentMs <= SAME_EVENT_MS ? waits : [] });
+    if (absentMs < 0) this.outages.followClock(absentMs);
     this.unread = stored.unread ?? [];
     this.counts = restoreCounts(stored.counts ?? [], this.findings, absentMs);
     this.countedSinceMs = stored.counts ? stored.countedSinceMs : nowMs;
@@ -73,6 +78,7 @@ export class Continuity {
     this.verdict &&= shiftVerdict(this.verdict, stepMs, this.#storedStarts);
     if (this.#resumption) this.#resumption.before = shiftVerdict(this.#resumption.before, stepMs, this.#storedStarts);
     this.counts = shiftCounts(this.counts, stepMs);
+    this.outages.followClock(stepMs);
   }
 
   /** Undefined until this process has a verdict of its own. */
@@ -80,7 +86,8 @@ export class Continuity {
     const { countedSinceMs, unread, verdict } = this;
     if (!verdict || verdict.isStored) return undefined;
     const { atMs = 0, switchedOff } = verdict;
-    return { atMs, verdict, switchedOff, unread, counts: storeCounts(this.counts, this.findings), countedSinceMs };
+    const counts = storeCounts(this.counts, this.findings);
+    return { atMs, verdict, switchedOff, unread, counts, countedSinceMs, outages: this.outages.toStored() };
   }
 }
 

@@ -1,4 +1,4 @@
-import { type DatedFinding, enumerate, lacksCollector, plural, titleOf } from '../checks/finding.ts';
+import { type DatedFinding, enumerate, type Finding, lacksCollector, plural, titleOf } from '../checks/finding.ts';
 import { fillIn } from '../checks/index.ts';
 import { withoutDefaultProject } from '../checks/lone-project.ts';
 import type { StepKind } from '../model/paths/path.ts';
@@ -37,8 +37,16 @@ export interface Description {
   readonly hint: string | undefined;
 }
 
-const stableTextOf = (finding: DatedFinding): string =>
+export const stableTextOf = (finding: DatedFinding): string =>
   (lacksCollector(finding) ? undefined : fillIn('stableText', [finding])) ?? finding.text;
+
+/** What the owner has to do: `Start web/www`. */
+export function actionOf(causes: Story['causes']): string {
+  const [first] = causes;
+  // The action of a check would repair a fault that it has not seen.
+  const isUnread = first.state === 'unknown' && !['target', 'server'].includes(first.subject.kind);
+  return (isUnread ? undefined : fillIn('action', causes)) ?? 'Find out with rackwatch doctor why data are missing';
+}
 
 export function describeIncident(story: Story): Description {
   const { causes, effects } = story;
@@ -79,7 +87,12 @@ function describeEffects(story: Story): Pick<Description, 'otherOutages' | 'wors
   const groups = groupEffects(story.causes, story.effects);
   const outages = groups.filter((group) => group.some(isOutage));
   const named = outages.length + cutOff.length > 0 ? outages : groups.slice(0, 1);
-  const clauses = named.map((group) => describeGroup(group, false));
+  const clauses = named.map((group) =>
+    describeGroup(
+      group.map((effect) => withoutCause(effect, story)),
+      false,
+    ),
+  );
   const [worst, ...otherOutages] = clauses;
   if (cutOff.length === 0) return { worstEffect: worst, otherOutages };
   const count = describeLostInstances(cutOff);
@@ -87,6 +100,13 @@ function describeEffects(story: Story): Pick<Description, 'otherOutages' | 'wors
   if (!first || first.part === 'services') return { worstEffect: count, otherOutages: clauses };
   const isReason = first.cuts !== undefined || cutOff.some(({ cuts }) => cuts?.some(({ fault }) => fault === first));
   return { worstEffect: `${worst}${isReason ? ', so' : ';'} ${count}`, otherOutages };
+}
+
+/** The service of an instance does not name it again. */
+function withoutCause(effect: Finding, { causes }: Story): Finding {
+  const { name, text, title } = effect;
+  if (causes.length > 1 || title !== `${name} of ${titleOf(causes[0]).split(' of ').at(-1)}`) return effect;
+  return { ...effect, title: name, text: text.replace(title, () => name) };
 }
 
 /** The instances whose paths this incident cuts, with these cuts. A fault of its own port already names an instance. */

@@ -25,7 +25,7 @@ export function indexFaults(faults: Faults) {
     return metricsByFault.get(fault)?.has(metric);
   };
   return {
-    withoutCheck: faults.filter(({ check, judgedAs }) => !check && !judgedAs),
+    withoutCheck: faults.filter(({ check, judgedAs, name }) => !check && !judgedAs && name !== 'Outage'),
     ofInput: (name: InputName) => select(`input ${name}`, ({ inputs }) => inputs?.includes(name)),
     ofSource: (name: string) => select(`source ${name}`, (fault) => sourcesOfFault(fault).includes(name)),
     ofMetrics: (names: readonly string[]) =>

@@ -2,6 +2,7 @@ import * as z from 'zod';
 import { type DatedFinding, findingStates, verdictStates } from '../checks/finding.ts';
 import { clusterParts } from '../engine/cluster-part.ts';
 import { opaqueThing } from '../model/things.ts';
+import type { StoredOutages } from './outages/outages.ts';
 import type { PreviousVerdict } from './verdict.ts';
 
 /* The format of `STATE.verdict`. Only these fields are written and read, and each keeps its name and its meaning. */
@@ -48,6 +49,7 @@ const findingFields = {
   possibleCauses: texts,
   isOutOfService: flag,
   isEarlyWarning: flag,
+  mayBeRequested: flag,
   mayStopService: flag,
   silence: optional(z.enum(['api', 'total'])),
   planned: optional(z.enum(['running', 'absent'])),
@@ -100,6 +102,21 @@ const countSchema = z.object({
 
 export type StoredCount = z.output<typeof countSchema>;
 
+const outageSchema = z.object({
+  id: z.string(),
+  member: z.string(),
+  isCritical: z.boolean(),
+  sinceMs: time,
+  growsUntilMs: time,
+  endedAtMs: optional(time),
+  signs: z.array(z.object({ key: z.string(), endedAtMs: optional(time) })),
+  texts: z.object({ check: z.string(), title: z.string(), action: z.string(), hint: z.string(), affected: z.string() }),
+  describedAtMs: time,
+  causes: z.array(z.string()),
+  aliases: z.array(z.string()),
+  lost: z.array(z.string()),
+} satisfies Record<keyof StoredOutages['list'][number], z.ZodType>);
+
 const summary = { state: z.enum(verdictStates), sentence: text, sinceMs: time };
 
 const fileWith = (finding: z.ZodType) =>
@@ -117,6 +134,7 @@ const fileWith = (finding: z.ZodType) =>
     unread: texts,
     counts: optional(z.array(countSchema)),
     countedSinceMs: optional(time),
+    outages: optional(z.object({ list: z.array(outageSchema), waits: z.array(z.tuple([z.string(), time])) })),
   });
 
 export interface StoredVerdict {
@@ -126,6 +144,7 @@ export interface StoredVerdict {
   readonly unread?: readonly string[] | undefined;
   readonly counts?: readonly StoredCount[] | undefined;
   readonly countedSinceMs?: number | undefined;
+  readonly outages?: StoredOutages | undefined;
 }
 
 const readFinding = z

@@ -22,7 +22,10 @@ export function withRunbookTables(page: string): string {
     ...['', `## ${title}`, '', '| alert | severity | after |', '|---|---|---|'],
     ...faults
       .filter(({ alert }) => files.includes(alert.file))
-      .map(({ alert, name }) => `| [${name}](${name}.md) | ${alert.severity} | ${alert.for?.[0] ?? 'at once'} |`),
+      .map(
+        ({ alert, name }) =>
+          `| [${name}](${name}.md) | ${alert.labels?.severity ? 'by effect' : alert.severity} | ${alert.for?.[0] ?? 'at once'} |`,
+      ),
   ]);
   return [page.split(MARK)[0] + MARK, ...tables, ''].join('\n');
 }

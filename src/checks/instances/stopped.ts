@@ -2,7 +2,7 @@ import type { FactsView } from '../../engine/insight.ts';
 import { hasKnownState, isRunning, viewCluster } from '../../model/cluster-view.ts';
 import { instanceName, instancesByName } from '../../model/index-of-instances.ts';
 import { powerByMember } from '../../model/index-of-members.ts';
-import { hasEndedByItself, isInService, wasStopped } from '../../model/instances.ts';
+import { hasEndedByItself, hasFailed, isInService, wasStopped } from '../../model/instances.ts';
 import { knownList } from '../../model/known-list.ts';
 import { memberThatMoves, type Phase, phaseOf } from '../../model/maintenance.ts';
 import { instancesOfRouters } from '../../model/survival/absences.ts';
@@ -70,6 +70,7 @@ export function findDownInstances(context: CheckContext): readonly Fault[] {
           state: 'broken',
           text: `${name} is down`,
           plural: 'instances are down',
+          mayBeRequested: mayBeRequested(instance, isKnown),
           ...describeReason(instance, isKnown),
           ...lostService,
         },
@@ -84,6 +85,9 @@ export function findDownInstances(context: CheckContext): readonly Fault[] {
     ];
   });
 }
+
+const mayBeRequested = (instance: InstanceFacts, isKnown: boolean): boolean =>
+  isKnown && !isRunning(instance) && instance.state !== 'error' && !hasFailed(instance);
 
 function describeReason(instance: InstanceFacts, isKnown: boolean): Partial<Fault> {
   const { startError, state, stopReason } = instance;

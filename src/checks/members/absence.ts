@@ -45,7 +45,7 @@ const memberOffline = defineFault({
     for: ['1m', 'LXD itself waits for 20 s (cluster.offline_threshold)'],
     labels: { absent: '{{ $labels.member }}' },
     thingLabels: ['member'],
-    reports: findingsOfChecks('BmcPoweredOff'),
+    reports: (findings) => findings.filter(({ check, part }) => check === 'BmcPoweredOff' && part === 'members'),
     summary: 'Member {{ $labels.member }} is offline',
     description: template`
       {{ $labels.member }} has not responded to the other members for over ${delay}, and was not evacuated. Its

@@ -37,7 +37,7 @@ const evacuatedMemberUnreachable = defineFault({
     for: ['30m', 'a reboot with memory test and firmware updates takes up to 20 minutes'],
     keepFiringFor: ['7m', 'longer than MaintenanceOverrun, which it mutes'],
     thingLabels: ['member'],
-    reports: findingsOfChecks('BmcPoweredOff'),
+    reports: (findings) => findings.filter(({ check, planned }) => check === 'BmcPoweredOff' && planned),
     summary: '{{ $labels.member }} has not returned from maintenance',
     description: template`
       {{ $labels.member }} was evacuated and has not responded for ${delay}. The cluster still shows it as evacuated.

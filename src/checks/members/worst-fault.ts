@@ -101,8 +101,12 @@ function findWorstFault(
   };
 }
 
+/** The healing continues the outage of the server, so its one message has to warn of it. */
+const HEALING_HINT =
+  'Cluster healing starts the instances elsewhere, so power off a server that hangs, or they run twice';
+
 /** A busy member misses heartbeats too. The cluster then stops reporting its instances, but they keep running. */
-function describeOffline(name: string, { reachable }: ClusterView): MemberFault {
+function describeOffline(name: string, { healingAfterSeconds, reachable }: ClusterView): MemberFault {
   const common = { check: 'MemberOffline', state: 'broken', isOutOfService: true } as const;
   return reachable.get(name)
     ? {
@@ -111,7 +115,13 @@ function describeOffline(name: string, { reachable }: ClusterView): MemberFault 
         plural: 'servers are listed as offline, but answer',
         hint: 'Such a server is overloaded, or the disk of its database is full',
       }
-    : { ...common, isCertain: true, text: `${name} is offline`, plural: 'servers are offline' };
+    : {
+        ...common,
+        isCertain: true,
+        text: `${name} is offline`,
+        plural: 'servers are offline',
+        ...(healingAfterSeconds ? { hint: HEALING_HINT } : {}),
+      };
 }
 
 function describeHealed(member: MemberFacts, view: ClusterView, isPowered: boolean | undefined): MemberFault {

@@ -54,7 +54,7 @@ const healthWarning = recorded(
 const healthWarningBefore = recorded(
   'rackwatch_scrapes:ceph_health_warning_before',
   promql`
-    max without (alertname, alertstate, component, instance, job, maintenance, replica, severity) (ALERTS{alertname="CephHealthWarning", alertstate="firing"})
+    max without (alertname, alertstate, component, explained, instance, job, maintenance, replica, severity) (ALERTS{alertname="CephHealthWarning", alertstate="firing"})
     and on (${cluster}) (${rackwatchScrapes}) == 0
     unless on (${cluster}) ${scrapedSeries}
   `,

@@ -14,7 +14,7 @@ import { findMemberFaults } from '../members/worst-fault.ts';
 import { held, heldAs } from '../recordings.ts';
 import { ifItRepeats } from '../settling.ts';
 import { cluster, delay, promql, template } from '../template.ts';
-import { fasterAlerts, lostServices, namingServers } from './outage-alerts.ts';
+import { fasterAlerts, lostServices, namingServers } from './blackout-alerts.ts';
 import { silentOvnFaults } from './silent-ovn.ts';
 import { findUnreachableTargets, untilDiscovered } from './unreachable.ts';
 
@@ -106,7 +106,7 @@ const targetSilent = defineFault({
 
 const clusterSilent = defineFault({
   name: 'ClusterSilent',
-  action: 'Check LXD or Incus, its host and its network',
+  action: 'Check the power and the network, then LXD or Incus',
   settles: [ifItRepeats],
   mutes: [
     { faults: ['TargetSilent'], equal: ['source'] },

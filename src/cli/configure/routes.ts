@@ -45,10 +45,9 @@ export const TEST_LABEL = 'test_receiver';
 /** Alertmanager gives a notification up after `group_interval`. */
 export const TEST_TIMEOUT_SECONDS = 20;
 
-/** Sends at once, also in quiet hours. It prefers the channel of warnings, because a critical alert rings until it is seen. */
+/** Sends at once, also in quiet hours, through the channel that gets a critical outage. */
 export function routeTest(receiver: Receiver): Route {
-  const channels = listChannels(receiver);
-  const channel = channels.find(({ severities }) => severities.includes('warning')) ?? channels[0];
+  const [channel] = listChannels(receiver);
   return {
     matchers: [`${TEST_LABEL}="${receiver.name}"`],
     receiver: channel?.name ?? NOBODY,
@@ -69,12 +68,21 @@ export function renderRoute(
   const copies = routes.flatMap((route) => {
     if (route.receiver === NOBODY) return [route];
     const users = channels.filter(({ shippedRoute }) => shippedRoute === route.receiver);
-    return users.flatMap((channel) => splitByQuietHours({ ...route, receiver: channel.name, continue: true }, channel));
+    return users.flatMap((channel) => {
+      const own = splitByQuietHours({ ...route, receiver: channel.name, continue: true }, channel);
+      return [...own, ...routeCriticalOutages(own, channel)];
+    });
   });
   const unwanted = severities.filter((severity) => channels.every((channel) => !channel.severities.includes(severity)));
   const rest = unwanted.length > 0 ? [{ matchers: withSeverities(unwanted), receiver: NOBODY }] : [];
   const fallback = channels.find(({ severities }) => severities.includes('warning'))?.name ?? NOBODY;
   return { ...root, receiver: fallback, routes: [...first, ...copies, ...routeFailures(channels), ...rest] };
+}
+
+/** A critical outage also stands for warnings, so a receiver that only wants those gets it as one of them. */
+function routeCriticalOutages(own: readonly Route[], { receiver, severities }: Channel): readonly Route[] {
+  if (!severities.includes('warning') || receiver.severities.includes('critical')) return [];
+  return own.map((route) => ({ ...route, matchers: ['alertname="Outage"', 'severity="critical"'] }));
 }
 
 /** The alert about a failing receiver is critical, but the only working receiver may be one that gets no such alerts. */

@@ -5,6 +5,7 @@ import { createLimits, delayKey, keyedLimitsOf } from '../../checks/limits.ts';
 import type { Limits } from '../../checks/template.ts';
 import { loadHttpOptions } from '../../config/http-access.ts';
 import type { Config } from '../../config/schema.ts';
+import { durationMsOf } from '../../engine/units.ts';
 import { JsonApi } from '../../protocols/prometheus/api.ts';
 import { renderExpression } from '../../rules/render.ts';
 
@@ -57,7 +58,7 @@ const numbersIn = (expr: string): readonly number[] =>
 const MARKER = 987_654.321;
 
 function compareThresholds(fault: FaultDefinition, limits: Limits, query: string): readonly LimitDifference[] {
-  const loadedNumbers = numbersIn(query);
+  const loadedNumbers = numbersIn(query.replace(/group_left ?\(explained\).*/s, ''));
   return keyedLimitsOf(fault).flatMap(([key, limit]) => {
     const marked: Limits = { ...limits, of: (other) => (other === limit ? MARKER : limits.of(other)) };
     const numbers = numbersIn(renderExpression(fault, marked));
@@ -71,14 +72,9 @@ function compareThresholds(fault: FaultDefinition, limits: Limits, query: string
   });
 }
 
-const unitSeconds = { ms: 0.001, s: 1, m: 60, h: 3600, d: 86_400, w: 604_800, y: 31_536_000 };
-
 function compareDelay({ duration: loaded = 0, name }: LoadedRule, limits: Limits): readonly LimitDifference[] {
   const delay = limits.delayOf(name);
   if (delay === undefined) return [];
-  const configured = [...delay.matchAll(/(\d+)([a-z]+)/g)].reduce(
-    (sum, [, count, unit]) => sum + Number(count) * unitSeconds[unit as keyof typeof unitSeconds],
-    0,
-  );
+  const configured = durationMsOf(delay) / 1000;
   return configured === loaded ? [] : [{ alert: delayKey(name), configured, loaded }];
 }

@@ -37,10 +37,17 @@ export async function testReceivers(receivers: readonly Receiver[], alertmanager
 
 const createAlert = (receiver: string, id: string): Omit<Alert, 'endsAt'> => ({
   startsAt: new Date().toISOString(),
-  labels: { alertname: 'TestMessage', cluster: REHEARSAL_CLUSTER, rehearsal: id, [TEST_LABEL]: receiver },
+  labels: {
+    alertname: 'Outage',
+    severity: 'critical',
+    outage: id,
+    cluster: REHEARSAL_CLUSTER,
+    rehearsal: id,
+    [TEST_LABEL]: receiver,
+  },
   annotations: {
     summary: 'Test message from rackwatch',
-    description: 'This is only a test, and there is nothing to do. Alerts will reach you in the same way.',
+    description: 'This is only a test, and there is nothing to do. An outage will reach you in the same way.',
     last_seen_local: formatLocalTime(Date.now()),
   },
 });

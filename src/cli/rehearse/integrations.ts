@@ -1,4 +1,5 @@
 import { parse } from 'yaml';
+import { durationMsOf } from '../../engine/units.ts';
 import { TEST_LABEL } from '../configure/routes.ts';
 
 /** An integration of a receiver, such as `email` or `pagerduty`. */
@@ -26,22 +27,6 @@ interface Route {
 /** Integrations are listed under keys such as `email_configs`. */
 type ReceiverConfig = Readonly<{ name: string } & Record<string, unknown>>;
 
-const secondsPerUnit: Readonly<Record<string, number>> = {
-  ms: 0.001,
-  s: 1,
-  m: 60,
-  h: 3600,
-  d: 86_400,
-  w: 604_800,
-  y: 31_536_000,
-};
-
-export const toMs = (duration: string): number =>
-  [...duration.matchAll(/(\d+)([a-z]+)/g)].reduce(
-    (sum, [, count, unit = '']) => sum + Number(count) * (secondsPerUnit[unit] ?? 0) * 1000,
-    0,
-  );
-
 /** The route and its descendants, each with the values that it inherits. */
 function flatten(route: Route): readonly { receiver: string; delaysMs: readonly number[]; hasTimes: boolean }[] {
   const { group_interval = '5m', group_wait = '30s', receiver = '', routes = [] } = route;
@@ -49,7 +34,7 @@ function flatten(route: Route): readonly { receiver: string; delaysMs: readonly 
   if (route.matchers?.[0]?.startsWith(`${TEST_LABEL}=`)) return [];
   const hasTimes = (route.mute_time_intervals ?? route.active_time_intervals) !== undefined;
   return [
-    { receiver, delaysMs: [group_wait, group_interval].map(toMs), hasTimes },
+    { receiver, delaysMs: [group_wait, group_interval].map(durationMsOf), hasTimes },
     ...routes.flatMap((child) => flatten({ receiver, group_wait, group_interval, ...child })),
   ];
 }

@@ -28,7 +28,7 @@ function Runbook({ annotations, labels }: ActiveAlert) {
 export function Alerts({ labels = {} }: { readonly labels?: Readonly<Record<string, string>> }) {
   const page = usePage();
   const alerts = (page.result.input.activeAlerts ?? [])
-    .filter((alert) => alert.labels['severity'] !== 'none')
+    .filter((alert) => alert.labels['severity'] !== 'none' && !alert.labels['explained'])
     .filter((alert) => Object.entries(labels).every(([label, value]) => alert.labels[label] === value))
     .toSorted((a, b) => rankOf(b) - rankOf(a) || b.startedAtMs - a.startedAtMs);
   if (alerts.length === 0) return null;

@@ -1,0 +1,87 @@
+import { defineFault, mutesByLabels } from '../definition.ts';
+import { perFile, recorded } from '../recordings.ts';
+import { cluster, promql, type Text, template } from '../template.ts';
+
+/* The rules that carry the outages of src/verdict/outages to Alertmanager. They judge nothing. */
+
+const RANK = 'rackwatch_replica_rank';
+const SPEAKER = 'instance:rackwatch_replica_rank:speaker';
+const ANNOUNCED = 'outage:rackwatch_outage_info:announced';
+const TEXTS = 'check, title, action, hint, affected, since, until';
+
+const onProcess = promql`on (${cluster}, job, instance)`;
+
+const best = recorded(
+  'instance:rackwatch_replica_rank:best',
+  promql`(${RANK} > 0) == on (${cluster}, sources) group_left max by (${cluster}, sources) (${RANK})`,
+  ['The replicas that reach the most targets. One that is cut off would report a blackout.'],
+);
+
+const speaker = recorded(
+  SPEAKER,
+  promql`
+    ${best} and ${SPEAKER}
+    or on (${cluster}, sources) topk by (${cluster}, sources) (1, ${best})
+    or on (${cluster}, sources) (${SPEAKER} unless ${onProcess} ${RANK} > 0)
+    and on (${cluster}, job) (${RANK} == 0 or last_over_time(up[5m]) unless ${onProcess} rackwatch_build_info)
+  `,
+  ['The one replica that reports outages. It keeps that task until another one is better, also while it is absent.'],
+);
+
+/** Records what the speaker exposes, and keeps it while the speaker is absent or starts. */
+const ofSpeaker = (name: string, expr: Text, source: Text, comment: readonly string[]) =>
+  recorded(name, promql`(${expr}\nor ${name} unless ${onProcess} ${RANK} > 0) and ${onProcess} ${source}`, comment);
+
+/** Only rackwatch.yml records the speaker. Without that file there is no `Outage`, and no alert is explained. */
+export const explainedAlerts = perFile((file) =>
+  ofSpeaker(
+    `${file}:rackwatch_alert_explained_info:speaker`,
+    `rackwatch_alert_explained_info{rule_file="${file}"}`,
+    file === 'rackwatch' ? speaker : SPEAKER,
+    ['The alerts whose findings an outage reports. They get the label `explained`, unless they have fired without it.'],
+  ),
+);
+
+const outages = ofSpeaker(
+  'instance:rackwatch_outage_info:speaker',
+  promql`
+    label_replace((rackwatch_outage_alias_info and on (${cluster}, alias) label_replace(ALERTS{alertname="Outage"}, "alias", "$1", "outage", "(.+)"))
+    * on (${cluster}, job, instance, outage) group_left (member, urgency, ${TEXTS}) rackwatch_outage_info
+    or on (${cluster}, job, instance, outage) rackwatch_outage_info, "outage", "$1", "alias", "(.+)")
+  `,
+  speaker,
+  ['The outages with their texts. One that fires under the id of another process keeps that id.'],
+);
+
+const announced = recorded(
+  ANNOUNCED,
+  promql`
+    ${ANNOUNCED} and on (${cluster}, outage) ${outages}
+    or on (${cluster}, outage, severity) max without (instance, replica, job, alias, urgency, ${TEXTS}) (label_replace(${outages}{until=""}, "severity", "$1", "urgency", "(.+)"))
+    unless on (${cluster}, outage) ${ANNOUNCED}{severity="critical"}
+  `,
+  ['A warning that has become critical keeps firing, because its end would be sent as "Resolved".'],
+);
+
+/** For annotations: a template in which `.Labels` has the texts of the alert's outage. */
+export const ofOutage = (text: Text) =>
+  template`{{ range printf "topk(1, ${outages}{${cluster}=%q, outage=%q})" $labels.${cluster} $labels.outage | query }}${text}{{ end }}`;
+
+export const outage = defineFault({
+  name: 'Outage',
+  mutes: mutesByLabels,
+  alert: {
+    file: 'rackwatch',
+    component: 'rackwatch',
+    severity: 'critical',
+    comment: ['Immediate, because rackwatch has confirmed the outage. See "Outages" in ../README.md.'],
+    expr: announced,
+    keepFiringFor: ['1m', 'shorter than usual, because the recording rules keep the outage while rackwatch is down'],
+    labels: { severity: '{{ $labels.severity }}' },
+    summary: ofOutage('{{ .Labels.title }}'),
+    description: ofOutage(
+      '{{ with .Labels.hint }}{{ . }}. {{ end }}{{ .Labels.action }}.{{ with .Labels.affected }} Affected: {{ . }}.{{ end }}',
+    ),
+    dashboard: ['rackwatch-cluster', 'Faults'],
+  },
+});

@@ -1,0 +1,62 @@
+import { thingLabelNames } from '../checks/alert-series.ts';
+import type { WatchedTarget } from '../checks/check.ts';
+import { type Emit, gauge, info } from '../engine/metric.ts';
+import type { ExplainedSeries } from '../verdict/outages/explained-alerts.ts';
+import type { Outages } from '../verdict/outages/outages.ts';
+import { formatLocalTime } from './local-time.ts';
+
+export const outageMetrics = {
+  rank: gauge('rackwatch_replica_rank', {
+    help: 'Reachable targets plus 1, or 0 during the start; the replica with the highest value reports the outages.',
+    labels: ['sources'],
+  }),
+  outage: info('rackwatch_outage_info', {
+    help: 'A confirmed outage with the texts of its message, until 90 s after its end.',
+    labels: ['outage', 'member', 'urgency', 'check', 'title', 'action', 'hint', 'affected', 'since', 'until'],
+  }),
+  alias: info('rackwatch_outage_alias_info', {
+    help: 'An id that another replica or an earlier process may have given to the outage.',
+    labels: ['outage', 'alias'],
+  }),
+  explained: info('rackwatch_alert_explained_info', {
+    help: 'A series of an alert whose findings an outage reports, with only the labels that identify its thing.',
+    labels: ['alert', 'rule_file', 'explained', 'thing', ...thingLabelNames],
+  }),
+};
+
+export interface OutageReport {
+  readonly outages: Outages;
+  readonly explained: readonly ExplainedSeries[];
+  readonly sources: readonly string[];
+  readonly targets: readonly WatchedTarget[];
+}
+
+export function emitOutages(emit: Emit, { explained, outages, sources, targets }: OutageReport): void {
+  const rank = outages.isComplete ? 1 + targets.filter(({ up }) => up).length : 0;
+  emit(outageMetrics.rank, { sources: sources.toSorted().join() }, rank);
+  if (!outages.isComplete) return;
+  for (const { endedAtMs, id, isCritical, member, sinceMs, texts } of outages.open) {
+    const times = { since: formatLocalTime(sinceMs), until: endedAtMs === undefined ? '' : formatLocalTime(endedAtMs) };
+    emit(
+      outageMetrics.outage,
+      { outage: id, member, urgency: isCritical ? 'critical' : 'warning', ...texts, ...times },
+      1,
+    );
+  }
+  emitAliases(emit, outages);
+  for (const { alert, file, labels } of explained) {
+    const all = { alert, rule_file: file, explained: 'true', ...labels };
+    emit({ ...outageMetrics.explained, labels: Object.keys(all) }, all, 1);
+  }
+}
+
+/** An alias belongs to the oldest outage that has it, or a new one could pass for one that has been reported. */
+function emitAliases(emit: Emit, { all, open }: Outages): void {
+  const taken = new Set(all.map(({ id }) => id));
+  for (const outage of all) {
+    const free = outage.aliases.filter((alias) => !taken.has(alias));
+    for (const alias of free) taken.add(alias);
+    if (!open.includes(outage)) continue;
+    for (const alias of [outage.id, ...free]) emit(outageMetrics.alias, { outage: outage.id, alias }, 1);
+  }
+}

@@ -1,0 +1,77 @@
+import type { DatedFinding } from '../../checks/finding.ts';
+import { listAt } from '../../engine/list-at.ts';
+import { faultKey } from '../clauses.ts';
+import { isLostInstance } from '../states/availability.ts';
+import { findingsOf, type Verdict } from '../verdict.ts';
+import { hasLiveSign, type Outage } from './outage.ts';
+import { type Case, isFailedServer, isGrave, keysOf, listCases } from './signs.ts';
+
+/** A broken incident, and what the owner has been told about it. */
+export interface Claim extends Case {
+  /** The outages that it continues, the oldest first. */
+  readonly outages: Outage[];
+  /** The signs that need a message of their own, if they last. */
+  news: readonly DatedFinding[];
+}
+
+/** Assigns the broken incidents to the open outages. */
+export function listClaims(verdict: Verdict, open: readonly Outage[], nowMs: number): readonly Claim[] {
+  const byKey = new Map<string, Outage[]>();
+  for (const outage of open)
+    for (const key of [...outage.signs.keys(), ...outage.causes]) listAt(byKey, key).push(outage);
+  const claims = listCases(verdict).map((one): Claim => {
+    const near = new Set(one.incident.findings.flatMap(keysOf).flatMap((key) => byKey.get(key) ?? []));
+    return { ...one, outages: open.filter((outage) => near.has(outage) && continues(one, outage)), news: [] };
+  });
+  const continued = new Set(claims.flatMap(({ outages }) => outages));
+  const ending = open.filter((outage) => outage.endedAtMs === undefined && !continued.has(outage));
+  // While the servers return from a blackout one by one, nothing knows the causes of what is still missing.
+  const silent = findingsOf(verdict).find(({ silence }) => silence);
+  const blind = open.filter((outage) => silent && hasLiveSign(outage, silent.thing) && nowMs < outage.growsUntilMs);
+  for (const claim of claims) {
+    if (claim.isStop) continue;
+    const { outages, signs } = claim;
+    if (outages.length === 0) outages.push(...blind);
+    if (outages.length === 0) outages.push(...ending.filter((outage) => takesOver(claim, outage)));
+    const isNews = (sign: DatedFinding) => isGrave(sign) && !outages.some((outage) => includes(outage, sign, nowMs));
+    claim.news = outages.length === 0 ? signs : signs.filter(isNews);
+  }
+  return claims;
+}
+
+/** After its end, only its own cause continues an outage. */
+function continues(one: Case, outage: Outage): boolean {
+  const { causes, findings } = one.incident;
+  const isCause = ({ thing }: DatedFinding) => outage.causes.has(thing);
+  if (outage.endedAtMs !== undefined) return !one.isStop && causes.some(isCause);
+  const isLive = (sign: DatedFinding) => keysOf(sign).some((key) => hasLiveSign(outage, key));
+  return findings.some(isCause) || (isAsUrgent(one, outage) && one.signs.some(isLive));
+}
+
+/** One instance that stays down after the repair of its server must not keep the pager's incident open. */
+const isAsUrgent = ({ isCardCritical }: Case, { isCritical }: Outage): boolean => isCardCritical || !isCritical;
+
+/** The instances have been down without a break, although no finding is the same. */
+function takesOver(one: Case, outage: Outage): boolean {
+  const { lost } = outage;
+  return isAsUrgent(one, outage) && one.incident.losses.some((loss) => isLostInstance(loss) && lost.has(loss.name));
+}
+
+export const knows = ({ signs }: Outage, sign: DatedFinding): boolean => keysOf(sign).some((key) => signs.has(key));
+
+function includes(outage: Outage, sign: DatedFinding, nowMs: number): boolean {
+  if (knows(outage, sign)) return true;
+  const isFurtherServer = isFailedServer(sign) && outage.id.startsWith('server.');
+  return nowMs < outage.growsUntilMs && !isFurtherServer;
+}
+
+/** Whether the news of two incidents belong in one message. */
+export function isSameEvent(a: Claim, b: Claim): boolean {
+  if (faultKey(a.incident.cause) === faultKey(b.incident.cause)) return true;
+  const graveKeysOf = ({ news }: Claim) => news.filter(isGrave).flatMap(keysOf);
+  const ofA = graveKeysOf(a);
+  const ofB = graveKeysOf(b);
+  // The quorum that the second server takes along can count as an effect of the first.
+  const isWorsening = a.outages.length + b.outages.length > 0;
+  return isWorsening ? ofA.length > 0 && ofB.length > 0 : ofA.some((key) => ofB.includes(key));
+}

@@ -1,0 +1,65 @@
+import type { OutageTexts } from './texts.ts';
+
+/** What the owner is told once: a confirmed incident in which clients have lost something. See README.md. */
+export interface Outage {
+  /** A thing, so that replicas choose the same one, and a silence cannot cover an unrelated outage. It never changes. */
+  readonly id: string;
+  /** The server of that thing, or empty. */
+  readonly member: string;
+  /** It does not become a warning again. */
+  isCritical: boolean;
+  sinceMs: number;
+  /** Faults that begin until then belong to the same event. */
+  growsUntilMs: number;
+  /** Set while it has no sign. */
+  endedAtMs?: number | undefined;
+  /** The keys of its signs, each with the time at which it has ended. */
+  readonly signs: Map<string, number | undefined>;
+
+  // The rest is from the last time that its card was taken over.
+  texts: OutageTexts;
+  describedAtMs: number;
+  /** Ids of things. */
+  causes: ReadonlySet<string>;
+  /** The ids that another process may have given it. */
+  aliases: readonly string[];
+  /** Names of the instances that are down. */
+  lost: ReadonlySet<string>;
+}
+
+/** Three scrapes at the usual interval, which varies by a second or two. */
+export const CONFIRM_MS = 28_000;
+
+/** A fault that returns within this time continues its outage. */
+export const HOLD_MS = 90_000;
+
+/** Time in which the sources notice the effects of one event. */
+export const GROWTH_MS = 120_000;
+
+export const isOpen = ({ endedAtMs }: Outage, nowMs: number): boolean => nowMs - (endedAtMs ?? nowMs) < HOLD_MS;
+
+export const hasLiveSign = ({ signs }: Outage, key: string): boolean => signs.has(key) && signs.get(key) === undefined;
+
+export const storeOutage = (outage: Outage) => ({
+  ...outage,
+  signs: [...outage.signs].map(([key, endedAtMs]) => ({ key, endedAtMs })),
+  causes: [...outage.causes],
+  lost: [...outage.lost],
+});
+
+export type StoredOutage = ReturnType<typeof storeOutage>;
+
+export const restoreOutage = (stored: StoredOutage): Outage => ({
+  ...stored,
+  signs: new Map(stored.signs.map(({ endedAtMs, key }) => [key, endedAtMs])),
+  causes: new Set(stored.causes),
+  lost: new Set(stored.lost),
+});
+
+export function shiftOutage(outage: Outage, stepMs: number): void {
+  outage.sinceMs += stepMs;
+  outage.growsUntilMs += stepMs;
+  outage.describedAtMs += stepMs;
+  outage.endedAtMs &&= outage.endedAtMs + stepMs;
+  for (const [key, endedAtMs] of outage.signs) outage.signs.set(key, endedAtMs && endedAtMs + stepMs);
+}

@@ -1,0 +1,195 @@
+import type { AlertSeries } from '../../checks/alert-series.ts';
+import type { CheckInput } from '../../checks/check.ts';
+import type { DatedFinding } from '../../checks/finding.ts';
+import { listAt } from '../../engine/list-at.ts';
+import { MINUTE_MS } from '../../engine/units.ts';
+import { faultKey } from '../clauses.ts';
+import { findingsOf, type Verdict } from '../verdict.ts';
+import { type Claim, isSameEvent, knows, listClaims } from './claims.ts';
+import type { Cover } from './explained-alerts.ts';
+import {
+  CONFIRM_MS,
+  GROWTH_MS,
+  isOpen,
+  type Outage,
+  restoreOutage,
+  type StoredOutage,
+  shiftOutage,
+  storeOutage,
+} from './outage.ts';
+import { describe, followSigns, followStory, listOwnKeys, predates, prepareDoubts, storyOf } from './progress.ts';
+import { awaitsProbe, indexDelays, isUrgent, keysOf, leaderOf } from './signs.ts';
+
+/** Longer than its alert, whose id must not become an alias of another outage. */
+const KEEP_ENDED_MS = 5 * MINUTE_MS;
+
+/** A target that nobody scrapes may never be read. */
+const MAX_FIRST_READ_MS = 2 * MINUTE_MS;
+
+const READING = 'reading';
+const COMPLETE = 'complete';
+
+export interface StoredOutages {
+  readonly list: readonly StoredOutage[];
+  /** The starts of the conditions that have not been confirmed yet. */
+  readonly waits: readonly (readonly [key: string, sinceMs: number])[];
+}
+
+type DelayOf = ReturnType<typeof indexDelays>;
+
+/** Decides which broken incidents are news, and follows each outage to its end. See README.md. */
+export class Outages {
+  /** The oldest first, with those that have just ended. */
+  all: Outage[];
+  /** False until this process could have confirmed the outages that it has found at its start. */
+  isComplete = false;
+  #waits: Map<string, number>;
+  #earlierWaits = new Map<string, number>();
+  #nowMs = 0;
+
+  constructor({ list, waits }: StoredOutages = { list: [], waits: [] }) {
+    this.all = list.map(restoreOutage);
+    this.#waits = new Map(waits);
+  }
+
+  get open(): readonly Outage[] {
+    return this.all.filter((outage) => isOpen(outage, this.#nowMs));
+  }
+
+  /** @returns how the outages report each finding, by its key */
+  update(verdict: Verdict, series: readonly AlertSeries[], input: CheckInput): ReadonlyMap<string, Cover> {
+    const { limits, nowMs } = input;
+    this.#nowMs = nowMs;
+    this.#earlierWaits = this.#waits;
+    this.#waits = new Map();
+    const isReading =
+      findingsOf(verdict).some(({ isPending }) => isPending) && this.#ageOf(READING) < MAX_FIRST_READ_MS;
+    this.isComplete ||= !isReading && this.#ageOf(COMPLETE) >= CONFIRM_MS;
+    this.all = this.all.filter(({ endedAtMs = nowMs }) => nowMs - endedAtMs < KEEP_ENDED_MS);
+    // A fault that has already waited for its check counts from the last update of that wait.
+    for (const { ifConfirmed, sinceMs, thing } of findingsOf(verdict))
+      if (ifConfirmed?.state === 'broken' && nowMs - sinceMs >= CONFIRM_MS / 2) this.#waits.set(thing, nowMs);
+    const claims = listClaims(verdict, this.open, nowMs);
+    if (claims.length + this.all.length === 0) return new Map();
+    const delayOf = indexDelays(series, limits);
+    this.#confirm(claims, delayOf, input);
+    const covers = this.#followAll(verdict, claims, !isReading);
+    for (const claim of claims) for (const { key } of this.#listExpected(claim, delayOf)) covers.set(key, 'expected');
+    return covers;
+  }
+
+  #followAll(verdict: Verdict, claims: readonly Claim[], isRead: boolean): Map<string, Cover> {
+    const covers = new Map<string, Cover>();
+    const doubtsOf = prepareDoubts(verdict, claims);
+    const claimsOf = new Map<Outage, Claim[]>();
+    for (const claim of claims) for (const outage of claim.outages) listAt(claimsOf, outage).push(claim);
+    for (const outage of this.open) {
+      const reported = this.#follow(outage, claimsOf.get(outage) ?? [], doubtsOf(outage), isRead);
+      for (const { key } of reported) covers.set(key, outage.isCritical ? 'critical' : (covers.get(key) ?? 'warning'));
+    }
+    return covers;
+  }
+
+  /** For how long each update has asked for this key. */
+  #ageOf(key: string): number {
+    const sinceMs = this.#earlierWaits.get(key) ?? this.#nowMs;
+    this.#waits.set(key, sinceMs);
+    return this.#nowMs - sinceMs;
+  }
+
+  #confirm(claims: readonly Claim[], delayOf: DelayOf, input: CheckInput): void {
+    const listLasting = (claim: Claim, usualMs: number) =>
+      claim.news.filter((sign) => this.#ageOf(sign.thing) >= (delayOf(leaderOf(sign, claim)) ?? usualMs));
+    for (const claim of claims) {
+      if (listLasting(claim, CONFIRM_MS).length === 0) continue;
+      if (awaitsProbe(claim, input) && listLasting(claim, 2 * CONFIRM_MS).length === 0) continue;
+      const together = claims.filter((other) => listLasting(other, 0).length > 0 && isSameEvent(claim, other));
+      const outage = this.#joinWarning(claim, claims) ?? this.#begin(together);
+      for (const one of together) {
+        const own = one.signs.filter(
+          (sign) => !predates(sign, one, outage) && !one.outages.some((old) => knows(old, sign)),
+        );
+        for (const key of own.flatMap(keysOf)) outage.signs.set(key, undefined);
+        if (!one.outages.includes(outage)) one.outages.push(outage);
+        one.news = [];
+      }
+    }
+  }
+
+  /** A second instance makes the outage of the first one critical, which is a message too. */
+  #joinWarning(claim: Claim, claims: readonly Claim[]): Outage | undefined {
+    const peers = claims.filter(({ card }) => card === claim.card);
+    const warning = peers.flatMap(({ outages }) => outages).find(({ isCritical }) => !isCritical);
+    if (!warning || claim.outages.length > 0) return undefined;
+    const story = storyOf(peers.filter((peer) => peer === claim || peer.outages.includes(warning)));
+    warning.isCritical = isUrgent(story);
+    if (!warning.isCritical) return undefined;
+    return Object.assign(warning, describe(story, [], this.#nowMs));
+  }
+
+  #begin(claims: readonly Claim[]): Outage {
+    const story = storyOf(claims);
+    const unclaimed = claims.filter(({ outages }) => outages.length === 0);
+    const leaders = (unclaimed.length > 0 ? unclaimed : claims).map(({ news }) => news[0] as DatedFinding);
+    const { member = '', sinceMs, thing } = leaders.reduce((a, b) => (a.thing < b.thing ? a : b));
+    const ageMs = claims.flatMap(({ news }) => news).reduce((max, sign) => Math.max(max, this.#ageOf(sign.thing)), 0);
+    let id = thing;
+    for (let number = 2; this.open.some((other) => other.id === id); number++) id = `${thing}#${number}`;
+    const outage: Outage = {
+      id,
+      member,
+      isCritical: isUrgent(story),
+      sinceMs: unclaimed.length > 0 ? storyOf(unclaimed).sinceMs : sinceMs,
+      growsUntilMs: this.#nowMs - ageMs + GROWTH_MS,
+      signs: new Map(),
+      ...describe(
+        story,
+        claims.flatMap(({ outages }) => outages),
+        this.#nowMs,
+      ),
+    };
+    this.all.push(outage);
+    return outage;
+  }
+
+  /** @returns the findings that the outage reports */
+  #follow(outage: Outage, claims: readonly Claim[], doubts: readonly DatedFinding[], isRead: boolean) {
+    const keys = new Set([...claims.flatMap((claim) => listOwnKeys(outage, claim)), ...doubts.flatMap(keysOf)]);
+    followSigns(outage, keys, this.#nowMs, isRead);
+    if (outage.endedAtMs !== undefined) return [];
+    const told = claims.filter(({ news, outages }) => news.length === 0 && outages.at(-1) === outage);
+    if (told.length > 0 && isRead) {
+      const story = storyOf(told);
+      const others = told.flatMap(({ outages }) => outages.slice(0, -1));
+      followStory(outage, story, others, this.#nowMs);
+      const isUntold = !others.some(({ isCritical }) => isCritical);
+      outage.isCritical ||= isUntold && isUrgent(story) && this.#ageOf(`critical ${outage.id}`) >= CONFIRM_MS;
+    }
+    const findings = claims.flatMap(({ incident }) => incident.findings);
+    return [...doubts, ...findings.filter(({ isMaintenance }) => !isMaintenance)];
+  }
+
+  /**
+   * The new signs that become an outage if they last. Their alerts must not get ahead of it. While the outage waits for
+   * a delay of the owner, other alerts keep their own.
+   */
+  #listExpected(claim: Claim, delayOf: DelayOf): readonly DatedFinding[] {
+    return claim.news.filter((sign) => {
+      const leader = leaderOf(sign, claim);
+      const isNew = this.#nowMs - this.#ageOf(sign.thing) - sign.sinceMs < GROWTH_MS;
+      return isNew && !sign.isMaintenance && (delayOf(leader) === undefined || faultKey(sign) === faultKey(leader));
+    });
+  }
+
+  followClock(stepMs: number): void {
+    for (const [key, sinceMs] of this.#waits) this.#waits.set(key, sinceMs + stepMs);
+    for (const outage of this.all) shiftOutage(outage, stepMs);
+  }
+
+  toStored(): StoredOutages {
+    return {
+      list: this.all.map(storeOutage),
+      waits: [...this.#waits].filter(([key]) => key !== READING && key !== COMPLETE),
+    };
+  }
+}
