@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { buildCatalogue } from '../support/catalogue.ts';
 import { type LintedRule, lint } from './lint.ts';
-import { listShipped, readShipped } from './shipped.ts';
+import { conditionOf, listShipped, readShipped } from './shipped.ts';
 
 const catalogue = buildCatalogue();
 
@@ -23,7 +23,13 @@ const rules: readonly LintedRule[] = listShipped('rules', '.yml')
         const start = source.indexOf(`      - ${alert ? 'alert' : 'record'}: ${name}\n`);
         const comment = /(?: {6}# .*\n)*$/.exec(source.slice(0, start))?.[0] ?? '';
         const [body = ''] = source.slice(start + 1).split(/\n\n| {6}- (?:alert|record): /, 1);
-        return { ...rule, name, isAlert: alert !== undefined, expr: rule['expr'] ?? '', text: comment + body };
+        return {
+          ...rule,
+          name,
+          isAlert: alert !== undefined,
+          expr: conditionOf(rule['expr'] ?? ''),
+          text: comment + body,
+        };
       });
   });
 

@@ -7,6 +7,9 @@ test.each(['InstanceDown', 'InstanceEndedByItself'])(
   (name) => {
     const rules = renderRules({ limits: createLimits({ [`${name}.for`]: '10m' }) });
     const rule = rules.find((one) => 'alert' in one && one.alert === name);
-    expect(rule).toMatchObject({ for: '10m', expr: expect.stringMatching(/^\(rackwatch_scrapes:\w+ == 1\) unless /) });
+    expect(rule).toMatchObject({
+      for: '10m',
+      expr: expect.stringMatching(/^\(\(rackwatch_scrapes:\w+ == 1\) unless /),
+    });
   },
 );

@@ -35,12 +35,12 @@ export function testRehearsals(lab: AlertLab): void {
   const rehearse = (...args: readonly string[]) => rackwatch('rehearse', ...args, '--alertmanager', alertmanager.url);
 
   test('a rehearsal arrives like a real alert, and so does its recovery', async () => {
-    const { code, stderr, stdout } = await rehearse('MemberOffline', '--member', 'orilla');
+    const { code, stderr, stdout } = await rehearse('Outage', '--member', 'orilla');
     expect([code, stderr]).toEqual([0, '']);
-    expect(stdout).toContain('MemberOffline, marked as a rehearsal, is routed to pager, mail\n');
+    expect(stdout).toContain('Outage, marked as a rehearsal, is routed to pager, mail\n');
     expect(stdout.match(/^✓ pager: pagerduty accepted after \d+ s$/gm)).toHaveLength(2);
     expect(stdout.match(/^✓ mail: email accepted after \d+ s$/gm)).toHaveLength(2);
-    const title = 'Rehearsal of MemberOffline (orilla) [rehearsal]';
+    const title = 'Rehearsal of Outage (orilla) [rehearsal]';
     const { mails, pages } = receivers.inbox;
     expect([...new Set(pages.map(({ event_action }) => event_action))]).toEqual(['trigger', 'resolve']);
     expect(pages[0]?.payload.summary).toBe(title);

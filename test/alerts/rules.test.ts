@@ -9,6 +9,7 @@ import {
   alertsFolder,
   casesOf,
   inhibitRules,
+  isMuted,
   listShipped,
   matches,
   readMatcher,
@@ -40,11 +41,14 @@ const dashboards = [
 /** The dead man's switch always fires and uses no series. */
 const WATCHDOG = 'Watchdog';
 
+/** Its severity and its texts come from rackwatch. test/labs/alerts/outage-rules.test.ts has them. */
+const OUTAGE = 'Outage';
+
 test('the names of alerts are unique', () => {
   expect(new Set(alerts.map(({ alert }) => alert)).size).toBe(alerts.length);
 });
 
-describe.each(alerts)('$alert', (alert) => {
+describe.each(alerts.filter(({ alert }) => alert !== OUTAGE))('$alert', (alert) => {
   const { labels } = labelsOf(alert.expr, catalogue);
 
   test('uses existing series and labels', () => {
@@ -142,10 +146,11 @@ test('the tests use existing series and labels', () => {
 });
 
 test('the index of the runbooks lists every alert with its severity and `for`', () => {
-  const rows = readShipped('runbooks/README.md').matchAll(/^\| \[(\w+)\]\((\w+)\.md\) \| (\w+) \| ([\w ]+) \|$/gm);
+  const rows = readShipped('runbooks/README.md').matchAll(/^\| \[(\w+)\]\((\w+)\.md\) \| ([\w ]+) \| ([\w ]+) \|$/gm);
   const listed = [...rows].map(([, name, file, severity, wait]) => `${name} ${file} ${severity} ${wait}`);
   const expected = alerts.map(
-    ({ alert, for: wait, labels }) => `${alert} ${alert} ${labels['severity']} ${wait ?? 'at once'}`,
+    ({ alert, for: wait, labels }) =>
+      `${alert} ${alert} ${alert === OUTAGE ? 'by effect' : labels['severity']} ${wait ?? 'at once'}`,
   );
   expect(listed.toSorted()).toEqual(expected.toSorted());
 });
@@ -178,6 +183,13 @@ test('inhibition rules use existing alerts and labels', () => {
       expect(equal.filter((label) => label !== 'cluster' && !labels.has(label))).toEqual([]);
     }
   }
+});
+
+test('no inhibition rule can mute an outage', () => {
+  const outage = { alertname: OUTAGE, component: 'rackwatch', member: 'a', outage: 'server.a' };
+  const sources = alerts.map(({ alert, labels }) => ({ ...labels, alertname: alert, member: 'a' }));
+  for (const severity of ['critical', 'warning'])
+    expect(sources.filter((source) => isMuted({ ...outage, severity }, source))).toEqual([]);
 });
 
 const alertsOf = (matchers: readonly string[]): readonly Alert[] =>

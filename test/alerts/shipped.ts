@@ -45,7 +45,13 @@ export const resolveRecordings = (expr: string): string =>
     return definition === undefined ? name : `(${resolveRecordings(definition.replaceAll(name, 'itself'))})`;
   });
 
-export const alerts: readonly Alert[] = rules.filter(({ alert }) => alert);
+/** An expression without the part that adds the label `explained`. */
+export const conditionOf = (expr: string): string => /or ignoring \(explained\) \((.*)\)$/s.exec(expr)?.[1] ?? expr;
+
+/** With only their conditions in `expr`. */
+export const alerts: readonly Alert[] = rules
+  .filter(({ alert }) => alert)
+  .map((rule) => ({ ...rule, expr: conditionOf(rule.expr) }));
 
 export interface RuleTest {
   readonly name: string;

@@ -55,6 +55,7 @@ const hardware: readonly Row[] = [
 
 const ceph: readonly Row[] = [
   ['CephQuorumLost', 'quorum-lost'],
+  ['Outage', 'quorum-lost', { severity: 'critical' }],
   ['CephPgsInactive', 'copies-lost', { pool: 'lxd-hdd' }],
   ['CephFilesystemDown', 'filesystem-down', { filesystem: 'lxd-cephfs' }],
   ['CephObjectsUnfound', 'objects-unfound'],

@@ -136,8 +136,39 @@ export function testAlertmanagerFiles(lab: AlertLab): void {
     const page = await render('page');
     expect(page).toMatch(/^OSD 3 of abydos is down\nIts data is copied.\nThe cluster is degraded.\n/);
     const resolved = await render('page', 'text', { ...severalAlerts, alerts: severalAlerts.alerts.slice(-1) });
-    expect(resolved).toMatch(/^Resolved: Power supply .*\n.* repaired at about 2026-12-18 10:25 UTC/);
-    for (const text of [page, resolved]) expect(() => parse(text)).toThrow();
+    expect(parse(resolved)).toMatch(/^Reported at .* repaired at about 2026-12-18 10:25 UTC/);
+    expect(() => parse(page)).toThrow();
+  });
+
+  test('an outage says each thing once, also if it has become critical', async () => {
+    const annotations = {
+      summary: 'web/www is down',
+      description: 'Start web/www. Affected: clients of example.net.',
+      runbook_url: '/runbooks/InstanceDown.md',
+      fault_period: '2026-12-18 09:59 +0000/2026-12-18 10:25 +0000',
+      last_seen_local: '2026-12-18 10:25 +0000',
+    };
+    const commonLabels = { alertname: 'Outage', outage: 'instance.web.www' };
+    const textOf = (name: string, status: string) => {
+      const alerts = ['critical', 'warning'].map((severity) =>
+        alert(status, { ...commonLabels, severity }, annotations),
+      );
+      return render(name, 'text', { ...severalAlerts, status, commonLabels, alerts }).then((text) => text.trim());
+    };
+    expect(await textOf('title', 'firing')).toBe('web/www is down');
+    const page = await textOf('page', 'firing');
+    expect(page.split('\n')).toEqual([
+      annotations.description,
+      'Since 09:59 +0000',
+      expect.stringMatching(/^Runbook: /),
+    ]);
+    expect(() => parse(page)).toThrow();
+    expect(await textOf('page', 'resolved')).toBe('Began 2026-12-18 09:59, repaired at about 10:25 +0000');
+    expect(await textOf('mail.text', 'firing')).toMatch(
+      /^CRITICAL: Start web.*\nsince .*\nrunbook: .*\n\nSilence: .*$/,
+    );
+    for (const status of ['firing', 'resolved'])
+      expect((await textOf('mail.html', status)).match(/is down/g)).toHaveLength(1);
   });
 
   test('an alert without a summary and severity is named', async () => {
@@ -145,7 +176,7 @@ export function testAlertmanagerFiles(lab: AlertLab): void {
     expect((await render('title', 'text', notification)).trim()).toBe('Own [rack 1]');
     expect(await render('mail.text', 'text', notification)).toMatch(/^Own\nreported at /);
     expect(await render('mail.html', 'html', notification)).toMatch(/bold">Own<.*">reported at /s);
-    expect(await render('page', 'text', notification)).toMatch(/^Own$/m);
+    expect(await render('page', 'text', notification)).toMatch(/^Reported at /);
   });
 
   test.each([
@@ -154,6 +185,9 @@ export function testAlertmanagerFiles(lab: AlertLab): void {
     [['alertname=WeeklyReport', 'severity=none'], 'weekly'],
     [['alertname=BgpTransitLost', 'severity=critical'], 'pager,mail'],
     [['alertname=BmcPsuFailed', 'severity=warning', 'component=hardware'], 'mail'],
+    [['alertname=Outage', 'severity=critical'], 'pager,mail'],
+    [['alertname=Outage', 'severity=warning'], 'mail'],
+    [['alertname=BgpTransitLost', 'severity=critical', 'explained=true'], 'nobody'],
     [['alertname=InstanceDisplaced', 'severity=info'], 'digest'],
     [['alertname=SomebodyElses'], 'mail'],
     [['alertname=Odd', 'severity=page'], 'mail'],

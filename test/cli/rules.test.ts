@@ -55,7 +55,7 @@ test('limits, durations, links and the cluster label can be changed', async () =
   const before = find(shipped, 'CephOsdNearlyFull');
   expect(find(rules, 'CephOsdNearlyFull')).toMatchObject({
     for: '1h',
-    expr: before?.expr.replace('> 0.8', '> 0.7').replaceAll('(cluster', '(rack'),
+    expr: before?.expr.replaceAll('> 0.8', '> 0.7').replaceAll('(cluster', '(rack'),
     annotations: {
       runbook_url: 'https://wiki.example.net/runbooks/CephOsdNearlyFull.md',
       dashboard_url: expect.stringMatching(

@@ -86,7 +86,8 @@ test.each(alerts.filter(({ alert }) => alert !== 'Watchdog'))(
   ({ alert, annotations, expr, file, labels }) => {
     const [, dashboard] = built.find(([, { uid }]) => annotations['dashboard_url'] === `/d/${uid}`) ?? [];
     if (!dashboard) throw new Error(`no such dashboard: ${annotations['dashboard_url']}`);
-    const families = familiesOf(expr);
+    // An outage consists of findings.
+    const families = familiesOf(alert === 'Outage' ? 'rackwatch_finding' : expr);
     const variables = variablesFor(dashboard, new Set([...labelsOf(expr, catalogue).labels, ...Object.keys(labels)]));
     const suitableLines = contentPanels(dashboard)
       .filter((panel) => shows(panel, families, variables))

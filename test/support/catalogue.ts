@@ -36,6 +36,8 @@ export const serverFamilies: Readonly<Record<string, readonly string[]>> = {
     'id',
     'absent',
     'maintenance',
+    'explained',
+    'outage',
   ],
   prometheus_rule_evaluation_failures_total: ['rule_group'],
   prometheus_notifications_dropped_total: ['alertmanager'],

@@ -52,7 +52,7 @@ test('without Prometheus and node_exporter, every fault is either judged, not ap
     const expr = rules.find(({ alert }) => alert === name)?.expr ?? '';
     const needsNodeExporter = name === 'HostDiskReadOnly' || (/\bnode_/.test(expr) && !expr.includes('ovn_vswitch'));
     const isJudged = (hasCheck(name) || hasCheck(judgedAs)) && !needsNodeExporter;
-    const isAboutPrometheus = /^(Watchdog|Prometheus|Alert|RackwatchScrapes|RackwatchReplica)/.test(name);
+    const isAboutPrometheus = /^(Watchdog|Outage|Prometheus|Alert|RackwatchScrapes|RackwatchReplica)/.test(name);
     expect
       .soft(
         alerts.filter((alert) => alert === name),

@@ -31,9 +31,11 @@ const node = (availableBytes: number) => [
 const names = faults.map(({ name }) => name);
 const switchable = names.filter((name) => limitsConfig.safeParse({ [name]: false }).success);
 
-test('exactly Watchdog and the sources of inhibition rules cannot be switched off', () => {
+test('exactly Watchdog, Outage and the sources of inhibition rules cannot be switched off', () => {
   const muting = readShipped('alertmanager.yml').match(/(?<=source_matchers: .*["|])[A-Z]\w+/g) ?? [];
-  expect(new Set(names.filter((name) => !switchable.includes(name)))).toEqual(new Set(['Watchdog', ...muting]));
+  expect(new Set(names.filter((name) => !switchable.includes(name)))).toEqual(
+    new Set(['Watchdog', 'Outage', ...muting]),
+  );
 });
 
 test('the switches remove their alerts, and change no other rule', () => {

@@ -66,9 +66,12 @@ function inOrderOfEvaluation(selected: readonly (readonly Rule[])[]): readonly R
   return rules.filter((rule) => needed.has(rule));
 }
 
+/** Nearly all alerts read these, and none fires because of them. */
+const isOfExplanations = ({ name }: Series): boolean => /^rackwatch_(replica_rank|alert_explained_info)$/.test(name);
+
 /** The rules of the alerts that read any of these series. */
 export const rulesThatRead = (series: readonly Series[]): readonly Rule[] =>
-  inOrderOfEvaluation(rulesByAlert.filter((ofAlert) => inputsOf(ofAlert, series).length > 0));
+  inOrderOfEvaluation(rulesByAlert.filter((ofAlert) => !inputsOf(ofAlert, series).every(isOfExplanations)));
 
 /** The rules of these alerts, and of those that only mute others, which an acceptance can start. */
 export function rulesOf(alerts: readonly LabelSet[]): readonly Rule[] {

@@ -1,5 +1,6 @@
 import { App } from '../../../src/app.ts';
 import type { Finding } from '../../../src/checks/finding.ts';
+import type { LimitSettings } from '../../../src/checks/limits.ts';
 import { parseConfig } from '../../../src/config/problems.ts';
 import { configSchema } from '../../../src/config/schema.ts';
 import { startDemoRack } from '../../../src/demo/index.ts';
@@ -23,6 +24,10 @@ export interface WatchedDemo {
   accept(findings: readonly Finding[]): Promise<string>;
   /** Returns `/metrics` within the timeout of a scrape. @param some the sources to read. Default: all. */
   render(some?: readonly string[]): Promise<string>;
+  /** Scrapes these sources without the verdict. */
+  read(some: readonly string[]): Promise<unknown>;
+  stop(): Promise<void>;
+  start(): void;
   restart(): Promise<void>;
   close(): Promise<void>;
 }
@@ -35,6 +40,7 @@ export interface DemoOptions {
   readonly only?: readonly string[] | undefined;
   /** Further keys of a source. */
   keysOf?(source: string): object;
+  readonly limits?: LimitSettings | undefined;
   readonly minAge?: string;
   readonly watchCpu?: CpuWatch;
   readonly server?: LxdFlavor;
@@ -43,6 +49,7 @@ export interface DemoOptions {
 
 export async function watchDemo({
   keysOf,
+  limits,
   minAge = MIN_AGE,
   only,
   server,
@@ -58,7 +65,8 @@ export async function watchDemo({
         .filter(([name]) => only?.includes(name) ?? true)
         .map(([name, keys]) => [name, { ...keys, min_age: minAge, ...keysOf?.(name) }]),
     ),
-    insights: only ? {} : rack.insights,
+    insights: only && !only.includes('frr') ? {} : rack.insights,
+    limits,
     expectations: { state_file: stateFile },
   });
   const config = parseConfig(configSchema(sources, insights), text, 'demo');
@@ -84,6 +92,11 @@ export async function watchDemo({
       await finish(app.close());
       app = start();
     },
+    stop: () => finish(app.close()),
+    start: () => {
+      app = start();
+    },
+    read: (some) => finish(app.scrape(app.deadline(), { sources: some, targets: [] })),
     render,
     state: rack.state,
     scrape: async (some) => {

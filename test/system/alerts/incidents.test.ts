@@ -1,53 +1,45 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
+import { members } from '../../../src/demo/rack.ts';
 import { findScenario } from '../../../src/demo/scenarios/index.ts';
 import type { RackState } from '../../../src/demo/state.ts';
-import type { Recording } from '../../alerts/agreement/recording.ts';
-import { familiesOfAlerts, inputsOf, rulesThatRead } from '../../alerts/agreement/rule-inputs.ts';
-import { hasChanged, toSeries } from '../../alerts/agreement/series.ts';
-import {
-  isUrgent,
-  listStarts,
-  recordEveryScrape,
-  type Timeline,
-  toTimeline,
-  withoutMuted,
-} from '../../alerts/timeline.ts';
+import { sources } from '../../../src/sources/index.ts';
+import { cause, describeMessage, play, repair, sentTo } from '../../alerts/messages/play.ts';
+import { type Timeline, toSeries, toTimeline } from '../../alerts/messages/prometheus.ts';
+import type { Event, Recording } from '../../alerts/messages/recording.ts';
 import { describeLab } from '../../support/labs/lab.ts';
 
 /** From Debian's package ceph-prometheus-alerts. */
 const CEPH_RULES = '/etc/prometheus/ceph/ceph_default_alerts.yml';
 
-function withShippedRules(recording: Recording): Timeline {
-  const series = toSeries(recording, familiesOfAlerts);
-  const rules = rulesThatRead(series.filter(hasChanged));
-  return toTimeline(
-    rules.map(({ annotations: _, file: __, ...rule }) => rule),
-    inputsOf(rules, series),
-  );
-}
-
 function withRulesOfCeph(recording: Recording): Timeline {
   const text = readFileSync(CEPH_RULES, 'utf8');
   const rules = parse(text).groups.flatMap((group: { rules: object[] }) => group.rules);
-  return toTimeline(rules, toSeries(recording, new Set(text.match(/\bceph_\w+/g))));
+  return toTimeline(rules, toSeries(recording, 'ceph', new Set(text.match(/\bceph_\w+/g))));
 }
 
-const listNews = (timeline: Timeline) => listStarts(withoutMuted(timeline)).filter(isUrgent);
+const setup = Object.fromEntries(sources.map(({ name }) => [name, {}]));
 
-/** Which alerts notify, with rackwatch and the rules on one simulated clock. mesh.test.ts counts their messages. */
+const namesIn = (timeline: Timeline) => [...new Set(timeline.flat().map(({ alertname }) => alertname))];
+
+/** The messages with all sources of the demo, until each inhibition has ended. */
 describeLab('promtool', () => {
-  test('a rolling reboot of three members notifies nobody above info, unlike the rules of Ceph', async () => {
-    const recording = await recordEveryScrape(findScenario('rolling-reboot').steps, 15);
-    const timeline = withShippedRules(recording);
-    expect(listNews(timeline)).toEqual([]);
-    const maintenances = listStarts(timeline).filter(({ alertname }) => alertname === 'MemberInMaintenance');
-    expect(maintenances.map(({ member }) => member)).toEqual(['abydos', 'langara', 'orilla']);
-    expect(timeline.at(-1)?.map(({ alertname }) => alertname)).not.toContain('MemberInMaintenance');
+  test('a rolling reboot of three members is never red and notifies nobody, unlike the rules of Ceph', async () => {
+    let at = -60;
+    const events = findScenario('rolling-reboot').steps.map(({ act, afterSeconds }): Event => {
+      at += afterSeconds;
+      return [at, act];
+    });
+    const { messages, recording, timeline } = await play({ setup, events, aftermath: 900 });
+    expect(recording.scrapes.flatMap(({ cards }) => cards.map(({ title }) => title))).toEqual([]);
+    expect(messages).toEqual([]);
+    const maintenances = timeline.flat().filter(({ alertname }) => alertname === 'MemberInMaintenance');
+    expect([...new Set(maintenances.map(({ member }) => member))]).toEqual(['abydos', 'langara', 'orilla']);
+    expect(timeline.at(-1)).toEqual([]);
     const ofCeph = withRulesOfCeph(recording);
     expect(ofCeph[0]).toEqual([]);
-    expect(listStarts(ofCeph).filter(isUrgent)).not.toEqual([]);
+    expect(ofCeph.flat().map(({ severity }) => severity)).toContain('warning');
   });
 
   test('other faults during a reboot are reported', async () => {
@@ -57,36 +49,60 @@ describeLab('promtool', () => {
       state.faults.downOsds.add(5);
       state.faults.downPeers.add('192.0.2.1');
     };
-    const steps = [
-      { afterSeconds: 60, act: (state: RackState) => state.evacuate('orilla') },
-      { afterSeconds: 120, act: breakOthers },
-    ];
-    const timeline = withShippedRules(await recordEveryScrape(steps, 8));
-    expect(listNews(timeline).toSorted((a, b) => `${a['alertname']}`.localeCompare(`${b['alertname']}`))).toMatchObject(
-      [
-        { alertname: 'BgpTransitPeerDown', peer: '192.0.2.1' },
-        { alertname: 'BmcPsuFailed', member: 'abydos', psu: 'PS2' },
-        { alertname: 'CephOsdDown', osd: '5' },
+    const { messages } = await play({
+      setup,
+      events: [
+        [0, (state) => state.evacuate('orilla')],
+        [120, breakOthers],
       ],
-    );
-    expect(timeline.at(-1)?.map(({ alertname }) => alertname)).toContain('MemberInMaintenance');
+    });
+    expect(messages.map(describeMessage).sort()).toEqual([
+      'warning BgpTransitPeerDown',
+      'warning BmcPsuFailed',
+      'warning CephOsdDown',
+    ]);
   });
 
-  test('a dead member and its healing notify once each, and the repair raises no new alarm', async () => {
-    const steps = [
-      { afterSeconds: 60, act: (state: RackState) => state.kill('langara') },
-      { afterSeconds: 720, act: (state: RackState) => state.heal('langara') },
-      { afterSeconds: 300, act: (state: RackState) => state.revive('langara') },
-      { afterSeconds: 0, act: (state: RackState) => state.restore('langara') },
+  test('a dead member and its healing are one message, and the repair raises no new alarm', async () => {
+    const events: readonly Event[] = [
+      [0, (state) => state.kill('langara')],
+      [720, (state) => state.heal('langara')],
+      [1020, (state) => state.revive('langara')],
+      [1020, (state) => state.restore('langara')],
     ];
-    const timeline = withShippedRules(await recordEveryScrape(steps, 20));
-    expect(listStarts(timeline).map(({ alertname }) => alertname)).toEqual(
-      expect.arrayContaining(['CephOsdDown', 'OvnDatabaseServerDown', 'BmcPoweredOff']),
+    const { messages, timeline } = await play({ setup, events, aftermath: 1200 });
+    expect(namesIn(timeline)).toEqual(
+      expect.arrayContaining([
+        'MemberOffline',
+        'MemberHealedAway',
+        'CephOsdDown',
+        'OvnDatabaseServerDown',
+        'BmcPoweredOff',
+      ]),
     );
-    expect(listNews(timeline)).toMatchObject([
-      { alertname: 'MemberOffline', member: 'langara' },
-      { alertname: 'MemberHealedAway', member: 'langara' },
+    expect(sentTo('mail', messages).map(describeMessage)).toEqual([
+      'critical server.langara',
+      'resolved server.langara',
     ]);
-    expect(timeline.at(-1)?.filter(isUrgent)).toEqual([]);
+    expect(timeline.at(-1)).toEqual([]);
   });
+
+  test.each(['kill', 'hang'] as const)(
+    '%s all servers, and a lost quorum after their return: two messages',
+    async (how) => {
+      const events: readonly Event[] = [
+        ...members.map(({ name }): Event => [0, (state) => state[how](name)]),
+        ...members.map(({ name }, index): Event => [720 + 45 * index, (state) => state.revive(name)]),
+        [1110, cause('quorum-lost')],
+        [1230, repair('quorum-lost')],
+      ];
+      const { messages } = await play({ setup, events, aftermath: 900 });
+      const mails = sentTo('mail', messages);
+      expect(mails.map(describeMessage)).toEqual([
+        ...['critical target.lxd.cluster', 'resolved target.lxd.cluster'],
+        ...['critical ceph.cluster', 'resolved ceph.cluster'],
+      ]);
+      expect(mails[2]?.at).toBeLessThanOrEqual(1110 + 90);
+    },
+  );
 });

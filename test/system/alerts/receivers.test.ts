@@ -11,21 +11,9 @@ import { freePort } from '../../support/free-port.ts';
 import { openInbox } from '../../support/labs/inbox.ts';
 import { describeLab, until } from '../../support/labs/lab.ts';
 import { type AlertLab, ntfyPrograms, programOf } from '../../support/labs/needs.ts';
+import { startNtfy } from '../../support/labs/ntfy.ts';
 import { start } from '../../support/labs/process.ts';
 import { temporaryFile } from '../../support/temporary.ts';
-
-async function startNtfy(program: string) {
-  const address = `127.0.0.1:${await freePort()}`;
-  const server = start('ntfy', program, ['serve', '--config', '/dev/null', '--listen-http', address]);
-  onTestFinished(async () => void (await server.stop()));
-  await until(async () => (await fetch(`http://${address}/v1/health`)).ok, { what: 'ntfy is ready' });
-  const topic = `http://${address}/rack`;
-  const read = async () =>
-    ((await (await fetch(`${topic}/json?poll=1`)).text()).match(/.+/g) ?? []).map(
-      (line) => JSON.parse(line) as { title: string; message: string },
-    );
-  return { topic, read };
-}
 
 /** Evaluates the written rules about the monitoring, with seconds in place of minutes. */
 async function startPrometheus(lab: AlertLab, folder: string, alertmanagerUrl: string): Promise<void> {

@@ -66,9 +66,7 @@ test('the services of one instance name it, and do not wait for a boot that is o
 test('a fault on the path is one incident, whose notification names the service', () => {
   const { hold, read } = begin();
   const result = hold({ instances: [down] });
-  expect(result.verdict.incidents.map(({ title }) => title)).toEqual([
-    `p/web is down, and clients cannot use ${NAME} of p/web`,
-  ]);
+  expect(result.verdict.incidents.map(({ title }) => title)).toEqual([`p/web is down, and clients cannot use ${NAME}`]);
   expect(result.findings.map(({ check }) => check)).toEqual(['InstanceDown', 'ProbePathCut']);
   expect(listDiagnoses(result)).toContainEqual(
     expect.objectContaining({ alert: 'InstanceDown', affected: `clients of ${NAME} of p/web` }),

@@ -1,29 +1,14 @@
 import fc from 'fast-check';
 import { expect, onTestFinished, test } from 'vitest';
 import type { Scenario } from '../../../src/demo/scenario.ts';
-import { findScenario, scenarioGroups, scenarios } from '../../../src/demo/scenarios/index.ts';
+import { findScenario, scenarios } from '../../../src/demo/scenarios/index.ts';
 import { stepsOfFault } from '../../alerts/agreement/recording.ts';
 import { choose } from '../../support/labs/sample.ts';
+import { type Setup, setupOf } from '../../support/scenarios/setups.ts';
 import { passTimeTo } from '../../support/scenarios/simulated-time.ts';
 import { seed } from '../../support/seed.ts';
 import { listDifferences, listSecondStarts, look, type Sight } from './sight.ts';
-import { type Interruption, interruptions, type Setup, Twins } from './twins.ts';
-
-/** These collectors take most of the time of a read, and only the faults of LXD itself need them. */
-const lxd = { collectors: { native: false, buckets: false, images: false, volumes: false, software: false } };
-
-/** The sources that can notice the faults of each group of scenarios. */
-const setups: Readonly<Record<string, Setup>> = {
-  Servers: { lxd, ceph: {}, ovn: {}, frr: {}, bmc: {}, node: {}, dns: {}, haproxy: {}, probes: {} },
-  Hosts: { lxd, node: {} },
-  Hardware: { bmc: {}, ceph: {} },
-  Ceph: { ceph: {} },
-  OVN: { lxd, ovn: {}, probes: {} },
-  Routing: { lxd, frr: {}, probes: {} },
-  Switch: { lxd, switch: {} },
-  LXD: { lxd: {} },
-  Services: { lxd, dns: {}, nsd: {}, unbound: {}, haproxy: {}, nginx: {}, probes: {} },
-};
+import { type Interruption, interruptions, Twins } from './twins.ts';
 
 /** A change around an interruption may be seen this much later. The scenarios whose checks have a longer delay follow. */
 const MAX_DELAY_MS = 150_000;
@@ -42,8 +27,7 @@ interface Plan {
 }
 
 function planOf(scenario: Scenario): Plan {
-  const setup = setups[scenarioGroups.find((group) => group.scenarios.includes(scenario))?.title ?? ''];
-  if (!setup) throw new Error(`the group of ${scenario.name} has no sources`);
+  const setup = setupOf(scenario);
   const plans = fc.record({
     kinds: fc.shuffledSubarray([...interruptions], { minLength: 3 }),
     pauses: fc.array(fc.integer({ min: 60, max: 120 }), { minLength: 2, maxLength: 4 }),

@@ -10,6 +10,7 @@ import { insights } from '../../../src/insights/index.ts';
 import { HttpClient } from '../../../src/protocols/http/client.ts';
 import { sourcesOn } from '../../../src/sources/index.ts';
 import { createLogger } from '../../../src/telemetry/logger.ts';
+import type { Setup } from '../../support/scenarios/setups.ts';
 import {
   finish,
   passTimeTo,
@@ -21,9 +22,6 @@ import { temporaryFolder } from '../../support/temporary.ts';
 
 export const interruptions = ['restart', 'kill', 'reload'] as const;
 export type Interruption = (typeof interruptions)[number];
-
-/** The sources to configure, each with further keys. */
-export type Setup = Readonly<Record<string, object>>;
 
 type Rack = Awaited<ReturnType<typeof startDemoRack>>;
 

@@ -1,0 +1,79 @@
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { parse } from 'yaml';
+import { rulesOf } from '../../alerts/agreement/rule-inputs.ts';
+import type { Series } from '../../alerts/agreement/series.ts';
+import { cause, describeMessage, messagesOf, play, sentTo } from '../../alerts/messages/play.ts';
+import { toTimeline } from '../../alerts/messages/prometheus.ts';
+import { testModelOfAlertmanager } from '../../alerts/messages/real-alertmanager.ts';
+import type { LabelSet } from '../../alerts/shipped.ts';
+import { describeLab } from '../../support/labs/lab.ts';
+
+/** One character per minute: a digit, or `_` without a sample. */
+const seriesOf = (name: string, labels: LabelSet, minutes: string): Series => ({
+  name,
+  labels: { job: 'rackwatch', ...labels },
+  values: [...minutes].flatMap((digit) => Array(4).fill(digit === '_' ? undefined : Number(digit))),
+});
+
+/** @param ranks `_` while its scrapes fail, and `o` for an old release */
+const replica = (instance: string, ranks: string, sources = 'lxd') => [
+  seriesOf('up', { instance }, ranks.replaceAll(/[^_]/g, '1').replaceAll('_', '0')),
+  seriesOf('rackwatch_build_info', { instance }, ranks.replaceAll(/[^_]/g, '1')),
+  seriesOf('rackwatch_replica_rank', { instance, sources }, ranks.replaceAll('o', '_')),
+];
+
+/** @param ids its own id, and its aliases */
+const outage = (instance: string, minutes: string, ids: readonly string[], more: LabelSet = {}) => [
+  seriesOf('rackwatch_outage_info', { instance, outage: `${ids[0]}`, urgency: 'critical', ...more }, minutes),
+  ...ids.map((alias) => seriesOf('rackwatch_outage_alias_info', { instance, outage: `${ids[0]}`, alias }, minutes)),
+];
+
+// biome-ignore format: the minutes are aligned
+const cases = [
+  ['a replica that is cut off reports nothing', [
+    replica('a', '991111111999'), outage('a', '___111111___', ['x']),
+    replica('b', '099999999999'),
+  ], '____________'],
+  ['a replica with another id and urgency takes over', [
+    replica('a', '9999________'), outage('a', '_111________', ['x']),
+    replica('b', '009999999999'), outage('b', '__1111111___', ['y', 'x'], { urgency: 'warning' }),
+  ], '_xxxxxxxxx__'],
+  ['an unrelated outage of the next replica is news', [
+    replica('a', '9999________'), outage('a', '_111________', ['x']),
+    replica('b', '009999999999'), outage('b', '_____1111___', ['y']),
+  ], '_xxxxyyyyy__'],
+  ['a long absence and a slow start end nothing', [
+    replica('a', '99______0099'), outage('a', '_1________11', ['x']),
+  ], '_xxxxxxxxxxx'],
+  ['an outage that has ended unseen is not announced', [
+    replica('a', '__0999999999'), outage('a', '___1________', ['x'], { until: '2026-12-18 10:25 +0000' }),
+  ], '____________'],
+  ['a rollback ends the outage', [
+    replica('a', '9999_ooooooo'), outage('a', '_111________', ['x']),
+  ], '_xxxxx______'],
+  ['a process with other sources does not end it', [
+    replica('a', '2222________'), outage('a', '_111________', ['x']),
+    replica('b', '999999999999', 'bmc'),
+  ], '_xxxxxxxxxxx'],
+] as const;
+
+describeLab('promtool', () => {
+  test.each(cases)('%s', (_, series, expected) => {
+    const rules = rulesOf([{ alertname: 'Outage' }]).map(({ file: __, ...rule }) => rule);
+    const minutes = toTimeline(rules, series.flat()).filter((__, step) => step % 4 === 2);
+    expect(minutes.map((alerts) => alerts.map((alert) => alert['outage']).join('+') || '_').join('')).toBe(expected);
+  });
+
+  test('the routes of 0.6.0 get the outage, and the released alert as early as before', async () => {
+    const { timeline } = await play({ setup: { ceph: {} }, events: [[0, cause('quorum-lost')]], aftermath: 120 });
+    const file = new URL('../../released/31d271f/etc/prometheus/alertmanager.yml', import.meta.url);
+    const pages = sentTo('ntfy-critical', messagesOf(timeline, parse(readFileSync(file, 'utf8'))));
+    expect(pages.map((page) => `${page.at} ${describeMessage(page)}`)).toEqual([
+      '76 critical ceph.cluster',
+      '106 critical CephQuorumLost',
+    ]);
+  });
+});
+
+describeLab('alertmanager', () => testModelOfAlertmanager('alertmanager'));

@@ -1,0 +1,4 @@
+import { testStories } from '../../alerts/messages/stories.ts';
+import { sample } from '../../support/labs/sample.ts';
+
+testStories(sample);

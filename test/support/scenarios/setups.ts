@@ -1,0 +1,29 @@
+import type { Scenario } from '../../../src/demo/scenario.ts';
+import { scenarioGroups } from '../../../src/demo/scenarios/index.ts';
+
+/** The sources to configure, each with further keys. */
+export type Setup = Readonly<Record<string, object>>;
+
+/** These collectors take most of the time of a read, and only the faults of LXD itself need them. */
+export const cheapLxd = {
+  collectors: { native: false, buckets: false, images: false, volumes: false, software: false },
+};
+
+/** The sources that can notice the faults of each group of scenarios. */
+const setups: Readonly<Record<string, Setup>> = {
+  Servers: { lxd: cheapLxd, ceph: {}, ovn: {}, frr: {}, bmc: {}, node: {}, dns: {}, haproxy: {}, probes: {} },
+  Hosts: { lxd: cheapLxd, node: {} },
+  Hardware: { bmc: {}, ceph: {} },
+  Ceph: { ceph: {} },
+  OVN: { lxd: cheapLxd, ovn: {}, probes: {} },
+  Routing: { lxd: cheapLxd, frr: {}, probes: {} },
+  Switch: { lxd: cheapLxd, switch: {} },
+  LXD: { lxd: {} },
+  Services: { lxd: cheapLxd, dns: {}, nsd: {}, unbound: {}, haproxy: {}, nginx: {}, probes: {} },
+};
+
+export function setupOf(scenario: Scenario): Setup {
+  const setup = setups[scenarioGroups.find((group) => group.scenarios.includes(scenario))?.title ?? ''];
+  if (!setup) throw new Error(`the group of ${scenario.name} has no sources`);
+  return setup;
+}

@@ -1,0 +1,3 @@
+import { otherScenarios, testScenarios } from '../../../alerts/messages/scenarios.ts';
+
+testScenarios(otherScenarios.filter((_, index) => index % 2 === 1));

@@ -1,0 +1,4 @@
+import { testStories } from '../../../alerts/messages/stories.ts';
+import { rest } from '../../../support/labs/sample.ts';
+
+testStories(rest);

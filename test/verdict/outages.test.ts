@@ -1,0 +1,113 @@
+import { readFileSync, writeFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { appendAcceptances } from '../../src/verdict/acceptances/files.ts';
+import type { ObservedCluster } from '../insights/targets.ts';
+import { temporaryFile } from '../support/temporary.ts';
+import { start, viewsOf } from './assessing.ts';
+import { instance, lxd } from './small-cluster.ts';
+
+/* test/alerts/messages has the way from these outages to their messages. */
+
+const crashed = { state: 'stopped', lastPowerRunning: false, stopReason: 'itself', autostart: true };
+const withWeb = (more: object = {}) => lxd({ instances: [instance('web', 'a', more)] });
+const silent: ObservedCluster = { lxd: [{ target: 'cluster', up: false, facts: {} }] };
+
+function serve(stateFile = temporaryFile('state')) {
+  let assessment = start(stateFile);
+  let nowMs = Date.UTC(2026, 0);
+  /** Scrapes every 15 s. */
+  const hold = (observed: ObservedCluster, seconds: number, isPending = false) => {
+    const read = () => {
+      nowMs += 15_000;
+      return assessment.reportOutages(assessment.update(viewsOf(structuredClone(observed), isPending), nowMs));
+    };
+    for (let passed = 15; passed < seconds; passed += 15) read();
+    const { explained, outages } = read();
+    return { open: outages.open, isComplete: outages.isComplete, explained: explained.map(({ alert }) => alert) };
+  };
+  const stepClock = (stepMs: number) => {
+    nowMs += stepMs;
+    assessment.followClock(stepMs);
+  };
+  const restart = async (meanwhile?: () => void) => {
+    await assessment.close();
+    meanwhile?.();
+    assessment = start(stateFile);
+  };
+  hold(withWeb(), 60);
+  return { hold, restart, stateFile, stepClock };
+}
+
+test('a crash becomes a warning at its third scrape, with the words of its card', () => {
+  const { hold } = serve();
+  expect(hold(withWeb(crashed), 30)).toMatchObject({ open: [], explained: ['InstanceDown'] });
+  const texts = { title: 'p/web is down', action: 'Start p/web', hint: 'It has stopped by itself', affected: '' };
+  expect(hold(withWeb(crashed), 15).open).toMatchObject([
+    { id: 'instance.p.web', member: 'a', isCritical: false, texts },
+  ]);
+});
+
+test('a crash that has passed explains no later stop', () => {
+  const { hold } = serve();
+  hold(withWeb(crashed), 30);
+  hold(withWeb(), 15);
+  expect(hold(withWeb({ ...crashed, stopReason: undefined }), 15)).toMatchObject({ open: [], explained: [] });
+});
+
+test('many crashes at once are one critical outage', () => {
+  const instances = Array.from({ length: 2000 }, (_, index) => instance(`web${index}`, 'a', crashed));
+  expect(serve().hold(lxd({ instances }), 60).open).toMatchObject([{ id: 'instance.p.web0', isCritical: true }]);
+});
+
+test('a silent source does not end an outage, and its own alert is not explained', () => {
+  const { hold } = serve();
+  hold(withWeb(crashed), 60);
+  const { explained, open } = hold(silent, 900);
+  expect(open).toMatchObject([{ id: 'instance.p.web', endedAtMs: undefined, texts: { title: 'p/web is down' } }]);
+  expect(explained).not.toContain('ClusterSilent');
+  expect(hold(withWeb(), 105).open).toEqual([]);
+});
+
+test('an acceptance ends the outage', () => {
+  const { hold, stateFile } = serve();
+  expect(hold(withWeb(crashed), 60).open).toHaveLength(1);
+  const finding = { check: 'InstanceDown', thing: 'instance.p.web', state: 'broken' } as const;
+  appendAcceptances(stateFile, [{ ...finding, unread: [], untilMs: Date.UTC(2100, 0) }]);
+  expect(hold(withWeb(crashed), 105).open).toEqual([]);
+});
+
+test.each([-3_600_000, 3_600_000])('a step of the clock by %d ms changes neither its start nor its end', (stepMs) => {
+  const { hold, stepClock } = serve();
+  hold(withWeb(crashed), 15);
+  stepClock(stepMs);
+  expect([15, 15].map((seconds) => hold(withWeb(crashed), seconds).open.length)).toEqual([0, 1]);
+  hold(withWeb(), 15);
+  stepClock(stepMs);
+  expect([75, 15].map((seconds) => hold(withWeb(), seconds).open.length)).toEqual([1, 0]);
+});
+
+test('a restart keeps the outage, and reports nothing before its first reads', async () => {
+  const { hold, restart } = serve();
+  const before = structuredClone(hold(withWeb(crashed), 60).open);
+  await restart();
+  expect(hold(withWeb(crashed), 105, true)).toMatchObject({ isComplete: false, open: before });
+  expect(hold(withWeb(crashed), 45)).toMatchObject({ isComplete: true, open: [{ id: before[0]?.id }] });
+});
+
+test.each([undefined, { list: [{ id: 1 }] }])(
+  'stored outages of %j cost neither the finding nor its start',
+  async (outages) => {
+    const { hold, restart, stateFile } = serve();
+    const [{ id, sinceMs } = expect.unreachable()] = hold(withWeb(crashed), 60).open;
+    const file = `${stateFile}.verdict`;
+    await restart(() => writeFileSync(file, JSON.stringify({ ...JSON.parse(readFileSync(file, 'utf8')), outages })));
+    expect(hold(withWeb(crashed), 45).open).toMatchObject([{ id, sinceMs }]);
+  },
+);
+
+test('the message of an offline server warns of the healing', () => {
+  const { open } = serve().hold(lxd({ healingAfterSeconds: 120 }, { b: 'offline' }), 45);
+  expect(open).toMatchObject([
+    { id: 'server.b', isCritical: true, texts: { hint: expect.stringContaining('power off') } },
+  ]);
+});
