@@ -29,22 +29,22 @@ test('each receiver that would have got one of its alerts gets the outage, once'
   expect(checkOutageRoutes(config, 'lxd')).toEqual([]);
 });
 
-test('the printed lines are all that edited routes of 0.6.0 need', () => {
+test('the printed lines are all that edited routes of 0.6.0 need, and take nothing from a team', () => {
   const config = parse(
     readFileSync(new URL('../released/31d271f/etc/prometheus/alertmanager.yml', import.meta.url), 'utf8'),
   );
   const { routes } = config.route;
-  routes.unshift({ matchers: ['component="ceph"'], receiver: 'storage' });
-  config.receivers.push({ name: 'storage', webhook_configs: [{}] });
+  routes.unshift({ matchers: ['project="web"'], receiver: 'team' });
+  config.receivers.push({ name: 'team', webhook_configs: [{}] });
   const changes = checkOutageRoutes(stringify(config), 'lxd');
-  expect(changes.filter(({ reason }) => reason.includes('but not the Outage'))).toMatchObject([
-    { reason: expect.stringMatching(/^storage /) },
-  ]);
+  expect(changes.length).toBeGreaterThan(1);
   for (const { location, suggestedLines } of changes) {
     const added = parse(suggestedLines.join('\n'));
     const [, receiver] = /route to (\S+):/.exec(location) ?? [];
-    if (!receiver) routes.unshift(...added);
     for (const route of routes) if (route.receiver === receiver) route.routes = [...added, ...(route.routes ?? [])];
   }
   expect(checkOutageRoutes(stringify(config), 'lxd')).toEqual([]);
+  const labels = { alertname: 'InstanceDown', severity: 'warning', explained: 'true' };
+  const posts = ['web', 'db'].map((project) => ({ at: 0, labels: { ...labels, project }, isFiring: true }));
+  expect(deliver(posts, 60, config).map(({ receiver }) => receiver)).toEqual(['team']);
 });

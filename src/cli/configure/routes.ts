@@ -68,10 +68,9 @@ export function renderRoute(
   const copies = routes.flatMap((route) => {
     if (route.receiver === NOBODY) return [route];
     const users = channels.filter(({ shippedRoute }) => shippedRoute === route.receiver);
-    return users.flatMap((channel) => {
-      const own = splitByQuietHours({ ...route, receiver: channel.name, continue: true }, channel);
-      return [...own, ...routeCriticalOutages(own, channel)];
-    });
+    return users.flatMap((channel) =>
+      withCriticalOutages(splitByQuietHours({ ...route, receiver: channel.name, continue: true }, channel), channel),
+    );
   });
   const unwanted = severities.filter((severity) => channels.every((channel) => !channel.severities.includes(severity)));
   const rest = unwanted.length > 0 ? [{ matchers: withSeverities(unwanted), receiver: NOBODY }] : [];
@@ -80,9 +79,12 @@ export function renderRoute(
 }
 
 /** A critical outage also stands for warnings, so a receiver that only wants those gets it as one of them. */
-function routeCriticalOutages(own: readonly Route[], { receiver, severities }: Channel): readonly Route[] {
-  if (!severities.includes('warning') || receiver.severities.includes('critical')) return [];
-  return own.map((route) => ({ ...route, matchers: ['alertname="Outage"', 'severity="critical"'] }));
+function withCriticalOutages(own: readonly Route[], { receiver, severities }: Channel): readonly Route[] {
+  if (!severities.includes('warning') || receiver.severities.includes('critical')) return own;
+  return own.flatMap((route) => [
+    { ...route, matchers: [...(route.matchers ?? []), 'alertname!="Outage"'] },
+    { ...route, matchers: ['alertname="Outage"'] },
+  ]);
 }
 
 /** The alert about a failing receiver is critical, but the only working receiver may be one that gets no such alerts. */
