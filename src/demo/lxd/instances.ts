@@ -98,11 +98,11 @@ function describeReachable(instance: DemoInstance, state: RackState) {
 const createdAt = (instance: DemoInstance): number =>
   Date.UTC(2024, 0, 15) + Math.floor(fractionOf(`${instance.uuid}/created`) * 600 * 86_400) * 1000;
 
-function configOf(instance: DemoInstance, { origin, running }: Placement): Record<string, string> {
+function configOf(instance: DemoInstance, { hasCrashed, origin, running }: Placement): Record<string, string> {
   const { cpus, kind, memoryBytes, pinned, stopped, uuid } = instance;
   const gib = memoryBytes / 2 ** 30;
   // An evacuation stops instances that cannot move. LXD records them as running, so that a restore starts them.
-  const wasRunning = running || (pinned && !stopped);
+  const wasRunning = running || (pinned && !stopped && !hasCrashed);
   return {
     // The project `games` does not set boot.autostart. Its instances start with their host if they ran before.
     ...(instance.project === 'games' ? {} : { 'boot.autostart': String(!stopped) }),
