@@ -477,13 +477,13 @@ groups:
       - alert: InstanceDown
         expr: >-
           ((rackwatch_scrapes:instance_failed unless on (cluster) lxd:rackwatch_scrapes:slow or rackwatch_scrapes:instance_failed and rackwatch_scrapes:instance_failed offset 1m
-          or rackwatch_scrapes:instance_down == 1 and on (cluster, project, name, member) ALERTS{alertname="InstanceDown", alertstate="firing"}
+          or rackwatch_scrapes:instance_down == 1 and on (cluster, project, name, member) ALERTS{alertname="InstanceDown", alertstate="firing", explained=""}
           or rackwatch_scrapes:instance_down == 1 and rackwatch_scrapes:instance_down offset 4m == 1 and min_over_time(rackwatch_scrapes:instance_down[4m]) == 1)
           unless on (cluster, project, name) rackwatch_scrapes:lxd_accepted{alert="InstanceDown"})
           * on (cluster, project, name) group_left (explained) topk by (cluster, project, name) (1, lxd:rackwatch_alert_explained_info:speaker{alert="InstanceDown"})
           unless on (cluster, project, name) ALERTS{alertname="InstanceDown", alertstate="firing", explained=""}
           or ignoring (explained) ((rackwatch_scrapes:instance_failed unless on (cluster) lxd:rackwatch_scrapes:slow or rackwatch_scrapes:instance_failed and rackwatch_scrapes:instance_failed offset 1m
-          or rackwatch_scrapes:instance_down == 1 and on (cluster, project, name, member) ALERTS{alertname="InstanceDown", alertstate="firing"}
+          or rackwatch_scrapes:instance_down == 1 and on (cluster, project, name, member) ALERTS{alertname="InstanceDown", alertstate="firing", explained=""}
           or rackwatch_scrapes:instance_down == 1 and rackwatch_scrapes:instance_down offset 4m == 1 and min_over_time(rackwatch_scrapes:instance_down[4m]) == 1)
           unless on (cluster, project, name) rackwatch_scrapes:lxd_accepted{alert="InstanceDown"})
         for: 1m # an instance that restarts itself stops first
@@ -556,12 +556,12 @@ groups:
       - alert: InstanceEndedByItself
         expr: >-
           ((rackwatch_scrapes:instance_ended_by_itself unless on (cluster) lxd:rackwatch_scrapes:slow or rackwatch_scrapes:instance_ended_by_itself and rackwatch_scrapes:instance_ended_by_itself offset 1m
-          or rackwatch_scrapes:instance_ended_by_itself and on (cluster, project, name, member) ALERTS{alertname="InstanceEndedByItself", alertstate="firing"})
+          or rackwatch_scrapes:instance_ended_by_itself and on (cluster, project, name, member) ALERTS{alertname="InstanceEndedByItself", alertstate="firing", explained=""})
           unless on (cluster, project, name) rackwatch_scrapes:lxd_accepted{alert="InstanceEndedByItself"})
           * on (cluster, project, name) group_left (explained) topk by (cluster, project, name) (1, lxd:rackwatch_alert_explained_info:speaker{alert="InstanceEndedByItself"})
           unless on (cluster, project, name) ALERTS{alertname="InstanceEndedByItself", alertstate="firing", explained=""}
           or ignoring (explained) ((rackwatch_scrapes:instance_ended_by_itself unless on (cluster) lxd:rackwatch_scrapes:slow or rackwatch_scrapes:instance_ended_by_itself and rackwatch_scrapes:instance_ended_by_itself offset 1m
-          or rackwatch_scrapes:instance_ended_by_itself and on (cluster, project, name, member) ALERTS{alertname="InstanceEndedByItself", alertstate="firing"})
+          or rackwatch_scrapes:instance_ended_by_itself and on (cluster, project, name, member) ALERTS{alertname="InstanceEndedByItself", alertstate="firing", explained=""})
           unless on (cluster, project, name) rackwatch_scrapes:lxd_accepted{alert="InstanceEndedByItself"})
         for: 1m # an instance that restarts itself stops first
         keep_firing_for: 5m

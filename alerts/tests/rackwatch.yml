@@ -596,7 +596,7 @@ tests:
     input_series:
       - series: 'rackwatch_replica_rank{sources="lxd"}'
         values: '4x90'
-      - series: 'rackwatch_outage_info{outage="server.orilla",member="orilla",urgency="critical",check="MemberOffline",title="orilla is offline",action="Check the power and the console of orilla",affected="web/www"}'
+      - series: 'rackwatch_outage_info{outage="server.orilla",member="orilla",urgency="critical",check="MemberOffline",title="orilla is offline",action="Check the power and the console of orilla",affected="web/www",since="2026-12-18 23:38 +0100"}'
         values: '_x10 1x20 stale _x29 1x30'
       - series: 'rackwatch_member_maintenance{member="abydos"}'
         values: '0x59 1x31'

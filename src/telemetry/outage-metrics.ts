@@ -7,7 +7,7 @@ import { formatLocalTime } from './local-time.ts';
 
 export const outageMetrics = {
   rank: gauge('rackwatch_replica_rank', {
-    help: 'Reachable targets plus 1, or 0 during the start; the replica with the highest value reports the outages.',
+    help: '1 plus the reachable targets and a fraction for known outages, or 0 at the start; the highest replica reports.',
     labels: ['sources'],
   }),
   outage: info('rackwatch_outage_info', {
@@ -32,7 +32,9 @@ export interface OutageReport {
 }
 
 export function emitOutages(emit: Emit, { explained, outages, sources, targets }: OutageReport): void {
-  const rank = outages.isComplete ? 1 + targets.filter(({ up }) => up).length : 0;
+  // Of two that reach as many targets, one may have missed a crash.
+  const knowledge = 1 - 0.5 ** outages.open.length;
+  const rank = outages.isComplete ? 1 + targets.filter(({ up }) => up).length + knowledge : 0;
   emit(outageMetrics.rank, { sources: sources.toSorted().join() }, rank);
   if (!outages.isComplete) return;
   for (const { endedAtMs, id, isCritical, member, sinceMs, texts } of outages.open) {

@@ -86,3 +86,10 @@ async function waitForTargets(prometheus: Prometheus, targets: number, silent: s
   };
   await until(areTargetsUp, { what: 'Prometheus has all targets, and no alert fires' });
 }
+
+/** rackwatch needs half a minute of real time for that. */
+export const untilOutagesAreReported = ({ prometheus }: Messengers): Promise<unknown> =>
+  until(async () => (await prometheus.query('rackwatch_replica_rank > 0')).length, {
+    what: 'rackwatch has started',
+    timeoutMs: 180_000,
+  });

@@ -13,6 +13,8 @@ export interface Fault {
   readonly receiver: 'mail' | 'pager';
   /** Identify the thing. The summary must contain their values. */
   readonly labels: LabelSet;
+  /** The start of the id of the outage that is sent instead of the alert. */
+  readonly outage?: string;
   cause(): Promise<unknown>;
   repair(): Promise<unknown>;
 }
@@ -83,6 +85,7 @@ export const firstFaults: readonly Fault[] = [
     alert: 'MemberOffline',
     receiver: 'pager',
     labels: { member: 'm3' },
+    outage: 'server.m3',
     cause: () => killServer('m3'),
     repair: startCluster,
   },
@@ -95,6 +98,7 @@ export const secondFaults: readonly Fault[] = [
     alert: 'BgpTransitLost',
     receiver: 'pager',
     labels: { afi: 'ipv4' },
+    outage: 'redundancy.bgp_transit',
     cause: () => provider('p2', 'neighbor C4 shutdown'),
     repair: () => provider('p2', 'no neighbor C4 shutdown'),
   },
@@ -103,6 +107,7 @@ export const secondFaults: readonly Fault[] = [
     alert: 'OvnGatewayUnbound',
     receiver: 'pager',
     labels: { network: UNBOUND_NETWORK },
+    outage: `gateway.${UNBOUND_NETWORK}`,
     cause: () =>
       nbctl(
         '--wait=sb',

@@ -111,3 +111,11 @@ test('the message of an offline server warns of the healing', () => {
     { id: 'server.b', isCritical: true, texts: { hint: expect.stringContaining('power off') } },
   ]);
 });
+
+test('an alert does not get ahead of its outage while the check waits', () => {
+  const { lxd: targets = [] } = lxd({}, { b: 'offline' });
+  const answering = { lxd: [...targets, { target: 'b', facts: {} }] };
+  const { hold } = serve();
+  expect(hold(answering, 75)).toMatchObject({ open: [], explained: expect.arrayContaining(['MemberOffline']) });
+  expect(hold(answering, 45).open).toMatchObject([{ id: 'server.b' }]);
+});

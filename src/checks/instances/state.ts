@@ -24,7 +24,7 @@ const ended = held('rackwatch_instance_ended_by_itself');
 
 /** Conditions on the past must not end an alert while scrapes fail. */
 const stillFiring = (alert: string) =>
-  promql`on (${cluster}, project, name, member) ALERTS{alertname="${alert}", alertstate="firing"}`;
+  promql`on (${cluster}, project, name, member) ALERTS{alertname="${alert}", alertstate="firing", explained=""}`;
 
 /** A delay that the operator has set is the only one. */
 const unlessDelayIsSet = (byDefault: Template, plain: Template): Template => ({

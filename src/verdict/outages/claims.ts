@@ -1,9 +1,10 @@
 import type { DatedFinding } from '../../checks/finding.ts';
 import { listAt } from '../../engine/list-at.ts';
+import { thingId } from '../../model/things.ts';
 import { faultKey } from '../clauses.ts';
 import { isLostInstance } from '../states/availability.ts';
 import { findingsOf, type Verdict } from '../verdict.ts';
-import { hasLiveSign, type Outage } from './outage.ts';
+import { GROWTH_MS, hasLiveSign, type Outage } from './outage.ts';
 import { type Case, isFailedServer, isGrave, keysOf, listCases } from './signs.ts';
 
 /** A broken incident, and what the owner has been told about it. */
@@ -27,13 +28,15 @@ export function listClaims(verdict: Verdict, open: readonly Outage[], nowMs: num
   const ending = open.filter((outage) => outage.endedAtMs === undefined && !continued.has(outage));
   // While the servers return from a blackout one by one, nothing knows the causes of what is still missing.
   const silent = findingsOf(verdict).find(({ silence }) => silence);
-  const blind = open.filter((outage) => silent && hasLiveSign(outage, silent.thing) && nowMs < outage.growsUntilMs);
+  const blind = open.filter((outage) => silent && outage.causes.has(silent.thing) && nowMs < outage.growsUntilMs);
   for (const claim of claims) {
     if (claim.isStop) continue;
     const { outages, signs } = claim;
     if (outages.length === 0) outages.push(...blind);
     if (outages.length === 0) outages.push(...ending.filter((outage) => takesOver(claim, outage)));
-    const isNews = (sign: DatedFinding) => isGrave(sign) && !outages.some((outage) => includes(outage, sign, nowMs));
+    const isNews = (sign: DatedFinding) =>
+      isGrave(sign) &&
+      !outages.some((outage) => knows(outage, sign) || blind.includes(outage) || growsBy(outage, sign, claim, nowMs));
     claim.news = outages.length === 0 ? signs : signs.filter(isNews);
   }
   return claims;
@@ -57,12 +60,18 @@ function takesOver(one: Case, outage: Outage): boolean {
   return isAsUrgent(one, outage) && one.incident.losses.some((loss) => isLostInstance(loss) && lost.has(loss.name));
 }
 
-export const knows = ({ signs }: Outage, sign: DatedFinding): boolean => keysOf(sign).some((key) => signs.has(key));
+export function knows({ signs }: Outage, sign: DatedFinding): boolean {
+  const { keys, kind } = sign.subject;
+  // What remains of a lost redundancy, such as one of two address families, has a longer id.
+  const isRest = kind === 'redundancy' && signs.has(thingId(kind, ...keys.slice(0, 1)));
+  return isRest || keysOf(sign).some((key) => signs.has(key));
+}
 
-function includes(outage: Outage, sign: DatedFinding, nowMs: number): boolean {
-  if (knows(outage, sign)) return true;
-  const isFurtherServer = isFailedServer(sign) && outage.id.startsWith('server.');
-  return nowMs < outage.growsUntilMs && !isFurtherServer;
+/** Whether a grave sign is only a late view of the same event. A server is missed sooner than its effects show. */
+function growsBy({ causes, growsUntilMs, id }: Outage, sign: DatedFinding, { incident }: Case, nowMs: number): boolean {
+  if (isFailedServer(sign)) return nowMs < growsUntilMs - GROWTH_MS / 2 && !id.startsWith('server.');
+  const isRelated = (finding: DatedFinding) => causes.has(finding.thing) || isFailedServer(finding);
+  return nowMs < growsUntilMs && incident.findings.some(isRelated);
 }
 
 /** Whether the news of two incidents belong in one message. */

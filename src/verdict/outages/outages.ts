@@ -1,11 +1,12 @@
 import type { AlertSeries } from '../../checks/alert-series.ts';
 import type { CheckInput } from '../../checks/check.ts';
-import type { DatedFinding } from '../../checks/finding.ts';
+import { type DatedFinding, isAbsence } from '../../checks/finding.ts';
 import { listAt } from '../../engine/list-at.ts';
 import { MINUTE_MS } from '../../engine/units.ts';
 import { faultKey } from '../clauses.ts';
+import type { Evaluation } from '../records.ts';
 import { findingsOf, type Verdict } from '../verdict.ts';
-import { type Claim, isSameEvent, knows, listClaims } from './claims.ts';
+import { type Claim, isSameEvent, listClaims } from './claims.ts';
 import type { Cover } from './explained-alerts.ts';
 import {
   CONFIRM_MS,
@@ -17,8 +18,8 @@ import {
   shiftOutage,
   storeOutage,
 } from './outage.ts';
-import { describe, followSigns, followStory, listOwnKeys, predates, prepareDoubts, storyOf } from './progress.ts';
-import { awaitsProbe, indexDelays, isUrgent, keysOf, leaderOf } from './signs.ts';
+import { assign, describe, followSigns, followStory, listOwnKeys, prepareDoubts, storyOf } from './progress.ts';
+import { awaitsProbe, indexDelays, isUrgent, keysOf, leaderOf, listUnconfirmedSigns } from './signs.ts';
 
 /** Longer than its alert, whose id must not become an alias of another outage. */
 const KEEP_ENDED_MS = 5 * MINUTE_MS;
@@ -66,15 +67,16 @@ export class Outages {
       findingsOf(verdict).some(({ isPending }) => isPending) && this.#ageOf(READING) < MAX_FIRST_READ_MS;
     this.isComplete ||= !isReading && this.#ageOf(COMPLETE) >= CONFIRM_MS;
     this.all = this.all.filter(({ endedAtMs = nowMs }) => nowMs - endedAtMs < KEEP_ENDED_MS);
+    const unconfirmed = listUnconfirmedSigns(findingsOf(verdict), nowMs);
     // A fault that has already waited for its check counts from the last update of that wait.
-    for (const { ifConfirmed, sinceMs, thing } of findingsOf(verdict))
-      if (ifConfirmed?.state === 'broken' && nowMs - sinceMs >= CONFIRM_MS / 2) this.#waits.set(thing, nowMs);
+    for (const { sinceMs, thing } of unconfirmed) if (nowMs - sinceMs >= CONFIRM_MS / 2) this.#waits.set(thing, nowMs);
     const claims = listClaims(verdict, this.open, nowMs);
-    if (claims.length + this.all.length === 0) return new Map();
+    if (claims.length + unconfirmed.length + this.all.length === 0) return new Map();
     const delayOf = indexDelays(series, limits);
-    this.#confirm(claims, delayOf, input);
+    this.#confirm(claims, delayOf, { input, verdict });
     const covers = this.#followAll(verdict, claims, !isReading);
-    for (const claim of claims) for (const { key } of this.#listExpected(claim, delayOf)) covers.set(key, 'expected');
+    const expected = [...unconfirmed, ...claims.flatMap((claim) => this.#listExpected(claim, delayOf))];
+    for (const { key } of expected) covers.set(key, 'expected');
     return covers;
   }
 
@@ -97,28 +99,22 @@ export class Outages {
     return this.#nowMs - sinceMs;
   }
 
-  #confirm(claims: readonly Claim[], delayOf: DelayOf, input: CheckInput): void {
+  #confirm(claims: readonly Claim[], delayOf: DelayOf, { input, verdict }: Evaluation): void {
     const listLasting = (claim: Claim, usualMs: number) =>
       claim.news.filter((sign) => this.#ageOf(sign.thing) >= (delayOf(leaderOf(sign, claim)) ?? usualMs));
     for (const claim of claims) {
       if (listLasting(claim, CONFIRM_MS).length === 0) continue;
       if (awaitsProbe(claim, input) && listLasting(claim, 2 * CONFIRM_MS).length === 0) continue;
       const together = claims.filter((other) => listLasting(other, 0).length > 0 && isSameEvent(claim, other));
-      const outage = this.#joinWarning(claim, claims) ?? this.#begin(together);
-      for (const one of together) {
-        const own = one.signs.filter(
-          (sign) => !predates(sign, one, outage) && !one.outages.some((old) => knows(old, sign)),
-        );
-        for (const key of own.flatMap(keysOf)) outage.signs.set(key, undefined);
-        if (!one.outages.includes(outage)) one.outages.push(outage);
-        one.news = [];
-      }
+      const peers = claims.filter(({ card, isStop }) => card === claim.card && !isStop);
+      const outage = this.#joinWarning(claim, peers) ?? this.#begin(together, verdict);
+      outage.isCritical ||= isUrgent(storyOf(peers));
+      for (const one of together) assign(one, outage);
     }
   }
 
   /** A second instance makes the outage of the first one critical, which is a message too. */
-  #joinWarning(claim: Claim, claims: readonly Claim[]): Outage | undefined {
-    const peers = claims.filter(({ card }) => card === claim.card);
+  #joinWarning(claim: Claim, peers: readonly Claim[]): Outage | undefined {
     const warning = peers.flatMap(({ outages }) => outages).find(({ isCritical }) => !isCritical);
     if (!warning || claim.outages.length > 0) return undefined;
     const story = storyOf(peers.filter((peer) => peer === claim || peer.outages.includes(warning)));
@@ -127,7 +123,7 @@ export class Outages {
     return Object.assign(warning, describe(story, [], this.#nowMs));
   }
 
-  #begin(claims: readonly Claim[]): Outage {
+  #begin(claims: readonly Claim[], verdict: Verdict): Outage {
     const story = storyOf(claims);
     const unclaimed = claims.filter(({ outages }) => outages.length === 0);
     const leaders = (unclaimed.length > 0 ? unclaimed : claims).map(({ news }) => news[0] as DatedFinding);
@@ -135,13 +131,17 @@ export class Outages {
     const ageMs = claims.flatMap(({ news }) => news).reduce((max, sign) => Math.max(max, this.#ageOf(sign.thing)), 0);
     let id = thing;
     for (let number = 2; this.open.some((other) => other.id === id); number++) id = `${thing}#${number}`;
+    // One of these may turn out to be the cause.
+    const suspects = findingsOf(verdict).filter(
+      (finding) => isAbsence(finding) && !finding.planned && finding.state !== 'broken',
+    );
     const outage: Outage = {
       id,
       member,
       isCritical: isUrgent(story),
       sinceMs: unclaimed.length > 0 ? storyOf(unclaimed).sinceMs : sinceMs,
       growsUntilMs: this.#nowMs - ageMs + GROWTH_MS,
-      signs: new Map(),
+      signs: new Map(suspects.map((server) => [server.thing, this.#nowMs])),
       ...describe(
         story,
         claims.flatMap(({ outages }) => outages),

@@ -17,6 +17,15 @@ const MAX_ALIASES = 100;
 /** Time in which all servers return after the first one. */
 const BOOT_MS = 5 * MINUTE_MS;
 
+/** Makes the news of an incident a part of the outage. */
+export function assign(claim: Claim, outage: Outage): void {
+  const { outages, signs } = claim;
+  const own = signs.filter((sign) => !predates(sign, claim, outage) && !outages.some((old) => knows(old, sign)));
+  for (const key of own.flatMap(keysOf)) outage.signs.set(key, undefined);
+  if (!outages.includes(outage)) outages.push(outage);
+  claim.news = [];
+}
+
 /** The keys of the signs that belong to this outage, and not to another one of the same incident. */
 export function listOwnKeys(outage: Outage, claim: Claim): readonly string[] {
   const { incident, news, outages, signs } = claim;
@@ -31,7 +40,7 @@ export function listOwnKeys(outage: Outage, claim: Claim): readonly string[] {
 }
 
 /** An instance that was stopped before its server has failed does not keep the outage open. */
-export const predates = (sign: DatedFinding, { signs }: Claim, { sinceMs }: Outage): boolean =>
+const predates = (sign: DatedFinding, { signs }: Claim, { sinceMs }: Outage): boolean =>
   sign.subject.kind === 'instance' && sign !== signs[0] && sign.sinceMs < sinceMs;
 
 /** Returns a function that lists the findings because of which the end of an outage is not proved. */

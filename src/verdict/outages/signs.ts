@@ -11,6 +11,7 @@ import { isOutage } from '../clauses.ts';
 import type { Incident } from '../incidents.ts';
 import { isLostInstance } from '../states/availability.ts';
 import type { Verdict } from '../verdict.ts';
+import { GROWTH_MS } from './outage.ts';
 
 /** A broken incident, with what decides about its outage. */
 export interface Case {
@@ -77,6 +78,15 @@ function listSigns({ causes, findings, losses }: Incident): readonly DatedFindin
   return findings
     .filter((finding) => isOutage(finding) || finding.silence || cutting.has(finding))
     .toSorted((a, b) => rankOf(a) - rankOf(b) || (a.thing < b.thing ? -1 : 1));
+}
+
+/** The findings that become signs when their checks stop waiting. None during a new stop, which may be their cause. */
+export function listUnconfirmedSigns(findings: readonly DatedFinding[], nowMs: number): readonly DatedFinding[] {
+  const waiting = findings.filter(({ ifConfirmed, sinceMs, wait }) => {
+    const isBroken = ifConfirmed?.state === 'broken' || wait?.state === 'degraded';
+    return wait && isBroken && nowMs - sinceMs < wait.afterMs + GROWTH_MS;
+  });
+  return waiting.some(({ mayBeRequested }) => mayBeRequested) ? [] : waiting;
 }
 
 /** The sign whose delay applies to this one. A delay for a lesser fault does not hold back a grave effect. */

@@ -153,6 +153,36 @@ const stories: readonly Story[] = [
     events: [[0, cause('balanced-lost')]],
     mails: [[180, 'critical OvnLoadBalancerDown']],
   },
+  {
+    name: 'a requested stop soon after a crash keeps its delay', setup: lxd,
+    events: [[0, crash('ci/registry')], [200, start('ci/registry')], [400, stop('ci/registry')]],
+    mails: [[0, `warning ${REGISTRY}`], [200, `resolved ${REGISTRY}`], [700, 'warning InstanceDown']],
+  },
+  {
+    name: 'lost copies that the end of a blackout reveals are news', setup: { ...lxd, ...ceph },
+    events: [...during(0, 200, 'all-dark'), [200, cause('copies-lost')]],
+    mails: [[0, 'critical target.lxd.cluster'], [200, `critical ${POOL}`], [200, 'resolved target.lxd.cluster']],
+  },
+  {
+    name: 'a server that fails a minute after another outage is news', setup: { ...lxd, ...ceph }, aftermath: 240,
+    events: [[0, cause('quorum-lost')], [75, kill('langara')]],
+    mails: [[0, `critical ${QUORUM}`], [75, `critical ${LANGARA}`]],
+  },
+  {
+    name: 'of two replicas, the one that has seen the crash reports it', setup: lxd, other: { events: absent(-10, 10) },
+    events: [[0, crash('ci/registry')], ...absent(100, 115)],
+    mails: [[0, `warning ${REGISTRY}`]],
+  },
+  {
+    name: 'crashes of several instances at once are one page', setup: lxd,
+    events: [[0, crash('db/pg1')], [0, crash('db/pg2')], [15, crash('db/pg3')]],
+    mails: [[0, 'critical instance.db.pg1']],
+  },
+  {
+    name: 'the return of one address family is no news', setup: { ...lxd, frr: {} },
+    events: [...during(0, 300, 'transit-lost'), [200, (state) => state.faults.downPeers.delete('192.0.2.1')]],
+    mails: [[0, 'critical redundancy.bgp_transit'], [300, 'resolved redundancy.bgp_transit']],
+  },
 ];
 
 export function testStories(select: Selection): void {

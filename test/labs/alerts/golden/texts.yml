@@ -195,6 +195,11 @@ OperationHangs:
   - value=8h 34m 0s
 OsdLossNotSurvivable:
   - value=1
+Outage:
+  - summary=orilla is offline
+  - "description=Check the power and the console of orilla. Affected: web/www."
+  - runbook_url=/runbooks/MemberOffline.md
+  - fault_period=2026-12-18 23:38 +0100/
 OvnBackendDown:
   - summary=Backend 10.103.0.13:443 on lxd-net7 is offline
   - description=The health check of the load balancer has reported 10.103.0.13:443/tcp on lxd-net7 as offline for five minutes. The other backends take over its requests. Check the service in this instance.

@@ -1,13 +1,12 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { type AlertingStack, startAlertingStack } from '../../../alerts/alerting-stack.ts';
+import { untilOutagesAreReported } from '../../../alerts/messengers.ts';
 import { PAGER_KEY } from '../../../alerts/receivers.ts';
 import { describeLab, until } from '../../../support/labs/lab.ts';
 import { slowdown } from '../../../support/labs/slowdown.ts';
 
 /** Factor by which all intervals are shortened. */
 const SPEED = 20 / slowdown;
-
-const SUMMARY = 'No session with any provider (ipv4) [rack1]';
 
 /** Only waits for messages: rackwatch keeps its own delays here, so their number depends on the machine. */
 describeLab('alertmanager', () => {
@@ -42,38 +41,35 @@ describeLab('alertmanager', () => {
     expect(html).toContain('<a href="https://git.example.net/rackwatch/alerts/runbooks/BmcPsuFailed.md"');
   });
 
-  test('a fault of the demo reaches pager and mail through the shipped rules and routes', async () => {
+  test('an outage of the demo reaches pager and mail through the shipped rules and routes', async () => {
     expect(stack.differences).toEqual([]);
+    await untilOutagesAreReported(stack);
     for (const peer of ['192.0.2.1', '192.0.2.2']) stack.state.faults.downPeers.add(peer);
     const { mails, pages } = stack.inbox;
-    const page = await until(() => pages.find(({ payload }) => payload.class === 'BgpTransitLost'), { what: 'a page' });
-    const mail = await until(() => mails.find(({ text }) => text.includes('/BgpTransitLost.md')), { what: 'a mail' });
+    const page = await until(() => pages.find(({ payload }) => payload.class === 'Outage'), {
+      what: 'a page',
+      timeoutMs: 120_000,
+    });
+    const mail = await until(() => mails.find(({ subject }) => subject === page.payload.summary), { what: 'a mail' });
     expect(page).toMatchObject({
       routing_key: PAGER_KEY,
       event_action: 'trigger',
       payload: {
-        summary: SUMMARY,
+        summary: expect.stringMatching(
+          /^6 BGP sessions are down, and the cluster has no internet access .* \[rack1\]$/,
+        ),
         severity: 'critical',
-        custom_details: { alerts: expect.stringContaining('no internet access') },
+        custom_details: { alerts: expect.stringMatching(/^Check the WAN links.*\nSince \d\d:\d\d .*\nRunbook: /) },
       },
       links: [
-        { text: 'Runbook', href: 'https://git.example.net/rackwatch/alerts/runbooks/BgpTransitLost.md' },
+        { text: 'Runbook', href: 'https://git.example.net/rackwatch/alerts/runbooks/BgpTransitSessionDown.md' },
         {
           text: 'Dashboard',
-          href: expect.stringMatching(/^https:\/\/grafana\.example\.net\/d\/rackwatch-routing\?.*&var-cluster=rack1$/),
+          href: expect.stringMatching(/^https:\/\/grafana\.example\.net\/d\/rackwatch-cluster\?.*&var-cluster=rack1$/),
         },
       ],
     });
     expect(mail.to).toBe('operator@example.net');
-    expect(mail.text).toContain('CRITICAL: No session with any provider (ipv4)');
-  });
-
-  test('the mail about a dead member starts with its alert, and has the overall state', async () => {
-    stack.state.resetAll();
-    stack.state.kill('langara');
-    const findMail = () => stack.inbox.mails.find(({ text }) => text.includes('/MemberOffline.md'));
-    const { text } = await until(findMail, { what: 'a mail about the member' });
-    expect(text.split('\n')[0]).toContain('Member langara is offline');
-    expect(text).toMatch(/\bbroken\b.*\d+.*\blangara\b/);
+    expect(mail.text).toMatch(/^CRITICAL: Check the WAN links, then call the provider\./);
   });
 });

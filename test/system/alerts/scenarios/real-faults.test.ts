@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { type Messengers, startMessengers } from '../../../alerts/messengers.ts';
+import { type Messengers, startMessengers, untilOutagesAreReported } from '../../../alerts/messengers.ts';
 import { type Fault, firstFaults, MOVING_NETWORK, repairSupplies, secondFaults } from '../../../alerts/real-faults.ts';
 import { PAGER_KEY } from '../../../alerts/receivers.ts';
 import { alerts, secondsOf } from '../../../alerts/shipped.ts';
@@ -51,6 +51,7 @@ describeLab(['lxd', 'ceph', 'ovn', 'frr', 'bmc', 'alertmanager'], () => {
       scrapeMs: SCRAPE_MS,
     });
     await silenceInitialFaults(messengers);
+    await untilOutagesAreReported(messengers);
   }, 420_000);
 
   afterAll(async () => {
@@ -59,8 +60,7 @@ describeLab(['lxd', 'ceph', 'ovn', 'frr', 'bmc', 'alertmanager'], () => {
     await stopRack();
   }, 300_000);
 
-  const textOf = (message: Mail | Page): string =>
-    'payload' in message ? (message.payload.custom_details['alerts'] ?? '') : message.text;
+  const textOf = (message: Mail | Page): string => ('payload' in message ? message.payload.summary : message.text);
   const received = (receiver: Fault['receiver']): readonly (Mail | Page)[] =>
     receiver === 'pager' ? messengers.inbox.pages : messengers.inbox.mails;
   /** Messages that list the fault as firing or as resolved. */
@@ -76,7 +76,10 @@ describeLab(['lxd', 'ceph', 'ovn', 'frr', 'bmc', 'alertmanager'], () => {
     for (const { annotations } of await messengers.prometheus.alerts({ alertname: fault.alert, ...fault.labels })) {
       const { summary = '' } = annotations;
       for (const value of Object.values(fault.labels)) expect(summary).toContain(value);
-      summaries.set(summary, fault);
+      const { outage } = fault;
+      const outages = await messengers.prometheus.alerts({ alertname: 'Outage' });
+      const sent = outage ? outages.filter(({ labels }) => labels['outage']?.startsWith(outage)) : [{ annotations }];
+      for (const one of sent) summaries.set(one.annotations['summary'] ?? summary, fault);
     }
   }
 
@@ -89,7 +92,7 @@ describeLab(['lxd', 'ceph', 'ovn', 'frr', 'bmc', 'alertmanager'], () => {
     };
     await until(isReported, {
       what: `notifications of all faults as ${state}`,
-      timeoutMs: 180_000,
+      timeoutMs: 300_000,
     });
   };
   const cause = (faults: readonly Fault[]) =>
@@ -104,7 +107,7 @@ describeLab(['lxd', 'ceph', 'ovn', 'frr', 'bmc', 'alertmanager'], () => {
     expect(messengers.differences).toEqual([]);
   });
 
-  test('the first faults are reported', { timeout: 200_000 }, async () => {
+  test('the first faults are reported', async () => {
     await cause(firstFaults);
     await expectMessages(firstFaults, 'firing');
   });
@@ -113,12 +116,12 @@ describeLab(['lxd', 'ceph', 'ovn', 'frr', 'bmc', 'alertmanager'], () => {
     expect(gatewayOf(await rackwatch.scrape(), MOVING_NETWORK)).toBe('m1');
   });
 
-  test('the pager reports the second of two faults', { timeout: 200_000 }, async () => {
+  test('the pager reports the second of two faults', async () => {
     await cause(secondFaults);
     await expectMessages(secondFaults, 'firing');
   });
 
-  test('repaired faults are reported as resolved', { timeout: 240_000 }, async () => {
+  test('repaired faults are reported as resolved', async () => {
     const faults = [...firstFaults, ...secondFaults];
     // Two faults can have the same repair, which must not run twice at once.
     await Promise.all([...new Set(faults.map(({ repair }) => repair))].map((repair) => repair()));
@@ -134,34 +137,28 @@ describeLab(['lxd', 'ceph', 'ovn', 'frr', 'bmc', 'alertmanager'], () => {
 
   test.each([...firstFaults, ...secondFaults].filter(({ receiver }) => receiver === 'pager'))(
     '$name: pages',
-    async (fault) => {
+    (fault) => {
       const [trigger] = messagesAbout(fault, 'firing') as readonly Page[];
       const [resolve] = messagesAbout(fault, 'resolved') as readonly Page[];
-      const component = alerts.find(({ alert }) => alert === fault.alert)?.labels['component'];
       expect(trigger).toMatchObject({
         routing_key: PAGER_KEY,
         event_action: 'trigger',
         payload: {
-          // The title names the worst alert of the group, which can be that of another network.
           summary: expect.stringMatching(/ \[rack1\]$/),
           severity: 'critical',
-          class: fault.alert,
-          component,
+          class: 'Outage',
         },
       });
       expect(trigger?.at).toBeGreaterThan(causedAt.get(fault) ?? Number.POSITIVE_INFINITY);
       expect(resolve?.dedup_key).toBe(trigger?.dedup_key);
-      // While other alerts of the group fire, its resolution is sent with them.
-      const isResolved = () =>
-        messengers.inbox.pages.some((page) => page.event_action === 'resolve' && page.dedup_key === trigger?.dedup_key);
-      await until(isResolved, { what: 'the page is resolved', timeoutMs: 90_000 });
+      expect(resolve?.event_action).toBe('resolve');
       expect(resolve?.at).toBeGreaterThan(trigger?.at ?? Number.POSITIVE_INFINITY);
     },
   );
 
   /** Time until the notification, and the part of it that consists of shortened waits. */
   const timesOf = (fault: Fault): string => {
-    const { for: wait = '0s' } = alerts.find(({ alert }) => alert === fault.alert) ?? {};
+    const { for: wait = '0s' } = alerts.find(({ alert }) => alert === fault.alert && !fault.outage) ?? {};
     const waits = secondsOf(wait) + GROUP_WAIT[fault.receiver];
     const seconds = ((messagesAbout(fault, 'firing')[0]?.at ?? Number.NaN) - (causedAt.get(fault) ?? 0)) / 1000;
     const shipped = seconds - waits / SPEED + waits;
