@@ -112,10 +112,10 @@ test('the message of an offline server warns of the healing', () => {
   ]);
 });
 
-test('an alert does not get ahead of its outage while the check waits', () => {
+test('an alert is not held back during a long wait of its check', () => {
   const { lxd: targets = [] } = lxd({}, { b: 'offline' });
   const answering = { lxd: [...targets, { target: 'b', facts: {} }] };
   const { hold } = serve();
-  expect(hold(answering, 75)).toMatchObject({ open: [], explained: expect.arrayContaining(['MemberOffline']) });
-  expect(hold(answering, 45).open).toMatchObject([{ id: 'server.b' }]);
+  expect(hold(answering, 75)).toMatchObject({ open: [], explained: [] });
+  expect(hold(answering, 60).open).toMatchObject([{ id: 'server.b' }]);
 });

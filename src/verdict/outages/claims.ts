@@ -26,13 +26,13 @@ export function listClaims(verdict: Verdict, open: readonly Outage[], nowMs: num
   });
   const continued = new Set(claims.flatMap(({ outages }) => outages));
   const ending = open.filter((outage) => outage.endedAtMs === undefined && !continued.has(outage));
-  // While the servers return from a blackout one by one, nothing knows the causes of what is still missing.
-  const silent = findingsOf(verdict).find(({ silence }) => silence);
-  const blind = open.filter((outage) => silent && outage.causes.has(silent.thing) && nowMs < outage.growsUntilMs);
+  // While the servers return from a blackout one by one, the checks cannot tell what else they explain.
+  const lacksServer = findingsOf(verdict).some((finding) => finding.silence || isFailedServer(finding));
+  const blind = open.filter((outage) => lacksServer && nowMs < outage.growsUntilMs && isBlackout(outage));
   for (const claim of claims) {
     if (claim.isStop) continue;
     const { outages, signs } = claim;
-    if (outages.length === 0) outages.push(...blind);
+    if (outages.length === 0 && claim.incident.cause.subject.kind !== 'instance') outages.push(...blind);
     if (outages.length === 0) outages.push(...ending.filter((outage) => takesOver(claim, outage)));
     const isNews = (sign: DatedFinding) =>
       isGrave(sign) &&
@@ -41,6 +41,8 @@ export function listClaims(verdict: Verdict, open: readonly Outage[], nowMs: num
   }
   return claims;
 }
+
+const isBlackout = ({ causes, id }: Outage): boolean => [id, ...causes].some((thing) => thing.startsWith('target.'));
 
 /** After its end, only its own cause continues an outage. */
 function continues(one: Case, outage: Outage): boolean {

@@ -27,8 +27,8 @@ export interface Outage {
   lost: ReadonlySet<string>;
 }
 
-/** Three scrapes at the usual interval, which varies by a second or two. */
-export const CONFIRM_MS = 28_000;
+/** Three scrapes at the usual interval, also if the first one has waited for a silent target. */
+export const CONFIRM_MS = 25_000;
 
 /** A fault that returns within this time continues its outage. */
 export const HOLD_MS = 90_000;

@@ -27,6 +27,9 @@ const KEEP_ENDED_MS = 5 * MINUTE_MS;
 /** A target that nobody scrapes may never be read. */
 const MAX_FIRST_READ_MS = 2 * MINUTE_MS;
 
+/** The shortest delay of the alerts. During a longer wait, one could be held back for an outage that never comes. */
+const MAX_EXPECTED_WAIT_MS = MINUTE_MS;
+
 const READING = 'reading';
 const COMPLETE = 'complete';
 
@@ -67,7 +70,7 @@ export class Outages {
       findingsOf(verdict).some(({ isPending }) => isPending) && this.#ageOf(READING) < MAX_FIRST_READ_MS;
     this.isComplete ||= !isReading && this.#ageOf(COMPLETE) >= CONFIRM_MS;
     this.all = this.all.filter(({ endedAtMs = nowMs }) => nowMs - endedAtMs < KEEP_ENDED_MS);
-    const unconfirmed = listUnconfirmedSigns(findingsOf(verdict), nowMs);
+    const unconfirmed = listUnconfirmedSigns(findingsOf(verdict));
     // A fault that has already waited for its check counts from the last update of that wait.
     for (const { sinceMs, thing } of unconfirmed) if (nowMs - sinceMs >= CONFIRM_MS / 2) this.#waits.set(thing, nowMs);
     const claims = listClaims(verdict, this.open, nowMs);
@@ -75,7 +78,10 @@ export class Outages {
     const delayOf = indexDelays(series, limits);
     this.#confirm(claims, delayOf, { input, verdict });
     const covers = this.#followAll(verdict, claims, !isReading);
-    const expected = [...unconfirmed, ...claims.flatMap((claim) => this.#listExpected(claim, delayOf))];
+    const imminent = unconfirmed.filter(
+      ({ sinceMs, wait }) => Math.max(nowMs - sinceMs, wait?.afterMs ?? 0) < MAX_EXPECTED_WAIT_MS,
+    );
+    const expected = [...imminent, ...claims.flatMap((claim) => this.#listExpected(claim, delayOf))];
     for (const { key } of expected) covers.set(key, 'expected');
     return covers;
   }

@@ -11,7 +11,6 @@ import { isOutage } from '../clauses.ts';
 import type { Incident } from '../incidents.ts';
 import { isLostInstance } from '../states/availability.ts';
 import type { Verdict } from '../verdict.ts';
-import { GROWTH_MS } from './outage.ts';
 
 /** A broken incident, with what decides about its outage. */
 export interface Case {
@@ -81,11 +80,8 @@ function listSigns({ causes, findings, losses }: Incident): readonly DatedFindin
 }
 
 /** The findings that become signs when their checks stop waiting. None during a new stop, which may be their cause. */
-export function listUnconfirmedSigns(findings: readonly DatedFinding[], nowMs: number): readonly DatedFinding[] {
-  const waiting = findings.filter(({ ifConfirmed, sinceMs, wait }) => {
-    const isBroken = ifConfirmed?.state === 'broken' || wait?.state === 'degraded';
-    return wait && isBroken && nowMs - sinceMs < wait.afterMs + GROWTH_MS;
-  });
+export function listUnconfirmedSigns(findings: readonly DatedFinding[]): readonly DatedFinding[] {
+  const waiting = findings.filter(({ ifConfirmed }) => ifConfirmed?.state === 'broken');
   return waiting.some(({ mayBeRequested }) => mayBeRequested) ? [] : waiting;
 }
 

@@ -56,7 +56,9 @@ function findNews(scrapes: readonly Scrape[], { from, isRepair, to }: Phase): Sc
 function judgeAlarms(scrapes: readonly Scrape[], phase: Phase, alarms: readonly Message[]): string | undefined {
   const news = findNews(scrapes, phase);
   const own = alarms.filter(({ at }) => at >= phase.from && at < phase.to);
-  const mayHaveNews = !phase.isRepair || findNews(scrapes, { ...phase, isRepair: false });
+  // A slow check can turn the page red just before the next step.
+  const mayHaveNews =
+    !phase.isRepair || findNews(scrapes, { from: phase.from - MAX_DELAY, to: phase.to, isRepair: false });
   if (own.length > (mayHaveNews ? 1 : 0)) return `too many messages after ${phase.from} s`;
   if (news && !own.some(({ at }) => at > news.at && at <= news.at + MAX_DELAY))
     return `no message in time for the news at ${news.at} s`;

@@ -5,7 +5,7 @@ import { members } from '../../../src/demo/rack.ts';
 import { findScenario } from '../../../src/demo/scenarios/index.ts';
 import type { RackState } from '../../../src/demo/state.ts';
 import { sources } from '../../../src/sources/index.ts';
-import { cause, describeMessage, play, repair, sentTo } from '../../alerts/messages/play.ts';
+import { cause, describeMessage, describePage, play, repair, sentTo } from '../../alerts/messages/play.ts';
 import { type Timeline, toSeries, toTimeline } from '../../alerts/messages/prometheus.ts';
 import type { Event, Recording } from '../../alerts/messages/recording.ts';
 import { describeLab } from '../../support/labs/lab.ts';
@@ -96,9 +96,9 @@ describeLab('promtool', () => {
         [1110, cause('quorum-lost')],
         [1230, repair('quorum-lost')],
       ];
-      const { messages } = await play({ setup, events, aftermath: 900 });
+      const { messages, recording } = await play({ setup, events, aftermath: 900 });
       const mails = sentTo('mail', messages);
-      expect(mails.map(describeMessage)).toEqual([
+      expect(mails.map(describeMessage), describePage(recording)).toEqual([
         ...['critical target.lxd.cluster', 'resolved target.lxd.cluster'],
         ...['critical ceph.cluster', 'resolved ceph.cluster'],
       ]);
