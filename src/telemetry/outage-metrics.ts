@@ -7,7 +7,7 @@ import { formatLocalTime } from './local-time.ts';
 
 export const outageMetrics = {
   rank: gauge('rackwatch_replica_rank', {
-    help: '1 plus the reachable targets and a fraction for known outages, or 0 at the start; the highest replica reports.',
+    help: 'Rank for reporting outages: 0 at the start, then 1 plus reachable targets plus a fraction for outages.',
     labels: ['sources'],
   }),
   outage: info('rackwatch_outage_info', {
