@@ -29,6 +29,15 @@ export const identityOf = ({ expr, thingLabels }: AlertDefinition) => (expr === 
 export const mayBeExplained = ({ alert }: FaultDefinition): boolean =>
   identityOf(alert) !== undefined && (alert.severity === 'critical' || alert.severity === 'warning');
 
+/** Of the findings that an alert reports, those of its own check, if there are any. */
+export function preferOwn(
+  { judgedAs, name }: FaultDefinition,
+  findings: readonly DatedFinding[],
+): readonly DatedFinding[] {
+  const own = findings.filter(({ check }) => check === (judgedAs ?? name));
+  return own.length > 0 ? own : findings;
+}
+
 const alertsOfFindings = new Set(faultsWithoutPromql.map(({ name }) => name));
 
 /** Like `seriesOfFindings`, and also the series of alerts that fire for findings, which `thing` identifies. */

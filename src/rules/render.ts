@@ -27,7 +27,8 @@ export function renderRuleFiles(settings: RuleSettings = {}): readonly RuleFile[
       .map((fault) => renderAlert(fault, settings, context))
       .filter(({ rule }) => !context.limits.isOff(rule.alert ?? ''));
     // A scrape can arrive between two rules. An alert must not see its fault before the explanation.
-    const isExplanation = ({ rule }: CommentedRule) => Number(rule.record === explainedAlerts.render(context));
+    const explanation = explainedAlerts.render(context);
+    const isExplanation = ({ rule }: CommentedRule) => Number(rule.record === explanation);
     const inputs = recordings().toSorted((a, b) => isExplanation(a) - isExplanation(b));
     return { name, comment, groups: [{ name, rules: [...inputs, ...alerts] }] };
   });

@@ -1,4 +1,4 @@
-import { type AlertSeries, hasFindings, listAlertSeries } from '../checks/alert-series.ts';
+import { type AlertSeries, hasFindings, listAlertSeries, preferOwn } from '../checks/alert-series.ts';
 import type { CheckInput } from '../checks/check.ts';
 import type { FaultDefinition, RuleFileName } from '../checks/definition.ts';
 import type { DatedFinding } from '../checks/finding.ts';
@@ -50,8 +50,7 @@ export class AlertPeriods {
 }
 
 /** An alert without a check, such as FrrAllRoutersSilent, needs all its findings, so it begins with the last one. */
-function startOf({ findings }: AlertSeries, { check, judgedAs, name }: FaultDefinition): number {
-  const own = findings.filter((finding) => finding.check === (judgedAs ?? name));
-  const starts = (own.length > 0 ? own : findings).map(({ sinceMs }) => sinceMs);
-  return starts.reduce((a, b) => (check ? Math.min(a, b) : Math.max(a, b)));
+function startOf({ findings }: AlertSeries, fault: FaultDefinition): number {
+  const starts = preferOwn(fault, findings).map(({ sinceMs }) => sinceMs);
+  return starts.reduce((a, b) => (fault.check ? Math.min(a, b) : Math.max(a, b)));
 }

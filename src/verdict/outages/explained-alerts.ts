@@ -1,4 +1,4 @@
-import { type AlertSeries, mayBeExplained } from '../../checks/alert-series.ts';
+import { type AlertSeries, mayBeExplained, preferOwn } from '../../checks/alert-series.ts';
 import type { FaultDefinition, RuleFileName } from '../../checks/definition.ts';
 import { affectsState, type DatedFinding } from '../../checks/finding.ts';
 import { faultsByName } from '../../checks/index.ts';
@@ -51,15 +51,14 @@ export class ExplainedAlerts {
 
 /** Empty if the alert has to notify. One without a check needs all its findings, so each of them explains it. */
 function listCovers(
-  { alert, check, judgedAs, name }: FaultDefinition,
+  fault: FaultDefinition,
   findings: readonly DatedFinding[],
   covers: ReadonlyMap<string, Cover>,
 ): readonly Cover[] {
   const faults = findings.filter((finding) => affectsState(finding) || covers.has(finding.key));
-  const own = faults.filter((finding) => finding.check === (judgedAs ?? name));
-  const all = (own.length > 0 ? own : faults).map(({ key }) => covers.get(key));
+  const all = preferOwn(fault, faults).map(({ key }) => covers.get(key));
   const valid = all
     .filter((cover) => cover !== undefined)
-    .filter((cover) => cover !== 'warning' || alert.severity === 'warning');
-  return valid.length === all.length || !check ? valid : [];
+    .filter((cover) => cover !== 'warning' || fault.alert.severity === 'warning');
+  return valid.length === all.length || !fault.check ? valid : [];
 }

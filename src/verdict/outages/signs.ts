@@ -34,7 +34,7 @@ export const isGrave = (sign: DatedFinding): boolean =>
 export const keysOf = ({ affectsAll, brief, thing }: DatedFinding): readonly string[] =>
   affectsAll && brief ? [thing, brief] : [thing];
 
-export const isCriticalAlert = (name: string): boolean => faultsByName.get(name)?.alert.severity === 'critical';
+const isCriticalAlert = (name: string): boolean => faultsByName.get(name)?.alert.severity === 'critical';
 
 export function isUrgent({ findings, losses }: Incident): boolean {
   const isCritical = (finding: DatedFinding) =>
