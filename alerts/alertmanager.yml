@@ -43,7 +43,7 @@ route:
     # These alerts only mute others.
     - matchers: [severity="none"]
       receiver: nobody
-    # The alert Outage reports these faults.
+    # An outage, the alert of their cause or a maintenance covers these faults.
     - matchers: [explained="true"]
       receiver: nobody
     - matchers: [severity="critical"]
@@ -86,114 +86,33 @@ route:
 #        times: [{ start_time: "08:00", end_time: "18:00" }]
 #        location: Europe/Berlin
 
-# `equal` treats a missing label as empty. So if the source alert sets a label that is listed in `equal`, target alerts
-# without that label are not muted.
+# rackwatch itself knows the causes of its findings. These rules are for alerts that have no finding. `equal` treats a missing
+# label as empty.
 inhibit_rules:
-  # While a member is down or in maintenance, mute warning and info alerts whose label `absent` names that member.
+  # While a member is down or in maintenance: a BMC of /probe, or a gateway, whose label `absent` names that member.
   - source_matchers: [alertname=~"MemberInMaintenance|MemberOffline|MemberHealedAway"]
-    target_matchers: [severity=~"warning|info"]
+    target_matchers: [alertname=~"BmcPoweredOff|OvnGatewayNotPreferred"]
     equal: [cluster, absent]
-  # maintenance="expected" marks alerts that an absent member can cause. Mute them if `member` names the absent member.
+  # The absence of any member can cause these.
   - source_matchers: [alertname=~"MemberInMaintenance|MemberOffline|MemberHealedAway"]
-    target_matchers: [maintenance="expected"]
-    equal: [cluster, member]
-  # If such an alert has no label `absent`, mute it while any member is absent.
-  - source_matchers: [alertname=~"MemberInMaintenance|MemberOffline|MemberHealedAway"]
-    target_matchers: [maintenance="expected", absent=""]
+    target_matchers:
+      - alertname=~"HaproxyServerDown|JoinIncomplete|LinkBusy|MemberLossNotSurvivable|OsdLossNotSurvivable|OvnGatewayNotPreferred|RackwatchReplicaDown"
+      - absent=""
     equal: [cluster]
-  # Without a quorum, the data of Ceph or OVN is outdated. Alerts that count the events of the last half hour are not muted,
-  # because they would outlast the outage and notify after its repair.
-  - source_matchers: [alertname=~"CephSilent|CephQuorumLost"]
-    target_matchers: [component="ceph", severity="warning", alertname!="CephOsdFlapping"]
-    equal: [cluster]
-  - source_matchers: [alertname=~"OvnSilent|OvnDatabaseNoQuorum"]
-    target_matchers: [component="ovn", severity="warning", alertname!~"OvnGatewayMoving|OvnNorthdCrashing|OvnTunnelFlapping"]
-    equal: [cluster]
-  # The remaining rules follow from `mutes` in the definitions of the faults: a cause mutes its effects.
-  - source_matchers: [alertname="AllSourcesSilent"]
-    target_matchers: [alertname=~"ClusterSilent|MemberSilent|CephSilent|OvnSilent|OvnVswitchSilent|FrrAllRoutersSilent|FrrRouterSilent|TargetSilent"]
-    equal: [cluster]
-  - source_matchers: [alertname="AllSourcesSilent"]
-    target_matchers: [alertname=~"ProbeFailing|ProbesCutOff|CephQuorumLost|DnsServiceDown|OvnDatabaseNoQuorum"]
-    equal: [cluster]
-  - source_matchers: [alertname="ClusterSilent"]
-    target_matchers: [alertname="TargetSilent"]
-    equal: [cluster, source]
-  - source_matchers: [alertname="ClusterSilent"]
-    target_matchers: [alertname="TargetSilent", source="node"]
-    equal: [cluster]
-  - source_matchers: [alertname="ClusterSilent"]
-    target_matchers: [alertname="ProbesCutOff"]
-    equal: [cluster]
-  - source_matchers: [alertname="FrrAllRoutersSilent"]
-    target_matchers: [alertname="FrrRouterSilent"]
-    equal: [cluster]
-  - source_matchers: [alertname="HealedMemberStillPowered"]
-    target_matchers: [alertname="MemberHealedAway"]
-    equal: [cluster, member]
   - source_matchers: [alertname="EvacuatedMemberUnreachable"]
     target_matchers: [alertname="MaintenanceOverrun"]
     equal: [cluster, member]
-  - source_matchers: [alertname="StoragePoolFull"]
-    target_matchers: [alertname="StoragePoolNearlyFull"]
-    equal: [cluster, member, pool]
-  - source_matchers: [alertname="DriveFailing"]
-    target_matchers: [alertname=~"DriveWornOut|DriveTooHot"]
-    equal: [cluster, thing]
-  - source_matchers: [alertname=~"CephMonitorDown|CephOsdDown"]
-    target_matchers: [alertname="CephHealthWarning", maintenance="expected"]
-    equal: [cluster]
-  - source_matchers: [alertname=~"CephFilesystemDown|CephWritesRefused|CephObjectsUnfound|CephPgsInactive"]
-    target_matchers: [alertname="CephHealthError"]
-    equal: [cluster]
-  - source_matchers: [alertname="CephFilesystemDown"]
-    target_matchers: [alertname="RedundancyBelowMinimum", part="ceph_mds"]
-    equal: [cluster]
-  - source_matchers: [alertname="CephOsdFull"]
-    target_matchers: [alertname="CephOsdNearlyFull"]
-    equal: [cluster, osd]
-  - source_matchers: [alertname="CephSlowOps"]
-    target_matchers: [alertname="CephHealthWarning", check="SLOW_OPS"]
-    equal: [cluster]
-  - source_matchers: [alertname="OvnDatabaseNoQuorum"]
-    target_matchers: [alertname="OvnDatabaseNoLeader"]
-    equal: [cluster, db]
-  - source_matchers: [alertname=~"LinkDown|MeshLinkDown"]
-    target_matchers: [alertname=~"BondLegLost|MeshBondLegLost"]
-    equal: [cluster, member, device]
-  - source_matchers: [alertname="BgpTransitLost"]
-    target_matchers: [alertname=~"BgpTransitPeerDown|BgpTransitSessionDown"]
-    equal: [cluster, vrf, afi]
-  - source_matchers: [alertname="BgpTransitPeerDown"]
-    target_matchers: [alertname="BgpTransitSessionDown"]
-    equal: [cluster, vrf, afi, peer]
-  - source_matchers: [alertname="BgpTransitSessionDown"]
-    target_matchers: [alertname="BfdSessionDown"]
-    equal: [cluster, router, vrf, peer]
-  - source_matchers: [alertname="PrefixUnreachable"]
-    target_matchers: [alertname="RouteMissing"]
-    equal: [cluster, prefix]
-  - source_matchers: [alertname="DnsServiceDown"]
-    target_matchers: [alertname="RedundancyBelowMinimum", part="anycast_origin"]
-    equal: [cluster]
-  - source_matchers: [alertname="DnsOriginDown"]
-    target_matchers: [alertname=~"UnboundDown|NsdDown"]
-    equal: [cluster, project, name]
-  - source_matchers: [alertname="NsdZoneExpired"]
-    target_matchers: [alertname="DnsAnswerWrong"]
-    equal: [cluster, project, name, zone]
+  # For HAProxy's own exporter.
   - source_matchers: [alertname="HaproxyNoServers"]
-    target_matchers: [alertname=~"HaproxyServerDown|HaproxyErrors"]
+    target_matchers: [alertname=~"HaproxyServerDown|HaproxyErrors", project=""]
     equal: [cluster, project, proxy]
+  # No alerts about the cluster, or the end of a fault that was repaired before the outage would never be sent.
   - source_matchers: [alertname="RackwatchDown"]
     target_matchers: [alertname=~"RackwatchReplicaDown|RackwatchScrapesFailing"]
     equal: [cluster]
   - source_matchers: [alertname="RackwatchDown"]
     target_matchers: [alertname="AlertingInterrupted", name="Prometheus"]
     equal: [cluster]
-  - source_matchers: [alertname="ProbeFailing"]
-    target_matchers: [alertname="ProbeLosingRequests"]
-    equal: [cluster, thing]
 
 receivers:
   - name: nobody

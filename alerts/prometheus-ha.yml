@@ -25,7 +25,6 @@ rule_files:
   - rules/haproxy.yml
   - rules/switch.yml
   - rules/insights.yml
-  - rules/recording.yml
 
 # All Alertmanagers of the cluster. Each Prometheus sends alerts to all of them, and they deduplicate notifications.
 alerting:

@@ -10,7 +10,7 @@ global:
   external_labels:
     cluster: rack1
 
-# Do not use a pattern: it would also load compat-ipmi-exporter.yml, which is only for migrations from ipmi_exporter.
+# Do not use a pattern: it would also load compat-ipmi-exporter.yml and recording.yml, which only keep older names.
 rule_files:
   - rules/rackwatch.yml
   - rules/lxd.yml
@@ -25,7 +25,6 @@ rule_files:
   - rules/haproxy.yml
   - rules/switch.yml
   - rules/insights.yml
-  - rules/recording.yml
 
 # All Alertmanagers of the cluster. Each Prometheus sends alerts to all of them, and they deduplicate notifications.
 alerting:

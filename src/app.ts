@@ -26,12 +26,10 @@ import { describeSetup } from './model/not-verified/setup.ts';
 import { createProcessRegistry } from './telemetry/process-metrics.ts';
 import { emitTarget, emitTimeZone, type ProcessErrors, renderSelfMetrics } from './telemetry/self-metrics.ts';
 import { Assessment, type AssessmentSettings } from './verdict/assessment.ts';
-import { listDiagnoses } from './verdict/diagnoses.ts';
-import { AlertSamples } from './verdict/evidence/alert-samples.ts';
 import { freshSources } from './verdict/preflight/coverage.ts';
 import type { Preflight } from './verdict/preflight/preflight.ts';
 import { UpdateSchedule } from './verdict/update-schedule.ts';
-import { findingsOf, type Verdict } from './verdict/verdict.ts';
+import type { Verdict } from './verdict/verdict.ts';
 
 export interface AppOptions extends ReloadOptions {
   readonly config: Config;
@@ -101,7 +99,6 @@ export class App {
   #rendered: Promise<unknown> = Promise.resolve();
   readonly #assessment: Assessment;
   readonly #updates: UpdateSchedule;
-  readonly #alertSamples = new AlertSamples();
   readonly #scrapes = new ScrapeHistory(LOOKBACK_MS);
 
   constructor(options: AppOptions) {
@@ -341,13 +338,11 @@ export class App {
     if (!includesSelf) this.#updates.soon();
     const [allViews, nowMs] = [this.#pool.views(), this.#now()];
     const evaluation = includesSelf ? this.#updates.run(() => this.#assessment.update(allViews, nowMs)) : undefined;
+    const scraped = includesSelf ? undefined : [...new Set([...filter.sources, ...views.map(({ source }) => source)])];
+    const alerts = this.#assessment.alerts.report(this.#pool.sources, scraped);
     const conclusions = evaluation && {
       verdict: evaluation.verdict,
       ownCertificates: evaluation.input.ownCertificates,
-      diagnoses: listDiagnoses(evaluation),
-      acceptedAlerts: this.#assessment.acceptedAlerts.series,
-      alertPeriods: this.#assessment.alertPeriods.all,
-      outages: this.#assessment.reportOutages(evaluation),
       rebootReadiness: await this.#assessment.rebootAnswers.recent(evaluation),
       emitExpectations: (emit: Emit) => this.#assessment.emitExpectations(emit),
     };
@@ -355,16 +350,19 @@ export class App {
     await yieldIfNeeded();
     const processErrors = this.#options.processErrors?.();
     const isDemo = this.demo !== undefined;
-    const texts = new Map([
-      ...views.map(({ snapshot, source, target }) => [`${source} ${target}`, exposedTexts(snapshot)] as const),
-      ...insights.map(({ insight, text }) => [insight, text ? [text] : []] as const),
-    ]);
-    const kept =
-      evaluation && this.#alertSamples.missingIn(texts, findingsOf(evaluation.verdict), this.#clock.monotonic());
     const chunks = expose([
-      renderSelfMetrics({ views, insights, reload: this.#reloader.state, isDemo, processErrors, conclusions, nowMs }),
-      ...[...texts.values()].flat(),
-      ...(kept ?? []),
+      renderSelfMetrics({
+        views,
+        insights,
+        reload: this.#reloader.state,
+        isDemo,
+        processErrors,
+        conclusions,
+        alerts,
+        nowMs,
+      }),
+      ...views.flatMap(({ snapshot }) => exposedTexts(snapshot)),
+      ...insights.flatMap(({ text }) => text ?? []),
     ]);
     return includesSelf ? [...chunks, Buffer.from(await this.registry.metrics())] : chunks;
   }

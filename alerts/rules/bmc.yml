@@ -1,22 +1,42 @@
 # Generated from src/checks and src/rules by `npm run rules`.
 #
-# Hardware of the servers, as reported by their BMCs. Maintenance mutes only BmcPoweredOff. BMCs of a fleet are
-# scraped separately, so the rules detect lost scrapes for each member.
+# Hardware of the servers, as reported by their BMCs. The PromQL is for the BMCs of `/probe`, which have no findings.
+# They are scraped separately, so the rules detect lost scrapes for each member.
 groups:
+  - name: bmc-history
+    interval: 4m
+    rules:
+      - record: member:bmc_psu_present:seen6h
+        expr: group by (cluster, member, psu, id) (max_over_time(bmc_psu_present[6h]) == 1 or last_over_time(ALERTS{alertname="BmcPsuRemoved"}[6h]))
   - name: bmc
     rules:
+      # What each process of rackwatch finds. While it is absent or starts, and no replica takes over, its series stay
+      # for five minutes, and those of firing alerts until it is back.
+      - record: bmc:rackwatch_alert:held
+        expr: >-
+          label_replace(rackwatch_alert{rule_file="bmc"}, "alertname", "$1", "alert", "(.*)")
+          or (bmc:rackwatch_alert:held and on (cluster, job, instance) last_over_time(rackwatch_replica_rank[5m]) or bmc:rackwatch_alert:held and on (cluster, alertname, adapter, battery, controller, device, fault, id, manager, member, module, nic, number, processor, psu, redundancy, sensor, volume) ALERTS{alertstate="firing"})
+          and on (cluster, job, instance) (up == 0 or rackwatch_replica_rank == 0) unless on (cluster, sources) rackwatch_replica_rank > 0
+      # The same for all replicas, with the label `explained` if another message covers the fault. A new label would
+      # end an alert, so one that has fired stays as it is.
+      - record: bmc:rackwatch_alert:merged
+        expr: >-
+          label_replace(max without (instance, replica, job, alert, rule_file, sources, explained_by, away) (bmc:rackwatch_alert:held) and on (cluster, alertname, adapter, battery, controller, device, fault, id, manager, member, module, nic, number, processor, psu, redundancy, sensor, volume) (
+          bmc:rackwatch_alert:held{explained_by="maintenance"}
+          or bmc:rackwatch_alert:held{explained_by="cause"} unless on (cluster, instance) instance:rackwatch_answers:cut_off
+          or bmc:rackwatch_alert:held{explained_by!=""} and on (cluster, job, instance) (instance:rackwatch_replica_rank:speaker or rackwatch_outage_info and on (cluster, outage) ALERTS{alertname="Outage"})
+          or bmc:rackwatch_alert:held and on (cluster, away) member:rackwatch_alert:away
+          ) unless on (cluster, alertname, adapter, battery, controller, device, fault, id, manager, member, module, nic, number, processor, psu, redundancy, sensor, volume) ALERTS{alertstate="firing", explained=""}, "explained", "true", "", "")
+          or ignoring (explained) max without (instance, replica, job, alert, rule_file, sources, explained_by, away) (bmc:rackwatch_alert:held)
       # Each `rackwatch_scrapes:*` rule records the maximum of all rackwatch replicas. While scrapes fail, it keeps its last
       # values for five minutes (`:lost`). After that, it repeats them for one evaluation every few minutes (`:down`), so that
       # `keep_firing_for` keeps firing alerts active and `for` prevents new ones. See "Failed scrapes" in ../README.md.
       - record: bmc:rackwatch_scrapes:lost
         expr: group by (cluster, member) (last_over_time(bmc_up[5m])) unless on (cluster, member) bmc_up
       - record: bmc:rackwatch_scrapes:down
-        expr: max by (cluster) (up{exporter="rackwatch"} or up{job="rackwatch"} or up and on (cluster, job, instance) last_over_time(rackwatch_build_info[1d])) == 0 unless on (cluster) (last_over_time(rackwatch_build_info[6m]) or last_over_time(bmc:rackwatch_scrapes:down[4m]))
-      - record: rackwatch_scrapes:bmc_chassis_power_on
-        expr: max without (instance, replica, job) (bmc_chassis_power_on) or rackwatch_scrapes:bmc_chassis_power_on and on (cluster, member) bmc:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:bmc_chassis_power_on[5m]) and on (cluster) bmc:rackwatch_scrapes:down
-      # Faults that `rackwatch accept` has accepted. The last line of an alert excludes them.
-      - record: rackwatch_scrapes:bmc_accepted
-        expr: max without (instance, replica, job) (rackwatch_alert_accepted_info) or rackwatch_scrapes:bmc_accepted and on (cluster, member) bmc:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:bmc_accepted[5m]) and on (cluster) bmc:rackwatch_scrapes:down
+        expr: max by (cluster) (up{exporter="rackwatch"} or up{job="rackwatch"} or up and on (cluster, job, instance) instance:rackwatch_scrapes:success_ratio2m) == 0 unless on (cluster) (last_over_time(rackwatch_build_info[6m]) or last_over_time(bmc:rackwatch_scrapes:down[2m30s]))
+      - record: rackwatch_scrapes:foreign_bmc_chassis_power_on
+        expr: max without (instance, replica, job) (bmc_chassis_power_on unless on (cluster, job, instance) rackwatch_replica_rank) or rackwatch_scrapes:foreign_bmc_chassis_power_on and on (cluster, member) bmc:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:foreign_bmc_chassis_power_on[5m]) and on (cluster) bmc:rackwatch_scrapes:down
       # The time zone of rackwatch, also while it is down. See "Times in messages" in ../README.md.
       - record: bmc:rackwatch_utc_offset_seconds:last
         expr: topk by (cluster) (1, max by (cluster, utc_offset) (rackwatch_utc_offset_seconds)) or on (cluster) bmc:rackwatch_utc_offset_seconds:last and on (cluster) up
@@ -24,28 +44,28 @@ groups:
       # next one finds the repair.
       - record: rackwatch_scrapes:bmc_period
         expr: max without (instance, replica, job) ((rackwatch_alert_last_seen_timestamp_seconds{rule_file="bmc"} + clamp_max(idelta(rackwatch_alert_last_seen_timestamp_seconds{rule_file="bmc"}[5m]), 120) or rackwatch_alert_last_seen_timestamp_seconds{rule_file="bmc"}) + on (cluster) group_left (utc_offset) bmc:rackwatch_utc_offset_seconds:last) or rackwatch_scrapes:bmc_period and on (cluster, member) bmc:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:bmc_period[5m]) and on (cluster) bmc:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:bmc_psu_failed
-        expr: max without (instance, replica, job) ({__name__=~"bmc_psu_(failed|configuration_error)"}) or rackwatch_scrapes:bmc_psu_failed and on (cluster, member) bmc:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:bmc_psu_failed[5m]) and on (cluster) bmc:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:bmc_psu_input_lost
-        expr: max without (instance, replica, job) ({__name__=~"bmc_psu_(input_lost|input_out_of_range)"}) or rackwatch_scrapes:bmc_psu_input_lost and on (cluster, member) bmc:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:bmc_psu_input_lost[5m]) and on (cluster) bmc:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:bmc_psu_failure_predicted
-        expr: max without (instance, replica, job) (bmc_psu_failure_predicted) or rackwatch_scrapes:bmc_psu_failure_predicted and on (cluster, member) bmc:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:bmc_psu_failure_predicted[5m]) and on (cluster) bmc:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:bmc_psu_present
-        expr: max without (instance, replica, job) (bmc_psu_present) or rackwatch_scrapes:bmc_psu_present and on (cluster, member) bmc:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:bmc_psu_present[5m]) and on (cluster) bmc:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:bmc_drive_health
-        expr: max without (instance, replica, job) (bmc_drive_health) or rackwatch_scrapes:bmc_drive_health and on (cluster, member) bmc:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:bmc_drive_health[5m]) and on (cluster) bmc:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:bmc_drive_life_left_ratio
-        expr: max without (instance, replica, job) (bmc_drive_life_left_ratio) or rackwatch_scrapes:bmc_drive_life_left_ratio and on (cluster, member) bmc:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:bmc_drive_life_left_ratio[5m]) and on (cluster) bmc:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:bmc_part_unhealthy
-        expr: max without (instance, replica, job) ({__name__=~"bmc_(memory|processor|storage_controller|volume|battery|manager|pcie_device|network_adapter|nic|redundancy)_health", state=~"warning|critical"}) or rackwatch_scrapes:bmc_part_unhealthy and on (cluster, member) bmc:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:bmc_part_unhealthy[5m]) and on (cluster) bmc:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:bmc_system_unhealthy
-        expr: max without (instance, replica, job) ({__name__=~"bmc_(system|chassis)_health", state=~"warning|critical"}) or rackwatch_scrapes:bmc_system_unhealthy and on (cluster, member) bmc:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:bmc_system_unhealthy[5m]) and on (cluster) bmc:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:bmc_chassis_fault
-        expr: max without (instance, replica, job) (bmc_chassis_fault) or rackwatch_scrapes:bmc_chassis_fault and on (cluster, member) bmc:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:bmc_chassis_fault[5m]) and on (cluster) bmc:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:bmc_intrusion
-        expr: max without (instance, replica, job) (bmc_intrusion) or rackwatch_scrapes:bmc_intrusion and on (cluster, member) bmc:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:bmc_intrusion[5m]) and on (cluster) bmc:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:bmc_state
-        expr: max without (instance, replica, job) (bmc_discrete_state) or rackwatch_scrapes:bmc_state and on (cluster, member) bmc:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:bmc_state[5m]) and on (cluster) bmc:rackwatch_scrapes:down
+      - record: rackwatch_scrapes:foreign_bmc_psu_failed
+        expr: max without (instance, replica, job) ({__name__=~"bmc_psu_(failed|configuration_error)"} unless on (cluster, job, instance) rackwatch_replica_rank) or rackwatch_scrapes:foreign_bmc_psu_failed and on (cluster, member) bmc:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:foreign_bmc_psu_failed[5m]) and on (cluster) bmc:rackwatch_scrapes:down
+      - record: rackwatch_scrapes:foreign_bmc_psu_input_lost
+        expr: max without (instance, replica, job) ({__name__=~"bmc_psu_(input_lost|input_out_of_range)"} unless on (cluster, job, instance) rackwatch_replica_rank) or rackwatch_scrapes:foreign_bmc_psu_input_lost and on (cluster, member) bmc:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:foreign_bmc_psu_input_lost[5m]) and on (cluster) bmc:rackwatch_scrapes:down
+      - record: rackwatch_scrapes:foreign_bmc_psu_failure_predicted
+        expr: max without (instance, replica, job) (bmc_psu_failure_predicted unless on (cluster, job, instance) rackwatch_replica_rank) or rackwatch_scrapes:foreign_bmc_psu_failure_predicted and on (cluster, member) bmc:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:foreign_bmc_psu_failure_predicted[5m]) and on (cluster) bmc:rackwatch_scrapes:down
+      - record: rackwatch_scrapes:foreign_bmc_psu_present
+        expr: max without (instance, replica, job) (bmc_psu_present unless on (cluster, job, instance) rackwatch_replica_rank) or rackwatch_scrapes:foreign_bmc_psu_present and on (cluster, member) bmc:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:foreign_bmc_psu_present[5m]) and on (cluster) bmc:rackwatch_scrapes:down
+      - record: rackwatch_scrapes:foreign_bmc_drive_health
+        expr: max without (instance, replica, job) (bmc_drive_health unless on (cluster, job, instance) rackwatch_replica_rank) or rackwatch_scrapes:foreign_bmc_drive_health and on (cluster, member) bmc:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:foreign_bmc_drive_health[5m]) and on (cluster) bmc:rackwatch_scrapes:down
+      - record: rackwatch_scrapes:foreign_bmc_drive_life_left_ratio
+        expr: max without (instance, replica, job) (bmc_drive_life_left_ratio unless on (cluster, job, instance) rackwatch_replica_rank) or rackwatch_scrapes:foreign_bmc_drive_life_left_ratio and on (cluster, member) bmc:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:foreign_bmc_drive_life_left_ratio[5m]) and on (cluster) bmc:rackwatch_scrapes:down
+      - record: rackwatch_scrapes:foreign_bmc_part_unhealthy
+        expr: max without (instance, replica, job) ({__name__=~"bmc_(memory|processor|storage_controller|volume|battery|manager|pcie_device|network_adapter|nic|redundancy)_health", state=~"warning|critical"} unless on (cluster, job, instance) rackwatch_replica_rank) or rackwatch_scrapes:foreign_bmc_part_unhealthy and on (cluster, member) bmc:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:foreign_bmc_part_unhealthy[5m]) and on (cluster) bmc:rackwatch_scrapes:down
+      - record: rackwatch_scrapes:foreign_bmc_system_unhealthy
+        expr: max without (instance, replica, job) ({__name__=~"bmc_(system|chassis)_health", state=~"warning|critical"} unless on (cluster, job, instance) rackwatch_replica_rank) or rackwatch_scrapes:foreign_bmc_system_unhealthy and on (cluster, member) bmc:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:foreign_bmc_system_unhealthy[5m]) and on (cluster) bmc:rackwatch_scrapes:down
+      - record: rackwatch_scrapes:foreign_bmc_chassis_fault
+        expr: max without (instance, replica, job) (bmc_chassis_fault unless on (cluster, job, instance) rackwatch_replica_rank) or rackwatch_scrapes:foreign_bmc_chassis_fault and on (cluster, member) bmc:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:foreign_bmc_chassis_fault[5m]) and on (cluster) bmc:rackwatch_scrapes:down
+      - record: rackwatch_scrapes:foreign_bmc_intrusion
+        expr: max without (instance, replica, job) (bmc_intrusion unless on (cluster, job, instance) rackwatch_replica_rank) or rackwatch_scrapes:foreign_bmc_intrusion and on (cluster, member) bmc:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:foreign_bmc_intrusion[5m]) and on (cluster) bmc:rackwatch_scrapes:down
+      - record: rackwatch_scrapes:foreign_bmc_state
+        expr: max without (instance, replica, job) (bmc_discrete_state unless on (cluster, job, instance) rackwatch_replica_rank) or rackwatch_scrapes:foreign_bmc_state and on (cluster, member) bmc:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:foreign_bmc_state[5m]) and on (cluster) bmc:rackwatch_scrapes:down
       - record: rackwatch_scrapes:bmc_info
         expr: max without (instance, replica, job) (bmc_info) or rackwatch_scrapes:bmc_info and on (cluster, member) bmc:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:bmc_info[5m]) and on (cluster) bmc:rackwatch_scrapes:down
       - record: rackwatch_scrapes:bmc_bios_info
@@ -54,36 +74,25 @@ groups:
         expr: >-
           max by (cluster, member, part, version) (rackwatch_scrapes:bmc_bios_info)
           * on (cluster, member) group_left (manufacturer, product) topk by (cluster, member) (1, rackwatch_scrapes:bmc_info{product!=""})
-      - record: rackwatch_scrapes:bmc_sensor_state
-        expr: max without (instance, replica, job) (bmc_sensor_state) or rackwatch_scrapes:bmc_sensor_state and on (cluster, member) bmc:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:bmc_sensor_state[5m]) and on (cluster) bmc:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:bmc_log_recent_faults
-        expr: max without (instance, replica, job) (bmc_log_recent_faults) or rackwatch_scrapes:bmc_log_recent_faults and on (cluster, member) bmc:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:bmc_log_recent_faults[5m]) and on (cluster) bmc:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:bmc_finding
-        expr: max without (instance, replica, job) (max without (part, state) (rackwatch_finding{state!~"unknown|accepted"})) or rackwatch_scrapes:bmc_finding and on (cluster, member) bmc:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:bmc_finding[5m]) and on (cluster) bmc:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:bmc_log_entries
-        expr: max without (instance, replica, job) (bmc_log_entries) or rackwatch_scrapes:bmc_log_entries and on (cluster, member) bmc:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:bmc_log_entries[5m]) and on (cluster) bmc:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:bmc_sel_events
-        expr: max without (instance, replica, job) (bmc_sel_events_total) or rackwatch_scrapes:bmc_sel_events and on (cluster, member) bmc:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:bmc_sel_events[5m]) and on (cluster) bmc:rackwatch_scrapes:down
+      - record: rackwatch_scrapes:foreign_bmc_sensor_state
+        expr: max without (instance, replica, job) (bmc_sensor_state unless on (cluster, job, instance) rackwatch_replica_rank) or rackwatch_scrapes:foreign_bmc_sensor_state and on (cluster, member) bmc:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:foreign_bmc_sensor_state[5m]) and on (cluster) bmc:rackwatch_scrapes:down
+      - record: rackwatch_scrapes:foreign_bmc_log_recent_faults
+        expr: max without (instance, replica, job) (bmc_log_recent_faults unless on (cluster, job, instance) rackwatch_replica_rank) or rackwatch_scrapes:foreign_bmc_log_recent_faults and on (cluster, member) bmc:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:foreign_bmc_log_recent_faults[5m]) and on (cluster) bmc:rackwatch_scrapes:down
+      - record: rackwatch_scrapes:foreign_bmc_log_entries
+        expr: max without (instance, replica, job) (bmc_log_entries unless on (cluster, job, instance) rackwatch_replica_rank) or rackwatch_scrapes:foreign_bmc_log_entries and on (cluster, member) bmc:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:foreign_bmc_log_entries[5m]) and on (cluster) bmc:rackwatch_scrapes:down
+      - record: rackwatch_scrapes:foreign_bmc_sel_events
+        expr: max without (instance, replica, job) (bmc_sel_events_total unless on (cluster, job, instance) rackwatch_replica_rank) or rackwatch_scrapes:foreign_bmc_sel_events and on (cluster, member) bmc:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:foreign_bmc_sel_events[5m]) and on (cluster) bmc:rackwatch_scrapes:down
       - record: rackwatch_scrapes:bmc_sel_free_bytes
         expr: max without (instance, replica, job) (bmc_sel_free_bytes) or rackwatch_scrapes:bmc_sel_free_bytes and on (cluster, member) bmc:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:bmc_sel_free_bytes[5m]) and on (cluster) bmc:rackwatch_scrapes:down
       - record: rackwatch_scrapes:bmc_sel_overwrites
         expr: max without (instance, replica, job) (bmc_sel_overwrites) or rackwatch_scrapes:bmc_sel_overwrites and on (cluster, member) bmc:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:bmc_sel_overwrites[5m]) and on (cluster) bmc:rackwatch_scrapes:down
-      # The alerts whose findings an outage reports. They get the label `explained`, unless they have fired without it.
-      - record: bmc:rackwatch_alert_explained_info:speaker
-        expr: >-
-          (rackwatch_alert_explained_info{rule_file="bmc"}
-          or bmc:rackwatch_alert_explained_info:speaker unless on (cluster, job, instance) rackwatch_replica_rank > 0) and on (cluster, job, instance) instance:rackwatch_replica_rank:speaker
 
       - alert: BmcPoweredOff
         expr: >-
-          ((rackwatch_scrapes:bmc_chassis_power_on == 0)
-          unless on (cluster, member) rackwatch_scrapes:bmc_accepted{alert="BmcPoweredOff"})
-          * on (cluster, member) group_left (explained) topk by (cluster, member) (1, bmc:rackwatch_alert_explained_info:speaker{alert="BmcPoweredOff"})
-          unless on (cluster, member) ALERTS{alertname="BmcPoweredOff", alertstate="firing", explained=""}
-          or ignoring (explained) ((rackwatch_scrapes:bmc_chassis_power_on == 0)
-          unless on (cluster, member) rackwatch_scrapes:bmc_accepted{alert="BmcPoweredOff"})
+          rackwatch_scrapes:foreign_bmc_chassis_power_on == 0
+          or on (cluster, member) bmc:rackwatch_alert:merged{alertname="BmcPoweredOff"}
         for: 5m # a power cycle takes a minute
-        keep_firing_for: 5m
+        keep_firing_for: 3m
         labels: { severity: warning, component: hardware, absent: "{{ $labels.member }}", scope: member }
         annotations:
           summary: "{{ $labels.member }} is switched off"
@@ -111,14 +120,10 @@ groups:
 
       - alert: BmcPsuFailed
         expr: >-
-          ((rackwatch_scrapes:bmc_psu_failed == 1)
-          unless on (cluster, member, psu, id) rackwatch_scrapes:bmc_accepted{alert="BmcPsuFailed"})
-          * on (cluster, member, psu, id) group_left (explained) topk by (cluster, member, psu, id) (1, bmc:rackwatch_alert_explained_info:speaker{alert="BmcPsuFailed"})
-          unless on (cluster, member, psu, id) ALERTS{alertname="BmcPsuFailed", alertstate="firing", explained=""}
-          or ignoring (explained) ((rackwatch_scrapes:bmc_psu_failed == 1)
-          unless on (cluster, member, psu, id) rackwatch_scrapes:bmc_accepted{alert="BmcPsuFailed"})
+          rackwatch_scrapes:foreign_bmc_psu_failed == 1
+          or on (cluster, member, psu, id) bmc:rackwatch_alert:merged{alertname="BmcPsuFailed"}
         for: 2m # two readings of the BMC
-        keep_firing_for: 5m
+        keep_firing_for: 3m
         labels: { severity: warning, component: hardware }
         annotations:
           summary: Power supply {{ $labels.psu }} of {{ $labels.member }} has failed
@@ -139,14 +144,10 @@ groups:
 
       - alert: BmcPsuInputLost
         expr: >-
-          ((rackwatch_scrapes:bmc_psu_input_lost == 1)
-          unless on (cluster, member, psu, id) rackwatch_scrapes:bmc_accepted{alert="BmcPsuInputLost"})
-          * on (cluster, member, psu, id) group_left (explained) topk by (cluster, member, psu, id) (1, bmc:rackwatch_alert_explained_info:speaker{alert="BmcPsuInputLost"})
-          unless on (cluster, member, psu, id) ALERTS{alertname="BmcPsuInputLost", alertstate="firing", explained=""}
-          or ignoring (explained) ((rackwatch_scrapes:bmc_psu_input_lost == 1)
-          unless on (cluster, member, psu, id) rackwatch_scrapes:bmc_accepted{alert="BmcPsuInputLost"})
+          rackwatch_scrapes:foreign_bmc_psu_input_lost == 1
+          or on (cluster, member, psu, id) bmc:rackwatch_alert:merged{alertname="BmcPsuInputLost"}
         for: 2m # ignores the switchover of a transfer switch, and short voltage drops
-        keep_firing_for: 5m
+        keep_firing_for: 3m
         labels: { severity: warning, component: hardware }
         annotations:
           summary: Power supply {{ $labels.psu }} of {{ $labels.member }} has no input power
@@ -167,14 +168,10 @@ groups:
 
       - alert: BmcPsuFailurePredicted
         expr: >-
-          ((rackwatch_scrapes:bmc_psu_failure_predicted == 1)
-          unless on (cluster, member, psu, id) rackwatch_scrapes:bmc_accepted{alert="BmcPsuFailurePredicted"})
-          * on (cluster, member, psu, id) group_left (explained) topk by (cluster, member, psu, id) (1, bmc:rackwatch_alert_explained_info:speaker{alert="BmcPsuFailurePredicted"})
-          unless on (cluster, member, psu, id) ALERTS{alertname="BmcPsuFailurePredicted", alertstate="firing", explained=""}
-          or ignoring (explained) ((rackwatch_scrapes:bmc_psu_failure_predicted == 1)
-          unless on (cluster, member, psu, id) rackwatch_scrapes:bmc_accepted{alert="BmcPsuFailurePredicted"})
+          rackwatch_scrapes:foreign_bmc_psu_failure_predicted == 1
+          or on (cluster, member, psu, id) bmc:rackwatch_alert:merged{alertname="BmcPsuFailurePredicted"}
         for: 15m # the cause may be a single reading of a fan or a temperature
-        keep_firing_for: 5m
+        keep_firing_for: 3m
         labels: { severity: warning, component: hardware }
         annotations:
           summary: Power supply {{ $labels.psu }} of {{ $labels.member }} predicts its failure
@@ -196,18 +193,11 @@ groups:
       # because a query over the whole absence would read weeks of samples at each evaluation.
       - alert: BmcPsuRemoved
         expr: >-
-          ((rackwatch_scrapes:bmc_psu_present == 0
-          and on (cluster, member, psu, id) (max_over_time(bmc_psu_present[6h]) == 1 or last_over_time(ALERTS{alertname="BmcPsuRemoved"}[6h])
-          or last_over_time(rackwatch_alert_accepted_info{alert="BmcPsuRemoved"}[6h])))
-          unless on (cluster, member, psu, id) rackwatch_scrapes:bmc_accepted{alert="BmcPsuRemoved"})
-          * on (cluster, member, psu, id) group_left (explained) topk by (cluster, member, psu, id) (1, bmc:rackwatch_alert_explained_info:speaker{alert="BmcPsuRemoved"})
-          unless on (cluster, member, psu, id) ALERTS{alertname="BmcPsuRemoved", alertstate="firing", explained=""}
-          or ignoring (explained) ((rackwatch_scrapes:bmc_psu_present == 0
-          and on (cluster, member, psu, id) (max_over_time(bmc_psu_present[6h]) == 1 or last_over_time(ALERTS{alertname="BmcPsuRemoved"}[6h])
-          or last_over_time(rackwatch_alert_accepted_info{alert="BmcPsuRemoved"}[6h])))
-          unless on (cluster, member, psu, id) rackwatch_scrapes:bmc_accepted{alert="BmcPsuRemoved"})
+          rackwatch_scrapes:foreign_bmc_psu_present == 0
+          and on (cluster, member, psu, id) member:bmc_psu_present:seen6h
+          or on (cluster, member, psu, id) bmc:rackwatch_alert:merged{alertname="BmcPsuRemoved"}
         for: 15m # time to exchange a power supply
-        keep_firing_for: 5m
+        keep_firing_for: 3m
         labels: { severity: warning, component: hardware }
         annotations:
           summary: Power supply {{ $labels.psu }} of {{ $labels.member }} is missing
@@ -230,16 +220,11 @@ groups:
       # Aggregated over the two states that are not healthy.
       - alert: BmcDriveUnhealthy
         expr: >-
-          ((max without (state) (rackwatch_scrapes:bmc_drive_health{state=~"warning|critical"}) == 1
-          or rackwatch_scrapes:bmc_drive_life_left_ratio < 0.1)
-          unless on (cluster, member, id) rackwatch_scrapes:bmc_accepted{alert="BmcDriveUnhealthy"})
-          * on (cluster, member, id) group_left (explained) topk by (cluster, member, id) (1, bmc:rackwatch_alert_explained_info:speaker{alert="BmcDriveUnhealthy"})
-          unless on (cluster, member, id) ALERTS{alertname="BmcDriveUnhealthy", alertstate="firing", explained=""}
-          or ignoring (explained) ((max without (state) (rackwatch_scrapes:bmc_drive_health{state=~"warning|critical"}) == 1
-          or rackwatch_scrapes:bmc_drive_life_left_ratio < 0.1)
-          unless on (cluster, member, id) rackwatch_scrapes:bmc_accepted{alert="BmcDriveUnhealthy"})
+          max without (state) (rackwatch_scrapes:foreign_bmc_drive_health{state=~"warning|critical"}) == 1
+          or rackwatch_scrapes:foreign_bmc_drive_life_left_ratio < 0.1
+          or on (cluster, member, id) bmc:rackwatch_alert:merged{alertname="BmcDriveUnhealthy"}
         for: 5m # two readings of a slow BMC
-        keep_firing_for: 5m
+        keep_firing_for: 3m
         labels: { severity: warning, component: hardware }
         annotations:
           summary: Drive {{ range printf "topk(1, group by (member, drive, serial, bay, daemons) (rackwatch_drive_info{cluster=%q, member=%q, id=%q}))" $labels.cluster $labels.member $labels.id | query }}{{ or .Labels.serial $labels.drive }}{{ with .Labels.bay }} in {{ if not (match "(?i)bay|slot" .) }}bay {{ end }}{{ . }}{{ end }}{{ with .Labels.member }} of {{ . }}{{ end }}{{ with .Labels.daemons }} ({{ . }}){{ end }}{{ else }}{{ $labels.drive }} of {{ $labels.member }}{{ end }} is not healthy
@@ -261,14 +246,10 @@ groups:
       # Aggregated over the two states that are not healthy.
       - alert: BmcPartUnhealthy
         expr: >-
-          ((max without (state) (rackwatch_scrapes:bmc_part_unhealthy) == 1)
-          unless on (cluster, member, id, module, processor, controller, volume, battery, manager, device, adapter, nic, redundancy) rackwatch_scrapes:bmc_accepted{alert="BmcPartUnhealthy"})
-          * on (cluster, member, id, module, processor, controller, volume, battery, manager, device, adapter, nic, redundancy) group_left (explained) topk by (cluster, member, id, module, processor, controller, volume, battery, manager, device, adapter, nic, redundancy) (1, bmc:rackwatch_alert_explained_info:speaker{alert="BmcPartUnhealthy"})
-          unless on (cluster, member, id, module, processor, controller, volume, battery, manager, device, adapter, nic, redundancy) ALERTS{alertname="BmcPartUnhealthy", alertstate="firing", explained=""}
-          or ignoring (explained) ((max without (state) (rackwatch_scrapes:bmc_part_unhealthy) == 1)
-          unless on (cluster, member, id, module, processor, controller, volume, battery, manager, device, adapter, nic, redundancy) rackwatch_scrapes:bmc_accepted{alert="BmcPartUnhealthy"})
+          max without (state) (rackwatch_scrapes:foreign_bmc_part_unhealthy) == 1
+          or on (cluster, member, id, module, processor, controller, volume, battery, manager, device, adapter, nic, redundancy) bmc:rackwatch_alert:merged{alertname="BmcPartUnhealthy"}
         for: 5m # two readings of a slow BMC
-        keep_firing_for: 5m
+        keep_firing_for: 3m
         labels: { severity: warning, component: hardware }
         annotations:
           summary: "{{ or $labels.module $labels.processor $labels.controller $labels.volume $labels.battery $labels.manager $labels.device $labels.adapter $labels.nic $labels.redundancy }} of {{ $labels.member }} is not healthy"
@@ -292,14 +273,10 @@ groups:
       # the two states.
       - alert: BmcSystemUnhealthy
         expr: >-
-          ((max without (state) (rackwatch_scrapes:bmc_system_unhealthy) == 1)
-          unless on (cluster, member) rackwatch_scrapes:bmc_accepted{alert="BmcSystemUnhealthy"})
-          * on (cluster, member) group_left (explained) topk by (cluster, member) (1, bmc:rackwatch_alert_explained_info:speaker{alert="BmcSystemUnhealthy"})
-          unless on (cluster, member) ALERTS{alertname="BmcSystemUnhealthy", alertstate="firing", explained=""}
-          or ignoring (explained) ((max without (state) (rackwatch_scrapes:bmc_system_unhealthy) == 1)
-          unless on (cluster, member) rackwatch_scrapes:bmc_accepted{alert="BmcSystemUnhealthy"})
+          max without (state) (rackwatch_scrapes:foreign_bmc_system_unhealthy) == 1
+          or on (cluster, member) bmc:rackwatch_alert:merged{alertname="BmcSystemUnhealthy"}
         for: 15m # the alert about the part fires first
-        keep_firing_for: 5m
+        keep_firing_for: 3m
         labels: { severity: warning, component: hardware }
         annotations:
           summary: "{{ or $labels.system $labels.chassis }} of {{ $labels.member }} is not healthy"
@@ -321,18 +298,12 @@ groups:
       # If a sensor reports that the chassis is open, BmcSensorFault fires instead.
       - alert: BmcChassisFault
         expr: >-
-          ((rackwatch_scrapes:bmc_chassis_fault == 1
-          or label_replace(rackwatch_scrapes:bmc_intrusion == 1, "fault", "intrusion", "", "")
-          unless on (cluster, member) rackwatch_scrapes:bmc_state{state="general_chassis_intrusion"})
-          unless on (cluster, member, fault) rackwatch_scrapes:bmc_accepted{alert="BmcChassisFault"})
-          * on (cluster, member, fault) group_left (explained) topk by (cluster, member, fault) (1, bmc:rackwatch_alert_explained_info:speaker{alert="BmcChassisFault"})
-          unless on (cluster, member, fault) ALERTS{alertname="BmcChassisFault", alertstate="firing", explained=""}
-          or ignoring (explained) ((rackwatch_scrapes:bmc_chassis_fault == 1
-          or label_replace(rackwatch_scrapes:bmc_intrusion == 1, "fault", "intrusion", "", "")
-          unless on (cluster, member) rackwatch_scrapes:bmc_state{state="general_chassis_intrusion"})
-          unless on (cluster, member, fault) rackwatch_scrapes:bmc_accepted{alert="BmcChassisFault"})
+          rackwatch_scrapes:foreign_bmc_chassis_fault == 1
+          or label_replace(rackwatch_scrapes:foreign_bmc_intrusion == 1, "fault", "intrusion", "", "")
+          unless on (cluster, member) rackwatch_scrapes:foreign_bmc_state{state="general_chassis_intrusion"}
+          or on (cluster, member, fault) bmc:rackwatch_alert:merged{alertname="BmcChassisFault"}
         for: 5m # some boards report a fault while they start
-        keep_firing_for: 5m
+        keep_firing_for: 3m
         labels: { severity: warning, component: hardware }
         annotations:
           summary: "{{ $labels.member }} reports a fault of {{ $labels.fault }}"
@@ -380,18 +351,12 @@ groups:
       # be "critical" as well, so such servers are excluded. Aggregated over the two critical states.
       - alert: BmcSensorCritical
         expr: >-
-          ((max without (state) (rackwatch_scrapes:bmc_sensor_state{state=~"critical|nonrecoverable"}) == 1
-          unless on (cluster, member, sensor, number) rackwatch_scrapes:bmc_state
-          unless on (cluster, member) rackwatch_scrapes:bmc_chassis_power_on == 0)
-          unless on (cluster, member, sensor, number) rackwatch_scrapes:bmc_accepted{alert="BmcSensorCritical"})
-          * on (cluster, member, sensor, number) group_left (explained) topk by (cluster, member, sensor, number) (1, bmc:rackwatch_alert_explained_info:speaker{alert="BmcSensorCritical"})
-          unless on (cluster, member, sensor, number) ALERTS{alertname="BmcSensorCritical", alertstate="firing", explained=""}
-          or ignoring (explained) ((max without (state) (rackwatch_scrapes:bmc_sensor_state{state=~"critical|nonrecoverable"}) == 1
-          unless on (cluster, member, sensor, number) rackwatch_scrapes:bmc_state
-          unless on (cluster, member) rackwatch_scrapes:bmc_chassis_power_on == 0)
-          unless on (cluster, member, sensor, number) rackwatch_scrapes:bmc_accepted{alert="BmcSensorCritical"})
+          max without (state) (rackwatch_scrapes:foreign_bmc_sensor_state{state=~"critical|nonrecoverable"}) == 1
+          unless on (cluster, member, sensor, number) rackwatch_scrapes:foreign_bmc_state
+          unless on (cluster, member) rackwatch_scrapes:foreign_bmc_chassis_power_on == 0
+          or on (cluster, member, sensor, number) bmc:rackwatch_alert:merged{alertname="BmcSensorCritical"}
         for: 2m # two readings; a single one may be noise on the bus
-        keep_firing_for: 5m
+        keep_firing_for: 3m
         labels: { severity: critical, component: hardware }
         annotations:
           summary: "{{ $labels.sensor }} of {{ $labels.member }} is critical"
@@ -412,18 +377,12 @@ groups:
 
       - alert: BmcSensorWarning
         expr: >-
-          ((max without (state) (rackwatch_scrapes:bmc_sensor_state{state="noncritical"}) == 1
-          unless on (cluster, member, sensor, number) rackwatch_scrapes:bmc_state
-          unless on (cluster, member) rackwatch_scrapes:bmc_chassis_power_on == 0)
-          unless on (cluster, member, sensor, number) rackwatch_scrapes:bmc_accepted{alert="BmcSensorWarning"})
-          * on (cluster, member, sensor, number) group_left (explained) topk by (cluster, member, sensor, number) (1, bmc:rackwatch_alert_explained_info:speaker{alert="BmcSensorWarning"})
-          unless on (cluster, member, sensor, number) ALERTS{alertname="BmcSensorWarning", alertstate="firing", explained=""}
-          or ignoring (explained) ((max without (state) (rackwatch_scrapes:bmc_sensor_state{state="noncritical"}) == 1
-          unless on (cluster, member, sensor, number) rackwatch_scrapes:bmc_state
-          unless on (cluster, member) rackwatch_scrapes:bmc_chassis_power_on == 0)
-          unless on (cluster, member, sensor, number) rackwatch_scrapes:bmc_accepted{alert="BmcSensorWarning"})
+          max without (state) (rackwatch_scrapes:foreign_bmc_sensor_state{state="noncritical"}) == 1
+          unless on (cluster, member, sensor, number) rackwatch_scrapes:foreign_bmc_state
+          unless on (cluster, member) rackwatch_scrapes:foreign_bmc_chassis_power_on == 0
+          or on (cluster, member, sensor, number) bmc:rackwatch_alert:merged{alertname="BmcSensorWarning"}
         for: 15m # fans pass this range when they change their speed
-        keep_firing_for: 5m
+        keep_firing_for: 3m
         labels: { severity: warning, component: hardware }
         annotations:
           summary: "{{ $labels.sensor }} of {{ $labels.member }} is out of its range"
@@ -447,22 +406,14 @@ groups:
       # states, the rule excludes sensors that report presence. A reset is only a fault on a watchdog.
       - alert: BmcSensorFault
         expr: >-
-          ((rackwatch_scrapes:bmc_state{state=~"ierr|thermal_trip|frb1_bist_failure|frb2_hang_in_post|frb3_startup_failure|smbios_uncorrectable_error|uncorrectable_machine_check|uncorrectable_ecc|parity|scrub_failed|correctable_ecc_limit_reached|critical_overtemperature|redundancy_lost|insufficient_resources|pci_perr|pci_serr|bus_uncorrectable_error|bus_fatal_error|fatal_nmi|front_panel_nmi|software_nmi|io_channel_check_nmi|bus_timeout|eisa_fail_safe_timeout|undetermined_hardware_failure|fault_status|critical_stop_during_os_load|run_time_critical_stop|ac_lost|soft_power_control_failure|general_chassis_intrusion|drive_bay_intrusion|io_card_area_intrusion|processor_area_intrusion|fan_area_intrusion|critical_from_less_severe|critical_from_nonrecoverable|nonrecoverable_from_less_severe|nonrecoverable|battery_failed|battery_low|limit_exceeded|sensor_failure|fru_failure|controller_offline|controller_unavailable|post_error|post_hang|predictive_failure_asserted|performance_lags|degraded|install_error|noncritical_from_.+|redundancy_degraded|nonredundant_from_.+|degraded_from_.+|unauthorized_dock|bus_correctable_error|bus_degraded|timer_expired|power_down|agent_not_responding|sensor_access_degraded|controller_access_degraded"} == 1
-          or rackwatch_scrapes:bmc_state{state=~"failure_detected|configuration_error|predictive_failure|input_(lost|out_of_range).*"} == 1
-          unless on (cluster, member, sensor, number) rackwatch_scrapes:bmc_state{state=~"presence_detected|drive_presence"}
-          or rackwatch_scrapes:bmc_state{state=~"hard_reset|power_cycle"} == 1
-          and on (cluster, member, sensor, number) rackwatch_scrapes:bmc_sensor_state{state="noncritical"} == 1)
-          unless on (cluster, member, sensor, number) rackwatch_scrapes:bmc_accepted{alert="BmcSensorFault"})
-          * on (cluster, member, sensor, number) group_left (explained) topk by (cluster, member, sensor, number) (1, bmc:rackwatch_alert_explained_info:speaker{alert="BmcSensorFault"})
-          unless on (cluster, member, sensor, number) ALERTS{alertname="BmcSensorFault", alertstate="firing", explained=""}
-          or ignoring (explained) ((rackwatch_scrapes:bmc_state{state=~"ierr|thermal_trip|frb1_bist_failure|frb2_hang_in_post|frb3_startup_failure|smbios_uncorrectable_error|uncorrectable_machine_check|uncorrectable_ecc|parity|scrub_failed|correctable_ecc_limit_reached|critical_overtemperature|redundancy_lost|insufficient_resources|pci_perr|pci_serr|bus_uncorrectable_error|bus_fatal_error|fatal_nmi|front_panel_nmi|software_nmi|io_channel_check_nmi|bus_timeout|eisa_fail_safe_timeout|undetermined_hardware_failure|fault_status|critical_stop_during_os_load|run_time_critical_stop|ac_lost|soft_power_control_failure|general_chassis_intrusion|drive_bay_intrusion|io_card_area_intrusion|processor_area_intrusion|fan_area_intrusion|critical_from_less_severe|critical_from_nonrecoverable|nonrecoverable_from_less_severe|nonrecoverable|battery_failed|battery_low|limit_exceeded|sensor_failure|fru_failure|controller_offline|controller_unavailable|post_error|post_hang|predictive_failure_asserted|performance_lags|degraded|install_error|noncritical_from_.+|redundancy_degraded|nonredundant_from_.+|degraded_from_.+|unauthorized_dock|bus_correctable_error|bus_degraded|timer_expired|power_down|agent_not_responding|sensor_access_degraded|controller_access_degraded"} == 1
-          or rackwatch_scrapes:bmc_state{state=~"failure_detected|configuration_error|predictive_failure|input_(lost|out_of_range).*"} == 1
-          unless on (cluster, member, sensor, number) rackwatch_scrapes:bmc_state{state=~"presence_detected|drive_presence"}
-          or rackwatch_scrapes:bmc_state{state=~"hard_reset|power_cycle"} == 1
-          and on (cluster, member, sensor, number) rackwatch_scrapes:bmc_sensor_state{state="noncritical"} == 1)
-          unless on (cluster, member, sensor, number) rackwatch_scrapes:bmc_accepted{alert="BmcSensorFault"})
+          rackwatch_scrapes:foreign_bmc_state{state=~"ierr|thermal_trip|frb1_bist_failure|frb2_hang_in_post|frb3_startup_failure|smbios_uncorrectable_error|uncorrectable_machine_check|uncorrectable_ecc|parity|scrub_failed|correctable_ecc_limit_reached|critical_overtemperature|redundancy_lost|insufficient_resources|pci_perr|pci_serr|bus_uncorrectable_error|bus_fatal_error|fatal_nmi|front_panel_nmi|software_nmi|io_channel_check_nmi|bus_timeout|eisa_fail_safe_timeout|undetermined_hardware_failure|fault_status|critical_stop_during_os_load|run_time_critical_stop|ac_lost|soft_power_control_failure|general_chassis_intrusion|drive_bay_intrusion|io_card_area_intrusion|processor_area_intrusion|fan_area_intrusion|critical_from_less_severe|critical_from_nonrecoverable|nonrecoverable_from_less_severe|nonrecoverable|battery_failed|battery_low|limit_exceeded|sensor_failure|fru_failure|controller_offline|controller_unavailable|post_error|post_hang|predictive_failure_asserted|performance_lags|degraded|install_error|noncritical_from_.+|redundancy_degraded|nonredundant_from_.+|degraded_from_.+|unauthorized_dock|bus_correctable_error|bus_degraded|timer_expired|power_down|agent_not_responding|sensor_access_degraded|controller_access_degraded"} == 1
+          or rackwatch_scrapes:foreign_bmc_state{state=~"failure_detected|configuration_error|predictive_failure|input_(lost|out_of_range).*"} == 1
+          unless on (cluster, member, sensor, number) rackwatch_scrapes:foreign_bmc_state{state=~"presence_detected|drive_presence"}
+          or rackwatch_scrapes:foreign_bmc_state{state=~"hard_reset|power_cycle"} == 1
+          and on (cluster, member, sensor, number) rackwatch_scrapes:foreign_bmc_sensor_state{state="noncritical"} == 1
+          or on (cluster, member, sensor, number) bmc:rackwatch_alert:merged{alertname="BmcSensorFault"}
         for: 2m # two readings of the BMC
-        keep_firing_for: 5m
+        keep_firing_for: 3m
         labels: { severity: warning, component: hardware }
         annotations:
           summary: "{{ $labels.sensor }} of {{ $labels.member }} reports {{ $labels.state }}"
@@ -481,30 +432,20 @@ groups:
             {{ with printf "rackwatch_scrapes:bmc_period{alert='BmcSensorFault', cluster=%q, member=%q, sensor=%q, number=%q}" $labels.cluster $labels.member $labels.sensor $labels.number | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
-      # Around a maintenance, only the finding knows whether a loss of power was a part of it.
+      # A loss of power may be a part of a maintenance.
       # The last term is for entries of unknown age, and for exporters before 0.5.0. It avoids increase(), which in
       # VictoriaMetrics counts the first sample of a series, and thus old events. After a reset of the counter, all its
       # events are new. Aggregated over the logs of one BMC, because many write the same event to two logs.
       - alert: BmcLogCritical
         expr: >-
-          ((sum by (cluster, member) (rackwatch_scrapes:bmc_log_recent_faults{kind!~"memory|power_loss"}
-          or rackwatch_scrapes:bmc_log_recent_faults{kind="power_loss"} unless on (cluster, member) max_over_time(rackwatch_member_maintenance[1h]) == 1) > 0
-          or max by (cluster, member) (rackwatch_scrapes:bmc_finding{check="BmcLogCritical"})
-          or max by (cluster, member) (rackwatch_scrapes:bmc_log_entries{severity="critical"} - max without (instance, replica, job) (min_over_time(bmc_log_entries{severity="critical"}[1h]))
+          sum by (cluster, member) (rackwatch_scrapes:foreign_bmc_log_recent_faults{kind!~"memory|power_loss"}
+          or rackwatch_scrapes:foreign_bmc_log_recent_faults{kind="power_loss"} unless on (cluster, member) max_over_time(rackwatch_member_maintenance[1h]) == 1) > 0
+          or max by (cluster, member) (rackwatch_scrapes:foreign_bmc_log_entries{severity="critical"} - max without (instance, replica, job) (min_over_time(bmc_log_entries{severity="critical"}[1h]))
           or last_over_time(bmc_sel_events_total{kind=~"processor|critical_interrupt"}[1h]) - min_over_time(bmc_sel_events_total{kind=~"processor|critical_interrupt"}[1h]) * (resets(bmc_sel_events_total{kind=~"processor|critical_interrupt"}[1h]) == bool 0)
-          and on (cluster, member) rackwatch_scrapes:bmc_sel_events) > 0 unless on (cluster, member) rackwatch_scrapes:bmc_log_recent_faults)
-          unless on (cluster, member) rackwatch_scrapes:bmc_accepted{alert="BmcLogCritical"})
-          * on (cluster, member) group_left (explained) topk by (cluster, member) (1, bmc:rackwatch_alert_explained_info:speaker{alert="BmcLogCritical"})
-          unless on (cluster, member) ALERTS{alertname="BmcLogCritical", alertstate="firing", explained=""}
-          or ignoring (explained) ((sum by (cluster, member) (rackwatch_scrapes:bmc_log_recent_faults{kind!~"memory|power_loss"}
-          or rackwatch_scrapes:bmc_log_recent_faults{kind="power_loss"} unless on (cluster, member) max_over_time(rackwatch_member_maintenance[1h]) == 1) > 0
-          or max by (cluster, member) (rackwatch_scrapes:bmc_finding{check="BmcLogCritical"})
-          or max by (cluster, member) (rackwatch_scrapes:bmc_log_entries{severity="critical"} - max without (instance, replica, job) (min_over_time(bmc_log_entries{severity="critical"}[1h]))
-          or last_over_time(bmc_sel_events_total{kind=~"processor|critical_interrupt"}[1h]) - min_over_time(bmc_sel_events_total{kind=~"processor|critical_interrupt"}[1h]) * (resets(bmc_sel_events_total{kind=~"processor|critical_interrupt"}[1h]) == bool 0)
-          and on (cluster, member) rackwatch_scrapes:bmc_sel_events) > 0 unless on (cluster, member) rackwatch_scrapes:bmc_log_recent_faults)
-          unless on (cluster, member) rackwatch_scrapes:bmc_accepted{alert="BmcLogCritical"})
+          and on (cluster, member) rackwatch_scrapes:foreign_bmc_sel_events) > 0 unless on (cluster, member) rackwatch_scrapes:foreign_bmc_log_recent_faults
+          or on (cluster, member) bmc:rackwatch_alert:merged{alertname="BmcLogCritical"}
         for: 1m # the range of the query already delays the alert
-        keep_firing_for: 5m
+        keep_firing_for: 3m
         labels: { severity: warning, component: hardware }
         annotations:
           summary: The BMC of {{ $labels.member }} logged a critical event
@@ -529,22 +470,14 @@ groups:
       # kinds, to compare with the oldest series.
       - alert: BmcMemoryErrors
         expr: >-
-          ((max without (kind) (rackwatch_scrapes:bmc_log_recent_faults{kind="memory"}) > 0
+          max without (kind) (rackwatch_scrapes:foreign_bmc_log_recent_faults{kind="memory"}) > 0
           or max without (instance, replica, job, kind) (last_over_time(bmc_sel_events_total{kind="memory"}[1h])
           and ignoring (kind) (resets(bmc_sel_events_total{kind="memory"}[1h]) > 0 or count_over_time(bmc_sel_events_total{kind="memory"}[1h]) < ignoring (kind) max without (kind) (count_over_time(bmc_sel_events_total[1h])))
           or last_over_time(bmc_sel_events_total{kind="memory"}[1h]) - min_over_time(bmc_sel_events_total{kind="memory"}[1h])) > 0
-          and on (cluster, member) rackwatch_scrapes:bmc_sel_events unless on (cluster, member) rackwatch_scrapes:bmc_log_recent_faults)
-          unless on (cluster, member) rackwatch_scrapes:bmc_accepted{alert="BmcMemoryErrors"})
-          * on (cluster, member) group_left (explained) topk by (cluster, member) (1, bmc:rackwatch_alert_explained_info:speaker{alert="BmcMemoryErrors"})
-          unless on (cluster, member) ALERTS{alertname="BmcMemoryErrors", alertstate="firing", explained=""}
-          or ignoring (explained) ((max without (kind) (rackwatch_scrapes:bmc_log_recent_faults{kind="memory"}) > 0
-          or max without (instance, replica, job, kind) (last_over_time(bmc_sel_events_total{kind="memory"}[1h])
-          and ignoring (kind) (resets(bmc_sel_events_total{kind="memory"}[1h]) > 0 or count_over_time(bmc_sel_events_total{kind="memory"}[1h]) < ignoring (kind) max without (kind) (count_over_time(bmc_sel_events_total[1h])))
-          or last_over_time(bmc_sel_events_total{kind="memory"}[1h]) - min_over_time(bmc_sel_events_total{kind="memory"}[1h])) > 0
-          and on (cluster, member) rackwatch_scrapes:bmc_sel_events unless on (cluster, member) rackwatch_scrapes:bmc_log_recent_faults)
-          unless on (cluster, member) rackwatch_scrapes:bmc_accepted{alert="BmcMemoryErrors"})
+          and on (cluster, member) rackwatch_scrapes:foreign_bmc_sel_events unless on (cluster, member) rackwatch_scrapes:foreign_bmc_log_recent_faults
+          or on (cluster, member) bmc:rackwatch_alert:merged{alertname="BmcMemoryErrors"}
         for: 2m # the range of the query already delays the alert
-        keep_firing_for: 5m
+        keep_firing_for: 3m
         labels: { severity: warning, component: hardware }
         annotations:
           summary: "{{ $labels.member }} logged memory errors"

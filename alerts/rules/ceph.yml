@@ -1,102 +1,50 @@
 # Generated from src/checks and src/rules by `npm run rules`.
 #
-# Ceph. The rules use the metrics `rackwatch_ceph_*`, which disappear if the managers do not know the current
-# state. The native metrics of the managers may keep old values in that case. Only alerts that a rebooting
-# member explains have the label `absent` or `maintenance: expected`.
+# Ceph. The metrics `rackwatch_ceph_*` disappear if the managers do not know the current state.
 groups:
+  - name: ceph-history
+    interval: 4m
+    rules:
+      - record: pool:rackwatch_ceph_pool_used_ratio:predicted
+        expr: predict_linear(max without (instance, replica, job) (rackwatch_ceph_pool_used_ratio)[3d:10m], 14 * 86400)
+      - record: pool:rackwatch_ceph_pool_used_ratio:min26h
+        expr: min without (instance, replica, job) (min_over_time(rackwatch_ceph_pool_used_ratio[26h]))
   - name: ceph
     rules:
+      # What each process of rackwatch finds. While it is absent or starts, and no replica takes over, its series stay
+      # for five minutes, and those of firing alerts until it is back.
+      - record: ceph:rackwatch_alert:held
+        expr: >-
+          label_replace(rackwatch_alert{rule_file="ceph"} unless (rackwatch_alert{alert=~"CephQuorumLost|CephDataStale|CephMonitorDown"} and on (cluster, instance) instance:rackwatch_answers:cut_off), "alertname", "$1", "alert", "(.*)")
+          or (ceph:rackwatch_alert:held and on (cluster, job, instance) last_over_time(rackwatch_replica_rank[5m]) or ceph:rackwatch_alert:held and on (cluster, alertname, check, daemon, filesystem, flag, mon, osd, pool, thing) ALERTS{alertstate="firing"})
+          and on (cluster, job, instance) (up == 0 or rackwatch_replica_rank == 0) unless on (cluster, sources) rackwatch_replica_rank > 0
+      # The same for all replicas, with the label `explained` if another message covers the fault. A new label would
+      # end an alert, so one that has fired stays as it is.
+      - record: ceph:rackwatch_alert:merged
+        expr: >-
+          label_replace(max without (instance, replica, job, alert, rule_file, sources, explained_by, away) (ceph:rackwatch_alert:held) and on (cluster, alertname, check, daemon, filesystem, flag, mon, osd, pool, thing) (
+          ceph:rackwatch_alert:held{explained_by="maintenance"}
+          or ceph:rackwatch_alert:held{explained_by="cause"} unless on (cluster, instance) instance:rackwatch_answers:cut_off
+          or ceph:rackwatch_alert:held{explained_by!=""} and on (cluster, job, instance) (instance:rackwatch_replica_rank:speaker or rackwatch_outage_info and on (cluster, outage) ALERTS{alertname="Outage"})
+          or ceph:rackwatch_alert:held and on (cluster, away) member:rackwatch_alert:away
+          ) unless on (cluster, alertname, check, daemon, filesystem, flag, mon, osd, pool, thing) ALERTS{alertstate="firing", explained=""}, "explained", "true", "", "")
+          or ignoring (explained) max without (instance, replica, job, alert, rule_file, sources, explained_by, away) (ceph:rackwatch_alert:held)
+      # The time zone of rackwatch, also while it is down. See "Times in messages" in ../README.md.
+      - record: ceph:rackwatch_utc_offset_seconds:last
+        expr: topk by (cluster) (1, max by (cluster, utc_offset) (rackwatch_utc_offset_seconds)) or on (cluster) ceph:rackwatch_utc_offset_seconds:last and on (cluster) up
       # Each `rackwatch_scrapes:*` rule records the maximum of all rackwatch replicas. While scrapes fail, it keeps its last
       # values for five minutes (`:lost`). After that, it repeats them for one evaluation every few minutes (`:down`), so that
       # `keep_firing_for` keeps firing alerts active and `for` prevents new ones. See "Failed scrapes" in ../README.md.
       - record: ceph:rackwatch_scrapes:lost
-        expr: group by (cluster) (last_over_time({__name__=~"rackwatch_(build_info|target_up)"}[5m])) unless on (cluster) {__name__=~"rackwatch_(build_info|target_up)"}
+        expr: group by (cluster) (last_over_time({__name__=~"rackwatch_build_info|rackwatch_target_up"}[5m])) unless on (cluster) {__name__=~"rackwatch_build_info|rackwatch_target_up"}
       - record: ceph:rackwatch_scrapes:down
-        expr: max by (cluster) (up{exporter="rackwatch"} or up{job="rackwatch"} or up and on (cluster, job, instance) last_over_time(rackwatch_build_info[1d])) == 0 unless on (cluster) (last_over_time(rackwatch_build_info[6m]) or last_over_time(ceph:rackwatch_scrapes:down[4m]))
-      - record: rackwatch_scrapes:ceph_quorum_state
-        expr: max without (instance, replica, job) (rackwatch_ceph_quorum_state) or rackwatch_scrapes:ceph_quorum_state and on (cluster) ceph:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ceph_quorum_state[5m]) and on (cluster) ceph:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:ceph_data_fresh
-        expr: max without (instance, replica, job) (rackwatch_ceph_data_fresh) or rackwatch_scrapes:ceph_data_fresh and on (cluster) ceph:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ceph_data_fresh[5m]) and on (cluster) ceph:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:ceph_monitors_reachable
-        expr: max without (instance, replica, job) (rackwatch_ceph_mons_reachable) or rackwatch_scrapes:ceph_monitors_reachable and on (cluster) ceph:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ceph_monitors_reachable[5m]) and on (cluster) ceph:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:ceph_mons_majority
-        expr: max without (instance, replica, job) (rackwatch_ceph_mons_majority) or rackwatch_scrapes:ceph_mons_majority and on (cluster) ceph:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ceph_mons_majority[5m]) and on (cluster) ceph:rackwatch_scrapes:down
-      # A rackwatch replica without access to the storage network also reports no quorum, so a replica with current
-      # data takes precedence. rackwatch before 0.2 has no rackwatch_ceph_quorum_state. For these releases, the alert
-      # fires if some monitors respond, but too few for a quorum, and no manager has current data.
-      - record: rackwatch_scrapes:ceph_quorum_lost
-        expr: >-
-          max without (state) (rackwatch_scrapes:ceph_quorum_state{state="no"}) == 1
-          unless on (cluster) rackwatch_scrapes:ceph_data_fresh == 1
-          or (rackwatch_scrapes:ceph_monitors_reachable < rackwatch_scrapes:ceph_mons_majority) > 0
-          unless on (cluster) (rackwatch_scrapes:ceph_quorum_state or rackwatch_scrapes:ceph_data_fresh == 1)
-      # Scrapes are more than a minute apart. Alerts with `for: 1m` then wait a minute longer, so that they need a second reading.
-      # The offset excludes targets that are too new to have five samples.
-      - record: ceph:rackwatch_scrapes:slow
-        expr: min by (cluster) (count_over_time(up[5m30s]) and up offset 5m and on (cluster, job, instance) {__name__=~"rackwatch_(build_info|target_up)"}) < 5
-      # Effects of the loss of all servers, which AllSourcesSilent or ClusterSilent reports in one notification.
-      - record: rackwatch_scrapes:ceph_outage_effect
-        expr: max without (instance, replica, job) (rackwatch_finding_cause_info{cause_check="ClusterSilent"}) or rackwatch_scrapes:ceph_outage_effect and on (cluster) ceph:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ceph_outage_effect[5m]) and on (cluster) ceph:rackwatch_scrapes:down
-      # Faults that `rackwatch accept` has accepted. The last line of an alert excludes them.
-      - record: rackwatch_scrapes:ceph_accepted
-        expr: max without (instance, replica, job) (rackwatch_alert_accepted_info) or rackwatch_scrapes:ceph_accepted and on (cluster) ceph:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ceph_accepted[5m]) and on (cluster) ceph:rackwatch_scrapes:down
-      # The time zone of rackwatch, also while it is down. See "Times in messages" in ../README.md.
-      - record: ceph:rackwatch_utc_offset_seconds:last
-        expr: topk by (cluster) (1, max by (cluster, utc_offset) (rackwatch_utc_offset_seconds)) or on (cluster) ceph:rackwatch_utc_offset_seconds:last and on (cluster) up
+        expr: max by (cluster) (up{exporter="rackwatch"} or up{job="rackwatch"} or up and on (cluster, job, instance) instance:rackwatch_scrapes:success_ratio2m) == 0 unless on (cluster) (last_over_time(rackwatch_build_info[6m]) or last_over_time(ceph:rackwatch_scrapes:down[2m30s]))
       # The local time of the next scrape. Prometheus keeps the annotations from the last scrape with a fault, and the
       # next one finds the repair.
       - record: rackwatch_scrapes:ceph_period
         expr: max without (instance, replica, job) ((rackwatch_alert_last_seen_timestamp_seconds{rule_file="ceph"} + clamp_max(idelta(rackwatch_alert_last_seen_timestamp_seconds{rule_file="ceph"}[5m]), 120) or rackwatch_alert_last_seen_timestamp_seconds{rule_file="ceph"}) + on (cluster) group_left (utc_offset) ceph:rackwatch_utc_offset_seconds:last) or rackwatch_scrapes:ceph_period and on (cluster) ceph:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ceph_period[5m]) and on (cluster) ceph:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:ceph_mon_in_quorum
-        expr: max without (instance, replica, job) (rackwatch_ceph_mon_in_quorum) or rackwatch_scrapes:ceph_mon_in_quorum and on (cluster) ceph:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ceph_mon_in_quorum[5m]) and on (cluster) ceph:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:ceph_mon_reachable
-        expr: max without (instance, replica, job) (rackwatch_ceph_mon_reachable) or rackwatch_scrapes:ceph_mon_reachable and on (cluster) ceph:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ceph_mon_reachable[5m]) and on (cluster) ceph:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:ceph_filesystem_ranks
-        expr: max without (instance, replica, job) (rackwatch_ceph_filesystem_ranks) or rackwatch_scrapes:ceph_filesystem_ranks and on (cluster) ceph:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ceph_filesystem_ranks[5m]) and on (cluster) ceph:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:ceph_finding
-        expr: max without (instance, replica, job) (max without (part, state) (rackwatch_finding{state!~"unknown|accepted"})) or rackwatch_scrapes:ceph_finding and on (cluster) ceph:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ceph_finding[5m]) and on (cluster) ceph:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:ceph_health_check_active
-        expr: max without (instance, replica, job) (rackwatch_ceph_health_check_active) or rackwatch_scrapes:ceph_health_check_active and on (cluster) ceph:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ceph_health_check_active[5m]) and on (cluster) ceph:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:ceph_health_state
-        expr: max without (instance, replica, job) (rackwatch_ceph_health_state) or rackwatch_scrapes:ceph_health_state and on (cluster) ceph:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ceph_health_state[5m]) and on (cluster) ceph:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:ceph_health_warning
-        expr: >-
-          max without (level) (rackwatch_scrapes:ceph_health_check_active{level="warn", check!~"POOL_FULL|OSD_FULL|MDS_READ_ONLY"})
-          or max without (level) (rackwatch_scrapes:ceph_health_check_active{level="error", check=~"AUTH_EMERGENCY_CIPHERS.*|AUTH_INSECURE_.*(KEY|TICKETS).*"})
-          or label_replace(max without (state) (rackwatch_scrapes:ceph_health_state{state="warn"}) unless on (cluster) rackwatch_scrapes:ceph_health_check_active, "check", "HEALTH_WARN", "", "")
-      # Keeps CephHealthWarning firing until the next successful scrape, because its `keep_firing_for` is too short to
-      # bridge an outage of rackwatch.
-      - record: rackwatch_scrapes:ceph_health_warning_before
-        expr: >-
-          max without (alertname, alertstate, component, explained, instance, job, maintenance, replica, severity) (ALERTS{alertname="CephHealthWarning", alertstate="firing"})
-          and on (cluster) (up{exporter="rackwatch"} or up{job="rackwatch"} or up and on (cluster, job, instance) last_over_time(rackwatch_build_info[1d])) == 0
-          unless on (cluster) {__name__=~"rackwatch_(build_info|target_up)"}
-      - record: rackwatch_scrapes:ceph_pool_quota_bytes_used
-        expr: max without (instance, replica, job) (rackwatch_ceph_pool_stored_bytes / rackwatch_ceph_pool_quota_bytes) or rackwatch_scrapes:ceph_pool_quota_bytes_used and on (cluster) ceph:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ceph_pool_quota_bytes_used[5m]) and on (cluster) ceph:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:ceph_pool_quota_objects_used
-        expr: max without (instance, replica, job) (rackwatch_ceph_pool_objects / rackwatch_ceph_pool_quota_objects) or rackwatch_scrapes:ceph_pool_quota_objects_used and on (cluster) ceph:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ceph_pool_quota_objects_used[5m]) and on (cluster) ceph:rackwatch_scrapes:down
-      # Ceph reports most of these as warnings, but clients that write hang or get an error. A full OSD also raises
-      # POOL_FULL for its pools. While an OSD is full, POOL_FULL therefore only counts if a pool has reached its
-      # quota. Aggregated over `level`, because these checks stop writes whether they are warnings or errors.
-      - record: rackwatch_scrapes:ceph_writes_refused
-        expr: >-
-          max without (level) (rackwatch_scrapes:ceph_health_check_active{check=~"OSD_FULL|MDS_READ_ONLY"}) == 1
-          or max without (level) (rackwatch_scrapes:ceph_health_check_active{check="POOL_FULL"}) == 1
-          unless on (cluster) (rackwatch_scrapes:ceph_health_check_active{check="OSD_FULL"} unless on (cluster) (rackwatch_scrapes:ceph_pool_quota_bytes_used >= 1 or rackwatch_scrapes:ceph_pool_quota_objects_used >= 1))
       - record: rackwatch_scrapes:ceph_flag_set
         expr: max without (instance, replica, job) (rackwatch_ceph_flag_set) or rackwatch_scrapes:ceph_flag_set and on (cluster) ceph:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ceph_flag_set[5m]) and on (cluster) ceph:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:ceph_operations
-        expr: sum by (cluster) (increase(rackwatch_ceph_pool_operations_total[5m]))
-      - record: rackwatch_scrapes:ceph_osd_up
-        expr: max without (instance, replica, job) (rackwatch_ceph_osd_up) or rackwatch_scrapes:ceph_osd_up and on (cluster) ceph:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ceph_osd_up[5m]) and on (cluster) ceph:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:ceph_osd_up_changes30m
-        expr: max without (instance, replica, job) (changes(rackwatch_ceph_osd_up[30m]) and rackwatch_ceph_osd_up) or rackwatch_scrapes:ceph_osd_up_changes30m and on (cluster) ceph:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ceph_osd_up_changes30m[5m]) and on (cluster) ceph:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:ceph_osd_used_ratio
-        expr: max without (instance, replica, job) (rackwatch_ceph_osd_used_ratio) or rackwatch_scrapes:ceph_osd_used_ratio and on (cluster) ceph:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ceph_osd_used_ratio[5m]) and on (cluster) ceph:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:ceph_full_ratio
-        expr: max without (instance, replica, job) (rackwatch_ceph_full_ratio) or rackwatch_scrapes:ceph_full_ratio and on (cluster) ceph:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ceph_full_ratio[5m]) and on (cluster) ceph:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:ceph_daemon_slow_ops
-        expr: max without (instance, replica, job) (rackwatch_ceph_daemon_slow_ops) or rackwatch_scrapes:ceph_daemon_slow_ops and on (cluster) ceph:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ceph_daemon_slow_ops[5m]) and on (cluster) ceph:rackwatch_scrapes:down
       # For writes, the median commit latency of each OSD over four minutes. Idle OSDs report 0 and are omitted. For
       # reads, the mean latency, if performance counters are available.
       - record: osd:rackwatch_ceph_latency_seconds:typical
@@ -115,41 +63,13 @@ groups:
           quantile by (cluster, device_class, operation) (0.5, rackwatch_scrapes:ceph_osd_latency)
           and count by (cluster, device_class, operation) (rackwatch_scrapes:ceph_osd_latency) > 2
           or min by (cluster, device_class, operation) (rackwatch_scrapes:ceph_osd_latency)
-      - record: rackwatch_scrapes:ceph_objects_unfound
-        expr: max without (instance, replica, job) (rackwatch_ceph_objects_unfound) or rackwatch_scrapes:ceph_objects_unfound and on (cluster) ceph:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ceph_objects_unfound[5m]) and on (cluster) ceph:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:ceph_pool_pgs
-        expr: max without (instance, replica, job) (rackwatch_ceph_pool_pgs) or rackwatch_scrapes:ceph_pool_pgs and on (cluster) ceph:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ceph_pool_pgs[5m]) and on (cluster) ceph:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:ceph_pool_pgs_state
-        expr: max without (instance, replica, job) (rackwatch_ceph_pool_pgs_state) or rackwatch_scrapes:ceph_pool_pgs_state and on (cluster) ceph:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ceph_pool_pgs_state[5m]) and on (cluster) ceph:rackwatch_scrapes:down
-      # Inactive placement groups of all pools, as counted by the monitors. A state without placement groups has no
-      # series.
-      - record: rackwatch_scrapes:ceph_pgs_inactive
-        expr: max without (instance, replica, job) (rackwatch_ceph_pgs - ignoring (state) rackwatch_ceph_pgs_state{state="active"} or rackwatch_ceph_pgs unless ignoring (state) rackwatch_ceph_pgs_state{state="active"}) or rackwatch_scrapes:ceph_pgs_inactive and on (cluster) ceph:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ceph_pgs_inactive[5m]) and on (cluster) ceph:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:ceph_pgs_inactive_before
-        expr: >-
-          max by (cluster, pool) (ALERTS{alertname="CephPgsInactive"})
-          and on (cluster) rackwatch_scrapes:ceph_monitors_reachable
-          unless on (cluster) (rackwatch_scrapes:ceph_pool_pgs_state{state="active"} or rackwatch_scrapes:ceph_data_fresh == 1 unless on (cluster) rackwatch_scrapes:ceph_pgs_inactive > 0)
       - record: rackwatch_scrapes:ceph_pool_used_ratio
         expr: max without (instance, replica, job) (rackwatch_ceph_pool_used_ratio) or rackwatch_scrapes:ceph_pool_used_ratio and on (cluster) ceph:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ceph_pool_used_ratio[5m]) and on (cluster) ceph:rackwatch_scrapes:down
-      # The alerts whose findings an outage reports. They get the label `explained`, unless they have fired without it.
-      - record: ceph:rackwatch_alert_explained_info:speaker
-        expr: >-
-          (rackwatch_alert_explained_info{rule_file="ceph"}
-          or ceph:rackwatch_alert_explained_info:speaker unless on (cluster, job, instance) rackwatch_replica_rank > 0) and on (cluster, job, instance) instance:rackwatch_replica_rank:speaker
 
       - alert: CephQuorumLost
-        expr: >-
-          ((rackwatch_scrapes:ceph_quorum_lost unless on (cluster) ceph:rackwatch_scrapes:slow or rackwatch_scrapes:ceph_quorum_lost and rackwatch_scrapes:ceph_quorum_lost offset 1m)
-          unless on (cluster) rackwatch_scrapes:ceph_outage_effect{check="CephQuorumLost"}
-          unless on (cluster) rackwatch_scrapes:ceph_accepted{alert="CephQuorumLost"})
-          * on (cluster) group_left (explained) topk by (cluster) (1, ceph:rackwatch_alert_explained_info:speaker{alert="CephQuorumLost"})
-          unless on (cluster) ALERTS{alertname="CephQuorumLost", alertstate="firing", explained=""}
-          or ignoring (explained) ((rackwatch_scrapes:ceph_quorum_lost unless on (cluster) ceph:rackwatch_scrapes:slow or rackwatch_scrapes:ceph_quorum_lost and rackwatch_scrapes:ceph_quorum_lost offset 1m)
-          unless on (cluster) rackwatch_scrapes:ceph_outage_effect{check="CephQuorumLost"}
-          unless on (cluster) rackwatch_scrapes:ceph_accepted{alert="CephQuorumLost"})
+        expr: ceph:rackwatch_alert:merged{alertname="CephQuorumLost"}
         for: 1m # monitors elect a new quorum within seconds
-        keep_firing_for: 12m # the warnings that it mutes end later, because managers return after the monitors
+        keep_firing_for: 3m
         labels: { severity: critical, component: ceph }
         annotations:
           summary: Ceph has no quorum
@@ -176,15 +96,9 @@ groups:
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       - alert: CephDataStale
-        expr: >-
-          ((rackwatch_scrapes:ceph_data_fresh == 0)
-          unless on (cluster) rackwatch_scrapes:ceph_accepted{alert="CephDataStale"})
-          * on (cluster) group_left (explained) topk by (cluster) (1, ceph:rackwatch_alert_explained_info:speaker{alert="CephDataStale"})
-          unless on (cluster) ALERTS{alertname="CephDataStale", alertstate="firing", explained=""}
-          or ignoring (explained) ((rackwatch_scrapes:ceph_data_fresh == 0)
-          unless on (cluster) rackwatch_scrapes:ceph_accepted{alert="CephDataStale"})
+        expr: ceph:rackwatch_alert:merged{alertname="CephDataStale"}
         for: 5m # a failover of the manager takes half a minute to a minute
-        keep_firing_for: 5m
+        keep_firing_for: 3m
         labels: { severity: warning, component: ceph }
         annotations:
           summary: The managers of Ceph report no current state
@@ -204,20 +118,10 @@ groups:
             {{ with printf "rackwatch_scrapes:ceph_period{alert='CephDataStale', cluster=%q}" $labels.cluster | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
-      # The cluster's own list decides: it also has monitors that are not configured, and those that answer but
-      # cannot join the quorum. Whether rackwatch reaches a monitor only counts while the quorum is unknown.
       - alert: CephMonitorDown
-        expr: >-
-          ((rackwatch_scrapes:ceph_mon_in_quorum == 0
-          or rackwatch_scrapes:ceph_mon_reachable == 0 unless on (cluster) rackwatch_scrapes:ceph_mon_in_quorum)
-          unless on (cluster, mon) rackwatch_scrapes:ceph_accepted{alert="CephMonitorDown"})
-          * on (cluster, mon) group_left (explained) topk by (cluster, mon) (1, ceph:rackwatch_alert_explained_info:speaker{alert="CephMonitorDown"})
-          unless on (cluster, mon) ALERTS{alertname="CephMonitorDown", alertstate="firing", explained=""}
-          or ignoring (explained) ((rackwatch_scrapes:ceph_mon_in_quorum == 0
-          or rackwatch_scrapes:ceph_mon_reachable == 0 unless on (cluster) rackwatch_scrapes:ceph_mon_in_quorum)
-          unless on (cluster, mon) rackwatch_scrapes:ceph_accepted{alert="CephMonitorDown"})
+        expr: ceph:rackwatch_alert:merged{alertname="CephMonitorDown"}
         for: 5m # a monitor that restarts is back within seconds
-        keep_firing_for: 5m
+        keep_firing_for: 3m
         labels: { severity: warning, component: ceph, absent: "{{ $labels.member }}", scope: member }
         annotations:
           summary: Monitor {{ $labels.mon }} is down
@@ -237,15 +141,9 @@ groups:
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       - alert: CephFilesystemDown
-        expr: >-
-          ((rackwatch_scrapes:ceph_filesystem_ranks == 0)
-          unless on (cluster, filesystem) rackwatch_scrapes:ceph_accepted{alert="CephFilesystemDown"})
-          * on (cluster, filesystem) group_left (explained) topk by (cluster, filesystem) (1, ceph:rackwatch_alert_explained_info:speaker{alert="CephFilesystemDown"})
-          unless on (cluster, filesystem) ALERTS{alertname="CephFilesystemDown", alertstate="firing", explained=""}
-          or ignoring (explained) ((rackwatch_scrapes:ceph_filesystem_ranks == 0)
-          unless on (cluster, filesystem) rackwatch_scrapes:ceph_accepted{alert="CephFilesystemDown"})
+        expr: ceph:rackwatch_alert:merged{alertname="CephFilesystemDown"}
         for: 3m # a standby takes over after 15 seconds and replays its journal
-        keep_firing_for: 7m # longer than CephHealthError, which it mutes
+        keep_firing_for: 3m
         labels: { severity: critical, component: ceph }
         annotations:
           summary: No MDS serves the file system {{ $labels.filesystem }}
@@ -265,13 +163,9 @@ groups:
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       - alert: CephManagersConflict
-        expr: >-
-          (rackwatch_scrapes:ceph_finding{check="CephManagersConflict"} == 1)
-          * on (cluster, thing) group_left (explained) topk by (cluster, thing) (1, ceph:rackwatch_alert_explained_info:speaker{alert="CephManagersConflict"})
-          unless on (cluster, thing) ALERTS{alertname="CephManagersConflict", alertstate="firing", explained=""}
-          or ignoring (explained) (rackwatch_scrapes:ceph_finding{check="CephManagersConflict"} == 1)
+        expr: ceph:rackwatch_alert:merged{alertname="CephManagersConflict"}
         for: 10m # a failover takes less time
-        keep_firing_for: 5m
+        keep_firing_for: 3m
         labels: { severity: warning, component: ceph, absent: "{{ $labels.member }}", scope: member }
         annotations:
           summary: '{{ reReplaceAll "(^| )default/" "$1" $labels.name }}: managers and monitors report different states'
@@ -290,21 +184,10 @@ groups:
             {{ with printf "rackwatch_scrapes:ceph_period{alert='CephManagersConflict', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
-      # One alert per health check, so that a permanent error does not hide others. Since 19.2.6 and 20.2.4, Ceph
-      # reports old keys of clients and daemons as errors; CephHealthWarning covers them. Aggregated over `level`,
-      # which has only one value here.
       - alert: CephHealthError
-        expr: >-
-          ((max without (level) (rackwatch_scrapes:ceph_health_check_active{level="error", check!~"AUTH_EMERGENCY_CIPHERS.*|AUTH_INSECURE_.*(KEY|TICKETS).*"}) == 1
-          or label_replace(max without (state) (rackwatch_scrapes:ceph_health_state{state="error"}) unless on (cluster) rackwatch_scrapes:ceph_health_check_active{level="error"}, "check", "HEALTH_ERR", "", "") == 1)
-          unless on (cluster, check) rackwatch_scrapes:ceph_accepted{alert="CephHealthError"})
-          * on (cluster, check) group_left (explained) topk by (cluster, check) (1, ceph:rackwatch_alert_explained_info:speaker{alert="CephHealthError"})
-          unless on (cluster, check) ALERTS{alertname="CephHealthError", alertstate="firing", explained=""}
-          or ignoring (explained) ((max without (level) (rackwatch_scrapes:ceph_health_check_active{level="error", check!~"AUTH_EMERGENCY_CIPHERS.*|AUTH_INSECURE_.*(KEY|TICKETS).*"}) == 1
-          or label_replace(max without (state) (rackwatch_scrapes:ceph_health_state{state="error"}) unless on (cluster) rackwatch_scrapes:ceph_health_check_active{level="error"}, "check", "HEALTH_ERR", "", "") == 1)
-          unless on (cluster, check) rackwatch_scrapes:ceph_accepted{alert="CephHealthError"})
+        expr: ceph:rackwatch_alert:merged{alertname="CephHealthError"}
         for: 5m # health checks appear and disappear while daemons start
-        keep_firing_for: 5m
+        keep_firing_for: 3m
         labels: { severity: critical, component: ceph }
         annotations:
           summary: Ceph reports the error {{ $labels.check }}
@@ -323,18 +206,10 @@ groups:
             {{ with printf "rackwatch_scrapes:ceph_period{alert='CephHealthError', cluster=%q, check=%q}" $labels.cluster $labels.check | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
-      # The table in the runbook describes each check, and shows whether the absence of a member explains it.
-      # Managers before 16.2.8 only report that there is a warning, without its name.
       - alert: CephHealthWarning
-        expr: >-
-          ((label_replace(rackwatch_scrapes:ceph_health_warning or rackwatch_scrapes:ceph_health_warning_before, "maintenance", "expected", "check", "MON_(DOWN|NETSPLIT)|MGR_DOWN|OSD_([A-Z_]+_)?DOWN|OSD_SLOW_PING_TIME_.*|PG_(AVAILABILITY|DEGRADED)|OBJECT_MISPLACED|TOO_FEW_OSDS|FS_(DEGRADED|WITH_FAILED_MDS)|MDS_(INSUFFICIENT_STANDBY|UP_LESS_THAN_MAX)|HOST_IN_MAINTENANCE|CEPHADM_.*|NVMEOF_GATEWAY_DOWN|(DEGRADED|RECOVERING)_STRETCH_MODE|OSD(MAP)?_FLAGS|UPGRADE_.*|HEALTH_WARN") == 1)
-          unless on (cluster, check) rackwatch_scrapes:ceph_accepted{alert="CephHealthWarning"})
-          * on (cluster, check) group_left (explained) topk by (cluster, check) (1, ceph:rackwatch_alert_explained_info:speaker{alert="CephHealthWarning"})
-          unless on (cluster, check) ALERTS{alertname="CephHealthWarning", alertstate="firing", explained=""}
-          or ignoring (explained) ((label_replace(rackwatch_scrapes:ceph_health_warning or rackwatch_scrapes:ceph_health_warning_before, "maintenance", "expected", "check", "MON_(DOWN|NETSPLIT)|MGR_DOWN|OSD_([A-Z_]+_)?DOWN|OSD_SLOW_PING_TIME_.*|PG_(AVAILABILITY|DEGRADED)|OBJECT_MISPLACED|TOO_FEW_OSDS|FS_(DEGRADED|WITH_FAILED_MDS)|MDS_(INSUFFICIENT_STANDBY|UP_LESS_THAN_MAX)|HOST_IN_MAINTENANCE|CEPHADM_.*|NVMEOF_GATEWAY_DOWN|(DEGRADED|RECOVERING)_STRETCH_MODE|OSD(MAP)?_FLAGS|UPGRADE_.*|HEALTH_WARN") == 1)
-          unless on (cluster, check) rackwatch_scrapes:ceph_accepted{alert="CephHealthWarning"})
+        expr: ceph:rackwatch_alert:merged{alertname="CephHealthWarning"}
         for: 15m # many checks end by themselves, such as a late scrub, and a daemon restarts in less time
-        keep_firing_for: 1m # shorter than CephOsdDown and CephMonitorDown, which mute it
+        keep_firing_for: 3m
         labels: { severity: warning, component: ceph }
         annotations:
           summary: >-
@@ -416,22 +291,16 @@ groups:
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       - alert: CephWritesRefused
-        expr: >-
-          ((rackwatch_scrapes:ceph_writes_refused unless on (cluster) ceph:rackwatch_scrapes:slow or rackwatch_scrapes:ceph_writes_refused and rackwatch_scrapes:ceph_writes_refused offset 1m)
-          unless on (cluster, check) rackwatch_scrapes:ceph_accepted{alert="CephWritesRefused"})
-          * on (cluster, check) group_left (explained) topk by (cluster, check) (1, ceph:rackwatch_alert_explained_info:speaker{alert="CephWritesRefused"})
-          unless on (cluster, check) ALERTS{alertname="CephWritesRefused", alertstate="firing", explained=""}
-          or ignoring (explained) ((rackwatch_scrapes:ceph_writes_refused unless on (cluster) ceph:rackwatch_scrapes:slow or rackwatch_scrapes:ceph_writes_refused and rackwatch_scrapes:ceph_writes_refused offset 1m)
-          unless on (cluster, check) rackwatch_scrapes:ceph_accepted{alert="CephWritesRefused"})
+        expr: ceph:rackwatch_alert:merged{alertname="CephWritesRefused"}
         for: 1m # none of these faults ends by itself
-        keep_firing_for: 7m # longer than CephHealthError, which it mutes
+        keep_firing_for: 3m
         labels: { severity: critical, component: ceph }
         annotations:
           summary: >-
             Ceph refuses writes:
             {{ if eq $labels.check "OSD_FULL" }}an OSD is full
             {{- else if eq $labels.check "MDS_READ_ONLY" }}a file system is read-only
-            {{- else if printf "rackwatch_scrapes:ceph_pool_quota_bytes_used{cluster=%q} >= 0.9 or rackwatch_scrapes:ceph_pool_quota_objects_used{cluster=%q} >= 0.9" $labels.cluster $labels.cluster | query }}a
+            {{- else if printf "rackwatch_alert{alert='CephPoolNearQuota', cluster=%q}" $labels.cluster | query }}a
             pool has reached its quota
             {{- else }}a pool is full{{ end }}
           description: >-
@@ -449,29 +318,10 @@ groups:
             {{ with printf "rackwatch_scrapes:ceph_period{alert='CephWritesRefused', cluster=%q, check=%q}" $labels.cluster $labels.check | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
-      # After `ceph osd pause`, all clients hang, and Ceph reports a warning. Managers omit the pause flags. Without
-      # a key for the monitors, the rule assumes a pause if Ceph raises OSDMAP_FLAGS, no reported flag explains it,
-      # and the clients of a normally busy cluster are idle. The last condition excludes other unreported flags,
-      # such as nosnaptrim, which stop no client. Aggregated over the flags, because a pause sets two, and over the
-      # pools.
       - alert: CephPaused
-        expr: >-
-          ((max by (cluster) (rackwatch_scrapes:ceph_flag_set{flag=~"pause|pauserd|pausewr|full"}) == 1
-          or max by (cluster) (rackwatch_scrapes:ceph_health_check_active{check="OSDMAP_FLAGS"}) == 1
-          unless on (cluster) (rackwatch_scrapes:ceph_flag_set == 1 or rackwatch_scrapes:ceph_flag_set{flag="pauserd"})
-          and on (cluster) rackwatch_scrapes:ceph_operations == 0
-          and on (cluster) quantile_over_time(0.5, sum by (cluster) (rate(rackwatch_ceph_pool_operations_total[5m]))[1d:5m]) > 0)
-          unless on (cluster) rackwatch_scrapes:ceph_accepted{alert="CephPaused"})
-          * on (cluster) group_left (explained) topk by (cluster) (1, ceph:rackwatch_alert_explained_info:speaker{alert="CephPaused"})
-          unless on (cluster) ALERTS{alertname="CephPaused", alertstate="firing", explained=""}
-          or ignoring (explained) ((max by (cluster) (rackwatch_scrapes:ceph_flag_set{flag=~"pause|pauserd|pausewr|full"}) == 1
-          or max by (cluster) (rackwatch_scrapes:ceph_health_check_active{check="OSDMAP_FLAGS"}) == 1
-          unless on (cluster) (rackwatch_scrapes:ceph_flag_set == 1 or rackwatch_scrapes:ceph_flag_set{flag="pauserd"})
-          and on (cluster) rackwatch_scrapes:ceph_operations == 0
-          and on (cluster) quantile_over_time(0.5, sum by (cluster) (rate(rackwatch_ceph_pool_operations_total[5m]))[1d:5m]) > 0)
-          unless on (cluster) rackwatch_scrapes:ceph_accepted{alert="CephPaused"})
+        expr: ceph:rackwatch_alert:merged{alertname="CephPaused"}
         for: 2m # time to correct a mistake
-        keep_firing_for: 5m
+        keep_firing_for: 3m
         labels: { severity: critical, component: ceph }
         annotations:
           summary: Ceph is paused
@@ -490,18 +340,10 @@ groups:
             {{ with printf "rackwatch_scrapes:ceph_period{alert='CephPaused', cluster=%q}" $labels.cluster | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
-      # CephScrubDisabled and CephPaused cover the flags that disable scrubs or pause the cluster. nosnaptrim,
-      # notieragent and noautoscale do not prevent recovery; CephHealthWarning reports them.
       - alert: CephFlagLeftSet
-        expr: >-
-          ((rackwatch_scrapes:ceph_flag_set{flag!~"noscrub|nodeep_scrub|nosnaptrim|notieragent|noautoscale|pause|pauserd|pausewr|full"} == 1)
-          unless on (cluster, flag) rackwatch_scrapes:ceph_accepted{alert="CephFlagLeftSet"})
-          * on (cluster, flag) group_left (explained) topk by (cluster, flag) (1, ceph:rackwatch_alert_explained_info:speaker{alert="CephFlagLeftSet"})
-          unless on (cluster, flag) ALERTS{alertname="CephFlagLeftSet", alertstate="firing", explained=""}
-          or ignoring (explained) ((rackwatch_scrapes:ceph_flag_set{flag!~"noscrub|nodeep_scrub|nosnaptrim|notieragent|noautoscale|pause|pauserd|pausewr|full"} == 1)
-          unless on (cluster, flag) rackwatch_scrapes:ceph_accepted{alert="CephFlagLeftSet"})
+        expr: ceph:rackwatch_alert:merged{alertname="CephFlagLeftSet"}
         for: 1h # work on an OSD takes less time
-        keep_firing_for: 5m
+        keep_firing_for: 3m
         labels: { severity: warning, component: ceph, maintenance: expected }
         annotations:
           summary: The flag {{ $labels.flag }} is set in Ceph
@@ -537,17 +379,10 @@ groups:
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
           last_seen_local: '{{ range printf "time() + ceph:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
 
-      # An OSD that was destroyed or has never started has no member and device class.
       - alert: CephOsdDown
-        expr: >-
-          ((rackwatch_scrapes:ceph_osd_up == 0)
-          unless on (cluster, osd) rackwatch_scrapes:ceph_accepted{alert="CephOsdDown"})
-          * on (cluster, osd) group_left (explained) topk by (cluster, osd) (1, ceph:rackwatch_alert_explained_info:speaker{alert="CephOsdDown"})
-          unless on (cluster, osd) ALERTS{alertname="CephOsdDown", alertstate="firing", explained=""}
-          or ignoring (explained) ((rackwatch_scrapes:ceph_osd_up == 0)
-          unless on (cluster, osd) rackwatch_scrapes:ceph_accepted{alert="CephOsdDown"})
+        expr: ceph:rackwatch_alert:merged{alertname="CephOsdDown"}
         for: 5m # an OSD restarts within one or two minutes
-        keep_firing_for: 5m
+        keep_firing_for: 3m
         labels: { severity: warning, component: ceph, absent: "{{ $labels.member }}", scope: member }
         annotations:
           summary: OSD {{ $labels.osd }}{{ with $labels.device_class }} ({{ . }}){{ end }}{{ with $labels.member }} on {{ . }}{{ end }} is down{{ range printf "topk(3, group by (member, drive, serial, bay, daemons) (rackwatch_drive_info{cluster=%q, daemons=~'(.*,)?osd[.]%s(,.*)?'}))" $labels.cluster $labels.osd | query }}, drive {{ or .Labels.serial .Labels.drive }}{{ with .Labels.bay }} in {{ if not (match "(?i)bay|slot" .) }}bay {{ end }}{{ . }}{{ end }}{{ end }}
@@ -567,18 +402,10 @@ groups:
             {{ with printf "rackwatch_scrapes:ceph_period{alert='CephOsdDown', cluster=%q, osd=%q}" $labels.cluster $labels.osd | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
-      # A reboot or an upgrade stops an OSD once, not twice in half an hour. Each time that the OSD stops, Ceph
-      # starts to move its data.
       - alert: CephOsdFlapping
-        expr: >-
-          ((rackwatch_scrapes:ceph_osd_up_changes30m >= 4)
-          unless on (cluster, osd) rackwatch_scrapes:ceph_accepted{alert="CephOsdFlapping"})
-          * on (cluster, osd) group_left (explained) topk by (cluster, osd) (1, ceph:rackwatch_alert_explained_info:speaker{alert="CephOsdFlapping"})
-          unless on (cluster, osd) ALERTS{alertname="CephOsdFlapping", alertstate="firing", explained=""}
-          or ignoring (explained) ((rackwatch_scrapes:ceph_osd_up_changes30m >= 4)
-          unless on (cluster, osd) rackwatch_scrapes:ceph_accepted{alert="CephOsdFlapping"})
+        expr: ceph:rackwatch_alert:merged{alertname="CephOsdFlapping"}
         for: 1m # the range of the query already delays the alert
-        keep_firing_for: 15m # an OSD that has been up for a while may still be unstable
+        keep_firing_for: 3m
         labels: { severity: warning, component: ceph }
         annotations:
           summary: OSD {{ $labels.osd }} on {{ $labels.member }} repeatedly goes down and returns
@@ -599,19 +426,10 @@ groups:
             {{ with printf "rackwatch_scrapes:ceph_period{alert='CephOsdFlapping', cluster=%q, osd=%q}" $labels.cluster $labels.osd | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
-      # Aggregated like in CephOsdNearlyFull.
       - alert: CephOsdFull
-        expr: >-
-          ((rackwatch_scrapes:ceph_osd_used_ratio > 0.9
-          or rackwatch_scrapes:ceph_osd_used_ratio > on (cluster) group_left () (max by (cluster) (rackwatch_scrapes:ceph_full_ratio{threshold="full"}) - 0.05))
-          unless on (cluster, osd) rackwatch_scrapes:ceph_accepted{alert="CephOsdFull"})
-          * on (cluster, osd) group_left (explained) topk by (cluster, osd) (1, ceph:rackwatch_alert_explained_info:speaker{alert="CephOsdFull"})
-          unless on (cluster, osd) ALERTS{alertname="CephOsdFull", alertstate="firing", explained=""}
-          or ignoring (explained) ((rackwatch_scrapes:ceph_osd_used_ratio > 0.9
-          or rackwatch_scrapes:ceph_osd_used_ratio > on (cluster) group_left () (max by (cluster) (rackwatch_scrapes:ceph_full_ratio{threshold="full"}) - 0.05))
-          unless on (cluster, osd) rackwatch_scrapes:ceph_accepted{alert="CephOsdFull"})
+        expr: ceph:rackwatch_alert:merged{alertname="CephOsdFull"}
         for: 5m # short, because the remaining space can run out within minutes
-        keep_firing_for: 7m # longer than CephOsdNearlyFull, which it mutes
+        keep_firing_for: 3m
         labels: { severity: critical, component: ceph }
         annotations:
           summary: OSD {{ $labels.osd }} on {{ $labels.member }} is {{ $value | humanizePercentage }} full
@@ -631,21 +449,10 @@ groups:
             {{ with printf "rackwatch_scrapes:ceph_period{alert='CephOsdFull', cluster=%q, osd=%q}" $labels.cluster $labels.osd | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
-      # Ceph does not move data to an OSD above 0.9 (backfillfull), and stops all writes at 0.95 (full). One full
-      # OSD stops its pools. If Ceph reports lower ratios, the rule uses them. Aggregated over all labels of the
-      # ratios, because they apply to the whole cluster, and two rackwatch replicas may label them differently.
       - alert: CephOsdNearlyFull
-        expr: >-
-          ((rackwatch_scrapes:ceph_osd_used_ratio > 0.8
-          or rackwatch_scrapes:ceph_osd_used_ratio > on (cluster) group_left () max by (cluster) (rackwatch_scrapes:ceph_full_ratio{threshold="nearfull"}))
-          unless on (cluster, osd) rackwatch_scrapes:ceph_accepted{alert="CephOsdNearlyFull"})
-          * on (cluster, osd) group_left (explained) topk by (cluster, osd) (1, ceph:rackwatch_alert_explained_info:speaker{alert="CephOsdNearlyFull"})
-          unless on (cluster, osd) ALERTS{alertname="CephOsdNearlyFull", alertstate="firing", explained=""}
-          or ignoring (explained) ((rackwatch_scrapes:ceph_osd_used_ratio > 0.8
-          or rackwatch_scrapes:ceph_osd_used_ratio > on (cluster) group_left () max by (cluster) (rackwatch_scrapes:ceph_full_ratio{threshold="nearfull"}))
-          unless on (cluster, osd) rackwatch_scrapes:ceph_accepted{alert="CephOsdNearlyFull"})
+        expr: ceph:rackwatch_alert:merged{alertname="CephOsdNearlyFull"}
         for: 15m # recovery temporarily fills OSDs
-        keep_firing_for: 5m
+        keep_firing_for: 3m
         labels: { severity: warning, component: ceph }
         annotations:
           summary: OSD {{ $labels.osd }} on {{ $labels.member }} is {{ $value | humanizePercentage }} full
@@ -665,17 +472,10 @@ groups:
             {{ with printf "rackwatch_scrapes:ceph_period{alert='CephOsdNearlyFull', cluster=%q, osd=%q}" $labels.cluster $labels.osd | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
-      # A daemon reports an operation as slow after 30 s. With a failing disk, slow operations persist.
       - alert: CephSlowOps
-        expr: >-
-          ((rackwatch_scrapes:ceph_daemon_slow_ops > 0)
-          unless on (cluster, daemon) rackwatch_scrapes:ceph_accepted{alert="CephSlowOps"})
-          * on (cluster, daemon) group_left (explained) topk by (cluster, daemon) (1, ceph:rackwatch_alert_explained_info:speaker{alert="CephSlowOps"})
-          unless on (cluster, daemon) ALERTS{alertname="CephSlowOps", alertstate="firing", explained=""}
-          or ignoring (explained) ((rackwatch_scrapes:ceph_daemon_slow_ops > 0)
-          unless on (cluster, daemon) rackwatch_scrapes:ceph_accepted{alert="CephSlowOps"})
+        expr: ceph:rackwatch_alert:merged{alertname="CephSlowOps"}
         for: 5m # peering after a reboot slows some operations down for a minute
-        keep_firing_for: 5m
+        keep_firing_for: 3m
         labels: { severity: warning, component: ceph }
         annotations:
           summary: "{{ $labels.daemon }} on {{ $labels.member }} has {{ $value }} slow operations"
@@ -723,13 +523,9 @@ groups:
           last_seen_local: '{{ range printf "time() + ceph:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
 
       - alert: CephWritesStalled
-        expr: >-
-          (rackwatch_scrapes:ceph_finding{check="CephWritesStalled"} == 1)
-          * on (cluster, thing) group_left (explained) topk by (cluster, thing) (1, ceph:rackwatch_alert_explained_info:speaker{alert="CephWritesStalled"})
-          unless on (cluster, thing) ALERTS{alertname="CephWritesStalled", alertstate="firing", explained=""}
-          or ignoring (explained) (rackwatch_scrapes:ceph_finding{check="CephWritesStalled"} == 1)
+        expr: ceph:rackwatch_alert:merged{alertname="CephWritesStalled"}
         for: 3m # peering after a reboot blocks some operations for a minute
-        keep_firing_for: 5m
+        keep_firing_for: 3m
         labels: { severity: critical, component: ceph }
         annotations:
           summary: Ceph does not complete writes
@@ -750,13 +546,9 @@ groups:
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       - alert: CephClientEvicted
-        expr: >-
-          (rackwatch_scrapes:ceph_finding{check="CephClientEvicted"} == 1)
-          * on (cluster, thing) group_left (explained) topk by (cluster, thing) (1, ceph:rackwatch_alert_explained_info:speaker{alert="CephClientEvicted"})
-          unless on (cluster, thing) ALERTS{alertname="CephClientEvicted", alertstate="firing", explained=""}
-          or ignoring (explained) (rackwatch_scrapes:ceph_finding{check="CephClientEvicted"} == 1)
+        expr: ceph:rackwatch_alert:merged{alertname="CephClientEvicted"}
         for: 2m # a server that has failed is reported first
-        keep_firing_for: 5m
+        keep_firing_for: 3m
         labels: { severity: warning, component: ceph, absent: "{{ $labels.member }}", scope: member }
         annotations:
           summary: Ceph has evicted a CephFS client on {{ reReplaceAll "(^| )default/" "$1" $labels.name }}
@@ -776,15 +568,9 @@ groups:
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       - alert: CephObjectsUnfound
-        expr: >-
-          ((rackwatch_scrapes:ceph_objects_unfound > 0)
-          unless on (cluster) rackwatch_scrapes:ceph_accepted{alert="CephObjectsUnfound"})
-          * on (cluster) group_left (explained) topk by (cluster) (1, ceph:rackwatch_alert_explained_info:speaker{alert="CephObjectsUnfound"})
-          unless on (cluster) ALERTS{alertname="CephObjectsUnfound", alertstate="firing", explained=""}
-          or ignoring (explained) ((rackwatch_scrapes:ceph_objects_unfound > 0)
-          unless on (cluster) rackwatch_scrapes:ceph_accepted{alert="CephObjectsUnfound"})
+        expr: ceph:rackwatch_alert:merged{alertname="CephObjectsUnfound"}
         for: 5m # Ceph searches for copies while an OSD starts
-        keep_firing_for: 7m # longer than CephHealthError, which it mutes
+        keep_firing_for: 3m
         labels: { severity: critical, component: ceph }
         annotations:
           summary: Ceph cannot find {{ $value }} objects
@@ -803,29 +589,10 @@ groups:
             {{ with printf "rackwatch_scrapes:ceph_period{alert='CephObjectsUnfound', cluster=%q}" $labels.cluster | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
-      # Inactive placement groups can block the managers, and with them these metrics: since Ceph 20.2, a manager
-      # waits for the list of images of each RBD pool. The alert therefore keeps the last known state of a pool
-      # until a manager or the monitors report a newer one. The state from the monitors is in the finding
-      # CephPgsInactive, whose label `thing` names the pool. Aggregated over the other labels of the finding. A
-      # placement group without any remaining OSD keeps its last state and is stale.
       - alert: CephPgsInactive
-        expr: >-
-          ((max without (check, member, thing, name) (label_replace(rackwatch_scrapes:ceph_finding{check="CephPgsInactive"}, "pool", "$1", "thing", "cephpool[.](.+)"))
-          or rackwatch_scrapes:ceph_pool_pgs - max without (state) (rackwatch_scrapes:ceph_pool_pgs_state{state="active"}) > 0
-          or max without (state) (rackwatch_scrapes:ceph_pool_pgs_state{state="stale"}) > 0
-          or on (cluster, pool) rackwatch_scrapes:ceph_pgs_inactive_before
-          or on (cluster) rackwatch_scrapes:ceph_pgs_inactive > 0)
-          unless on (cluster, pool) rackwatch_scrapes:ceph_accepted{alert="CephPgsInactive"})
-          * on (cluster, pool) group_left (explained) topk by (cluster, pool) (1, ceph:rackwatch_alert_explained_info:speaker{alert="CephPgsInactive"})
-          unless on (cluster, pool) ALERTS{alertname="CephPgsInactive", alertstate="firing", explained=""}
-          or ignoring (explained) ((max without (check, member, thing, name) (label_replace(rackwatch_scrapes:ceph_finding{check="CephPgsInactive"}, "pool", "$1", "thing", "cephpool[.](.+)"))
-          or rackwatch_scrapes:ceph_pool_pgs - max without (state) (rackwatch_scrapes:ceph_pool_pgs_state{state="active"}) > 0
-          or max without (state) (rackwatch_scrapes:ceph_pool_pgs_state{state="stale"}) > 0
-          or on (cluster, pool) rackwatch_scrapes:ceph_pgs_inactive_before
-          or on (cluster) rackwatch_scrapes:ceph_pgs_inactive > 0)
-          unless on (cluster, pool) rackwatch_scrapes:ceph_accepted{alert="CephPgsInactive"})
+        expr: ceph:rackwatch_alert:merged{alertname="CephPgsInactive"}
         for: 5m # placement groups peer for seconds when an OSD stops or starts; a new pool takes a minute
-        keep_firing_for: 7m # longer than CephHealthError, which it mutes
+        keep_firing_for: 3m
         labels: { severity: critical, component: ceph }
         annotations:
           summary: "{{ if $labels.pool }}Pool {{ $labels.pool }}{{ else }}Ceph{{ end }} has placement groups that serve no data"
@@ -849,15 +616,9 @@ groups:
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       - alert: CephPgsInconsistent
-        expr: >-
-          ((max without (state) (rackwatch_scrapes:ceph_pool_pgs_state{state="inconsistent"}) > 0)
-          unless on (cluster, pool) rackwatch_scrapes:ceph_accepted{alert="CephPgsInconsistent"})
-          * on (cluster, pool) group_left (explained) topk by (cluster, pool) (1, ceph:rackwatch_alert_explained_info:speaker{alert="CephPgsInconsistent"})
-          unless on (cluster, pool) ALERTS{alertname="CephPgsInconsistent", alertstate="firing", explained=""}
-          or ignoring (explained) ((max without (state) (rackwatch_scrapes:ceph_pool_pgs_state{state="inconsistent"}) > 0)
-          unless on (cluster, pool) rackwatch_scrapes:ceph_accepted{alert="CephPgsInconsistent"})
+        expr: ceph:rackwatch_alert:merged{alertname="CephPgsInconsistent"}
         for: 15m # a repair may already be running
-        keep_firing_for: 5m
+        keep_firing_for: 3m
         labels: { severity: warning, component: ceph }
         annotations:
           summary: "Pool {{ $labels.pool }}: copies differ in {{ $value }} placement groups"
@@ -876,18 +637,10 @@ groups:
             {{ with printf "rackwatch_scrapes:ceph_period{alert='CephPgsInconsistent', cluster=%q, pool=%q}" $labels.cluster $labels.pool | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
-      # Ceph does not warn before a quota is reached, because mon_pool_quota_warn_threshold is 0. At the quota,
-      # clients that write hang.
       - alert: CephPoolNearQuota
-        expr: >-
-          ((rackwatch_scrapes:ceph_pool_quota_bytes_used >= 0.9 or rackwatch_scrapes:ceph_pool_quota_objects_used >= 0.9)
-          unless on (cluster, pool) rackwatch_scrapes:ceph_accepted{alert="CephPoolNearQuota"})
-          * on (cluster, pool) group_left (explained) topk by (cluster, pool) (1, ceph:rackwatch_alert_explained_info:speaker{alert="CephPoolNearQuota"})
-          unless on (cluster, pool) ALERTS{alertname="CephPoolNearQuota", alertstate="firing", explained=""}
-          or ignoring (explained) ((rackwatch_scrapes:ceph_pool_quota_bytes_used >= 0.9 or rackwatch_scrapes:ceph_pool_quota_objects_used >= 0.9)
-          unless on (cluster, pool) rackwatch_scrapes:ceph_accepted{alert="CephPoolNearQuota"})
+        expr: ceph:rackwatch_alert:merged{alertname="CephPoolNearQuota"}
         for: 5m # ignores a large file that is soon deleted
-        keep_firing_for: 5m
+        keep_firing_for: 3m
         labels: { severity: warning, component: ceph }
         annotations:
           summary: Pool {{ $labels.pool }} has used {{ $value | humanizePercentage }} of its quota
@@ -914,8 +667,8 @@ groups:
       - alert: CephPoolFillingUp
         expr: >-
           rackwatch_scrapes:ceph_pool_used_ratio > 0.5
-          and predict_linear(max without (instance, replica, job) (rackwatch_ceph_pool_used_ratio)[3d:10m], 14 * 86400) > 0.85
-          and rackwatch_scrapes:ceph_pool_used_ratio + 14 * (rackwatch_scrapes:ceph_pool_used_ratio - min without (instance, replica, job) (min_over_time(rackwatch_ceph_pool_used_ratio[26h]))) > 0.85
+          and pool:rackwatch_ceph_pool_used_ratio:predicted > 0.85
+          and rackwatch_scrapes:ceph_pool_used_ratio + 14 * (rackwatch_scrapes:ceph_pool_used_ratio - pool:rackwatch_ceph_pool_used_ratio:min26h) > 0.85
         for: 2d # a single import meets the condition while it runs and for 26 more hours
         keep_firing_for: 5m
         labels: { severity: info, component: ceph }
@@ -930,3 +683,15 @@ groups:
           verdict: *verdict
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
           last_seen_local: '{{ range printf "time() + ceph:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+  - name: storage
+    rules:
+      # The average of all operations of a class. With the average of the OSDs' averages, idle OSDs would
+      # count as much as busy ones.
+      - record: device_class:rackwatch_ceph_osd_operation_latency_seconds:mean5m
+        expr: >-
+          sum by (cluster, device_class, operation) (max without (instance, replica, job) (rate(rackwatch_ceph_osd_operation_latency_seconds_sum[5m])))
+          / (sum by (cluster, device_class, operation) (max without (instance, replica, job) (rate(rackwatch_ceph_osd_operation_latency_seconds_count[5m]))) > 0)
+      - record: device_class:rackwatch_ceph_osd_bluestore_commit_latency_seconds:mean5m
+        expr: >-
+          sum by (cluster, device_class) (max without (instance, replica, job) (rate(rackwatch_ceph_osd_bluestore_commit_latency_seconds_sum[5m])))
+          / (sum by (cluster, device_class) (max without (instance, replica, job) (rate(rackwatch_ceph_osd_bluestore_commit_latency_seconds_count[5m]))) > 0)

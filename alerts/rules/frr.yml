@@ -1,29 +1,37 @@
 # Generated from src/checks and src/rules by `npm run rules`.
 #
-# Routing: BGP with providers and inside the cluster, VRRP, BFD. A router that does not respond has no samples,
-# so FrrRouterSilent (rackwatch.yml) fires instead of alerts about its sessions. rackwatch exposes its last
-# values for three more minutes. Alerts that fire only if no router has an established session do not use these
-# old values.
+# Routing: BGP with providers and inside the cluster, VRRP, BFD. rackwatch.yml has the alerts about silent routers.
 groups:
   - name: frr
     rules:
+      # What each process of rackwatch finds. While it is absent or starts, and no replica takes over, its series stay
+      # for five minutes, and those of firing alerts until it is back.
+      - record: frr:rackwatch_alert:held
+        expr: >-
+          label_replace(rackwatch_alert{rule_file="frr"}, "alertname", "$1", "alert", "(.*)")
+          or (frr:rackwatch_alert:held and on (cluster, job, instance) last_over_time(rackwatch_replica_rank[5m]) or frr:rackwatch_alert:held and on (cluster, alertname, address, daemon, interface, peer, router, thing, vrf, vrid) ALERTS{alertstate="firing"})
+          and on (cluster, job, instance) (up == 0 or rackwatch_replica_rank == 0) unless on (cluster, sources) rackwatch_replica_rank > 0
+      # The same for all replicas, with the label `explained` if another message covers the fault. A new label would
+      # end an alert, so one that has fired stays as it is.
+      - record: frr:rackwatch_alert:merged
+        expr: >-
+          label_replace(max without (instance, replica, job, alert, rule_file, sources, explained_by, away) (frr:rackwatch_alert:held) and on (cluster, alertname, address, daemon, interface, peer, router, thing, vrf, vrid) (
+          frr:rackwatch_alert:held{explained_by="maintenance"}
+          or frr:rackwatch_alert:held{explained_by="cause"} unless on (cluster, instance) instance:rackwatch_answers:cut_off
+          or frr:rackwatch_alert:held{explained_by!=""} and on (cluster, job, instance) (instance:rackwatch_replica_rank:speaker or rackwatch_outage_info and on (cluster, outage) ALERTS{alertname="Outage"})
+          or frr:rackwatch_alert:held and on (cluster, away) member:rackwatch_alert:away
+          ) unless on (cluster, alertname, address, daemon, interface, peer, router, thing, vrf, vrid) ALERTS{alertstate="firing", explained=""}, "explained", "true", "", "")
+          or ignoring (explained) max without (instance, replica, job, alert, rule_file, sources, explained_by, away) (frr:rackwatch_alert:held)
+      # The time zone of rackwatch, also while it is down. See "Times in messages" in ../README.md.
+      - record: frr:rackwatch_utc_offset_seconds:last
+        expr: topk by (cluster) (1, max by (cluster, utc_offset) (rackwatch_utc_offset_seconds)) or on (cluster) frr:rackwatch_utc_offset_seconds:last and on (cluster) up
       # Each `rackwatch_scrapes:*` rule records the maximum of all rackwatch replicas. While scrapes fail, it keeps its last
       # values for five minutes (`:lost`). After that, it repeats them for one evaluation every few minutes (`:down`), so that
       # `keep_firing_for` keeps firing alerts active and `for` prevents new ones. See "Failed scrapes" in ../README.md.
       - record: frr:rackwatch_scrapes:lost
-        expr: group by (cluster) (last_over_time({__name__=~"rackwatch_(build_info|target_up)"}[5m])) unless on (cluster) {__name__=~"rackwatch_(build_info|target_up)"}
+        expr: group by (cluster) (last_over_time({__name__=~"rackwatch_build_info|rackwatch_target_up"}[5m])) unless on (cluster) {__name__=~"rackwatch_build_info|rackwatch_target_up"}
       - record: frr:rackwatch_scrapes:down
-        expr: max by (cluster) (up{exporter="rackwatch"} or up{job="rackwatch"} or up and on (cluster, job, instance) last_over_time(rackwatch_build_info[1d])) == 0 unless on (cluster) (last_over_time(rackwatch_build_info[6m]) or last_over_time(frr:rackwatch_scrapes:down[4m]))
-      - record: rackwatch_scrapes:frr_daemon_up
-        expr: max without (instance, replica, job) (frr_daemon_up) or rackwatch_scrapes:frr_daemon_up and on (cluster) frr:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:frr_daemon_up[5m]) and on (cluster) frr:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:frr_daemon_restarts30m
-        expr: max without (instance, replica, job, proto, vrid, interface, subinterface) (resets(frr_daemon_up{daemon!="bgpd"}[30m]) and frr_daemon_up or label_replace(resets(frr_vrrp_advertisements_sent_total[30m]) and frr_vrrp_advertisements_sent_total, "daemon", "vrrpd", "", "")) or rackwatch_scrapes:frr_daemon_restarts30m and on (cluster) frr:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:frr_daemon_restarts30m[5m]) and on (cluster) frr:rackwatch_scrapes:down
-      # Faults that `rackwatch accept` has accepted. The last line of an alert excludes them.
-      - record: rackwatch_scrapes:frr_accepted
-        expr: max without (instance, replica, job) (rackwatch_alert_accepted_info) or rackwatch_scrapes:frr_accepted and on (cluster) frr:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:frr_accepted[5m]) and on (cluster) frr:rackwatch_scrapes:down
-      # The time zone of rackwatch, also while it is down. See "Times in messages" in ../README.md.
-      - record: frr:rackwatch_utc_offset_seconds:last
-        expr: topk by (cluster) (1, max by (cluster, utc_offset) (rackwatch_utc_offset_seconds)) or on (cluster) frr:rackwatch_utc_offset_seconds:last and on (cluster) up
+        expr: max by (cluster) (up{exporter="rackwatch"} or up{job="rackwatch"} or up and on (cluster, job, instance) instance:rackwatch_scrapes:success_ratio2m) == 0 unless on (cluster) (last_over_time(rackwatch_build_info[6m]) or last_over_time(frr:rackwatch_scrapes:down[2m30s]))
       # The local time of the next scrape. Prometheus keeps the annotations from the last scrape with a fault, and the
       # next one finds the repair.
       - record: rackwatch_scrapes:frr_period
@@ -32,65 +40,13 @@ groups:
         expr: max by (cluster, router) (changes(frr_bgp_start_time_seconds[30m]) and frr_bgp_start_time_seconds or quantile without (vrf, afi, safi, local_as, peer, peer_as) (0.5, resets(frr_bgp_peer_message_received_total[30m]) and frr_bgp_peer_message_received_total)) or rackwatch_scrapes:bgpd_restarts30m and on (cluster) frr:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:bgpd_restarts30m[5m]) and on (cluster) frr:rackwatch_scrapes:down
       - record: rackwatch_scrapes:frr_rpki_cache_state
         expr: max without (instance, replica, job) (frr_rpki_cache_state) or rackwatch_scrapes:frr_rpki_cache_state and on (cluster) frr:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:frr_rpki_cache_state[5m]) and on (cluster) frr:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:frr_bgp_peer_state
-        expr: max without (instance, replica, job) (frr_bgp_peer_state) or rackwatch_scrapes:frr_bgp_peer_state and on (cluster) frr:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:frr_bgp_peer_state[5m]) and on (cluster) frr:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:frr_bgp_peer_info
-        expr: max without (instance, replica, job) (frr_bgp_peer_info) or rackwatch_scrapes:frr_bgp_peer_info and on (cluster) frr:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:frr_bgp_peer_info[5m]) and on (cluster) frr:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:frr_router_up
-        expr: max without (instance, replica, job) (label_replace(max without (source) (rackwatch_target_up{source="frr"}), "router", "$1", "target", "(.*)")) or rackwatch_scrapes:frr_router_up and on (cluster) frr:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:frr_router_up[5m]) and on (cluster) frr:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:frr_transit_up
-        expr: >-
-          (rackwatch_scrapes:frr_bgp_peer_state{safi="unicast"} == bool 1)
-          and on (cluster, router, vrf, local_as, peer, peer_as) rackwatch_scrapes:frr_bgp_peer_info{role="transit"}
-          unless on (cluster, router) rackwatch_scrapes:frr_router_up == 0
-      # Aggregated over routers and peers, because one session with one provider is sufficient.
-      - record: rackwatch_scrapes:frr_transit_lost
-        expr: max by (cluster, vrf, afi) (rackwatch_scrapes:frr_transit_up) == 0
-      # Scrapes are more than a minute apart. Alerts with `for: 1m` then wait a minute longer, so that they need a second reading.
-      # The offset excludes targets that are too new to have five samples.
-      - record: frr:rackwatch_scrapes:slow
-        expr: min by (cluster) (count_over_time(up[5m30s]) and up offset 5m and on (cluster, job, instance) {__name__=~"rackwatch_(build_info|target_up)"}) < 5
-      - record: rackwatch_scrapes:frr_absent
-        expr: max without (instance, replica, job) (topk by (cluster, router, vrf, peer) (1, rackwatch_absence_info{peer!=""} or on (cluster, router, vrf, peer) last_over_time(rackwatch_absence_info{peer!=""}[1h]))) or rackwatch_scrapes:frr_absent and on (cluster) frr:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:frr_absent[5m]) and on (cluster) frr:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:frr_bgp_peer_dropped_increase30m
-        expr: max without (instance, replica, job) (increase(frr_bgp_peer_dropped_total[30m]) and frr_bgp_peer_dropped_total) or rackwatch_scrapes:frr_bgp_peer_dropped_increase30m and on (cluster) frr:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:frr_bgp_peer_dropped_increase30m[5m]) and on (cluster) frr:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:frr_finding
-        expr: max without (instance, replica, job) (max without (part, state) (rackwatch_finding{state!~"unknown|accepted"})) or rackwatch_scrapes:frr_finding and on (cluster) frr:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:frr_finding[5m]) and on (cluster) frr:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:frr_bgp_peer_prefix_limit_hit
-        expr: max without (instance, replica, job) (frr_bgp_peer_prefix_limit_hit) or rackwatch_scrapes:frr_bgp_peer_prefix_limit_hit and on (cluster) frr:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:frr_bgp_peer_prefix_limit_hit[5m]) and on (cluster) frr:rackwatch_scrapes:down
       - record: rackwatch_scrapes:frr_bgp_peer_admin_down
         expr: max without (instance, replica, job) (frr_bgp_peer_admin_down) or rackwatch_scrapes:frr_bgp_peer_admin_down and on (cluster) frr:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:frr_bgp_peer_admin_down[5m]) and on (cluster) frr:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:frr_bfd_peer_state
-        expr: max without (instance, replica, job) (frr_bfd_peer_state) or rackwatch_scrapes:frr_bfd_peer_state and on (cluster) frr:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:frr_bfd_peer_state[5m]) and on (cluster) frr:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:frr_bfd_peer_admin_down
-        expr: max without (instance, replica, job) (frr_bfd_peer_admin_down) or rackwatch_scrapes:frr_bfd_peer_admin_down and on (cluster) frr:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:frr_bfd_peer_admin_down[5m]) and on (cluster) frr:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:frr_bfd_peer_session_down_increase30m
-        expr: max without (instance, replica, job) (increase(frr_bfd_peer_session_down_total[30m]) and frr_bfd_peer_session_down_total) or rackwatch_scrapes:frr_bfd_peer_session_down_increase30m and on (cluster) frr:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:frr_bfd_peer_session_down_increase30m[5m]) and on (cluster) frr:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:frr_vrrp_masters
-        expr: max without (instance, replica, job) (frr_vrrp_masters) or rackwatch_scrapes:frr_vrrp_masters and on (cluster) frr:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:frr_vrrp_masters[5m]) and on (cluster) frr:rackwatch_scrapes:down
-      # One alert for both faults: without a master there is no gateway, and with two there is an address conflict.
-      - record: rackwatch_scrapes:frr_vrrp_masters_wrong
-        expr: rackwatch_scrapes:frr_vrrp_masters != 1
-      - record: rackwatch_scrapes:frr_vrrp_state_transitions_increase30m
-        expr: max without (instance, replica, job) (increase(frr_vrrp_state_transitions_total[30m]) and frr_vrrp_state_transitions_total) or rackwatch_scrapes:frr_vrrp_state_transitions_increase30m and on (cluster) frr:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:frr_vrrp_state_transitions_increase30m[5m]) and on (cluster) frr:rackwatch_scrapes:down
-      # The alerts whose findings an outage reports. They get the label `explained`, unless they have fired without it.
-      - record: frr:rackwatch_alert_explained_info:speaker
-        expr: >-
-          (rackwatch_alert_explained_info{rule_file="frr"}
-          or frr:rackwatch_alert_explained_info:speaker unless on (cluster, job, instance) rackwatch_replica_rank > 0) and on (cluster, job, instance) instance:rackwatch_replica_rank:speaker
 
-      # watchfrr restarts a daemon that crashes repeatedly, so only some scrapes find it down. BgpdCrashing covers
-      # bgpd.
       - alert: FrrDaemonDown
-        expr: >-
-          ((rackwatch_scrapes:frr_daemon_up == 0 or rackwatch_scrapes:frr_daemon_restarts30m >= 3)
-          unless on (cluster, router, daemon) rackwatch_scrapes:frr_accepted{alert="FrrDaemonDown"})
-          * on (cluster, router, daemon) group_left (explained) topk by (cluster, router, daemon) (1, frr:rackwatch_alert_explained_info:speaker{alert="FrrDaemonDown"})
-          unless on (cluster, router, daemon) ALERTS{alertname="FrrDaemonDown", alertstate="firing", explained=""}
-          or ignoring (explained) ((rackwatch_scrapes:frr_daemon_up == 0 or rackwatch_scrapes:frr_daemon_restarts30m >= 3)
-          unless on (cluster, router, daemon) rackwatch_scrapes:frr_accepted{alert="FrrDaemonDown"})
+        expr: frr:rackwatch_alert:merged{alertname="FrrDaemonDown"}
         for: 2m # watchfrr restarts a stopped daemon within a minute
-        keep_firing_for: 5m
+        keep_firing_for: 3m
         labels: { severity: warning, component: frr }
         annotations:
           summary: "{{ $labels.daemon }} on {{ $labels.router }} {{ if $value }}crashes repeatedly{{ else }}is down{{ end }}"
@@ -158,15 +114,9 @@ groups:
           last_seen_local: '{{ range printf "time() + frr:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
 
       - alert: BgpTransitLost
-        expr: >-
-          ((rackwatch_scrapes:frr_transit_lost unless on (cluster) frr:rackwatch_scrapes:slow or rackwatch_scrapes:frr_transit_lost and rackwatch_scrapes:frr_transit_lost offset 1m)
-          unless on (cluster) rackwatch_scrapes:frr_accepted{alert="BgpTransitLost"})
-          * on (cluster) group_left (explained) topk by (cluster) (1, frr:rackwatch_alert_explained_info:speaker{alert="BgpTransitLost"})
-          unless on (cluster) ALERTS{alertname="BgpTransitLost", alertstate="firing", explained=""}
-          or ignoring (explained) ((rackwatch_scrapes:frr_transit_lost unless on (cluster) frr:rackwatch_scrapes:slow or rackwatch_scrapes:frr_transit_lost and rackwatch_scrapes:frr_transit_lost offset 1m)
-          unless on (cluster) rackwatch_scrapes:frr_accepted{alert="BgpTransitLost"})
+        expr: frr:rackwatch_alert:merged{alertname="BgpTransitLost"}
         for: 1m # longer than a reset of a session
-        keep_firing_for: 11m # longer than BgpTransitPeerDown, which it mutes
+        keep_firing_for: 3m
         labels: { severity: critical, component: frr }
         annotations:
           summary: No session with any provider ({{ $labels.afi }})
@@ -186,30 +136,17 @@ groups:
             {{ with printf "rackwatch_scrapes:frr_period{alert='BgpTransitLost', cluster=%q}" $labels.cluster | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
-      # If bgpd is disabled or has lost its configuration, no session is reported as down. Aggregated over routers
-      # and peers, because one configured session is sufficient, whether it is up or down. The rule uses the roles
-      # of the last day, because rackwatch reads the role of a peer later than its state.
       - alert: BgpTransitGone
-        expr: >-
-          ((max by (cluster, vrf, afi) (max_over_time(frr_bgp_peer_state{safi="unicast"}[1d]) and on (cluster, router, vrf, local_as, peer, peer_as) max_over_time(frr_bgp_peer_info{role="transit"}[1d])) == 1
-          unless max by (cluster, vrf, afi) (rackwatch_scrapes:frr_bgp_peer_state{safi="unicast"} and on (cluster, router, vrf, local_as, peer, peer_as) max_over_time(frr_bgp_peer_info{role="transit"}[1d]))
-          and on (cluster) rackwatch_scrapes:frr_router_up == 1)
-          unless on (cluster) rackwatch_scrapes:frr_accepted{alert="BgpTransitGone"})
-          * on (cluster) group_left (explained) topk by (cluster) (1, frr:rackwatch_alert_explained_info:speaker{alert="BgpTransitGone"})
-          unless on (cluster) ALERTS{alertname="BgpTransitGone", alertstate="firing", explained=""}
-          or ignoring (explained) ((max by (cluster, vrf, afi) (max_over_time(frr_bgp_peer_state{safi="unicast"}[1d]) and on (cluster, router, vrf, local_as, peer, peer_as) max_over_time(frr_bgp_peer_info{role="transit"}[1d])) == 1
-          unless max by (cluster, vrf, afi) (rackwatch_scrapes:frr_bgp_peer_state{safi="unicast"} and on (cluster, router, vrf, local_as, peer, peer_as) max_over_time(frr_bgp_peer_info{role="transit"}[1d]))
-          and on (cluster) rackwatch_scrapes:frr_router_up == 1)
-          unless on (cluster) rackwatch_scrapes:frr_accepted{alert="BgpTransitGone"})
+        expr: frr:rackwatch_alert:merged{alertname="BgpTransitGone"}
         for: 2m # a restarted bgpd lists its sessions immediately
-        keep_firing_for: 5m
+        keep_firing_for: 3m
         labels: { severity: critical, component: frr }
         annotations:
           summary: No router has a configured session with a provider any more ({{ $labels.afi }})
           description: >-
             {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='BgpTransitGone', cluster=%q})" $labels.cluster | query -}}
             {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
-            There were sessions with providers for {{ $labels.afi }} within the last day, and now no router lists any, up or
+            There were sessions with providers for {{ $labels.afi }}, and now no router lists any, up or
             down. bgpd does not run, or has lost its configuration. Run vtysh -c 'show bgp summary' and systemctl status frr
             on each router, then check /etc/frr/daemons and frr.conf.
           runbook_url: /runbooks/BgpTransitGone.md
@@ -222,20 +159,10 @@ groups:
             {{ with printf "rackwatch_scrapes:frr_period{alert='BgpTransitGone', cluster=%q}" $labels.cluster | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
-      # Aggregated over our routers, because one session is sufficient. BgpShutDownForgotten reports a peer that is
-      # shut down on all routers.
       - alert: BgpTransitPeerDown
-        expr: >-
-          ((max by (cluster, vrf, afi, peer, peer_as) (rackwatch_scrapes:frr_transit_up) == 0
-          and on (cluster, vrf, afi, peer) rackwatch_scrapes:frr_bgp_peer_state{safi="unicast"} == 0)
-          unless on (cluster, vrf, peer) rackwatch_scrapes:frr_accepted{alert="BgpTransitPeerDown"})
-          * on (cluster, vrf, peer) group_left (explained) topk by (cluster, vrf, peer) (1, frr:rackwatch_alert_explained_info:speaker{alert="BgpTransitPeerDown"})
-          unless on (cluster, vrf, peer) ALERTS{alertname="BgpTransitPeerDown", alertstate="firing", explained=""}
-          or ignoring (explained) ((max by (cluster, vrf, afi, peer, peer_as) (rackwatch_scrapes:frr_transit_up) == 0
-          and on (cluster, vrf, afi, peer) rackwatch_scrapes:frr_bgp_peer_state{safi="unicast"} == 0)
-          unless on (cluster, vrf, peer) rackwatch_scrapes:frr_accepted{alert="BgpTransitPeerDown"})
+        expr: frr:rackwatch_alert:merged{alertname="BgpTransitPeerDown"}
         for: 3m # ignores a reset, and a restart of the only router with a session
-        keep_firing_for: 9m # longer than BgpTransitSessionDown, which it mutes
+        keep_firing_for: 3m
         labels: { severity: warning, component: frr }
         annotations:
           summary: No router has a session with the provider's router {{ $labels.peer }} ({{ $labels.afi }})
@@ -256,15 +183,9 @@ groups:
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       - alert: BgpTransitSessionDown
-        expr: >-
-          ((max without (safi) (rackwatch_scrapes:frr_bgp_peer_state{safi="unicast"} and on (cluster, router, vrf, local_as, peer, peer_as) rackwatch_scrapes:frr_bgp_peer_info{role="transit"}) == 0)
-          unless on (cluster, router, vrf, peer) rackwatch_scrapes:frr_accepted{alert="BgpTransitSessionDown"})
-          * on (cluster, router, vrf, peer) group_left (explained) topk by (cluster, router, vrf, peer) (1, frr:rackwatch_alert_explained_info:speaker{alert="BgpTransitSessionDown"})
-          unless on (cluster, router, vrf, peer) ALERTS{alertname="BgpTransitSessionDown", alertstate="firing", explained=""}
-          or ignoring (explained) ((max without (safi) (rackwatch_scrapes:frr_bgp_peer_state{safi="unicast"} and on (cluster, router, vrf, local_as, peer, peer_as) rackwatch_scrapes:frr_bgp_peer_info{role="transit"}) == 0)
-          unless on (cluster, router, vrf, peer) rackwatch_scrapes:frr_accepted{alert="BgpTransitSessionDown"})
+        expr: frr:rackwatch_alert:merged{alertname="BgpTransitSessionDown"}
         for: 3m # a router opens its sessions within a minute after its start
-        keep_firing_for: 7m # longer than BfdSessionDown, which it mutes
+        keep_firing_for: 3m
         labels: { severity: warning, component: frr }
         annotations:
           summary: "{{ $labels.router }} has no session with provider {{ $labels.peer }} ({{ $labels.afi }})"
@@ -284,22 +205,10 @@ groups:
             {{ with printf "rackwatch_scrapes:frr_period{alert='BgpTransitSessionDown', cluster=%q, router=%q, vrf=%q, peer=%q}" $labels.cluster $labels.router $labels.vrf $labels.peer | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
-      # Sessions with hosts and other routers, which end when a member reboots. FRR learns the AS number of some
-      # peers with their first session, which starts a new series. The last `unless` ignores the old series.
       - alert: BgpSessionDown
-        expr: >-
-          ((((rackwatch_scrapes:frr_bgp_peer_state == 0) * on (cluster, router, vrf, peer) group_left (absent, member) rackwatch_scrapes:frr_absent or ignoring (absent, member) rackwatch_scrapes:frr_bgp_peer_state == 0)
-          unless on (cluster, router, vrf, local_as, peer, peer_as) rackwatch_scrapes:frr_bgp_peer_info{role="transit"}
-          unless on (cluster, router, vrf, afi, safi, peer) rackwatch_scrapes:frr_bgp_peer_state == 1)
-          unless on (cluster, router, vrf, peer) rackwatch_scrapes:frr_accepted{alert="BgpSessionDown"})
-          * on (cluster, router, vrf, peer) group_left (explained) topk by (cluster, router, vrf, peer) (1, frr:rackwatch_alert_explained_info:speaker{alert="BgpSessionDown"})
-          unless on (cluster, router, vrf, peer) ALERTS{alertname="BgpSessionDown", alertstate="firing", explained=""}
-          or ignoring (explained) ((((rackwatch_scrapes:frr_bgp_peer_state == 0) * on (cluster, router, vrf, peer) group_left (absent, member) rackwatch_scrapes:frr_absent or ignoring (absent, member) rackwatch_scrapes:frr_bgp_peer_state == 0)
-          unless on (cluster, router, vrf, local_as, peer, peer_as) rackwatch_scrapes:frr_bgp_peer_info{role="transit"}
-          unless on (cluster, router, vrf, afi, safi, peer) rackwatch_scrapes:frr_bgp_peer_state == 1)
-          unless on (cluster, router, vrf, peer) rackwatch_scrapes:frr_accepted{alert="BgpSessionDown"})
+        expr: frr:rackwatch_alert:merged{alertname="BgpSessionDown"}
         for: 10m # ignores a host that reboots without an evacuation
-        keep_firing_for: 5m
+        keep_firing_for: 3m
         labels: { severity: warning, component: frr, maintenance: expected }
         annotations:
           summary: "{{ $labels.router }} has no session with {{ $labels.peer }} ({{ $labels.afi }})"
@@ -319,17 +228,10 @@ groups:
             {{ with printf "rackwatch_scrapes:frr_period{alert='BgpSessionDown', cluster=%q, router=%q, vrf=%q, peer=%q}" $labels.cluster $labels.router $labels.vrf $labels.peer | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
-      # Maintenance of either side drops the session fewer than three times in half an hour.
       - alert: BgpSessionFlapping
-        expr: >-
-          ((rackwatch_scrapes:frr_bgp_peer_dropped_increase30m >= 3)
-          unless on (cluster, router, vrf, peer) rackwatch_scrapes:frr_accepted{alert="BgpSessionFlapping"})
-          * on (cluster, router, vrf, peer) group_left (explained) topk by (cluster, router, vrf, peer) (1, frr:rackwatch_alert_explained_info:speaker{alert="BgpSessionFlapping"})
-          unless on (cluster, router, vrf, peer) ALERTS{alertname="BgpSessionFlapping", alertstate="firing", explained=""}
-          or ignoring (explained) ((rackwatch_scrapes:frr_bgp_peer_dropped_increase30m >= 3)
-          unless on (cluster, router, vrf, peer) rackwatch_scrapes:frr_accepted{alert="BgpSessionFlapping"})
+        expr: frr:rackwatch_alert:merged{alertname="BgpSessionFlapping"}
         for: 1m # the range of the query already delays the alert
-        keep_firing_for: 5m
+        keep_firing_for: 3m
         labels: { severity: warning, component: frr }
         annotations:
           summary: The session of {{ $labels.router }} with {{ $labels.peer }} flaps
@@ -350,13 +252,9 @@ groups:
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       - alert: BgpPolicyMissing
-        expr: >-
-          (rackwatch_scrapes:frr_finding{check="BgpPolicyMissing"} == 1)
-          * on (cluster, thing) group_left (explained) topk by (cluster, thing) (1, frr:rackwatch_alert_explained_info:speaker{alert="BgpPolicyMissing"})
-          unless on (cluster, thing) ALERTS{alertname="BgpPolicyMissing", alertstate="firing", explained=""}
-          or ignoring (explained) (rackwatch_scrapes:frr_finding{check="BgpPolicyMissing"} == 1)
+        expr: frr:rackwatch_alert:merged{alertname="BgpPolicyMissing"}
         for: 10m # an operator may still be configuring the session
-        keep_firing_for: 5m
+        keep_firing_for: 3m
         labels: { severity: warning, component: frr, absent: "{{ $labels.member }}", scope: member }
         annotations:
           summary: '{{ reReplaceAll "(^| )default/" "$1" $labels.name }}: the session has no routing policy, so it exchanges no routes'
@@ -376,15 +274,9 @@ groups:
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       - alert: BgpPrefixLimitHit
-        expr: >-
-          ((rackwatch_scrapes:frr_bgp_peer_prefix_limit_hit == 1)
-          unless on (cluster, router, vrf, peer) rackwatch_scrapes:frr_accepted{alert="BgpPrefixLimitHit"})
-          * on (cluster, router, vrf, peer) group_left (explained) topk by (cluster, router, vrf, peer) (1, frr:rackwatch_alert_explained_info:speaker{alert="BgpPrefixLimitHit"})
-          unless on (cluster, router, vrf, peer) ALERTS{alertname="BgpPrefixLimitHit", alertstate="firing", explained=""}
-          or ignoring (explained) ((rackwatch_scrapes:frr_bgp_peer_prefix_limit_hit == 1)
-          unless on (cluster, router, vrf, peer) rackwatch_scrapes:frr_accepted{alert="BgpPrefixLimitHit"})
+        expr: frr:rackwatch_alert:merged{alertname="BgpPrefixLimitHit"}
         for: 2m # the session stays down unless a restart timer is configured
-        keep_firing_for: 5m
+        keep_firing_for: 3m
         labels: { severity: warning, component: frr }
         annotations:
           summary: "{{ $labels.router }} closed the session with {{ $labels.peer }} because of too many prefixes"
@@ -422,13 +314,9 @@ groups:
           last_seen_local: '{{ range printf "time() + frr:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
 
       - alert: BgpTransitWithoutRoutes
-        expr: >-
-          (rackwatch_scrapes:frr_finding{check="BgpTransitWithoutRoutes"} == 1)
-          * on (cluster, thing) group_left (explained) topk by (cluster, thing) (1, frr:rackwatch_alert_explained_info:speaker{alert="BgpTransitWithoutRoutes"})
-          unless on (cluster, thing) ALERTS{alertname="BgpTransitWithoutRoutes", alertstate="firing", explained=""}
-          or ignoring (explained) (rackwatch_scrapes:frr_finding{check="BgpTransitWithoutRoutes"} == 1)
+        expr: frr:rackwatch_alert:merged{alertname="BgpTransitWithoutRoutes"}
         for: 3m # a new session gets its routes within a minute
-        keep_firing_for: 5m
+        keep_firing_for: 3m
         labels: { severity: critical, component: frr }
         annotations:
           summary: Sessions with providers are up, but no {{ reReplaceAll "(^| )default/" "$1" $labels.name }}
@@ -448,13 +336,9 @@ groups:
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       - alert: BgpRoutesGone
-        expr: >-
-          (rackwatch_scrapes:frr_finding{check="BgpRoutesGone"} == 1)
-          * on (cluster, thing) group_left (explained) topk by (cluster, thing) (1, frr:rackwatch_alert_explained_info:speaker{alert="BgpRoutesGone"})
-          unless on (cluster, thing) ALERTS{alertname="BgpRoutesGone", alertstate="firing", explained=""}
-          or ignoring (explained) (rackwatch_scrapes:frr_finding{check="BgpRoutesGone"} == 1)
+        expr: frr:rackwatch_alert:merged{alertname="BgpRoutesGone"}
         for: 10m # an operator may be draining the router
-        keep_firing_for: 5m
+        keep_firing_for: 3m
         labels: { severity: warning, component: frr }
         annotations:
           summary: There are no more {{ reReplaceAll "(^| )default/" "$1" $labels.name }}
@@ -474,13 +358,9 @@ groups:
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       - alert: BgpRoutesNotInstalled
-        expr: >-
-          (rackwatch_scrapes:frr_finding{check="BgpRoutesNotInstalled"} == 1)
-          * on (cluster, thing) group_left (explained) topk by (cluster, thing) (1, frr:rackwatch_alert_explained_info:speaker{alert="BgpRoutesNotInstalled"})
-          unless on (cluster, thing) ALERTS{alertname="BgpRoutesNotInstalled", alertstate="firing", explained=""}
-          or ignoring (explained) (rackwatch_scrapes:frr_finding{check="BgpRoutesNotInstalled"} == 1)
+        expr: frr:rackwatch_alert:merged{alertname="BgpRoutesNotInstalled"}
         for: 3m # the kernel's table is read once a minute
-        keep_firing_for: 5m
+        keep_firing_for: 3m
         labels: { severity: critical, component: frr }
         annotations:
           summary: The {{ reReplaceAll "(^| )default/" "$1" $labels.name }} are not installed
@@ -500,13 +380,9 @@ groups:
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       - alert: RouterNotForwarding
-        expr: >-
-          (rackwatch_scrapes:frr_finding{check="RouterNotForwarding"} == 1)
-          * on (cluster, thing) group_left (explained) topk by (cluster, thing) (1, frr:rackwatch_alert_explained_info:speaker{alert="RouterNotForwarding"})
-          unless on (cluster, thing) ALERTS{alertname="RouterNotForwarding", alertstate="firing", explained=""}
-          or ignoring (explained) (rackwatch_scrapes:frr_finding{check="RouterNotForwarding"} == 1)
+        expr: frr:rackwatch_alert:merged{alertname="RouterNotForwarding"}
         for: 2m # a router that starts may enable forwarding after its sessions
-        keep_firing_for: 5m
+        keep_firing_for: 3m
         labels: { severity: critical, component: frr }
         annotations:
           summary: Forwarding is off for {{ reReplaceAll "(^| )default/" "$1" $labels.name }}
@@ -526,17 +402,9 @@ groups:
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       - alert: BfdSessionDown
-        expr: >-
-          ((((rackwatch_scrapes:frr_bfd_peer_state == 0) * on (cluster, router, vrf, peer) group_left (absent, member) rackwatch_scrapes:frr_absent or ignoring (absent, member) rackwatch_scrapes:frr_bfd_peer_state == 0)
-          unless ignoring (absent, member) rackwatch_scrapes:frr_bfd_peer_admin_down == 1)
-          unless on (cluster, router, vrf, peer, interface) rackwatch_scrapes:frr_accepted{alert="BfdSessionDown"})
-          * on (cluster, router, vrf, peer, interface) group_left (explained) topk by (cluster, router, vrf, peer, interface) (1, frr:rackwatch_alert_explained_info:speaker{alert="BfdSessionDown"})
-          unless on (cluster, router, vrf, peer, interface) ALERTS{alertname="BfdSessionDown", alertstate="firing", explained=""}
-          or ignoring (explained) ((((rackwatch_scrapes:frr_bfd_peer_state == 0) * on (cluster, router, vrf, peer) group_left (absent, member) rackwatch_scrapes:frr_absent or ignoring (absent, member) rackwatch_scrapes:frr_bfd_peer_state == 0)
-          unless ignoring (absent, member) rackwatch_scrapes:frr_bfd_peer_admin_down == 1)
-          unless on (cluster, router, vrf, peer, interface) rackwatch_scrapes:frr_accepted{alert="BfdSessionDown"})
+        expr: frr:rackwatch_alert:merged{alertname="BfdSessionDown"}
         for: 5m # longer than the restart of a router
-        keep_firing_for: 5m
+        keep_firing_for: 3m
         labels: { severity: warning, component: frr, maintenance: expected }
         annotations:
           summary: BFD between {{ $labels.router }} and {{ $labels.peer }} is down
@@ -555,24 +423,17 @@ groups:
             {{ with printf "rackwatch_scrapes:frr_period{alert='BfdSessionDown', cluster=%q, router=%q, vrf=%q, peer=%q, interface=%q}" $labels.cluster $labels.router $labels.vrf $labels.peer $labels.interface | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
-      # Maintenance of either side drops the session fewer than three times in half an hour.
       - alert: BfdSessionFlapping
-        expr: >-
-          ((rackwatch_scrapes:frr_bfd_peer_session_down_increase30m >= 3)
-          unless on (cluster, router, vrf, peer, interface) rackwatch_scrapes:frr_accepted{alert="BfdSessionFlapping"})
-          * on (cluster, router, vrf, peer, interface) group_left (explained) topk by (cluster, router, vrf, peer, interface) (1, frr:rackwatch_alert_explained_info:speaker{alert="BfdSessionFlapping"})
-          unless on (cluster, router, vrf, peer, interface) ALERTS{alertname="BfdSessionFlapping", alertstate="firing", explained=""}
-          or ignoring (explained) ((rackwatch_scrapes:frr_bfd_peer_session_down_increase30m >= 3)
-          unless on (cluster, router, vrf, peer, interface) rackwatch_scrapes:frr_accepted{alert="BfdSessionFlapping"})
+        expr: frr:rackwatch_alert:merged{alertname="BfdSessionFlapping"}
         for: 1m # the range of the query already delays the alert
-        keep_firing_for: 5m
+        keep_firing_for: 3m
         labels: { severity: warning, component: frr }
         annotations:
           summary: BFD between {{ $labels.router }} and {{ $labels.peer }} flaps
           description: >-
             {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='BfdSessionFlapping', cluster=%q, router=%q, vrf=%q, peer=%q, interface=%q})" $labels.cluster $labels.router $labels.vrf $labels.peer $labels.interface | query -}}
             {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
-            The BFD session of {{ $labels.router }} with {{ $labels.peer }} has gone down at least three times within half an
+            The BFD session of {{ $labels.router }} with {{ $labels.peer }} has gone down {{ $value }} times within half an
             hour, and with it BGP. Packets are lost, or the timers are too short for the link. Run vtysh -c 'show bfd peer
             {{ $labels.peer }} counters' there.
           runbook_url: /runbooks/BfdSessionFlapping.md
@@ -586,15 +447,9 @@ groups:
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       - alert: VrrpMasterCount
-        expr: >-
-          ((rackwatch_scrapes:frr_vrrp_masters_wrong unless on (cluster) frr:rackwatch_scrapes:slow or rackwatch_scrapes:frr_vrrp_masters_wrong and rackwatch_scrapes:frr_vrrp_masters_wrong offset 1m)
-          unless on (cluster, vrid, address) rackwatch_scrapes:frr_accepted{alert="VrrpMasterCount"})
-          * on (cluster, vrid, address) group_left (explained) topk by (cluster, vrid, address) (1, frr:rackwatch_alert_explained_info:speaker{alert="VrrpMasterCount"})
-          unless on (cluster, vrid, address) ALERTS{alertname="VrrpMasterCount", alertstate="firing", explained=""}
-          or ignoring (explained) ((rackwatch_scrapes:frr_vrrp_masters_wrong unless on (cluster) frr:rackwatch_scrapes:slow or rackwatch_scrapes:frr_vrrp_masters_wrong and rackwatch_scrapes:frr_vrrp_masters_wrong offset 1m)
-          unless on (cluster, vrid, address) rackwatch_scrapes:frr_accepted{alert="VrrpMasterCount"})
+        expr: frr:rackwatch_alert:merged{alertname="VrrpMasterCount"}
         for: 1m # an election takes three to four advertisement intervals, which are seconds
-        keep_firing_for: 6m # includes the minute for a second reading after an outage of rackwatch
+        keep_firing_for: 3m
         labels: { severity: critical, component: frr }
         annotations:
           summary: Virtual router {{ $labels.vrid }} at {{ $labels.address }} has {{ $value }} masters
@@ -614,25 +469,17 @@ groups:
             {{ with printf "rackwatch_scrapes:frr_period{alert='VrrpMasterCount', cluster=%q, vrid=%q, address=%q}" $labels.cluster $labels.vrid $labels.address | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
-      # VrrpMasterCount misses an address that moves between two scrapes, because each scrape finds one master.
       - alert: VrrpFlapping
-        expr: >-
-          ((rackwatch_scrapes:frr_vrrp_state_transitions_increase30m > 6)
-          unless on (cluster, router, vrid) rackwatch_scrapes:frr_accepted{alert="VrrpFlapping"})
-          * on (cluster, router, vrid) group_left (explained) topk by (cluster, router, vrid) (1, frr:rackwatch_alert_explained_info:speaker{alert="VrrpFlapping"})
-          unless on (cluster, router, vrid) ALERTS{alertname="VrrpFlapping", alertstate="firing", explained=""}
-          or ignoring (explained) ((rackwatch_scrapes:frr_vrrp_state_transitions_increase30m > 6)
-          unless on (cluster, router, vrid) rackwatch_scrapes:frr_accepted{alert="VrrpFlapping"})
+        expr: frr:rackwatch_alert:merged{alertname="VrrpFlapping"}
         for: 1m # the range of the query already delays the alert
-        keep_firing_for: 5m
+        keep_firing_for: 3m
         labels: { severity: warning, component: frr }
         annotations:
           summary: Virtual router {{ $labels.vrid }} moves repeatedly between routers
           description: >-
             {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='VrrpFlapping', cluster=%q, router=%q, vrid=%q})" $labels.cluster $labels.router $labels.vrid | query -}}
             {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
-            Virtual router {{ $labels.vrid }} on {{ $labels.interface }} of {{ $labels.router }} has changed its state more
-            than six times within half an hour. Each time, connections through its address are interrupted. Advertisements are
+            Virtual router {{ $labels.vrid }} on {{ $labels.interface }} of {{ $labels.router }} has changed its state {{ $value }} times within half an hour. Each time, connections through its address are interrupted. Advertisements are
             lost: check the switch and the load of the routers.
           runbook_url: /runbooks/VrrpFlapping.md
           dashboard_url: /d/rackwatch-routing

@@ -1,69 +1,70 @@
 # Generated from src/checks and src/rules by `npm run rules`.
 #
-# HAProxy. The metrics have the same names as in HAProxy's built-in exporter, so the rules also work with that
-# exporter.
+# HAProxy. The alerts with PromQL also work with HAProxy's built-in exporter.
 groups:
   - name: haproxy
     rules:
+      # What each process of rackwatch finds. While it is absent or starts, and no replica takes over, its series stay
+      # for five minutes, and those of firing alerts until it is back.
+      - record: haproxy:rackwatch_alert:held
+        expr: >-
+          label_replace(rackwatch_alert{rule_file="haproxy"} unless (rackwatch_alert{alert="HaproxyDown"} and on (cluster, instance) instance:rackwatch_answers:cut_off), "alertname", "$1", "alert", "(.*)")
+          or (haproxy:rackwatch_alert:held and on (cluster, job, instance) last_over_time(rackwatch_replica_rank[5m]) or haproxy:rackwatch_alert:held and on (cluster, alertname, name, project, proxy, thing) ALERTS{alertstate="firing"})
+          and on (cluster, job, instance) (up == 0 or rackwatch_replica_rank == 0) unless on (cluster, sources) rackwatch_replica_rank > 0
+      # The same for all replicas, with the label `explained` if another message covers the fault. A new label would
+      # end an alert, so one that has fired stays as it is.
+      - record: haproxy:rackwatch_alert:merged
+        expr: >-
+          label_replace(max without (instance, replica, job, alert, rule_file, sources, explained_by, away) (haproxy:rackwatch_alert:held) and on (cluster, alertname, name, project, proxy, thing) (
+          haproxy:rackwatch_alert:held{explained_by="maintenance"}
+          or haproxy:rackwatch_alert:held{explained_by="cause"} unless on (cluster, instance) instance:rackwatch_answers:cut_off
+          or haproxy:rackwatch_alert:held{explained_by!=""} and on (cluster, job, instance) (instance:rackwatch_replica_rank:speaker or rackwatch_outage_info and on (cluster, outage) ALERTS{alertname="Outage"})
+          or haproxy:rackwatch_alert:held and on (cluster, away) member:rackwatch_alert:away
+          ) unless on (cluster, alertname, name, project, proxy, thing) ALERTS{alertstate="firing", explained=""}, "explained", "true", "", "")
+          or ignoring (explained) max without (instance, replica, job, alert, rule_file, sources, explained_by, away) (haproxy:rackwatch_alert:held)
+      # The time zone of rackwatch, also while it is down. See "Times in messages" in ../README.md.
+      - record: haproxy:rackwatch_utc_offset_seconds:last
+        expr: topk by (cluster) (1, max by (cluster, utc_offset) (rackwatch_utc_offset_seconds)) or on (cluster) haproxy:rackwatch_utc_offset_seconds:last and on (cluster) up
       # Each `rackwatch_scrapes:*` rule records the maximum of all rackwatch replicas. While scrapes fail, it keeps its last
       # values for five minutes (`:lost`). After that, it repeats them for one evaluation every few minutes (`:down`), so that
       # `keep_firing_for` keeps firing alerts active and `for` prevents new ones. See "Failed scrapes" in ../README.md.
       - record: haproxy:rackwatch_scrapes:lost
-        expr: group by (cluster) (last_over_time({__name__=~"rackwatch_(build_info|target_up)"}[5m])) unless on (cluster) {__name__=~"rackwatch_(build_info|target_up)"}
+        expr: group by (cluster) (last_over_time({__name__=~"rackwatch_build_info|rackwatch_target_up"}[5m])) unless on (cluster) {__name__=~"rackwatch_build_info|rackwatch_target_up"}
       - record: haproxy:rackwatch_scrapes:down
-        expr: max by (cluster) (up{exporter="rackwatch"} or up{job="rackwatch"} or up and on (cluster, job, instance) last_over_time(rackwatch_build_info[1d])) == 0 unless on (cluster) (last_over_time(rackwatch_build_info[6m]) or last_over_time(haproxy:rackwatch_scrapes:down[4m]))
-      - record: rackwatch_scrapes:haproxy_up
-        expr: max without (instance, replica, job) (haproxy_up) or rackwatch_scrapes:haproxy_up and on (cluster) haproxy:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:haproxy_up[5m]) and on (cluster) haproxy:rackwatch_scrapes:down
-      # Faults that `rackwatch accept` has accepted. The last line of an alert excludes them.
-      - record: rackwatch_scrapes:haproxy_accepted
-        expr: max without (instance, replica, job) (rackwatch_alert_accepted_info) or rackwatch_scrapes:haproxy_accepted and on (cluster) haproxy:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:haproxy_accepted[5m]) and on (cluster) haproxy:rackwatch_scrapes:down
-      # The time zone of rackwatch, also while it is down. See "Times in messages" in ../README.md.
-      - record: haproxy:rackwatch_utc_offset_seconds:last
-        expr: topk by (cluster) (1, max by (cluster, utc_offset) (rackwatch_utc_offset_seconds)) or on (cluster) haproxy:rackwatch_utc_offset_seconds:last and on (cluster) up
+        expr: max by (cluster) (up{exporter="rackwatch"} or up{job="rackwatch"} or up and on (cluster, job, instance) instance:rackwatch_scrapes:success_ratio2m) == 0 unless on (cluster) (last_over_time(rackwatch_build_info[6m]) or last_over_time(haproxy:rackwatch_scrapes:down[2m30s]))
       # The local time of the next scrape. Prometheus keeps the annotations from the last scrape with a fault, and the
       # next one finds the repair.
       - record: rackwatch_scrapes:haproxy_period
         expr: max without (instance, replica, job) ((rackwatch_alert_last_seen_timestamp_seconds{rule_file="haproxy"} + clamp_max(idelta(rackwatch_alert_last_seen_timestamp_seconds{rule_file="haproxy"}[5m]), 120) or rackwatch_alert_last_seen_timestamp_seconds{rule_file="haproxy"}) + on (cluster) group_left (utc_offset) haproxy:rackwatch_utc_offset_seconds:last) or rackwatch_scrapes:haproxy_period and on (cluster) haproxy:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:haproxy_period[5m]) and on (cluster) haproxy:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:haproxy_finding
-        expr: max without (instance, replica, job) (max without (part, state) (rackwatch_finding{state!~"unknown|accepted"})) or rackwatch_scrapes:haproxy_finding and on (cluster) haproxy:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:haproxy_finding[5m]) and on (cluster) haproxy:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:haproxy_frontend_current_sessions
-        expr: max without (instance, replica, job) (haproxy_frontend_current_sessions) or rackwatch_scrapes:haproxy_frontend_current_sessions and on (cluster) haproxy:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:haproxy_frontend_current_sessions[5m]) and on (cluster) haproxy:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:haproxy_frontend_limit_sessions
-        expr: max without (instance, replica, job) (haproxy_frontend_limit_sessions) or rackwatch_scrapes:haproxy_frontend_limit_sessions and on (cluster) haproxy:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:haproxy_frontend_limit_sessions[5m]) and on (cluster) haproxy:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:haproxy_process_current_connections
-        expr: max without (instance, replica, job) (haproxy_process_current_connections) or rackwatch_scrapes:haproxy_process_current_connections and on (cluster) haproxy:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:haproxy_process_current_connections[5m]) and on (cluster) haproxy:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:haproxy_process_max_connections
-        expr: max without (instance, replica, job) (haproxy_process_max_connections) or rackwatch_scrapes:haproxy_process_max_connections and on (cluster) haproxy:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:haproxy_process_max_connections[5m]) and on (cluster) haproxy:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:haproxy_failed_reloads
-        expr: max without (instance, replica, job) (haproxy_failed_reloads) or rackwatch_scrapes:haproxy_failed_reloads and on (cluster) haproxy:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:haproxy_failed_reloads[5m]) and on (cluster) haproxy:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:haproxy_backend_status
-        expr: max without (instance, replica, job) (haproxy_backend_status) or rackwatch_scrapes:haproxy_backend_status and on (cluster) haproxy:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:haproxy_backend_status[5m]) and on (cluster) haproxy:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:haproxy_backend_lost
-        expr: max without (instance, replica, job) (max without (part, state) (rackwatch_finding{check="HaproxyNoServers", state="broken"})) or rackwatch_scrapes:haproxy_backend_lost and on (cluster) haproxy:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:haproxy_backend_lost[5m]) and on (cluster) haproxy:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:backend_servers_down
-        expr: max without (instance, replica, job) (rackwatch_backend_servers_down) or rackwatch_scrapes:backend_servers_down and on (cluster) haproxy:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:backend_servers_down[5m]) and on (cluster) haproxy:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:haproxy_backend_agg_server_status
-        expr: max without (instance, replica, job) (haproxy_backend_agg_server_status) or rackwatch_scrapes:haproxy_backend_agg_server_status and on (cluster) haproxy:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:haproxy_backend_agg_server_status[5m]) and on (cluster) haproxy:rackwatch_scrapes:down
+      - record: rackwatch_scrapes:foreign_haproxy_frontend_current_sessions
+        expr: max without (instance, replica, job) (haproxy_frontend_current_sessions unless on (cluster, job, instance) rackwatch_replica_rank) or rackwatch_scrapes:foreign_haproxy_frontend_current_sessions and on (cluster) haproxy:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:foreign_haproxy_frontend_current_sessions[5m]) and on (cluster) haproxy:rackwatch_scrapes:down
+      - record: rackwatch_scrapes:foreign_haproxy_frontend_limit_sessions
+        expr: max without (instance, replica, job) (haproxy_frontend_limit_sessions unless on (cluster, job, instance) rackwatch_replica_rank) or rackwatch_scrapes:foreign_haproxy_frontend_limit_sessions and on (cluster) haproxy:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:foreign_haproxy_frontend_limit_sessions[5m]) and on (cluster) haproxy:rackwatch_scrapes:down
+      - record: rackwatch_scrapes:foreign_haproxy_process_current_connections
+        expr: max without (instance, replica, job) (haproxy_process_current_connections unless on (cluster, job, instance) rackwatch_replica_rank) or rackwatch_scrapes:foreign_haproxy_process_current_connections and on (cluster) haproxy:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:foreign_haproxy_process_current_connections[5m]) and on (cluster) haproxy:rackwatch_scrapes:down
+      - record: rackwatch_scrapes:foreign_haproxy_process_max_connections
+        expr: max without (instance, replica, job) (haproxy_process_max_connections unless on (cluster, job, instance) rackwatch_replica_rank) or rackwatch_scrapes:foreign_haproxy_process_max_connections and on (cluster) haproxy:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:foreign_haproxy_process_max_connections[5m]) and on (cluster) haproxy:rackwatch_scrapes:down
+      # Faults that `rackwatch accept` has accepted. The last line of an alert excludes them.
+      - record: rackwatch_scrapes:haproxy_accepted
+        expr: max without (instance, replica, job) (rackwatch_alert_accepted_info) or rackwatch_scrapes:haproxy_accepted and on (cluster) haproxy:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:haproxy_accepted[5m]) and on (cluster) haproxy:rackwatch_scrapes:down
+      - record: rackwatch_scrapes:foreign_haproxy_backend_status
+        expr: max without (instance, replica, job) (haproxy_backend_status unless on (cluster, job, instance) rackwatch_replica_rank) or rackwatch_scrapes:foreign_haproxy_backend_status and on (cluster) haproxy:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:foreign_haproxy_backend_status[5m]) and on (cluster) haproxy:rackwatch_scrapes:down
+      - record: rackwatch_scrapes:foreign_haproxy_backend_agg_server_status
+        expr: max without (instance, replica, job) (haproxy_backend_agg_server_status unless on (cluster, job, instance) rackwatch_replica_rank) or rackwatch_scrapes:foreign_haproxy_backend_agg_server_status and on (cluster) haproxy:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:foreign_haproxy_backend_agg_server_status[5m]) and on (cluster) haproxy:rackwatch_scrapes:down
       - record: rackwatch_scrapes:haproxy_frontend_http_responses_rate5m
         expr: max without (instance, replica, job) (rate(haproxy_frontend_http_responses_total[5m]) and haproxy_frontend_http_responses_total) or rackwatch_scrapes:haproxy_frontend_http_responses_rate5m and on (cluster) haproxy:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:haproxy_frontend_http_responses_rate5m[5m]) and on (cluster) haproxy:rackwatch_scrapes:down
       - record: rackwatch_scrapes:haproxy_backend_current_queue
         expr: max without (instance, replica, job) (haproxy_backend_current_queue) or rackwatch_scrapes:haproxy_backend_current_queue and on (cluster) haproxy:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:haproxy_backend_current_queue[5m]) and on (cluster) haproxy:rackwatch_scrapes:down
-      # The alerts whose findings an outage reports. They get the label `explained`, unless they have fired without it.
+      # The alerts with PromQL that need no message. They get the label `explained`, unless they have fired without it.
       - record: haproxy:rackwatch_alert_explained_info:speaker
         expr: >-
           (rackwatch_alert_explained_info{rule_file="haproxy"}
           or haproxy:rackwatch_alert_explained_info:speaker unless on (cluster, job, instance) rackwatch_replica_rank > 0) and on (cluster, job, instance) instance:rackwatch_replica_rank:speaker
 
       - alert: HaproxyDown
-        expr: >-
-          ((rackwatch_scrapes:haproxy_up == 0)
-          unless on (cluster, project, name) rackwatch_scrapes:haproxy_accepted{alert="HaproxyDown"})
-          * on (cluster, project, name) group_left (explained) topk by (cluster, project, name) (1, haproxy:rackwatch_alert_explained_info:speaker{alert="HaproxyDown"})
-          unless on (cluster, project, name) ALERTS{alertname="HaproxyDown", alertstate="firing", explained=""}
-          or ignoring (explained) ((rackwatch_scrapes:haproxy_up == 0)
-          unless on (cluster, project, name) rackwatch_scrapes:haproxy_accepted{alert="HaproxyDown"})
+        expr: haproxy:rackwatch_alert:merged{alertname="HaproxyDown"}
         for: 2m # longer than a restart, or the start of a container that was moved
-        keep_firing_for: 5m
+        keep_firing_for: 3m
         labels: { severity: warning, component: services, absent: "{{ $labels.member }}", scope: member }
         annotations:
           summary: HAProxy in {{ $labels.name }} does not answer
@@ -91,13 +92,9 @@ groups:
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       - alert: HaproxyFrontendStopped
-        expr: >-
-          (rackwatch_scrapes:haproxy_finding{check="HaproxyFrontendStopped"} == 1)
-          * on (cluster, thing) group_left (explained) topk by (cluster, thing) (1, haproxy:rackwatch_alert_explained_info:speaker{alert="HaproxyFrontendStopped"})
-          unless on (cluster, thing) ALERTS{alertname="HaproxyFrontendStopped", alertstate="firing", explained=""}
-          or ignoring (explained) (rackwatch_scrapes:haproxy_finding{check="HaproxyFrontendStopped"} == 1)
+        expr: haproxy:rackwatch_alert:merged{alertname="HaproxyFrontendStopped"}
         for: 10m # an operator may stop a frontend briefly to move its clients
-        keep_firing_for: 5m
+        keep_firing_for: 3m
         labels: { severity: warning, component: services, absent: "{{ $labels.member }}", scope: member }
         annotations:
           summary: 'A frontend is stopped: {{ reReplaceAll "(^| )default/" "$1" $labels.name }}'
@@ -118,16 +115,17 @@ groups:
 
       - alert: HaproxySessionsNearLimit
         expr: >-
-          ((rackwatch_scrapes:haproxy_frontend_current_sessions / (rackwatch_scrapes:haproxy_frontend_limit_sessions > 0) > 0.9
-          or rackwatch_scrapes:haproxy_process_current_connections / (rackwatch_scrapes:haproxy_process_max_connections > 0) > 0.9)
+          ((rackwatch_scrapes:foreign_haproxy_frontend_current_sessions / (rackwatch_scrapes:foreign_haproxy_frontend_limit_sessions > 0) > 0.9
+          or rackwatch_scrapes:foreign_haproxy_process_current_connections / (rackwatch_scrapes:foreign_haproxy_process_max_connections > 0) > 0.9)
           unless on (cluster, project, name, proxy) rackwatch_scrapes:haproxy_accepted{alert="HaproxySessionsNearLimit"})
           * on (cluster, project, name, proxy) group_left (explained) topk by (cluster, project, name, proxy) (1, haproxy:rackwatch_alert_explained_info:speaker{alert="HaproxySessionsNearLimit"})
           unless on (cluster, project, name, proxy) ALERTS{alertname="HaproxySessionsNearLimit", alertstate="firing", explained=""}
-          or ignoring (explained) ((rackwatch_scrapes:haproxy_frontend_current_sessions / (rackwatch_scrapes:haproxy_frontend_limit_sessions > 0) > 0.9
-          or rackwatch_scrapes:haproxy_process_current_connections / (rackwatch_scrapes:haproxy_process_max_connections > 0) > 0.9)
+          or ignoring (explained) ((rackwatch_scrapes:foreign_haproxy_frontend_current_sessions / (rackwatch_scrapes:foreign_haproxy_frontend_limit_sessions > 0) > 0.9
+          or rackwatch_scrapes:foreign_haproxy_process_current_connections / (rackwatch_scrapes:foreign_haproxy_process_max_connections > 0) > 0.9)
           unless on (cluster, project, name, proxy) rackwatch_scrapes:haproxy_accepted{alert="HaproxySessionsNearLimit"})
+          or on (cluster, project, name, proxy) haproxy:rackwatch_alert:merged{alertname="HaproxySessionsNearLimit"}
         for: 5m # ignores a short peak of requests
-        keep_firing_for: 5m
+        keep_firing_for: 3m
         labels: { severity: warning, component: services }
         annotations:
           summary: "{{ with $labels.proxy }}{{ . }}{{ else }}HAProxy{{ end }}{{ with $labels.name }} in {{ . }}{{ end }} uses {{ $value | humanizePercentage }} of its allowed sessions"
@@ -147,15 +145,9 @@ groups:
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       - alert: HaproxyReloadFailed
-        expr: >-
-          ((rackwatch_scrapes:haproxy_failed_reloads > 0)
-          unless on (cluster, project, name) rackwatch_scrapes:haproxy_accepted{alert="HaproxyReloadFailed"})
-          * on (cluster, project, name) group_left (explained) topk by (cluster, project, name) (1, haproxy:rackwatch_alert_explained_info:speaker{alert="HaproxyReloadFailed"})
-          unless on (cluster, project, name) ALERTS{alertname="HaproxyReloadFailed", alertstate="firing", explained=""}
-          or ignoring (explained) ((rackwatch_scrapes:haproxy_failed_reloads > 0)
-          unless on (cluster, project, name) rackwatch_scrapes:haproxy_accepted{alert="HaproxyReloadFailed"})
+        expr: haproxy:rackwatch_alert:merged{alertname="HaproxyReloadFailed"}
         for: 2m # ignores a mistake that is corrected immediately
-        keep_firing_for: 5m
+        keep_firing_for: 3m
         labels: { severity: warning, component: services }
         annotations:
           summary: HAProxy in {{ $labels.name }} rejects its new configuration
@@ -175,9 +167,9 @@ groups:
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       - alert: HaproxyOldWorkers
-        expr: rackwatch_scrapes:haproxy_finding{check="HaproxyOldWorkers"} == 1
+        expr: haproxy:rackwatch_alert:merged{alertname="HaproxyOldWorkers"}
         for: 60m # old workers exit when their clients disconnect
-        keep_firing_for: 5m
+        keep_firing_for: 3m
         labels: { severity: info, component: services, absent: "{{ $labels.member }}", scope: member }
         annotations:
           summary: 'HAProxy has many old workers: {{ reReplaceAll "(^| )default/" "$1" $labels.name }}'
@@ -197,20 +189,18 @@ groups:
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       # A backend without configured servers is not down. Aggregated over load balancers, because one that reaches a
-      # server is sufficient. Backends with the same name are independent if their load balancers have no common
-      # server. Only rackwatch can determine this, so the rule also uses its finding.
+      # server is sufficient.
       - alert: HaproxyNoServers
         expr: >-
-          ((min without (name, member, state) (rackwatch_scrapes:haproxy_backend_status{state="DOWN"}) == 1
-          or max without (check, member, thing, name) (label_replace(label_replace(rackwatch_scrapes:haproxy_backend_lost, "proxy", "$1", "name", "(?:.+/)?([^ /]+)(?: of .+)?"), "project", "$1", "name", "(.+)/.+")) == 1)
+          ((min without (name, member, state) (rackwatch_scrapes:foreign_haproxy_backend_status{state="DOWN"}) == 1)
           unless on (cluster, project, proxy) rackwatch_scrapes:haproxy_accepted{alert="HaproxyNoServers"})
           * on (cluster, project, proxy) group_left (explained) topk by (cluster, project, proxy) (1, haproxy:rackwatch_alert_explained_info:speaker{alert="HaproxyNoServers"})
           unless on (cluster, project, proxy) ALERTS{alertname="HaproxyNoServers", alertstate="firing", explained=""}
-          or ignoring (explained) ((min without (name, member, state) (rackwatch_scrapes:haproxy_backend_status{state="DOWN"}) == 1
-          or max without (check, member, thing, name) (label_replace(label_replace(rackwatch_scrapes:haproxy_backend_lost, "proxy", "$1", "name", "(?:.+/)?([^ /]+)(?: of .+)?"), "project", "$1", "name", "(.+)/.+")) == 1)
+          or ignoring (explained) ((min without (name, member, state) (rackwatch_scrapes:foreign_haproxy_backend_status{state="DOWN"}) == 1)
           unless on (cluster, project, proxy) rackwatch_scrapes:haproxy_accepted{alert="HaproxyNoServers"})
+          or on (cluster, project, proxy) haproxy:rackwatch_alert:merged{alertname="HaproxyNoServers"}
         for: 2m # ignores a restart of the only server, or its move to another member
-        keep_firing_for: 12m # longer than the alerts that it mutes, which would otherwise be sent after the repair
+        keep_firing_for: 3m
         labels: { severity: critical, component: services }
         annotations:
           summary: No server of {{ $labels.proxy }} is available{{ with $labels.project }}{{ if ne . "default" }} ({{ . }}){{ end }}{{ end }}
@@ -230,22 +220,18 @@ groups:
             {{ with printf "rackwatch_scrapes:haproxy_period{alert='HaproxyNoServers', cluster=%q, project=%q, proxy=%q}" $labels.cluster $labels.project $labels.proxy | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
-      # Ignores servers that an operator has drained or set to maintenance. HAProxy's own count is used if the
-      # insights are disabled. Aggregated over load balancers: the one that reports the most servers as down counts.
+      # Aggregated over load balancers: the one that reports the most servers as down counts.
       - alert: HaproxyServerDown
         expr: >-
-          ((label_replace(rackwatch_scrapes:backend_servers_down > 0, "absent", "$1", "member", "(.*)")
-          or max without (name, member, state) (rackwatch_scrapes:haproxy_backend_agg_server_status{state="DOWN"}) > 0
-          unless on (cluster, project, proxy) rackwatch_scrapes:backend_servers_down)
+          ((max without (name, member, state) (rackwatch_scrapes:foreign_haproxy_backend_agg_server_status{state="DOWN"}) > 0)
           unless on (cluster, project, proxy) rackwatch_scrapes:haproxy_accepted{alert="HaproxyServerDown"})
           * on (cluster, project, proxy) group_left (explained) topk by (cluster, project, proxy) (1, haproxy:rackwatch_alert_explained_info:speaker{alert="HaproxyServerDown"})
           unless on (cluster, project, proxy) ALERTS{alertname="HaproxyServerDown", alertstate="firing", explained=""}
-          or ignoring (explained) ((label_replace(rackwatch_scrapes:backend_servers_down > 0, "absent", "$1", "member", "(.*)")
-          or max without (name, member, state) (rackwatch_scrapes:haproxy_backend_agg_server_status{state="DOWN"}) > 0
-          unless on (cluster, project, proxy) rackwatch_scrapes:backend_servers_down)
+          or ignoring (explained) ((max without (name, member, state) (rackwatch_scrapes:foreign_haproxy_backend_agg_server_status{state="DOWN"}) > 0)
           unless on (cluster, project, proxy) rackwatch_scrapes:haproxy_accepted{alert="HaproxyServerDown"})
+          or on (cluster, project, proxy) haproxy:rackwatch_alert:merged{alertname="HaproxyServerDown"}
         for: 5m # ignores a restart, and an instance that moves
-        keep_firing_for: 5m
+        keep_firing_for: 3m
         labels: { severity: warning, component: services, maintenance: expected }
         annotations:
           summary: '{{ $value }} of the servers of {{ $labels.proxy }} down{{ with $labels.member }} on {{ . }}{{ end }}{{ with $labels.project }}{{ if ne . "default" }} ({{ . }}){{ end }}{{ end }}'
@@ -266,13 +252,9 @@ groups:
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       - alert: HaproxyAgentSilent
-        expr: >-
-          (rackwatch_scrapes:haproxy_finding{check="HaproxyAgentSilent"} == 1)
-          * on (cluster, thing) group_left (explained) topk by (cluster, thing) (1, haproxy:rackwatch_alert_explained_info:speaker{alert="HaproxyAgentSilent"})
-          unless on (cluster, thing) ALERTS{alertname="HaproxyAgentSilent", alertstate="firing", explained=""}
-          or ignoring (explained) (rackwatch_scrapes:haproxy_finding{check="HaproxyAgentSilent"} == 1)
+        expr: haproxy:rackwatch_alert:merged{alertname="HaproxyAgentSilent"}
         for: 10m # a restart of the agent
-        keep_firing_for: 5m
+        keep_firing_for: 3m
         labels: { severity: warning, component: services, absent: "{{ $labels.member }}", scope: member }
         annotations:
           summary: 'HAProxy cannot reach agents of its servers: {{ reReplaceAll "(^| )default/" "$1" $labels.name }}'

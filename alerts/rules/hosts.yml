@@ -6,17 +6,33 @@
 groups:
   - name: hosts
     rules:
+      # What each process of rackwatch finds. While it is absent or starts, and no replica takes over, its series stay
+      # for five minutes, and those of firing alerts until it is back.
+      - record: hosts:rackwatch_alert:held
+        expr: >-
+          label_replace(rackwatch_alert{rule_file="hosts"}, "alertname", "$1", "alert", "(.*)")
+          or (hosts:rackwatch_alert:held and on (cluster, job, instance) last_over_time(rackwatch_replica_rank[5m]) or hosts:rackwatch_alert:held and on (cluster, alertname, device, member, mountpoint, thing, zpool) ALERTS{alertstate="firing"})
+          and on (cluster, job, instance) (up == 0 or rackwatch_replica_rank == 0) unless on (cluster, sources) rackwatch_replica_rank > 0
+      # The same for all replicas, with the label `explained` if another message covers the fault. A new label would
+      # end an alert, so one that has fired stays as it is.
+      - record: hosts:rackwatch_alert:merged
+        expr: >-
+          label_replace(max without (instance, replica, job, alert, rule_file, sources, explained_by, away) (hosts:rackwatch_alert:held) and on (cluster, alertname, device, member, mountpoint, thing, zpool) (
+          hosts:rackwatch_alert:held{explained_by="maintenance"}
+          or hosts:rackwatch_alert:held{explained_by="cause"} unless on (cluster, instance) instance:rackwatch_answers:cut_off
+          or hosts:rackwatch_alert:held{explained_by!=""} and on (cluster, job, instance) (instance:rackwatch_replica_rank:speaker or rackwatch_outage_info and on (cluster, outage) ALERTS{alertname="Outage"})
+          or hosts:rackwatch_alert:held and on (cluster, away) member:rackwatch_alert:away
+          ) unless on (cluster, alertname, device, member, mountpoint, thing, zpool) ALERTS{alertstate="firing", explained=""}, "explained", "true", "", "")
+          or ignoring (explained) max without (instance, replica, job, alert, rule_file, sources, explained_by, away) (hosts:rackwatch_alert:held)
       - record: host:node_zfs_zpool_state:not_online
         expr: max without (replica, job, state) (node_zfs_zpool_state{state!="online"}) or host:node_zfs_zpool_state:not_online and on (cluster, instance) max_over_time(up[5m]) > up
       # Each `rackwatch_scrapes:*` rule records the maximum of all rackwatch replicas. While scrapes fail, it keeps its last
       # values for five minutes (`:lost`). After that, it repeats them for one evaluation every few minutes (`:down`), so that
       # `keep_firing_for` keeps firing alerts active and `for` prevents new ones. See "Failed scrapes" in ../README.md.
       - record: hosts:rackwatch_scrapes:lost
-        expr: group by (cluster) (last_over_time({__name__=~"rackwatch_(build_info|target_up)"}[5m])) unless on (cluster) {__name__=~"rackwatch_(build_info|target_up)"}
+        expr: group by (cluster) (last_over_time({__name__=~"rackwatch_build_info|rackwatch_target_up"}[5m])) unless on (cluster) {__name__=~"rackwatch_build_info|rackwatch_target_up"}
       - record: hosts:rackwatch_scrapes:down
-        expr: max by (cluster) (up{exporter="rackwatch"} or up{job="rackwatch"} or up and on (cluster, job, instance) last_over_time(rackwatch_build_info[1d])) == 0 unless on (cluster) (last_over_time(rackwatch_build_info[6m]) or last_over_time(hosts:rackwatch_scrapes:down[4m]))
-      - record: rackwatch_scrapes:hosts_finding
-        expr: max without (instance, replica, job) (max without (part, state) (rackwatch_finding{state!~"unknown|accepted"})) or rackwatch_scrapes:hosts_finding and on (cluster) hosts:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:hosts_finding[5m]) and on (cluster) hosts:rackwatch_scrapes:down
+        expr: max by (cluster) (up{exporter="rackwatch"} or up{job="rackwatch"} or up and on (cluster, job, instance) instance:rackwatch_scrapes:success_ratio2m) == 0 unless on (cluster) (last_over_time(rackwatch_build_info[6m]) or last_over_time(hosts:rackwatch_scrapes:down[2m30s]))
       # Faults that `rackwatch accept` has accepted. The last line of an alert excludes them.
       - record: rackwatch_scrapes:hosts_accepted
         expr: max without (instance, replica, job) (rackwatch_alert_accepted_info) or rackwatch_scrapes:hosts_accepted and on (cluster) hosts:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:hosts_accepted[5m]) and on (cluster) hosts:rackwatch_scrapes:down
@@ -35,7 +51,7 @@ groups:
         expr: max without (replica, job) (node_md_disks_required - ignoring (state) node_md_disks{state="active"}) or host:node_md_disks:missing and on (cluster, instance) max_over_time(up[5m]) > up
       - record: host:node_filesystem_used:ratio
         expr: max without (replica, job) (1 - node_filesystem_avail_bytes{mountpoint=~"/|/var(/log|/lib|/lib/ceph|/snap|/snap/lxd|/snap/lxd/common)?|/var/(lib/lxd|lib/incus|snap/lxd/common/lxd)(/database)?", fstype!="tmpfs"} / (node_filesystem_size_bytes > 0)) or host:node_filesystem_used:ratio and on (cluster, instance) max_over_time(up[5m]) > up
-      # The alerts whose findings an outage reports. They get the label `explained`, unless they have fired without it.
+      # The alerts with PromQL that need no message. They get the label `explained`, unless they have fired without it.
       - record: hosts:rackwatch_alert_explained_info:speaker
         expr: >-
           (rackwatch_alert_explained_info{rule_file="hosts"}
@@ -44,16 +60,15 @@ groups:
       # Aggregated over the states, so that a pool that gets worse remains one alert.
       - alert: HostZfsPoolUnhealthy
         expr: >-
-          ((host:node_zfs_zpool_state:not_online == 1
-          or on (cluster, member, zpool) label_replace(rackwatch_scrapes:hosts_finding{check="HostZfsPoolUnhealthy"} == 1, "zpool", "$1", "name", "(.*) of .*"))
+          ((host:node_zfs_zpool_state:not_online == 1)
           unless on (cluster, member, zpool) rackwatch_scrapes:hosts_accepted{alert="HostZfsPoolUnhealthy"})
           * on (cluster, member, zpool) group_left (explained) topk by (cluster, member, zpool) (1, hosts:rackwatch_alert_explained_info:speaker{alert="HostZfsPoolUnhealthy"})
           unless on (cluster, member, zpool) ALERTS{alertname="HostZfsPoolUnhealthy", alertstate="firing", explained=""}
-          or ignoring (explained) ((host:node_zfs_zpool_state:not_online == 1
-          or on (cluster, member, zpool) label_replace(rackwatch_scrapes:hosts_finding{check="HostZfsPoolUnhealthy"} == 1, "zpool", "$1", "name", "(.*) of .*"))
+          or ignoring (explained) ((host:node_zfs_zpool_state:not_online == 1)
           unless on (cluster, member, zpool) rackwatch_scrapes:hosts_accepted{alert="HostZfsPoolUnhealthy"})
+          or on (cluster, member, zpool) hosts:rackwatch_alert:merged{alertname="HostZfsPoolUnhealthy"}
         for: 5m # ignores a disk that returns after a reset
-        keep_firing_for: 5m
+        keep_firing_for: 3m
         labels: { severity: warning, component: hardware }
         annotations:
           summary: The ZFS pool {{ $labels.zpool }} of {{ or $labels.member $labels.instance }} is not online
@@ -101,16 +116,15 @@ groups:
 
       - alert: HostArrayDegraded
         expr: >-
-          ((host:node_md_disks:missing > 0
-          or on (cluster, member, device) label_replace(rackwatch_scrapes:hosts_finding{check="HostArrayDegraded"} == 1, "device", "$1", "name", "(.*) of .*"))
+          ((host:node_md_disks:missing > 0)
           unless on (cluster, member, device) rackwatch_scrapes:hosts_accepted{alert="HostArrayDegraded"})
           * on (cluster, member, device) group_left (explained) topk by (cluster, member, device) (1, hosts:rackwatch_alert_explained_info:speaker{alert="HostArrayDegraded"})
           unless on (cluster, member, device) ALERTS{alertname="HostArrayDegraded", alertstate="firing", explained=""}
-          or ignoring (explained) ((host:node_md_disks:missing > 0
-          or on (cluster, member, device) label_replace(rackwatch_scrapes:hosts_finding{check="HostArrayDegraded"} == 1, "device", "$1", "name", "(.*) of .*"))
+          or ignoring (explained) ((host:node_md_disks:missing > 0)
           unless on (cluster, member, device) rackwatch_scrapes:hosts_accepted{alert="HostArrayDegraded"})
+          or on (cluster, member, device) hosts:rackwatch_alert:merged{alertname="HostArrayDegraded"}
         for: 5m # ignores a disk that returns after a reset
-        keep_firing_for: 5m
+        keep_firing_for: 3m
         labels: { severity: warning, component: hardware }
         annotations:
           summary: "{{ $labels.device }} of {{ or $labels.member $labels.instance }} {{ if $labels.check }}is degraded{{ else }}lacks {{ $value }} of its disks{{ end }}"
@@ -132,16 +146,15 @@ groups:
       # File systems of the operating system and of Ceph's monitors. Instances have their own disks and alerts.
       - alert: HostDiskNearlyFull
         expr: >-
-          ((host:node_filesystem_used:ratio > 0.9
-          or on (cluster, member, mountpoint) label_replace(rackwatch_scrapes:hosts_finding{check="HostDiskNearlyFull"} == 1, "mountpoint", "$1", "name", "(.*) of .*"))
+          ((host:node_filesystem_used:ratio > 0.9)
           unless on (cluster, member, mountpoint) rackwatch_scrapes:hosts_accepted{alert="HostDiskNearlyFull"})
           * on (cluster, member, mountpoint) group_left (explained) topk by (cluster, member, mountpoint) (1, hosts:rackwatch_alert_explained_info:speaker{alert="HostDiskNearlyFull"})
           unless on (cluster, member, mountpoint) ALERTS{alertname="HostDiskNearlyFull", alertstate="firing", explained=""}
-          or ignoring (explained) ((host:node_filesystem_used:ratio > 0.9
-          or on (cluster, member, mountpoint) label_replace(rackwatch_scrapes:hosts_finding{check="HostDiskNearlyFull"} == 1, "mountpoint", "$1", "name", "(.*) of .*"))
+          or ignoring (explained) ((host:node_filesystem_used:ratio > 0.9)
           unless on (cluster, member, mountpoint) rackwatch_scrapes:hosts_accepted{alert="HostDiskNearlyFull"})
+          or on (cluster, member, mountpoint) hosts:rackwatch_alert:merged{alertname="HostDiskNearlyFull"}
         for: 5m # unpacking a package temporarily needs space
-        keep_firing_for: 5m
+        keep_firing_for: 3m
         labels: { severity: warning, component: lxd }
         annotations:
           summary: "{{ $labels.mountpoint }} of {{ or $labels.member $labels.instance }} is {{ if $labels.check }}nearly{{ else }}{{ $value | humanizePercentage }}{{ end }} full"
@@ -161,13 +174,9 @@ groups:
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       - alert: HostDiskReadOnly
-        expr: >-
-          (rackwatch_scrapes:hosts_finding{check="HostDiskReadOnly"} == 1)
-          * on (cluster, thing) group_left (explained) topk by (cluster, thing) (1, hosts:rackwatch_alert_explained_info:speaker{alert="HostDiskReadOnly"})
-          unless on (cluster, thing) ALERTS{alertname="HostDiskReadOnly", alertstate="firing", explained=""}
-          or ignoring (explained) (rackwatch_scrapes:hosts_finding{check="HostDiskReadOnly"} == 1)
+        expr: hosts:rackwatch_alert:merged{alertname="HostDiskReadOnly"}
         for: 5m # a shutdown also remounts the disks
-        keep_firing_for: 5m
+        keep_firing_for: 3m
         labels: { severity: critical, component: hardware }
         annotations:
           summary: The system disk {{ reReplaceAll "(^| )default/" "$1" $labels.name }} has become read-only

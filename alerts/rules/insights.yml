@@ -3,44 +3,57 @@
 # Alerts that combine several sources: missing routes, exhausted redundancy, and failures that the cluster would
 # not survive. Also probes, and the certificates of services.
 groups:
+  - name: insights-history
+    interval: 4m
+    rules:
+      - record: member:rackwatch_survives_member_loss:avg1d
+        expr: avg_over_time(rackwatch_scrapes:survives_member_loss[1d:1h])
+      - record: member:rackwatch_survives_member_loss:alerted1d
+        expr: group by (cluster, member, resource, name) (last_over_time(ALERTS{alertname="MemberLossNotSurvivable"}[1d]))
   - name: insights
     rules:
       # Each `rackwatch_scrapes:*` rule records the maximum of all rackwatch replicas. While scrapes fail, it keeps its last
       # values for five minutes (`:lost`). After that, it repeats them for one evaluation every few minutes (`:down`), so that
       # `keep_firing_for` keeps firing alerts active and `for` prevents new ones. See "Failed scrapes" in ../README.md.
       - record: insights:rackwatch_scrapes:lost
-        expr: group by (cluster) (last_over_time({__name__=~"rackwatch_(build_info|target_up)"}[5m])) unless on (cluster) {__name__=~"rackwatch_(build_info|target_up)"}
+        expr: group by (cluster) (last_over_time({__name__=~"rackwatch_build_info|rackwatch_target_up"}[5m])) unless on (cluster) {__name__=~"rackwatch_build_info|rackwatch_target_up"}
       - record: insights:rackwatch_scrapes:down
-        expr: max by (cluster) (up{exporter="rackwatch"} or up{job="rackwatch"} or up and on (cluster, job, instance) last_over_time(rackwatch_build_info[1d])) == 0 unless on (cluster) (last_over_time(rackwatch_build_info[6m]) or last_over_time(insights:rackwatch_scrapes:down[4m]))
+        expr: max by (cluster) (up{exporter="rackwatch"} or up{job="rackwatch"} or up and on (cluster, job, instance) instance:rackwatch_scrapes:success_ratio2m) == 0 unless on (cluster) (last_over_time(rackwatch_build_info[6m]) or last_over_time(insights:rackwatch_scrapes:down[2m30s]))
       - record: rackwatch_scrapes:join_coverage_ratio
         expr: max without (instance, replica, job) (rackwatch_join_coverage_ratio) or rackwatch_scrapes:join_coverage_ratio and on (cluster) insights:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:join_coverage_ratio[5m]) and on (cluster) insights:rackwatch_scrapes:down
       # The time zone of rackwatch, also while it is down. See "Times in messages" in ../README.md.
       - record: insights:rackwatch_utc_offset_seconds:last
         expr: topk by (cluster) (1, max by (cluster, utc_offset) (rackwatch_utc_offset_seconds)) or on (cluster) insights:rackwatch_utc_offset_seconds:last and on (cluster) up
-      - record: rackwatch_scrapes:insights_finding
-        expr: max without (instance, replica, job) (max without (part, state) (rackwatch_finding{state!~"unknown|accepted"})) or rackwatch_scrapes:insights_finding and on (cluster) insights:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:insights_finding[5m]) and on (cluster) insights:rackwatch_scrapes:down
+      # What each process of rackwatch finds. While it is absent or starts, and no replica takes over, its series stay
+      # for five minutes, and those of firing alerts until it is back.
+      - record: insights:rackwatch_alert:held
+        expr: >-
+          label_replace(rackwatch_alert{rule_file="insights"} unless (rackwatch_alert{alert=~"RedundancyBelowMinimum|RedundancyExhausted"} and on (cluster, instance) instance:rackwatch_answers:cut_off), "alertname", "$1", "alert", "(.*)")
+          or (insights:rackwatch_alert:held and on (cluster, job, instance) last_over_time(rackwatch_replica_rank[5m]) or insights:rackwatch_alert:held and on (cluster, alertname, member, name, nexthop, part, prefix, thing) ALERTS{alertstate="firing"})
+          and on (cluster, job, instance) (up == 0 or rackwatch_replica_rank == 0) unless on (cluster, sources) rackwatch_replica_rank > 0
+      # The same for all replicas, with the label `explained` if another message covers the fault. A new label would
+      # end an alert, so one that has fired stays as it is.
+      - record: insights:rackwatch_alert:merged
+        expr: >-
+          label_replace(max without (instance, replica, job, alert, rule_file, sources, explained_by, away) (insights:rackwatch_alert:held) and on (cluster, alertname, member, name, nexthop, part, prefix, thing) (
+          insights:rackwatch_alert:held{explained_by="maintenance"}
+          or insights:rackwatch_alert:held{explained_by="cause"} unless on (cluster, instance) instance:rackwatch_answers:cut_off
+          or insights:rackwatch_alert:held{explained_by!=""} and on (cluster, job, instance) (instance:rackwatch_replica_rank:speaker or rackwatch_outage_info and on (cluster, outage) ALERTS{alertname="Outage"})
+          or insights:rackwatch_alert:held and on (cluster, away) member:rackwatch_alert:away
+          ) unless on (cluster, alertname, member, name, nexthop, part, prefix, thing) ALERTS{alertstate="firing", explained=""}, "explained", "true", "", "")
+          or ignoring (explained) max without (instance, replica, job, alert, rule_file, sources, explained_by, away) (insights:rackwatch_alert:held)
       # The local time of the next scrape. Prometheus keeps the annotations from the last scrape with a fault, and the
       # next one finds the repair.
       - record: rackwatch_scrapes:insights_period
         expr: max without (instance, replica, job) ((rackwatch_alert_last_seen_timestamp_seconds{rule_file="insights"} + clamp_max(idelta(rackwatch_alert_last_seen_timestamp_seconds{rule_file="insights"}[5m]), 120) or rackwatch_alert_last_seen_timestamp_seconds{rule_file="insights"}) + on (cluster) group_left (utc_offset) insights:rackwatch_utc_offset_seconds:last) or rackwatch_scrapes:insights_period and on (cluster) insights:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:insights_period[5m]) and on (cluster) insights:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:route_missing
-        expr: max without (instance, replica, job) (rackwatch_route_missing) or rackwatch_scrapes:route_missing and on (cluster) insights:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:route_missing[5m]) and on (cluster) insights:rackwatch_scrapes:down
+      - record: rackwatch_scrapes:survives_member_loss
+        expr: max without (instance, replica, job) (rackwatch_survives_member_loss unless rackwatch_member_loss_by_design_info) or rackwatch_scrapes:survives_member_loss and on (cluster) insights:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:survives_member_loss[5m]) and on (cluster) insights:rackwatch_scrapes:down
       # Faults that `rackwatch accept` has accepted. The last line of an alert excludes them.
       - record: rackwatch_scrapes:insights_accepted
         expr: max without (instance, replica, job) (rackwatch_alert_accepted_info) or rackwatch_scrapes:insights_accepted and on (cluster) insights:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:insights_accepted[5m]) and on (cluster) insights:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:route_received
-        expr: max without (instance, replica, job) (rackwatch_route_received) or rackwatch_scrapes:route_received and on (cluster) insights:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:route_received[5m]) and on (cluster) insights:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:route_unexpected
-        expr: max without (instance, replica, job) (rackwatch_route_unexpected) or rackwatch_scrapes:route_unexpected and on (cluster) insights:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:route_unexpected[5m]) and on (cluster) insights:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:survives_member_loss
-        expr: max without (instance, replica, job) (rackwatch_survives_member_loss unless rackwatch_member_loss_by_design_info) or rackwatch_scrapes:survives_member_loss and on (cluster) insights:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:survives_member_loss[5m]) and on (cluster) insights:rackwatch_scrapes:down
       - record: rackwatch_scrapes:survives_osd_loss
         expr: max without (instance, replica, job) (rackwatch_survives_osd_loss) or rackwatch_scrapes:survives_osd_loss and on (cluster) insights:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:survives_osd_loss[5m]) and on (cluster) insights:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:redundancy_faults_tolerated
-        expr: max without (instance, replica, job) (max without (component) (label_replace(rackwatch_redundancy_faults_tolerated, "part", "$1", "component", "(.*)"))) or rackwatch_scrapes:redundancy_faults_tolerated and on (cluster) insights:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:redundancy_faults_tolerated[5m]) and on (cluster) insights:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:redundancy_designed
-        expr: max without (instance, replica, job) (max without (component) (label_replace(rackwatch_redundancy_expected - rackwatch_redundancy_minimum, "part", "$1", "component", "(.*)"))) or rackwatch_scrapes:redundancy_designed and on (cluster) insights:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:redundancy_designed[5m]) and on (cluster) insights:rackwatch_scrapes:down
-      # The alerts whose findings an outage reports. They get the label `explained`, unless they have fired without it.
+      # The alerts with PromQL that need no message. They get the label `explained`, unless they have fired without it.
       - record: insights:rackwatch_alert_explained_info:speaker
         expr: >-
           (rackwatch_alert_explained_info{rule_file="insights"}
@@ -72,13 +85,9 @@ groups:
           last_seen_local: '{{ range printf "time() + insights:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
 
       - alert: DriveFailing
-        expr: >-
-          (rackwatch_scrapes:insights_finding{check="DriveFailing"} == 1)
-          * on (cluster, thing) group_left (explained) topk by (cluster, thing) (1, insights:rackwatch_alert_explained_info:speaker{alert="DriveFailing"})
-          unless on (cluster, thing) ALERTS{alertname="DriveFailing", alertstate="firing", explained=""}
-          or ignoring (explained) (rackwatch_scrapes:insights_finding{check="DriveFailing"} == 1)
+        expr: insights:rackwatch_alert:merged{alertname="DriveFailing"}
         for: 5m # the other sources add the bay and the OSD meanwhile
-        keep_firing_for: 7m # longer than DriveWornOut and DriveTooHot, which it mutes
+        keep_firing_for: 3m
         labels: { severity: warning, component: hardware }
         annotations:
           summary: Drive {{ range printf "topk(1, group by (member, drive, serial, bay, daemons) (rackwatch_drive_info{cluster=%q, thing=%q}))" $labels.cluster $labels.thing | query }}{{ or .Labels.serial .Labels.drive }}{{ with .Labels.bay }} in {{ if not (match "(?i)bay|slot" .) }}bay {{ end }}{{ . }}{{ end }}{{ with .Labels.member }} of {{ . }}{{ end }}{{ with .Labels.daemons }} ({{ . }}){{ end }}{{ else }}{{ reReplaceAll "(^| )default/" "$1" $labels.name }}{{ end }} is failing
@@ -98,20 +107,16 @@ groups:
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       - alert: DriveWornOut
-        expr: >-
-          (rackwatch_scrapes:insights_finding{check="DriveWornOut"} == 1)
-          * on (cluster, thing) group_left (explained) topk by (cluster, thing) (1, insights:rackwatch_alert_explained_info:speaker{alert="DriveWornOut"})
-          unless on (cluster, thing) ALERTS{alertname="DriveWornOut", alertstate="firing", explained=""}
-          or ignoring (explained) (rackwatch_scrapes:insights_finding{check="DriveWornOut"} == 1)
+        expr: insights:rackwatch_alert:merged{alertname="DriveWornOut"}
         for: 15m # DriveFailing fires first
-        keep_firing_for: 5m
+        keep_firing_for: 3m
         labels: { severity: warning, component: hardware }
         annotations:
           summary: Drive {{ range printf "topk(1, group by (member, drive, serial, bay, daemons) (rackwatch_drive_info{cluster=%q, thing=%q}))" $labels.cluster $labels.thing | query }}{{ or .Labels.serial .Labels.drive }}{{ with .Labels.bay }} in {{ if not (match "(?i)bay|slot" .) }}bay {{ end }}{{ . }}{{ end }}{{ with .Labels.member }} of {{ . }}{{ end }}{{ with .Labels.daemons }} ({{ . }}){{ end }}{{ else }}{{ reReplaceAll "(^| )default/" "$1" $labels.name }}{{ end }} is wearing out
           description: >-
             {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='DriveWornOut', cluster=%q, thing=%q})" $labels.cluster $labels.thing | query -}}
             {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
-            {{ reReplaceAll "(^| )default/" "$1" $labels.name }} has used more than 90 % of its rated writes, or reports their end, and may
+            {{ reReplaceAll "(^| )default/" "$1" $labels.name }} has used most of its rated writes, or reports their end, and may
             become read-only. Order a replacement, and check the other drives of the same age on the page Disks.
           runbook_url: /runbooks/DriveWornOut.md
           dashboard_url: /d/rackwatch-hardware
@@ -124,13 +129,9 @@ groups:
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       - alert: DriveTooHot
-        expr: >-
-          (rackwatch_scrapes:insights_finding{check="DriveTooHot"} == 1)
-          * on (cluster, thing) group_left (explained) topk by (cluster, thing) (1, insights:rackwatch_alert_explained_info:speaker{alert="DriveTooHot"})
-          unless on (cluster, thing) ALERTS{alertname="DriveTooHot", alertstate="firing", explained=""}
-          or ignoring (explained) (rackwatch_scrapes:insights_finding{check="DriveTooHot"} == 1)
+        expr: insights:rackwatch_alert:merged{alertname="DriveTooHot"}
         for: 15m # DriveFailing fires first
-        keep_firing_for: 5m
+        keep_firing_for: 3m
         labels: { severity: warning, component: hardware }
         annotations:
           summary: Drive {{ range printf "topk(1, group by (member, drive, serial, bay, daemons) (rackwatch_drive_info{cluster=%q, thing=%q}))" $labels.cluster $labels.thing | query }}{{ or .Labels.serial .Labels.drive }}{{ with .Labels.bay }} in {{ if not (match "(?i)bay|slot" .) }}bay {{ end }}{{ . }}{{ end }}{{ with .Labels.member }} of {{ . }}{{ end }}{{ with .Labels.daemons }} ({{ . }}){{ end }}{{ else }}{{ reReplaceAll "(^| )default/" "$1" $labels.name }}{{ end }} is too hot
@@ -149,17 +150,10 @@ groups:
             {{ with printf "rackwatch_scrapes:insights_period{alert='DriveTooHot', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
-      # Aggregated over routers, because a route that all of them lack is one fault, at the peer that announces it.
       - alert: RouteMissing
-        expr: >-
-          ((max without (router) (rackwatch_scrapes:route_missing) == 1)
-          unless on (cluster, prefix) rackwatch_scrapes:insights_accepted{alert="RouteMissing"})
-          * on (cluster, prefix) group_left (explained) topk by (cluster, prefix) (1, insights:rackwatch_alert_explained_info:speaker{alert="RouteMissing"})
-          unless on (cluster, prefix) ALERTS{alertname="RouteMissing", alertstate="firing", explained=""}
-          or ignoring (explained) ((max without (router) (rackwatch_scrapes:route_missing) == 1)
-          unless on (cluster, prefix) rackwatch_scrapes:insights_accepted{alert="RouteMissing"})
+        expr: insights:rackwatch_alert:merged{alertname="RouteMissing"}
         for: 5m # a router learns its routes within a minute after its start
-        keep_firing_for: 5m
+        keep_firing_for: 3m
         labels: { severity: warning, component: routes }
         annotations:
           summary: The route to {{ $labels.prefix }} via {{ $labels.nexthop }} is missing
@@ -180,17 +174,10 @@ groups:
             {{ with printf "rackwatch_scrapes:insights_period{alert='RouteMissing', cluster=%q, prefix=%q}" $labels.cluster $labels.prefix | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
-      # Aggregated over routers and next hops, because one route is sufficient.
       - alert: PrefixUnreachable
-        expr: >-
-          ((max without (router, nexthop) (rackwatch_scrapes:route_received) == 0)
-          unless on (cluster, prefix) rackwatch_scrapes:insights_accepted{alert="PrefixUnreachable"})
-          * on (cluster, prefix) group_left (explained) topk by (cluster, prefix) (1, insights:rackwatch_alert_explained_info:speaker{alert="PrefixUnreachable"})
-          unless on (cluster, prefix) ALERTS{alertname="PrefixUnreachable", alertstate="firing", explained=""}
-          or ignoring (explained) ((max without (router, nexthop) (rackwatch_scrapes:route_received) == 0)
-          unless on (cluster, prefix) rackwatch_scrapes:insights_accepted{alert="PrefixUnreachable"})
+        expr: insights:rackwatch_alert:merged{alertname="PrefixUnreachable"}
         for: 3m # after a failure, graceful restart keeps routes for two minutes
-        keep_firing_for: 7m # longer than RouteMissing, which it mutes
+        keep_firing_for: 3m
         labels: { severity: critical, component: routes }
         annotations:
           summary: No router has a route to {{ $labels.prefix }}
@@ -210,17 +197,10 @@ groups:
             {{ with printf "rackwatch_scrapes:insights_period{alert='PrefixUnreachable', cluster=%q, prefix=%q}" $labels.cluster $labels.prefix | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
-      # Aggregated over routers, because a route that all of them have is one fault, at the peer that announces it.
       - alert: RouteUnexpected
-        expr: >-
-          ((max without (router) (rackwatch_scrapes:route_unexpected) == 1)
-          unless on (cluster, prefix, nexthop) rackwatch_scrapes:insights_accepted{alert="RouteUnexpected"})
-          * on (cluster, prefix, nexthop) group_left (explained) topk by (cluster, prefix, nexthop) (1, insights:rackwatch_alert_explained_info:speaker{alert="RouteUnexpected"})
-          unless on (cluster, prefix, nexthop) ALERTS{alertname="RouteUnexpected", alertstate="firing", explained=""}
-          or ignoring (explained) ((max without (router) (rackwatch_scrapes:route_unexpected) == 1)
-          unless on (cluster, prefix, nexthop) rackwatch_scrapes:insights_accepted{alert="RouteUnexpected"})
+        expr: insights:rackwatch_alert:merged{alertname="RouteUnexpected"}
         for: 15m # both members may announce a moved instance until graceful restart ends
-        keep_firing_for: 5m
+        keep_firing_for: 3m
         labels: { severity: warning, component: routes }
         annotations:
           summary: "{{ $labels.prefix }} is unexpectedly announced via {{ $labels.nexthop }}"
@@ -242,13 +222,9 @@ groups:
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       - alert: ServedCertificateExpiring
-        expr: >-
-          (rackwatch_scrapes:insights_finding{check="ServedCertificateExpiring"} == 1)
-          * on (cluster, thing) group_left (explained) topk by (cluster, thing) (1, insights:rackwatch_alert_explained_info:speaker{alert="ServedCertificateExpiring"})
-          unless on (cluster, thing) ALERTS{alertname="ServedCertificateExpiring", alertstate="firing", explained=""}
-          or ignoring (explained) (rackwatch_scrapes:insights_finding{check="ServedCertificateExpiring"} == 1)
+        expr: insights:rackwatch_alert:merged{alertname="ServedCertificateExpiring"}
         for: 5m # a certificate of twelve hours only has 90 minutes left
-        keep_firing_for: 5m
+        keep_firing_for: 3m
         labels: { severity: warning, component: services }
         annotations:
           summary: 'A certificate expires soon: {{ reReplaceAll "(^| )default/" "$1" $labels.name }}'
@@ -268,13 +244,9 @@ groups:
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       - alert: ServedCertificateInvalid
-        expr: >-
-          (rackwatch_scrapes:insights_finding{check="ServedCertificateInvalid"} == 1)
-          * on (cluster, thing) group_left (explained) topk by (cluster, thing) (1, insights:rackwatch_alert_explained_info:speaker{alert="ServedCertificateInvalid"})
-          unless on (cluster, thing) ALERTS{alertname="ServedCertificateInvalid", alertstate="firing", explained=""}
-          or ignoring (explained) (rackwatch_scrapes:insights_finding{check="ServedCertificateInvalid"} == 1)
+        expr: insights:rackwatch_alert:merged{alertname="ServedCertificateInvalid"}
         for: 2m # a service that was stopped renews its certificate when it starts
-        keep_firing_for: 5m
+        keep_firing_for: 3m
         labels: { severity: critical, component: services }
         annotations:
           summary: 'A certificate has expired or is not yet valid: {{ reReplaceAll "(^| )default/" "$1" $labels.name }}'
@@ -294,13 +266,9 @@ groups:
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       - alert: LeaderUnstable
-        expr: >-
-          (rackwatch_scrapes:insights_finding{check="LeaderUnstable"} == 1)
-          * on (cluster, thing) group_left (explained) topk by (cluster, thing) (1, insights:rackwatch_alert_explained_info:speaker{alert="LeaderUnstable"})
-          unless on (cluster, thing) ALERTS{alertname="LeaderUnstable", alertstate="firing", explained=""}
-          or ignoring (explained) (rackwatch_scrapes:insights_finding{check="LeaderUnstable"} == 1)
+        expr: insights:rackwatch_alert:merged{alertname="LeaderUnstable"}
         for: 5m # a restart of all servers causes several elections
-        keep_firing_for: 5m
+        keep_firing_for: 3m
         labels: { severity: warning, component: redundancy }
         annotations:
           summary: There are constant elections in {{ reReplaceAll "(^| )default/" "$1" $labels.name }}
@@ -325,14 +293,22 @@ groups:
       # survives the loss of an evacuated member.
       - alert: MemberLossNotSurvivable
         expr: >-
-          rackwatch_scrapes:survives_member_loss{resource!="storage_recovery"} == 0
-          and on (cluster, member, resource, name) (avg_over_time(rackwatch_scrapes:survives_member_loss[1d:1h]) > 0.5 or last_over_time(ALERTS{alertname="MemberLossNotSurvivable"}[1d]))
+          ((rackwatch_scrapes:survives_member_loss{resource!="storage_recovery"} == 0
+          and on (cluster, member, resource, name) (member:rackwatch_survives_member_loss:avg1d > 0.5 or member:rackwatch_survives_member_loss:alerted1d))
+          unless on (cluster, resource, name) rackwatch_scrapes:insights_accepted{alert="MemberLossNotSurvivable"})
+          * on (cluster, resource, name) group_left (explained) topk by (cluster, resource, name) (1, insights:rackwatch_alert_explained_info:speaker{alert="MemberLossNotSurvivable"})
+          unless on (cluster, resource, name) ALERTS{alertname="MemberLossNotSurvivable", alertstate="firing", explained=""}
+          or ignoring (explained) ((rackwatch_scrapes:survives_member_loss{resource!="storage_recovery"} == 0
+          and on (cluster, member, resource, name) (member:rackwatch_survives_member_loss:avg1d > 0.5 or member:rackwatch_survives_member_loss:alerted1d))
+          unless on (cluster, resource, name) rackwatch_scrapes:insights_accepted{alert="MemberLossNotSurvivable"})
         for: 30m # an import or a build temporarily needs memory
         keep_firing_for: 5m
         labels: { severity: warning, component: survival, maintenance: expected }
         annotations:
           summary: "The cluster would not survive the loss of {{ $labels.member }}: {{ $labels.resource }}{{ with $labels.name }} {{ . }}{{ end }}"
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='MemberLossNotSurvivable', cluster=%q, resource=%q, name=%q})" $labels.cluster $labels.resource $labels.name | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             If {{ $labels.member }} failed now, the other members could not replace it:
             {{ $labels.resource }}{{ with $labels.name }} {{ . }}{{ end }} would not be sufficient.
             rackwatch_member_loss_margin_bytes and _ratio show how much is missing. Free or add capacity, or accept the risk.
@@ -345,13 +321,21 @@ groups:
 
       # Aggregated over OSDs, to count them.
       - alert: OsdLossNotSurvivable
-        expr: count without (osd) (rackwatch_scrapes:survives_osd_loss == 0) > 0
+        expr: >-
+          ((count without (osd) (rackwatch_scrapes:survives_osd_loss == 0) > 0)
+          unless on (cluster, device_class) rackwatch_scrapes:insights_accepted{alert="OsdLossNotSurvivable"})
+          * on (cluster, device_class) group_left (explained) topk by (cluster, device_class) (1, insights:rackwatch_alert_explained_info:speaker{alert="OsdLossNotSurvivable"})
+          unless on (cluster, device_class) ALERTS{alertname="OsdLossNotSurvivable", alertstate="firing", explained=""}
+          or ignoring (explained) ((count without (osd) (rackwatch_scrapes:survives_osd_loss == 0) > 0)
+          unless on (cluster, device_class) rackwatch_scrapes:insights_accepted{alert="OsdLossNotSurvivable"})
         for: 1h # recovery moves data between OSDs
         keep_firing_for: 5m
         labels: { severity: warning, component: survival, maintenance: expected }
         annotations:
           summary: "{{ $labels.member }} cannot replace one of its {{ $value }} {{ $labels.device_class }} OSDs"
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='OsdLossNotSurvivable', cluster=%q, device_class=%q})" $labels.cluster $labels.device_class | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             If one of {{ $value }} {{ $labels.device_class }} OSDs of {{ $labels.member }} failed now, the other OSDs of this
             class on the host could not take its data without becoming full. Free space in this class, or add an OSD to the
             host.
@@ -362,18 +346,10 @@ groups:
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
           last_seen_local: '{{ range printf "time() + insights:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
 
-      # Quorums, gateways, VRRP and providers have their own alerts, which describe the effect on users. The label
-      # `component` of the metric is renamed to `part`, because alerts have their own label `component`.
       - alert: RedundancyBelowMinimum
-        expr: >-
-          ((rackwatch_scrapes:redundancy_faults_tolerated{part=~"ceph_mgr|ceph_mds|ceph_osd_host|ovn_northd|lxd_voter|anycast_origin"} < 0)
-          unless on (cluster, part, member, name) rackwatch_scrapes:insights_accepted{alert="RedundancyBelowMinimum"})
-          * on (cluster, part, member, name) group_left (explained) topk by (cluster, part, member, name) (1, insights:rackwatch_alert_explained_info:speaker{alert="RedundancyBelowMinimum"})
-          unless on (cluster, part, member, name) ALERTS{alertname="RedundancyBelowMinimum", alertstate="firing", explained=""}
-          or ignoring (explained) ((rackwatch_scrapes:redundancy_faults_tolerated{part=~"ceph_mgr|ceph_mds|ceph_osd_host|ovn_northd|lxd_voter|anycast_origin"} < 0)
-          unless on (cluster, part, member, name) rackwatch_scrapes:insights_accepted{alert="RedundancyBelowMinimum"})
+        expr: insights:rackwatch_alert:merged{alertname="RedundancyBelowMinimum"}
         for: 3m # failovers take at most a minute
-        keep_firing_for: 5m
+        keep_firing_for: 3m
         labels: { severity: critical, component: redundancy }
         annotations:
           summary: There are fewer {{ $labels.part }}{{ with $labels.name }} {{ . }}{{ end }} than needed
@@ -393,19 +369,10 @@ groups:
             {{ with printf "rackwatch_scrapes:insights_period{alert='RedundancyBelowMinimum', cluster=%q, part=%q, member=%q, name=%q}" $labels.cluster $labels.part $labels.member $labels.name | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
-      # Power supplies, fans, bonds and links have their own alerts, which name the faulty unit. The label
-      # `component` of the metric is renamed to `part`, because alerts have their own label `component`. The name of
-      # a gateway is that of its network in OVN. The texts look up the name in LXD or Incus.
       - alert: RedundancyExhausted
-        expr: >-
-          ((rackwatch_scrapes:redundancy_faults_tolerated{part!~"psu|fan|bond_leg|mesh_link"} == 0 and rackwatch_scrapes:redundancy_designed > 0)
-          unless on (cluster, part, member, name) rackwatch_scrapes:insights_accepted{alert="RedundancyExhausted"})
-          * on (cluster, part, member, name) group_left (explained) topk by (cluster, part, member, name) (1, insights:rackwatch_alert_explained_info:speaker{alert="RedundancyExhausted"})
-          unless on (cluster, part, member, name) ALERTS{alertname="RedundancyExhausted", alertstate="firing", explained=""}
-          or ignoring (explained) ((rackwatch_scrapes:redundancy_faults_tolerated{part!~"psu|fan|bond_leg|mesh_link"} == 0 and rackwatch_scrapes:redundancy_designed > 0)
-          unless on (cluster, part, member, name) rackwatch_scrapes:insights_accepted{alert="RedundancyExhausted"})
+        expr: insights:rackwatch_alert:merged{alertname="RedundancyExhausted"}
         for: 10m # longer than a restart
-        keep_firing_for: 5m
+        keep_firing_for: 3m
         labels: { severity: warning, component: redundancy, maintenance: expected }
         annotations:
           summary: The next failure of {{ $labels.part }}{{ with $labels.name }} {{ range printf "topk(1, ovn_network_info{cluster=%q, network=%q, project!=''})" $labels.cluster . | query }}{{ .Labels.project }}/{{ .Labels.lxd_network }}{{ else }}{{ . }}{{ end }}{{ end }} is an outage
@@ -427,13 +394,9 @@ groups:
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       - alert: ProbeFailing
-        expr: >-
-          (rackwatch_scrapes:insights_finding{check="ProbeFailing"} == 1)
-          * on (cluster, thing) group_left (explained) topk by (cluster, thing) (1, insights:rackwatch_alert_explained_info:speaker{alert="ProbeFailing"})
-          unless on (cluster, thing) ALERTS{alertname="ProbeFailing", alertstate="firing", explained=""}
-          or ignoring (explained) (rackwatch_scrapes:insights_finding{check="ProbeFailing"} == 1)
+        expr: insights:rackwatch_alert:merged{alertname="ProbeFailing"}
         for: 3m # longer than the boot of an instance, and than the other sources need to find a cause
-        keep_firing_for: 7m # longer than ProbeLosingRequests, which it mutes
+        keep_firing_for: 3m
         labels: { severity: critical, component: services }
         annotations:
           summary: Clients cannot use {{ range printf "topk(1, last_over_time(rackwatch_alert_diagnosis_info{cluster=%q, thing=%q, title!=''}[5m]))" $labels.cluster $labels.thing | query }}{{ .Labels.title }}{{ else }}{{ reReplaceAll "(^| )default/" "$1" $labels.name }}{{ end }}
@@ -454,9 +417,9 @@ groups:
 
       # Notifies nobody, because the alert of the cause names the service.
       - alert: ProbePathCut
-        expr: rackwatch_scrapes:insights_finding{check="ProbePathCut"} == 1
+        expr: insights:rackwatch_alert:merged{alertname="ProbePathCut"}
         for: 3m # same as ProbeFailing
-        keep_firing_for: 5m
+        keep_firing_for: 3m
         labels: { severity: none, component: services }
         annotations:
           summary: Another fault affects {{ range printf "topk(1, last_over_time(rackwatch_alert_diagnosis_info{cluster=%q, thing=%q, title!=''}[5m]))" $labels.cluster $labels.thing | query }}{{ .Labels.title }}{{ else }}{{ reReplaceAll "(^| )default/" "$1" $labels.name }}{{ end }}
@@ -476,13 +439,9 @@ groups:
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       - alert: ProbeLosingRequests
-        expr: >-
-          (rackwatch_scrapes:insights_finding{check="ProbeLosingRequests"} == 1)
-          * on (cluster, thing) group_left (explained) topk by (cluster, thing) (1, insights:rackwatch_alert_explained_info:speaker{alert="ProbeLosingRequests"})
-          unless on (cluster, thing) ALERTS{alertname="ProbeLosingRequests", alertstate="firing", explained=""}
-          or ignoring (explained) (rackwatch_scrapes:insights_finding{check="ProbeLosingRequests"} == 1)
+        expr: insights:rackwatch_alert:merged{alertname="ProbeLosingRequests"}
         for: 10m # the finding ends after 15 rounds without a loss
-        keep_firing_for: 5m
+        keep_firing_for: 3m
         labels: { severity: warning, component: services, maintenance: expected }
         annotations:
           summary: "{{ range printf \"topk(1, last_over_time(rackwatch_alert_diagnosis_info{cluster=%q, thing=%q, title!=''}[5m]))\" $labels.cluster $labels.thing | query }}{{ .Labels.title }}{{ else }}{{ reReplaceAll \"(^| )default/\" \"$1\" $labels.name }}{{ end }} keeps losing requests"
@@ -502,13 +461,9 @@ groups:
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       - alert: ProbesCutOff
-        expr: >-
-          (rackwatch_scrapes:insights_finding{check="ProbesCutOff"} == 1)
-          * on (cluster, thing) group_left (explained) topk by (cluster, thing) (1, insights:rackwatch_alert_explained_info:speaker{alert="ProbesCutOff"})
-          unless on (cluster, thing) ALERTS{alertname="ProbesCutOff", alertstate="firing", explained=""}
-          or ignoring (explained) (rackwatch_scrapes:insights_finding{check="ProbesCutOff"} == 1)
-        for: 5m # longer than the alerts about a silent cluster, which mute it
-        keep_firing_for: 5m
+        expr: insights:rackwatch_alert:merged{alertname="ProbesCutOff"}
+        for: 5m # longer than the alerts about a silent cluster, which explain it
+        keep_firing_for: 3m
         labels: { severity: warning, component: rackwatch }
         annotations:
           summary: The host of rackwatch cannot send its probes

@@ -4,45 +4,53 @@
 groups:
   - name: nsd
     rules:
+      # What each process of rackwatch finds. While it is absent or starts, and no replica takes over, its series stay
+      # for five minutes, and those of firing alerts until it is back.
+      - record: nsd:rackwatch_alert:held
+        expr: >-
+          label_replace(rackwatch_alert{rule_file="nsd"} unless (rackwatch_alert{alert="NsdDown"} and on (cluster, instance) instance:rackwatch_answers:cut_off), "alertname", "$1", "alert", "(.*)")
+          or (nsd:rackwatch_alert:held and on (cluster, job, instance) last_over_time(rackwatch_replica_rank[5m]) or nsd:rackwatch_alert:held and on (cluster, alertname, name, project, thing, zone) ALERTS{alertstate="firing"})
+          and on (cluster, job, instance) (up == 0 or rackwatch_replica_rank == 0) unless on (cluster, sources) rackwatch_replica_rank > 0
+      # The same for all replicas, with the label `explained` if another message covers the fault. A new label would
+      # end an alert, so one that has fired stays as it is.
+      - record: nsd:rackwatch_alert:merged
+        expr: >-
+          label_replace(max without (instance, replica, job, alert, rule_file, sources, explained_by, away) (nsd:rackwatch_alert:held) and on (cluster, alertname, name, project, thing, zone) (
+          nsd:rackwatch_alert:held{explained_by="maintenance"}
+          or nsd:rackwatch_alert:held{explained_by="cause"} unless on (cluster, instance) instance:rackwatch_answers:cut_off
+          or nsd:rackwatch_alert:held{explained_by!=""} and on (cluster, job, instance) (instance:rackwatch_replica_rank:speaker or rackwatch_outage_info and on (cluster, outage) ALERTS{alertname="Outage"})
+          or nsd:rackwatch_alert:held and on (cluster, away) member:rackwatch_alert:away
+          ) unless on (cluster, alertname, name, project, thing, zone) ALERTS{alertstate="firing", explained=""}, "explained", "true", "", "")
+          or ignoring (explained) max without (instance, replica, job, alert, rule_file, sources, explained_by, away) (nsd:rackwatch_alert:held)
+      # The time zone of rackwatch, also while it is down. See "Times in messages" in ../README.md.
+      - record: nsd:rackwatch_utc_offset_seconds:last
+        expr: topk by (cluster) (1, max by (cluster, utc_offset) (rackwatch_utc_offset_seconds)) or on (cluster) nsd:rackwatch_utc_offset_seconds:last and on (cluster) up
       # Each `rackwatch_scrapes:*` rule records the maximum of all rackwatch replicas. While scrapes fail, it keeps its last
       # values for five minutes (`:lost`). After that, it repeats them for one evaluation every few minutes (`:down`), so that
       # `keep_firing_for` keeps firing alerts active and `for` prevents new ones. See "Failed scrapes" in ../README.md.
       - record: nsd:rackwatch_scrapes:lost
-        expr: group by (cluster) (last_over_time({__name__=~"rackwatch_(build_info|target_up)"}[5m])) unless on (cluster) {__name__=~"rackwatch_(build_info|target_up)"}
+        expr: group by (cluster) (last_over_time({__name__=~"rackwatch_build_info|rackwatch_target_up"}[5m])) unless on (cluster) {__name__=~"rackwatch_build_info|rackwatch_target_up"}
       - record: nsd:rackwatch_scrapes:down
-        expr: max by (cluster) (up{exporter="rackwatch"} or up{job="rackwatch"} or up and on (cluster, job, instance) last_over_time(rackwatch_build_info[1d])) == 0 unless on (cluster) (last_over_time(rackwatch_build_info[6m]) or last_over_time(nsd:rackwatch_scrapes:down[4m]))
-      - record: rackwatch_scrapes:nsd_up
-        expr: max without (instance, replica, job) (nsd_up) or rackwatch_scrapes:nsd_up and on (cluster) nsd:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:nsd_up[5m]) and on (cluster) nsd:rackwatch_scrapes:down
-      # Faults that `rackwatch accept` has accepted. The last line of an alert excludes them.
-      - record: rackwatch_scrapes:nsd_accepted
-        expr: max without (instance, replica, job) (rackwatch_alert_accepted_info) or rackwatch_scrapes:nsd_accepted and on (cluster) nsd:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:nsd_accepted[5m]) and on (cluster) nsd:rackwatch_scrapes:down
-      # The time zone of rackwatch, also while it is down. See "Times in messages" in ../README.md.
-      - record: nsd:rackwatch_utc_offset_seconds:last
-        expr: topk by (cluster) (1, max by (cluster, utc_offset) (rackwatch_utc_offset_seconds)) or on (cluster) nsd:rackwatch_utc_offset_seconds:last and on (cluster) up
+        expr: max by (cluster) (up{exporter="rackwatch"} or up{job="rackwatch"} or up and on (cluster, job, instance) instance:rackwatch_scrapes:success_ratio2m) == 0 unless on (cluster) (last_over_time(rackwatch_build_info[6m]) or last_over_time(nsd:rackwatch_scrapes:down[2m30s]))
       # The local time of the next scrape. Prometheus keeps the annotations from the last scrape with a fault, and the
       # next one finds the repair.
       - record: rackwatch_scrapes:nsd_period
         expr: max without (instance, replica, job) ((rackwatch_alert_last_seen_timestamp_seconds{rule_file="nsd"} + clamp_max(idelta(rackwatch_alert_last_seen_timestamp_seconds{rule_file="nsd"}[5m]), 120) or rackwatch_alert_last_seen_timestamp_seconds{rule_file="nsd"}) + on (cluster) group_left (utc_offset) nsd:rackwatch_utc_offset_seconds:last) or rackwatch_scrapes:nsd_period and on (cluster) nsd:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:nsd_period[5m]) and on (cluster) nsd:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:nsd_finding
-        expr: max without (instance, replica, job) (max without (part, state) (rackwatch_finding{state!~"unknown|accepted"})) or rackwatch_scrapes:nsd_finding and on (cluster) nsd:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:nsd_finding[5m]) and on (cluster) nsd:rackwatch_scrapes:down
       - record: rackwatch_scrapes:nsd_zone_state
         expr: max without (instance, replica, job) (nsd_zone_state) or rackwatch_scrapes:nsd_zone_state and on (cluster) nsd:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:nsd_zone_state[5m]) and on (cluster) nsd:rackwatch_scrapes:down
-      # The alerts whose findings an outage reports. They get the label `explained`, unless they have fired without it.
+      # Faults that `rackwatch accept` has accepted. The last line of an alert excludes them.
+      - record: rackwatch_scrapes:nsd_accepted
+        expr: max without (instance, replica, job) (rackwatch_alert_accepted_info) or rackwatch_scrapes:nsd_accepted and on (cluster) nsd:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:nsd_accepted[5m]) and on (cluster) nsd:rackwatch_scrapes:down
+      # The alerts with PromQL that need no message. They get the label `explained`, unless they have fired without it.
       - record: nsd:rackwatch_alert_explained_info:speaker
         expr: >-
           (rackwatch_alert_explained_info{rule_file="nsd"}
           or nsd:rackwatch_alert_explained_info:speaker unless on (cluster, job, instance) rackwatch_replica_rank > 0) and on (cluster, job, instance) instance:rackwatch_replica_rank:speaker
 
       - alert: NsdDown
-        expr: >-
-          ((rackwatch_scrapes:nsd_up == 0)
-          unless on (cluster, project, name) rackwatch_scrapes:nsd_accepted{alert="NsdDown"})
-          * on (cluster, project, name) group_left (explained) topk by (cluster, project, name) (1, nsd:rackwatch_alert_explained_info:speaker{alert="NsdDown"})
-          unless on (cluster, project, name) ALERTS{alertname="NsdDown", alertstate="firing", explained=""}
-          or ignoring (explained) ((rackwatch_scrapes:nsd_up == 0)
-          unless on (cluster, project, name) rackwatch_scrapes:nsd_accepted{alert="NsdDown"})
+        expr: nsd:rackwatch_alert:merged{alertname="NsdDown"}
         for: 2m # longer than a restart, or the start of a container that was moved
-        keep_firing_for: 5m
+        keep_firing_for: 3m
         labels: { severity: warning, component: services, absent: "{{ $labels.member }}", scope: member }
         annotations:
           summary: NSD in {{ $labels.name }} does not answer its control channel
@@ -70,13 +78,9 @@ groups:
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       - alert: NsdCatalogInvalid
-        expr: >-
-          (rackwatch_scrapes:nsd_finding{check="NsdCatalogInvalid"} == 1)
-          * on (cluster, thing) group_left (explained) topk by (cluster, thing) (1, nsd:rackwatch_alert_explained_info:speaker{alert="NsdCatalogInvalid"})
-          unless on (cluster, thing) ALERTS{alertname="NsdCatalogInvalid", alertstate="firing", explained=""}
-          or ignoring (explained) (rackwatch_scrapes:nsd_finding{check="NsdCatalogInvalid"} == 1)
+        expr: nsd:rackwatch_alert:merged{alertname="NsdCatalogInvalid"}
         for: 10m # the next version of the catalog may be valid
-        keep_firing_for: 5m
+        keep_firing_for: 3m
         labels: { severity: warning, component: services, absent: "{{ $labels.member }}", scope: member }
         annotations:
           summary: 'NSD rejects a catalog zone: {{ reReplaceAll "(^| )default/" "$1" $labels.name }}'
@@ -96,15 +100,9 @@ groups:
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       - alert: NsdZoneExpired
-        expr: >-
-          ((rackwatch_scrapes:nsd_zone_state{state="expired"} == 1)
-          unless on (cluster, project, name, zone) rackwatch_scrapes:nsd_accepted{alert="NsdZoneExpired"})
-          * on (cluster, project, name, zone) group_left (explained) topk by (cluster, project, name, zone) (1, nsd:rackwatch_alert_explained_info:speaker{alert="NsdZoneExpired"})
-          unless on (cluster, project, name, zone) ALERTS{alertname="NsdZoneExpired", alertstate="firing", explained=""}
-          or ignoring (explained) ((rackwatch_scrapes:nsd_zone_state{state="expired"} == 1)
-          unless on (cluster, project, name, zone) rackwatch_scrapes:nsd_accepted{alert="NsdZoneExpired"})
+        expr: nsd:rackwatch_alert:merged{alertname="NsdZoneExpired"}
         for: 2m # short, because NSD has already failed to refresh the zone for days
-        keep_firing_for: 7m # longer than DnsAnswerWrong, which it mutes
+        keep_firing_for: 3m
         labels: { severity: warning, component: services }
         annotations:
           summary: Zone {{ $labels.zone }} has expired in {{ $labels.name }}

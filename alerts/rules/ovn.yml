@@ -4,21 +4,34 @@
 groups:
   - name: ovn
     rules:
+      # What each process of rackwatch finds. While it is absent or starts, and no replica takes over, its series stay
+      # for five minutes, and those of firing alerts until it is back.
+      - record: ovn:rackwatch_alert:held
+        expr: >-
+          label_replace(rackwatch_alert{rule_file="ovn"} unless (rackwatch_alert{alert=~"OvnDatabaseServerDown|OvnDatabaseNoQuorum|OvnDatabaseNoLeader"} and on (cluster, instance) instance:rackwatch_answers:cut_off), "alertname", "$1", "alert", "(.*)")
+          or (ovn:rackwatch_alert:held and on (cluster, job, instance) last_over_time(rackwatch_replica_rank[5m]) or ovn:rackwatch_alert:held and on (cluster, alertname, backend, db, device, member, name, network, peer, project, protocol, server, thing, vip) ALERTS{alertstate="firing"})
+          and on (cluster, job, instance) (up == 0 or rackwatch_replica_rank == 0) unless on (cluster, sources) rackwatch_replica_rank > 0
+      # The same for all replicas, with the label `explained` if another message covers the fault. A new label would
+      # end an alert, so one that has fired stays as it is.
+      - record: ovn:rackwatch_alert:merged
+        expr: >-
+          label_replace(max without (instance, replica, job, alert, rule_file, sources, explained_by, away) (ovn:rackwatch_alert:held) and on (cluster, alertname, backend, db, device, member, name, network, peer, project, protocol, server, thing, vip) (
+          ovn:rackwatch_alert:held{explained_by="maintenance"}
+          or ovn:rackwatch_alert:held{explained_by="cause"} unless on (cluster, instance) instance:rackwatch_answers:cut_off
+          or ovn:rackwatch_alert:held{explained_by!=""} and on (cluster, job, instance) (instance:rackwatch_replica_rank:speaker or rackwatch_outage_info and on (cluster, outage) ALERTS{alertname="Outage"})
+          or ovn:rackwatch_alert:held and on (cluster, away) member:rackwatch_alert:away
+          ) unless on (cluster, alertname, backend, db, device, member, name, network, peer, project, protocol, server, thing, vip) ALERTS{alertstate="firing", explained=""}, "explained", "true", "", "")
+          or ignoring (explained) max without (instance, replica, job, alert, rule_file, sources, explained_by, away) (ovn:rackwatch_alert:held)
+      # The time zone of rackwatch, also while it is down. See "Times in messages" in ../README.md.
+      - record: ovn:rackwatch_utc_offset_seconds:last
+        expr: topk by (cluster) (1, max by (cluster, utc_offset) (rackwatch_utc_offset_seconds)) or on (cluster) ovn:rackwatch_utc_offset_seconds:last and on (cluster) up
       # Each `rackwatch_scrapes:*` rule records the maximum of all rackwatch replicas. While scrapes fail, it keeps its last
       # values for five minutes (`:lost`). After that, it repeats them for one evaluation every few minutes (`:down`), so that
       # `keep_firing_for` keeps firing alerts active and `for` prevents new ones. See "Failed scrapes" in ../README.md.
       - record: ovn:rackwatch_scrapes:lost
-        expr: group by (cluster) (last_over_time({__name__=~"rackwatch_(build_info|target_up)"}[5m])) unless on (cluster) {__name__=~"rackwatch_(build_info|target_up)"}
+        expr: group by (cluster) (last_over_time({__name__=~"rackwatch_build_info|rackwatch_target_up"}[5m])) unless on (cluster) {__name__=~"rackwatch_build_info|rackwatch_target_up"}
       - record: ovn:rackwatch_scrapes:down
-        expr: max by (cluster) (up{exporter="rackwatch"} or up{job="rackwatch"} or up and on (cluster, job, instance) last_over_time(rackwatch_build_info[1d])) == 0 unless on (cluster) (last_over_time(rackwatch_build_info[6m]) or last_over_time(ovn:rackwatch_scrapes:down[4m]))
-      - record: rackwatch_scrapes:ovn_gateway_unbound
-        expr: max without (instance, replica, job) (ovn_gateway_unbound) or rackwatch_scrapes:ovn_gateway_unbound and on (cluster) ovn:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ovn_gateway_unbound[5m]) and on (cluster) ovn:rackwatch_scrapes:down
-      # Faults that `rackwatch accept` has accepted. The last line of an alert excludes them.
-      - record: rackwatch_scrapes:ovn_accepted
-        expr: max without (instance, replica, job) (rackwatch_alert_accepted_info) or rackwatch_scrapes:ovn_accepted and on (cluster) ovn:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ovn_accepted[5m]) and on (cluster) ovn:rackwatch_scrapes:down
-      # The time zone of rackwatch, also while it is down. See "Times in messages" in ../README.md.
-      - record: ovn:rackwatch_utc_offset_seconds:last
-        expr: topk by (cluster) (1, max by (cluster, utc_offset) (rackwatch_utc_offset_seconds)) or on (cluster) ovn:rackwatch_utc_offset_seconds:last and on (cluster) up
+        expr: max by (cluster) (up{exporter="rackwatch"} or up{job="rackwatch"} or up and on (cluster, job, instance) instance:rackwatch_scrapes:success_ratio2m) == 0 unless on (cluster) (last_over_time(rackwatch_build_info[6m]) or last_over_time(ovn:rackwatch_scrapes:down[2m30s]))
       # The local time of the next scrape. Prometheus keeps the annotations from the last scrape with a fault, and the
       # next one finds the repair.
       - record: rackwatch_scrapes:ovn_period
@@ -29,103 +42,25 @@ groups:
         expr: max without (instance, replica, job) (topk by (cluster, network) (1, rackwatch_absence_info{network!="", backend=""} or on (cluster, network) last_over_time(rackwatch_absence_info{network!="", backend=""}[1h]))) or rackwatch_scrapes:ovn_absent_gateway and on (cluster) ovn:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ovn_absent_gateway[5m]) and on (cluster) ovn:rackwatch_scrapes:down
       - record: rackwatch_scrapes:ovn_gateway_moves_increase30m
         expr: max without (instance, replica, job) (increase(ovn_gateway_moves_total[30m]) and ovn_gateway_moves_total) or rackwatch_scrapes:ovn_gateway_moves_increase30m and on (cluster) ovn:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ovn_gateway_moves_increase30m[5m]) and on (cluster) ovn:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:ovn_finding
-        expr: max without (instance, replica, job) (max without (part, state) (rackwatch_finding{state!~"unknown|accepted"})) or rackwatch_scrapes:ovn_finding and on (cluster) ovn:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ovn_finding[5m]) and on (cluster) ovn:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:ovn_port_location_mismatch
-        expr: max without (instance, replica, job) (ovn_port_location_mismatch) or rackwatch_scrapes:ovn_port_location_mismatch and on (cluster) ovn:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ovn_port_location_mismatch[5m]) and on (cluster) ovn:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:ovn_port_up
-        expr: max without (instance, replica, job) (ovn_port_up) or rackwatch_scrapes:ovn_port_up and on (cluster) ovn:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ovn_port_up[5m]) and on (cluster) ovn:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:ovn_running_instance
-        expr: max without (instance, replica, job) ({__name__=~"(lxd|incus)_instance_state", state="running"}) or rackwatch_scrapes:ovn_running_instance and on (cluster) ovn:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ovn_running_instance[5m]) and on (cluster) ovn:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:ovn_db_up
-        expr: max without (instance, replica, job) (ovn_db_up) or rackwatch_scrapes:ovn_db_up and on (cluster) ovn:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ovn_db_up[5m]) and on (cluster) ovn:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:ovn_absent_server
-        expr: max without (instance, replica, job) (topk by (cluster, server) (1, rackwatch_absence_info{server!=""} or on (cluster, server) last_over_time(rackwatch_absence_info{server!=""}[1h]))) or rackwatch_scrapes:ovn_absent_server and on (cluster) ovn:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ovn_absent_server[5m]) and on (cluster) ovn:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:ovn_db_connected
-        expr: max without (instance, replica, job) (ovn_db_connected) or rackwatch_scrapes:ovn_db_connected and on (cluster) ovn:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ovn_db_connected[5m]) and on (cluster) ovn:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:ovn_db_servers_connected
-        expr: max without (instance, replica, job) (ovn_db_servers_connected) or rackwatch_scrapes:ovn_db_servers_connected and on (cluster) ovn:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ovn_db_servers_connected[5m]) and on (cluster) ovn:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:ovn_db_servers
-        expr: max without (instance, replica, job) (ovn_db_servers) or rackwatch_scrapes:ovn_db_servers and on (cluster) ovn:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ovn_db_servers[5m]) and on (cluster) ovn:rackwatch_scrapes:down
-      # A single server that is connected to a majority proves that there is a quorum, even if rackwatch reaches no
-      # other server.
-      - record: rackwatch_scrapes:ovn_db_no_quorum
-        expr: rackwatch_scrapes:ovn_db_servers_connected == 0 and rackwatch_scrapes:ovn_db_servers > 0
-      # Scrapes are more than a minute apart. Alerts with `for: 1m` then wait a minute longer, so that they need a second reading.
-      # The offset excludes targets that are too new to have five samples.
-      - record: ovn:rackwatch_scrapes:slow
-        expr: min by (cluster) (count_over_time(up[5m30s]) and up offset 5m and on (cluster, job, instance) {__name__=~"rackwatch_(build_info|target_up)"}) < 5
-      # Effects of the loss of all servers, which AllSourcesSilent or ClusterSilent reports in one notification.
-      - record: rackwatch_scrapes:ovn_outage_effect
-        expr: max without (instance, replica, job) (rackwatch_finding_cause_info{cause_check="ClusterSilent"}) or rackwatch_scrapes:ovn_outage_effect and on (cluster) ovn:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ovn_outage_effect[5m]) and on (cluster) ovn:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:ovn_db_leader
-        expr: max without (instance, replica, job) (ovn_db_leader) or rackwatch_scrapes:ovn_db_leader and on (cluster) ovn:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ovn_db_leader[5m]) and on (cluster) ovn:rackwatch_scrapes:down
-      # Aggregated over servers, because one leader is sufficient. A server that is connected to a majority has a
-      # leader, even if the leader is not among the servers that rackwatch reads.
-      - record: rackwatch_scrapes:ovn_db_no_leader
-        expr: >-
-          max without (server) (rackwatch_scrapes:ovn_db_leader) == 0
-          and rackwatch_scrapes:ovn_db_servers_connected == 0
-          and rackwatch_scrapes:ovn_db_servers > 0
-      - record: rackwatch_scrapes:ovn_db_info
-        expr: max without (instance, replica, job) (ovn_db_info) or rackwatch_scrapes:ovn_db_info and on (cluster) ovn:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ovn_db_info[5m]) and on (cluster) ovn:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:ovn_nb_cfg
-        expr: max without (instance, replica, job) (ovn_nb_cfg) or rackwatch_scrapes:ovn_nb_cfg and on (cluster) ovn:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ovn_nb_cfg[5m]) and on (cluster) ovn:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:ovn_sb_cfg
-        expr: max without (instance, replica, job) (ovn_sb_cfg) or rackwatch_scrapes:ovn_sb_cfg and on (cluster) ovn:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ovn_sb_cfg[5m]) and on (cluster) ovn:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:ovn_sb_cfg_changes5m
-        expr: max without (instance, replica, job) (changes(ovn_sb_cfg[5m]) and ovn_sb_cfg) or rackwatch_scrapes:ovn_sb_cfg_changes5m and on (cluster) ovn:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ovn_sb_cfg_changes5m[5m]) and on (cluster) ovn:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:ovn_northd_overdue_changes
-        expr: max without (instance, replica, job) (ovn_northd_overdue_changes) or rackwatch_scrapes:ovn_northd_overdue_changes and on (cluster) ovn:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ovn_northd_overdue_changes[5m]) and on (cluster) ovn:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:ovn_northd_start_timestamp_seconds_changes15m
-        expr: max without (instance, replica, job) (changes(ovn_northd_start_timestamp_seconds[15m]) and ovn_northd_start_timestamp_seconds) or rackwatch_scrapes:ovn_northd_start_timestamp_seconds_changes15m and on (cluster) ovn:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ovn_northd_start_timestamp_seconds_changes15m[5m]) and on (cluster) ovn:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:ovn_tunnel_up
-        expr: max without (instance, replica, job) (ovn_tunnel_up) or rackwatch_scrapes:ovn_tunnel_up and on (cluster) ovn:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ovn_tunnel_up[5m]) and on (cluster) ovn:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:ovn_tunnel_flaps_increase30m
-        expr: max without (instance, replica, job) (increase(ovn_tunnel_flaps_total[30m]) and ovn_tunnel_flaps_total) or rackwatch_scrapes:ovn_tunnel_flaps_increase30m and on (cluster) ovn:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ovn_tunnel_flaps_increase30m[5m]) and on (cluster) ovn:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:ovn_chassis_nb_cfg_lag
-        expr: max without (instance, replica, job) (ovn_chassis_nb_cfg_lag) or rackwatch_scrapes:ovn_chassis_nb_cfg_lag and on (cluster) ovn:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ovn_chassis_nb_cfg_lag[5m]) and on (cluster) ovn:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:ovn_chassis_nb_cfg_lag_delta5m
-        expr: max without (instance, replica, job) (delta(ovn_chassis_nb_cfg_lag[5m]) and ovn_chassis_nb_cfg_lag) or rackwatch_scrapes:ovn_chassis_nb_cfg_lag_delta5m and on (cluster) ovn:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ovn_chassis_nb_cfg_lag_delta5m[5m]) and on (cluster) ovn:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:ovn_chassis_nb_cfg_timestamp_seconds_changes5m
-        expr: max without (instance, replica, job) (changes(ovn_chassis_nb_cfg_timestamp_seconds[5m]) and ovn_chassis_nb_cfg_timestamp_seconds) or rackwatch_scrapes:ovn_chassis_nb_cfg_timestamp_seconds_changes5m and on (cluster) ovn:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ovn_chassis_nb_cfg_timestamp_seconds_changes5m[5m]) and on (cluster) ovn:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:ovn_controller_overdue_ports
-        expr: max without (instance, replica, job) (ovn_controller_overdue_ports) or rackwatch_scrapes:ovn_controller_overdue_ports and on (cluster) ovn:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ovn_controller_overdue_ports[5m]) and on (cluster) ovn:rackwatch_scrapes:down
       - record: rackwatch_scrapes:ovn_controller_flow_computations_rate5m
         expr: max without (instance, replica, job) (rate(ovn_controller_flow_computations_total[5m]) and ovn_controller_flow_computations_total) or rackwatch_scrapes:ovn_controller_flow_computations_rate5m and on (cluster) ovn:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ovn_controller_flow_computations_rate5m[5m]) and on (cluster) ovn:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:ovn_vswitch_connections_ratio
-        expr: max without (instance, replica, job) (ovn_vswitch_connections / (ovn_vswitch_connections_limit > 0)) or rackwatch_scrapes:ovn_vswitch_connections_ratio and on (cluster) ovn:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ovn_vswitch_connections_ratio[5m]) and on (cluster) ovn:rackwatch_scrapes:down
       - record: host:node_nf_conntrack_entries:ratio
         expr: max without (replica, job) (node_nf_conntrack_entries / (node_nf_conntrack_entries_limit > 0)) or host:node_nf_conntrack_entries:ratio and on (cluster, instance) max_over_time(up[5m]) > up
+      # Faults that `rackwatch accept` has accepted. The last line of an alert excludes them.
+      - record: rackwatch_scrapes:ovn_accepted
+        expr: max without (instance, replica, job) (rackwatch_alert_accepted_info) or rackwatch_scrapes:ovn_accepted and on (cluster) ovn:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ovn_accepted[5m]) and on (cluster) ovn:rackwatch_scrapes:down
       - record: rackwatch_scrapes:ovn_vswitch_datapath_lookups_rate5m
         expr: max without (instance, replica, job) (rate(ovn_vswitch_datapath_lookups_total[5m]) and ovn_vswitch_datapath_lookups_total) or rackwatch_scrapes:ovn_vswitch_datapath_lookups_rate5m and on (cluster) ovn:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ovn_vswitch_datapath_lookups_rate5m[5m]) and on (cluster) ovn:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:ovn_load_balancer_backends_online
-        expr: max without (instance, replica, job) (ovn_load_balancer_backends_online) or rackwatch_scrapes:ovn_load_balancer_backends_online and on (cluster) ovn:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ovn_load_balancer_backends_online[5m]) and on (cluster) ovn:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:load_balancer_backends_online
-        expr: max without (instance, replica, job) ({__name__=~"(lxd|incus)_load_balancer_backends_online"}) or rackwatch_scrapes:load_balancer_backends_online and on (cluster) ovn:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:load_balancer_backends_online[5m]) and on (cluster) ovn:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:ovn_service_monitor_state
-        expr: max without (instance, replica, job) (ovn_service_monitor_state) or rackwatch_scrapes:ovn_service_monitor_state and on (cluster) ovn:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ovn_service_monitor_state[5m]) and on (cluster) ovn:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:ovn_absent_backend
-        expr: max without (instance, replica, job) (topk by (cluster, network, backend) (1, rackwatch_absence_info{backend!=""} or on (cluster, network, backend) last_over_time(rackwatch_absence_info{backend!=""}[1h]))) or rackwatch_scrapes:ovn_absent_backend and on (cluster) ovn:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ovn_absent_backend[5m]) and on (cluster) ovn:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:load_balancer_backend_state
-        expr: max without (instance, replica, job) ({__name__=~"(lxd|incus)_load_balancer_backend_state"}) or rackwatch_scrapes:load_balancer_backend_state and on (cluster) ovn:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:load_balancer_backend_state[5m]) and on (cluster) ovn:rackwatch_scrapes:down
-      # The alerts whose findings an outage reports. They get the label `explained`, unless they have fired without it.
+      # The alerts with PromQL that need no message. They get the label `explained`, unless they have fired without it.
       - record: ovn:rackwatch_alert_explained_info:speaker
         expr: >-
           (rackwatch_alert_explained_info{rule_file="ovn"}
           or ovn:rackwatch_alert_explained_info:speaker unless on (cluster, job, instance) rackwatch_replica_rank > 0) and on (cluster, job, instance) instance:rackwatch_replica_rank:speaker
 
-      # The label `network` is the name in OVN. Texts look up the name in LXD or Incus.
       - alert: OvnGatewayUnbound
-        expr: >-
-          ((rackwatch_scrapes:ovn_gateway_unbound == 1)
-          unless on (cluster, network) rackwatch_scrapes:ovn_accepted{alert="OvnGatewayUnbound"})
-          * on (cluster, network) group_left (explained) topk by (cluster, network) (1, ovn:rackwatch_alert_explained_info:speaker{alert="OvnGatewayUnbound"})
-          unless on (cluster, network) ALERTS{alertname="OvnGatewayUnbound", alertstate="firing", explained=""}
-          or ignoring (explained) ((rackwatch_scrapes:ovn_gateway_unbound == 1)
-          unless on (cluster, network) rackwatch_scrapes:ovn_accepted{alert="OvnGatewayUnbound"})
+        expr: ovn:rackwatch_alert:merged{alertname="OvnGatewayUnbound"}
         for: 2m # a failover takes seconds with BFD, or up to a minute without
-        keep_firing_for: 5m
+        keep_firing_for: 3m
         labels: { severity: critical, component: ovn }
         annotations:
           summary: Network {{ range printf "topk(1, ovn_network_info{cluster=%q, network=%q, project!=''})" $labels.cluster $labels.network | query }}{{ if ne .Labels.project "default" }}{{ .Labels.project }}/{{ end }}{{ .Labels.lxd_network }}{{ else }}{{ $labels.network }}{{ end }} has no gateway
@@ -189,13 +124,9 @@ groups:
           last_seen_local: '{{ range printf "time() + ovn:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
 
       - alert: OvnNextHopDown
-        expr: >-
-          (rackwatch_scrapes:ovn_finding{check="OvnNextHopDown"} == 1)
-          * on (cluster, thing) group_left (explained) topk by (cluster, thing) (1, ovn:rackwatch_alert_explained_info:speaker{alert="OvnNextHopDown"})
-          unless on (cluster, thing) ALERTS{alertname="OvnNextHopDown", alertstate="firing", explained=""}
-          or ignoring (explained) (rackwatch_scrapes:ovn_finding{check="OvnNextHopDown"} == 1)
+        expr: ovn:rackwatch_alert:merged{alertname="OvnNextHopDown"}
         for: 5m # a router that restarts
-        keep_firing_for: 5m
+        keep_firing_for: 3m
         labels: { severity: warning, component: ovn, absent: "{{ $labels.member }}", scope: member }
         annotations:
           summary: 'A logical router cannot reach its next hop: {{ reReplaceAll "(^| )default/" "$1" $labels.name }}'
@@ -215,13 +146,9 @@ groups:
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       - alert: OvnUplinkDown
-        expr: >-
-          (rackwatch_scrapes:ovn_finding{check="OvnUplinkDown"} == 1)
-          * on (cluster, thing) group_left (explained) topk by (cluster, thing) (1, ovn:rackwatch_alert_explained_info:speaker{alert="OvnUplinkDown"})
-          unless on (cluster, thing) ALERTS{alertname="OvnUplinkDown", alertstate="firing", explained=""}
-          or ignoring (explained) (rackwatch_scrapes:ovn_finding{check="OvnUplinkDown"} == 1)
+        expr: ovn:rackwatch_alert:merged{alertname="OvnUplinkDown"}
         for: 2m # a switch that restarts a port
-        keep_firing_for: 5m
+        keep_firing_for: 3m
         labels: { severity: critical, component: ovn, absent: "{{ $labels.member }}", scope: member }
         annotations:
           summary: '{{ reReplaceAll "(^| )default/" "$1" $labels.name }} has no external access through {{ $labels.member }}'
@@ -241,15 +168,9 @@ groups:
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       - alert: OvnPortMisplaced
-        expr: >-
-          ((rackwatch_scrapes:ovn_port_location_mismatch == 1)
-          unless on (cluster, project, name, device) rackwatch_scrapes:ovn_accepted{alert="OvnPortMisplaced"})
-          * on (cluster, project, name, device) group_left (explained) topk by (cluster, project, name, device) (1, ovn:rackwatch_alert_explained_info:speaker{alert="OvnPortMisplaced"})
-          unless on (cluster, project, name, device) ALERTS{alertname="OvnPortMisplaced", alertstate="firing", explained=""}
-          or ignoring (explained) ((rackwatch_scrapes:ovn_port_location_mismatch == 1)
-          unless on (cluster, project, name, device) rackwatch_scrapes:ovn_accepted{alert="OvnPortMisplaced"})
+        expr: ovn:rackwatch_alert:merged{alertname="OvnPortMisplaced"}
         for: 5m # a live migration temporarily binds the port on both members
-        keep_firing_for: 5m
+        keep_firing_for: 3m
         labels: { severity: warning, component: ovn }
         annotations:
           summary: The port of {{ $labels.name }}{{ with $labels.project }}{{ if ne . "default" }} ({{ . }}){{ end }}{{ end }} is bound on the wrong member
@@ -270,15 +191,9 @@ groups:
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       - alert: OvnPortDown
-        expr: >-
-          ((rackwatch_scrapes:ovn_port_up == 0 and on (cluster, project, name) rackwatch_scrapes:ovn_running_instance == 1)
-          unless on (cluster, project, name, device) rackwatch_scrapes:ovn_accepted{alert="OvnPortDown"})
-          * on (cluster, project, name, device) group_left (explained) topk by (cluster, project, name, device) (1, ovn:rackwatch_alert_explained_info:speaker{alert="OvnPortDown"})
-          unless on (cluster, project, name, device) ALERTS{alertname="OvnPortDown", alertstate="firing", explained=""}
-          or ignoring (explained) ((rackwatch_scrapes:ovn_port_up == 0 and on (cluster, project, name) rackwatch_scrapes:ovn_running_instance == 1)
-          unless on (cluster, project, name, device) rackwatch_scrapes:ovn_accepted{alert="OvnPortDown"})
+        expr: ovn:rackwatch_alert:merged{alertname="OvnPortDown"}
         for: 5m # a port is up within seconds after an instance has started or moved
-        keep_firing_for: 5m
+        keep_firing_for: 3m
         labels: { severity: warning, component: ovn, absent: "{{ $labels.member }}", scope: member }
         annotations:
           summary: '{{ $labels.name }}{{ with $labels.project }}{{ if ne . "default" }} ({{ . }}){{ end }}{{ end }} has no network on {{ $labels.device }}'
@@ -298,13 +213,9 @@ groups:
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       - alert: OvnPortMissing
-        expr: >-
-          (rackwatch_scrapes:ovn_finding{check="OvnPortMissing"} == 1)
-          * on (cluster, thing) group_left (explained) topk by (cluster, thing) (1, ovn:rackwatch_alert_explained_info:speaker{alert="OvnPortMissing"})
-          unless on (cluster, thing) ALERTS{alertname="OvnPortMissing", alertstate="firing", explained=""}
-          or ignoring (explained) (rackwatch_scrapes:ovn_finding{check="OvnPortMissing"} == 1)
+        expr: ovn:rackwatch_alert:merged{alertname="OvnPortMissing"}
         for: 5m # a port exists within seconds after an instance has started
-        keep_firing_for: 5m
+        keep_firing_for: 3m
         labels: { severity: warning, component: ovn, absent: "{{ $labels.member }}", scope: member }
         annotations:
           summary: OVN has no port for {{ reReplaceAll "(^| )default/" "$1" $labels.name }}
@@ -324,17 +235,9 @@ groups:
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       - alert: OvnDatabaseServerDown
-        expr: >-
-          (((rackwatch_scrapes:ovn_db_up == 0) * on (cluster, server) group_left (absent) rackwatch_scrapes:ovn_absent_server
-          or ignoring (absent) rackwatch_scrapes:ovn_db_up == 0)
-          unless on (cluster, db, server) rackwatch_scrapes:ovn_accepted{alert="OvnDatabaseServerDown"})
-          * on (cluster, db, server) group_left (explained) topk by (cluster, db, server) (1, ovn:rackwatch_alert_explained_info:speaker{alert="OvnDatabaseServerDown"})
-          unless on (cluster, db, server) ALERTS{alertname="OvnDatabaseServerDown", alertstate="firing", explained=""}
-          or ignoring (explained) (((rackwatch_scrapes:ovn_db_up == 0) * on (cluster, server) group_left (absent) rackwatch_scrapes:ovn_absent_server
-          or ignoring (absent) rackwatch_scrapes:ovn_db_up == 0)
-          unless on (cluster, db, server) rackwatch_scrapes:ovn_accepted{alert="OvnDatabaseServerDown"})
+        expr: ovn:rackwatch_alert:merged{alertname="OvnDatabaseServerDown"}
         for: 5m # a server reads its log for some seconds after a restart
-        keep_firing_for: 5m
+        keep_firing_for: 3m
         labels: { severity: warning, component: ovn, maintenance: expected }
         annotations:
           summary: OVN's {{ $labels.db }} server {{ $labels.server }} does not answer
@@ -354,17 +257,9 @@ groups:
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       - alert: OvnDatabaseServerCutOff
-        expr: >-
-          ((((rackwatch_scrapes:ovn_db_connected == 0) * on (cluster, server) group_left (absent) rackwatch_scrapes:ovn_absent_server or ignoring (absent) rackwatch_scrapes:ovn_db_connected == 0)
-          and on (cluster, db, server) rackwatch_scrapes:ovn_db_up == 1)
-          unless on (cluster, db, server) rackwatch_scrapes:ovn_accepted{alert="OvnDatabaseServerCutOff"})
-          * on (cluster, db, server) group_left (explained) topk by (cluster, db, server) (1, ovn:rackwatch_alert_explained_info:speaker{alert="OvnDatabaseServerCutOff"})
-          unless on (cluster, db, server) ALERTS{alertname="OvnDatabaseServerCutOff", alertstate="firing", explained=""}
-          or ignoring (explained) ((((rackwatch_scrapes:ovn_db_connected == 0) * on (cluster, server) group_left (absent) rackwatch_scrapes:ovn_absent_server or ignoring (absent) rackwatch_scrapes:ovn_db_connected == 0)
-          and on (cluster, db, server) rackwatch_scrapes:ovn_db_up == 1)
-          unless on (cluster, db, server) rackwatch_scrapes:ovn_accepted{alert="OvnDatabaseServerCutOff"})
+        expr: ovn:rackwatch_alert:merged{alertname="OvnDatabaseServerCutOff"}
         for: 5m # a server that joins again first needs to catch up
-        keep_firing_for: 5m
+        keep_firing_for: 3m
         labels: { severity: warning, component: ovn, maintenance: expected }
         annotations:
           summary: OVN's {{ $labels.db }} server {{ $labels.server }} is disconnected from the others
@@ -384,13 +279,9 @@ groups:
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       - alert: OvnDatabaseMemberDead
-        expr: >-
-          (rackwatch_scrapes:ovn_finding{check="OvnDatabaseMemberDead"} == 1)
-          * on (cluster, thing) group_left (explained) topk by (cluster, thing) (1, ovn:rackwatch_alert_explained_info:speaker{alert="OvnDatabaseMemberDead"})
-          unless on (cluster, thing) ALERTS{alertname="OvnDatabaseMemberDead", alertstate="firing", explained=""}
-          or ignoring (explained) (rackwatch_scrapes:ovn_finding{check="OvnDatabaseMemberDead"} == 1)
+        expr: ovn:rackwatch_alert:merged{alertname="OvnDatabaseMemberDead"}
         for: 5m # a server that restarts
-        keep_firing_for: 5m
+        keep_firing_for: 3m
         labels: { severity: warning, component: ovn, absent: "{{ $labels.member }}", scope: member }
         annotations:
           summary: 'A dead server counts in the majority of an OVN database: {{ reReplaceAll "(^| )default/" "$1" $labels.name }}'
@@ -411,17 +302,9 @@ groups:
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       - alert: OvnDatabaseNoQuorum
-        expr: >-
-          ((rackwatch_scrapes:ovn_db_no_quorum unless on (cluster) ovn:rackwatch_scrapes:slow or rackwatch_scrapes:ovn_db_no_quorum and rackwatch_scrapes:ovn_db_no_quorum offset 1m)
-          unless on (cluster) rackwatch_scrapes:ovn_outage_effect{check="OvnSilent"}
-          unless on (cluster, db) rackwatch_scrapes:ovn_accepted{alert="OvnDatabaseNoQuorum"})
-          * on (cluster, db) group_left (explained) topk by (cluster, db) (1, ovn:rackwatch_alert_explained_info:speaker{alert="OvnDatabaseNoQuorum"})
-          unless on (cluster, db) ALERTS{alertname="OvnDatabaseNoQuorum", alertstate="firing", explained=""}
-          or ignoring (explained) ((rackwatch_scrapes:ovn_db_no_quorum unless on (cluster) ovn:rackwatch_scrapes:slow or rackwatch_scrapes:ovn_db_no_quorum and rackwatch_scrapes:ovn_db_no_quorum offset 1m)
-          unless on (cluster) rackwatch_scrapes:ovn_outage_effect{check="OvnSilent"}
-          unless on (cluster, db) rackwatch_scrapes:ovn_accepted{alert="OvnDatabaseNoQuorum"})
+        expr: ovn:rackwatch_alert:merged{alertname="OvnDatabaseNoQuorum"}
         for: 1m # an election takes one to two election timers, which are seconds
-        keep_firing_for: 12m # mutes warnings until servers and daemons have reconnected
+        keep_firing_for: 3m
         labels: { severity: critical, component: ovn }
         annotations:
           summary: OVN's {{ $labels.db }} database has no quorum
@@ -441,15 +324,9 @@ groups:
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       - alert: OvnDatabaseNoLeader
-        expr: >-
-          ((rackwatch_scrapes:ovn_db_no_leader unless on (cluster) ovn:rackwatch_scrapes:slow or rackwatch_scrapes:ovn_db_no_leader and rackwatch_scrapes:ovn_db_no_leader offset 1m)
-          unless on (cluster, db) rackwatch_scrapes:ovn_accepted{alert="OvnDatabaseNoLeader"})
-          * on (cluster, db) group_left (explained) topk by (cluster, db) (1, ovn:rackwatch_alert_explained_info:speaker{alert="OvnDatabaseNoLeader"})
-          unless on (cluster, db) ALERTS{alertname="OvnDatabaseNoLeader", alertstate="firing", explained=""}
-          or ignoring (explained) ((rackwatch_scrapes:ovn_db_no_leader unless on (cluster) ovn:rackwatch_scrapes:slow or rackwatch_scrapes:ovn_db_no_leader and rackwatch_scrapes:ovn_db_no_leader offset 1m)
-          unless on (cluster, db) rackwatch_scrapes:ovn_accepted{alert="OvnDatabaseNoLeader"})
+        expr: ovn:rackwatch_alert:merged{alertname="OvnDatabaseNoLeader"}
         for: 1m # an election takes one to two election timers, which are seconds
-        keep_firing_for: 6m # includes the minute for a second reading after an outage of rackwatch
+        keep_firing_for: 3m
         labels: { severity: critical, component: ovn }
         annotations:
           summary: OVN's {{ $labels.db }} database has no leader
@@ -464,18 +341,14 @@ groups:
           verdict: *verdict
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
           last_seen_local: '{{ range printf "time() + ovn:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: >-
+            {{ with printf "rackwatch_scrapes:ovn_period{alert='OvnDatabaseNoLeader', cluster=%q, db=%q}" $labels.cluster $labels.db | query -}}
+            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
-      # Aggregated over servers, to count the different cluster ids of a database.
       - alert: OvnDatabaseSplit
-        expr: >-
-          ((count by (cluster, db) (count by (cluster, db, cid) (rackwatch_scrapes:ovn_db_info{cid!=""})) > 1)
-          unless on (cluster, db) rackwatch_scrapes:ovn_accepted{alert="OvnDatabaseSplit"})
-          * on (cluster, db) group_left (explained) topk by (cluster, db) (1, ovn:rackwatch_alert_explained_info:speaker{alert="OvnDatabaseSplit"})
-          unless on (cluster, db) ALERTS{alertname="OvnDatabaseSplit", alertstate="firing", explained=""}
-          or ignoring (explained) ((count by (cluster, db) (count by (cluster, db, cid) (rackwatch_scrapes:ovn_db_info{cid!=""})) > 1)
-          unless on (cluster, db) rackwatch_scrapes:ovn_accepted{alert="OvnDatabaseSplit"})
+        expr: ovn:rackwatch_alert:merged{alertname="OvnDatabaseSplit"}
         for: 5m # a server that is being recreated temporarily has its own cluster
-        keep_firing_for: 5m
+        keep_firing_for: 3m
         labels: { severity: critical, component: ovn }
         annotations:
           summary: The servers of OVN's {{ $labels.db }} database belong to {{ $value }} clusters
@@ -495,27 +368,17 @@ groups:
             {{ with printf "rackwatch_scrapes:ovn_period{alert='OvnDatabaseSplit', cluster=%q, db=%q}" $labels.cluster $labels.db | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
-      # In a busy network, northd is always one or two changes behind. It is only stuck if it is behind and makes no
-      # progress. Incus never increments nb_cfg, so rackwatch also compares the contents of the two databases.
       - alert: OvnNorthdStuck
-        expr: >-
-          ((rackwatch_scrapes:ovn_nb_cfg - rackwatch_scrapes:ovn_sb_cfg > 0 unless rackwatch_scrapes:ovn_sb_cfg_changes5m > 0
-          or rackwatch_scrapes:ovn_northd_overdue_changes > 0)
-          unless on (cluster) rackwatch_scrapes:ovn_accepted{alert="OvnNorthdStuck"})
-          * on (cluster) group_left (explained) topk by (cluster) (1, ovn:rackwatch_alert_explained_info:speaker{alert="OvnNorthdStuck"})
-          unless on (cluster) ALERTS{alertname="OvnNorthdStuck", alertstate="firing", explained=""}
-          or ignoring (explained) ((rackwatch_scrapes:ovn_nb_cfg - rackwatch_scrapes:ovn_sb_cfg > 0 unless rackwatch_scrapes:ovn_sb_cfg_changes5m > 0
-          or rackwatch_scrapes:ovn_northd_overdue_changes > 0)
-          unless on (cluster) rackwatch_scrapes:ovn_accepted{alert="OvnNorthdStuck"})
+        expr: ovn:rackwatch_alert:merged{alertname="OvnNorthdStuck"}
         for: 5m # northd takes seconds, even for a large change
-        keep_firing_for: 5m
+        keep_firing_for: 3m
         labels: { severity: critical, component: ovn }
         annotations:
           summary: ovn-northd does not process changes
           description: >-
             {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='OvnNorthdStuck', cluster=%q})" $labels.cluster | query -}}
             {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
-            ovn-northd has been {{ $value }} changes behind the northbound database for five minutes. New instances have no
+            ovn-northd has been behind the northbound database for five minutes. New instances have no
             network, and moved ones lose theirs. Run systemctl status ovn-northd on each member; one of them must be active.
           runbook_url: /runbooks/OvnNorthdStuck.md
           dashboard_url: /d/rackwatch-network
@@ -528,13 +391,9 @@ groups:
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       - alert: OvnNorthdCutOff
-        expr: >-
-          (rackwatch_scrapes:ovn_finding{check="OvnNorthdCutOff"} == 1)
-          * on (cluster, thing) group_left (explained) topk by (cluster, thing) (1, ovn:rackwatch_alert_explained_info:speaker{alert="OvnNorthdCutOff"})
-          unless on (cluster, thing) ALERTS{alertname="OvnNorthdCutOff", alertstate="firing", explained=""}
-          or ignoring (explained) (rackwatch_scrapes:ovn_finding{check="OvnNorthdCutOff"} == 1)
+        expr: ovn:rackwatch_alert:merged{alertname="OvnNorthdCutOff"}
         for: 5m # an upgrade or a restart of the databases
-        keep_firing_for: 5m
+        keep_firing_for: 3m
         labels: { severity: warning, component: ovn, absent: "{{ $labels.member }}", scope: member }
         annotations:
           summary: ovn-northd on the host of rackwatch cannot process changes
@@ -554,17 +413,10 @@ groups:
             {{ with printf "rackwatch_scrapes:ovn_period{alert='OvnNorthdCutOff', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
-      # After each crash, a new northd process takes over and responds, so no other alert detects the crashes.
       - alert: OvnNorthdCrashing
-        expr: >-
-          ((rackwatch_scrapes:ovn_northd_start_timestamp_seconds_changes15m >= 4)
-          unless on (cluster) rackwatch_scrapes:ovn_accepted{alert="OvnNorthdCrashing"})
-          * on (cluster) group_left (explained) topk by (cluster) (1, ovn:rackwatch_alert_explained_info:speaker{alert="OvnNorthdCrashing"})
-          unless on (cluster) ALERTS{alertname="OvnNorthdCrashing", alertstate="firing", explained=""}
-          or ignoring (explained) ((rackwatch_scrapes:ovn_northd_start_timestamp_seconds_changes15m >= 4)
-          unless on (cluster) rackwatch_scrapes:ovn_accepted{alert="OvnNorthdCrashing"})
+        expr: ovn:rackwatch_alert:merged{alertname="OvnNorthdCrashing"}
         for: 1m # the range of the query already delays the alert
-        keep_firing_for: 15m # a process that has been up for a while may still be unstable
+        keep_firing_for: 3m
         labels: { severity: warning, component: ovn }
         annotations:
           summary: ovn-northd restarts repeatedly
@@ -584,17 +436,10 @@ groups:
             {{ with printf "rackwatch_scrapes:ovn_period{alert='OvnNorthdCrashing', cluster=%q}" $labels.cluster | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
-      # Muted while the member at either end is offline or in maintenance.
       - alert: OvnTunnelDown
-        expr: >-
-          ((rackwatch_scrapes:ovn_tunnel_up == 0)
-          unless on (cluster, member, peer) rackwatch_scrapes:ovn_accepted{alert="OvnTunnelDown"})
-          * on (cluster, member, peer) group_left (explained) topk by (cluster, member, peer) (1, ovn:rackwatch_alert_explained_info:speaker{alert="OvnTunnelDown"})
-          unless on (cluster, member, peer) ALERTS{alertname="OvnTunnelDown", alertstate="firing", explained=""}
-          or ignoring (explained) ((rackwatch_scrapes:ovn_tunnel_up == 0)
-          unless on (cluster, member, peer) rackwatch_scrapes:ovn_accepted{alert="OvnTunnelDown"})
+        expr: ovn:rackwatch_alert:merged{alertname="OvnTunnelDown"}
         for: 2m # BFD takes seconds, and the failure of a member is detected by then
-        keep_firing_for: 5m
+        keep_firing_for: 3m
         labels: { severity: warning, component: ovn, absent: "{{ $labels.peer }}", maintenance: expected }
         annotations:
           summary: The tunnel from {{ $labels.member }} to {{ $labels.peer }} is down
@@ -614,24 +459,17 @@ groups:
             {{ with printf "rackwatch_scrapes:ovn_period{alert='OvnTunnelDown', cluster=%q, member=%q, peer=%q}" $labels.cluster $labels.member $labels.peer | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
-      # BFD counts both the loss and the return, so a reboot counts as two.
       - alert: OvnTunnelFlapping
-        expr: >-
-          ((rackwatch_scrapes:ovn_tunnel_flaps_increase30m > 6)
-          unless on (cluster, member, peer) rackwatch_scrapes:ovn_accepted{alert="OvnTunnelFlapping"})
-          * on (cluster, member, peer) group_left (explained) topk by (cluster, member, peer) (1, ovn:rackwatch_alert_explained_info:speaker{alert="OvnTunnelFlapping"})
-          unless on (cluster, member, peer) ALERTS{alertname="OvnTunnelFlapping", alertstate="firing", explained=""}
-          or ignoring (explained) ((rackwatch_scrapes:ovn_tunnel_flaps_increase30m > 6)
-          unless on (cluster, member, peer) rackwatch_scrapes:ovn_accepted{alert="OvnTunnelFlapping"})
+        expr: ovn:rackwatch_alert:merged{alertname="OvnTunnelFlapping"}
         for: 1m # the range of the query already delays the alert
-        keep_firing_for: 5m
+        keep_firing_for: 3m
         labels: { severity: warning, component: ovn }
         annotations:
           summary: The tunnel from {{ $labels.member }} to {{ $labels.peer }} flaps
           description: >-
             {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='OvnTunnelFlapping', cluster=%q, member=%q, peer=%q})" $labels.cluster $labels.member $labels.peer | query -}}
             {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
-            BFD on the tunnel from {{ $labels.member }} to {{ $labels.peer }} has changed its state more than six times within
+            BFD on the tunnel from {{ $labels.member }} to {{ $labels.peer }} has changed its state {{ $value }} times within
             half an hour. Each time, gateways move and connections are interrupted. Check for packet loss between the two
             members.
           runbook_url: /runbooks/OvnTunnelFlapping.md
@@ -644,30 +482,13 @@ groups:
             {{ with printf "rackwatch_scrapes:ovn_period{alert='OvnTunnelFlapping', cluster=%q, member=%q, peer=%q}" $labels.cluster $labels.member $labels.peer | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
-      # A stopped ovn-controller is only detected at the next change of a network. A chassis is not stuck if it
-      # remains equally far behind while the configuration changes. Aggregated over all labels of ovn_sb_cfg,
-      # because two rackwatch replicas may label it differently. If only the southbound database is read, a chassis
-      # that still confirms changes is not stuck. Incus never increments nb_cfg, so there the changes are the ports
-      # of starting instances.
       - alert: OvnChassisBehind
-        expr: >-
-          ((rackwatch_scrapes:ovn_chassis_nb_cfg_lag > 0
-          unless rackwatch_scrapes:ovn_chassis_nb_cfg_lag_delta5m < on (cluster) group_left () 0.5 * max by (cluster) (delta(ovn_sb_cfg[5m]))
-          unless (rackwatch_scrapes:ovn_chassis_nb_cfg_timestamp_seconds_changes5m > 0 unless on (cluster) rackwatch_scrapes:ovn_sb_cfg)
-          or rackwatch_scrapes:ovn_controller_overdue_ports > 0)
-          unless on (cluster, member) rackwatch_scrapes:ovn_accepted{alert="OvnChassisBehind"})
-          * on (cluster, member) group_left (explained) topk by (cluster, member) (1, ovn:rackwatch_alert_explained_info:speaker{alert="OvnChassisBehind"})
-          unless on (cluster, member) ALERTS{alertname="OvnChassisBehind", alertstate="firing", explained=""}
-          or ignoring (explained) ((rackwatch_scrapes:ovn_chassis_nb_cfg_lag > 0
-          unless rackwatch_scrapes:ovn_chassis_nb_cfg_lag_delta5m < on (cluster) group_left () 0.5 * max by (cluster) (delta(ovn_sb_cfg[5m]))
-          unless (rackwatch_scrapes:ovn_chassis_nb_cfg_timestamp_seconds_changes5m > 0 unless on (cluster) rackwatch_scrapes:ovn_sb_cfg)
-          or rackwatch_scrapes:ovn_controller_overdue_ports > 0)
-          unless on (cluster, member) rackwatch_scrapes:ovn_accepted{alert="OvnChassisBehind"})
+        expr: ovn:rackwatch_alert:merged{alertname="OvnChassisBehind"}
         for: 5m # a large change takes seconds
-        keep_firing_for: 5m
+        keep_firing_for: 3m
         labels: { severity: warning, component: ovn, absent: "{{ $labels.member }}", scope: member }
         annotations:
-          summary: ovn-controller on {{ $labels.member }} is {{ $value }} changes behind
+          summary: ovn-controller on {{ $labels.member }} {{ if $labels.chassis }}is {{ $value }} changes behind{{ else }}does not bind new ports{{ end }}
           description: >-
             {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='OvnChassisBehind', cluster=%q, member=%q})" $labels.cluster $labels.member | query -}}
             {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
@@ -685,9 +506,9 @@ groups:
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       - alert: OvnChassisStale
-        expr: rackwatch_scrapes:ovn_finding{check="OvnChassisStale"} == 1
+        expr: ovn:rackwatch_alert:merged{alertname="OvnChassisStale"}
         for: 60m # the replacement of a host
-        keep_firing_for: 5m
+        keep_firing_for: 3m
         labels: { severity: info, component: ovn, absent: "{{ $labels.member }}", scope: member }
         annotations:
           summary: The chassis {{ reReplaceAll "(^| )default/" "$1" $labels.name }} is a leftover
@@ -707,13 +528,9 @@ groups:
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       - alert: OvnSystemIdShared
-        expr: >-
-          (rackwatch_scrapes:ovn_finding{check="OvnSystemIdShared"} == 1)
-          * on (cluster, thing) group_left (explained) topk by (cluster, thing) (1, ovn:rackwatch_alert_explained_info:speaker{alert="OvnSystemIdShared"})
-          unless on (cluster, thing) ALERTS{alertname="OvnSystemIdShared", alertstate="firing", explained=""}
-          or ignoring (explained) (rackwatch_scrapes:ovn_finding{check="OvnSystemIdShared"} == 1)
+        expr: ovn:rackwatch_alert:merged{alertname="OvnSystemIdShared"}
         for: 2m # a host that is replaced by its clone
-        keep_firing_for: 5m
+        keep_firing_for: 3m
         labels: { severity: warning, component: ovn, absent: "{{ $labels.member }}", scope: member }
         annotations:
           summary: '{{ reReplaceAll "(^| )default/" "$1" $labels.name }} have the same system-id in Open vSwitch'
@@ -733,13 +550,9 @@ groups:
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       - alert: OvnControllerCutOff
-        expr: >-
-          (rackwatch_scrapes:ovn_finding{check="OvnControllerCutOff"} == 1)
-          * on (cluster, thing) group_left (explained) topk by (cluster, thing) (1, ovn:rackwatch_alert_explained_info:speaker{alert="OvnControllerCutOff"})
-          unless on (cluster, thing) ALERTS{alertname="OvnControllerCutOff", alertstate="firing", explained=""}
-          or ignoring (explained) (rackwatch_scrapes:ovn_finding{check="OvnControllerCutOff"} == 1)
+        expr: ovn:rackwatch_alert:merged{alertname="OvnControllerCutOff"}
         for: 5m # an upgrade or a restart of the database
-        keep_firing_for: 5m
+        keep_firing_for: 3m
         labels: { severity: warning, component: ovn, absent: "{{ $labels.member }}", scope: member }
         annotations:
           summary: ovn-controller on {{ $labels.member }} does not receive changes
@@ -780,13 +593,9 @@ groups:
           last_seen_local: '{{ range printf "time() + ovn:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
 
       - alert: OvnVswitchDown
-        expr: >-
-          (rackwatch_scrapes:ovn_finding{check="OvnVswitchDown"} == 1)
-          * on (cluster, thing) group_left (explained) topk by (cluster, thing) (1, ovn:rackwatch_alert_explained_info:speaker{alert="OvnVswitchDown"})
-          unless on (cluster, thing) ALERTS{alertname="OvnVswitchDown", alertstate="firing", explained=""}
-          or ignoring (explained) (rackwatch_scrapes:ovn_finding{check="OvnVswitchDown"} == 1)
+        expr: ovn:rackwatch_alert:merged{alertname="OvnVswitchDown"}
         for: 2m # an upgrade restarts ovs-vswitchd within seconds
-        keep_firing_for: 5m
+        keep_firing_for: 3m
         labels: { severity: warning, component: ovn, absent: "{{ $labels.member }}", scope: member }
         annotations:
           summary: Open vSwitch on {{ $labels.member }} does not work
@@ -806,13 +615,9 @@ groups:
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       - alert: OvnVswitchPortFailed
-        expr: >-
-          (rackwatch_scrapes:ovn_finding{check="OvnVswitchPortFailed"} == 1)
-          * on (cluster, thing) group_left (explained) topk by (cluster, thing) (1, ovn:rackwatch_alert_explained_info:speaker{alert="OvnVswitchPortFailed"})
-          unless on (cluster, thing) ALERTS{alertname="OvnVswitchPortFailed", alertstate="firing", explained=""}
-          or ignoring (explained) (rackwatch_scrapes:ovn_finding{check="OvnVswitchPortFailed"} == 1)
+        expr: ovn:rackwatch_alert:merged{alertname="OvnVswitchPortFailed"}
         for: 5m # a card that is being replaced, or a driver that is reloaded
-        keep_firing_for: 5m
+        keep_firing_for: 3m
         labels: { severity: warning, component: ovn, absent: "{{ $labels.member }}", scope: member }
         annotations:
           summary: Open vSwitch cannot open the port {{ reReplaceAll "(^| )default/" "$1" $labels.name }}
@@ -835,14 +640,15 @@ groups:
       # reports the table of a userspace datapath.
       - alert: ConnectionsNearlyFull
         expr: >-
-          ((rackwatch_scrapes:ovn_vswitch_connections_ratio > 0.9 or host:node_nf_conntrack_entries:ratio > 0.9)
+          ((host:node_nf_conntrack_entries:ratio > 0.9)
           unless on (cluster, member) rackwatch_scrapes:ovn_accepted{alert="ConnectionsNearlyFull"})
           * on (cluster, member) group_left (explained) topk by (cluster, member) (1, ovn:rackwatch_alert_explained_info:speaker{alert="ConnectionsNearlyFull"})
           unless on (cluster, member) ALERTS{alertname="ConnectionsNearlyFull", alertstate="firing", explained=""}
-          or ignoring (explained) ((rackwatch_scrapes:ovn_vswitch_connections_ratio > 0.9 or host:node_nf_conntrack_entries:ratio > 0.9)
+          or ignoring (explained) ((host:node_nf_conntrack_entries:ratio > 0.9)
           unless on (cluster, member) rackwatch_scrapes:ovn_accepted{alert="ConnectionsNearlyFull"})
+          or on (cluster, member) ovn:rackwatch_alert:merged{alertname="ConnectionsNearlyFull"}
         for: 5m # closed connections remain in the table for up to two minutes
-        keep_firing_for: 5m
+        keep_firing_for: 3m
         labels: { severity: warning, component: network }
         annotations:
           summary: "{{ or $labels.member $labels.instance }} uses {{ $value | humanizePercentage }} of its connection tracking table"
@@ -903,21 +709,10 @@ groups:
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
           last_seen_local: '{{ range printf "time() + ovn:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
 
-      # Without access to OVN, this uses the states that LXD or Incus report.
       - alert: OvnLoadBalancerDown
-        expr: >-
-          ((rackwatch_scrapes:ovn_load_balancer_backends_online == 0
-          or rackwatch_scrapes:load_balancer_backends_online == 0
-          unless on (cluster) rackwatch_scrapes:ovn_load_balancer_backends_online)
-          unless on (cluster, vip, protocol) rackwatch_scrapes:ovn_accepted{alert="OvnLoadBalancerDown"})
-          * on (cluster, vip, protocol) group_left (explained) topk by (cluster, vip, protocol) (1, ovn:rackwatch_alert_explained_info:speaker{alert="OvnLoadBalancerDown"})
-          unless on (cluster, vip, protocol) ALERTS{alertname="OvnLoadBalancerDown", alertstate="firing", explained=""}
-          or ignoring (explained) ((rackwatch_scrapes:ovn_load_balancer_backends_online == 0
-          or rackwatch_scrapes:load_balancer_backends_online == 0
-          unless on (cluster) rackwatch_scrapes:ovn_load_balancer_backends_online)
-          unless on (cluster, vip, protocol) rackwatch_scrapes:ovn_accepted{alert="OvnLoadBalancerDown"})
+        expr: ovn:rackwatch_alert:merged{alertname="OvnLoadBalancerDown"}
         for: 3m # backends that are moved one after the other may all be down for a minute or two
-        keep_firing_for: 5m
+        keep_firing_for: 3m
         labels: { severity: critical, component: ovn }
         annotations:
           summary: No backend of {{ $labels.vip }} responds
@@ -937,23 +732,10 @@ groups:
             {{ with printf "rackwatch_scrapes:ovn_period{alert='OvnLoadBalancerDown', cluster=%q, vip=%q, protocol=%q}" $labels.cluster $labels.vip $labels.protocol | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
-      # Without access to OVN, this uses the states that LXD or Incus report.
       - alert: OvnBackendDown
-        expr: >-
-          (((rackwatch_scrapes:ovn_service_monitor_state{state=~"offline|error"} == 1) * on (cluster, network, backend) group_left (absent) rackwatch_scrapes:ovn_absent_backend
-          or ignoring (absent) rackwatch_scrapes:ovn_service_monitor_state{state=~"offline|error"} == 1
-          or rackwatch_scrapes:load_balancer_backend_state{state=~"offline|error"} == 1
-          unless on (cluster) rackwatch_scrapes:ovn_service_monitor_state)
-          unless on (cluster, network, backend, protocol) rackwatch_scrapes:ovn_accepted{alert="OvnBackendDown"})
-          * on (cluster, network, backend, protocol) group_left (explained) topk by (cluster, network, backend, protocol) (1, ovn:rackwatch_alert_explained_info:speaker{alert="OvnBackendDown"})
-          unless on (cluster, network, backend, protocol) ALERTS{alertname="OvnBackendDown", alertstate="firing", explained=""}
-          or ignoring (explained) (((rackwatch_scrapes:ovn_service_monitor_state{state=~"offline|error"} == 1) * on (cluster, network, backend) group_left (absent) rackwatch_scrapes:ovn_absent_backend
-          or ignoring (absent) rackwatch_scrapes:ovn_service_monitor_state{state=~"offline|error"} == 1
-          or rackwatch_scrapes:load_balancer_backend_state{state=~"offline|error"} == 1
-          unless on (cluster) rackwatch_scrapes:ovn_service_monitor_state)
-          unless on (cluster, network, backend, protocol) rackwatch_scrapes:ovn_accepted{alert="OvnBackendDown"})
+        expr: ovn:rackwatch_alert:merged{alertname="OvnBackendDown"}
         for: 5m # ignores the restart of a backend
-        keep_firing_for: 5m
+        keep_firing_for: 3m
         labels: { severity: warning, component: ovn, maintenance: expected }
         annotations:
           summary: Backend {{ $labels.backend }} on {{ range printf "topk(1, ovn_network_info{cluster=%q, network=%q, project!=''})" $labels.cluster $labels.network | query }}{{ if ne .Labels.project "default" }}{{ .Labels.project }}/{{ end }}{{ .Labels.lxd_network }}{{ else }}{{ $labels.network }}{{ end }} is {{ $labels.state }}

@@ -1,26 +1,30 @@
 # Generated from src/checks and src/rules by `npm run rules`.
 #
 # rackwatch itself, the delivery of its alerts, and sources that do not respond. Without the data of a source,
-# no other alert about it can fire. Expressions use the maximum of all replicas of rackwatch, so that two
-# replicas send one alert. last_over_time() uses the newest sample, so that a lost scrape neither ends nor
-# delays an alert (see README.md).
+# no other alert about it can fire.
 groups:
+  - name: rackwatch-history
+    interval: 4m
+    rules:
+      - record: instance:rackwatch_build_info:seen1d
+        expr: group by (cluster, job, instance) (last_over_time(rackwatch_build_info[1d]))
   - name: rackwatch
     rules:
-      # Each `rackwatch_scrapes:*` rule records the maximum of all rackwatch replicas. While scrapes fail, it keeps its last
-      # values for five minutes (`:lost`). After that, it repeats them for one evaluation every few minutes (`:down`), so that
-      # `keep_firing_for` keeps firing alerts active and `for` prevents new ones. See "Failed scrapes" in ../README.md.
-      - record: rackwatch:rackwatch_scrapes:lost
-        expr: group by (cluster) (last_over_time({__name__=~"rackwatch_(build_info|target_up)"}[5m])) unless on (cluster) {__name__=~"rackwatch_(build_info|target_up)"}
-      - record: rackwatch:rackwatch_scrapes:down
-        expr: max by (cluster) (up{exporter="rackwatch"} or up{job="rackwatch"} or up and on (cluster, job, instance) last_over_time(rackwatch_build_info[1d])) == 0 unless on (cluster) (last_over_time(rackwatch_build_info[6m]) or last_over_time(rackwatch:rackwatch_scrapes:down[4m]))
-      - record: rackwatch_scrapes:target_up
-        expr: max without (instance, replica, job) (rackwatch_target_up) or rackwatch_scrapes:target_up and on (cluster) rackwatch:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:target_up[5m]) and on (cluster) rackwatch:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:monitors_reachable
-        expr: max without (instance, replica, job) (rackwatch_ceph_mons_reachable) or rackwatch_scrapes:monitors_reachable and on (cluster) rackwatch:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:monitors_reachable[5m]) and on (cluster) rackwatch:rackwatch_scrapes:down
-      # Faults that `rackwatch accept` has accepted. The last line of an alert excludes them.
-      - record: rackwatch_scrapes:rackwatch_accepted
-        expr: max without (instance, replica, job) (rackwatch_alert_accepted_info) or rackwatch_scrapes:rackwatch_accepted and on (cluster) rackwatch:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:rackwatch_accepted[5m]) and on (cluster) rackwatch:rackwatch_scrapes:down
+      # The number of answers that a replica lacks, and another one gets.
+      - record: instance:rackwatch_answers:missed
+        expr: >-
+          group by (cluster, instance, sources) (rackwatch_replica_rank) * on (cluster, instance) group_left ()
+          count by (cluster, instance) ({__name__=~"rackwatch_target_up|rackwatch_collector_success|rackwatch_ceph_mon_reachable|ovn_db_up|dns_up|unbound_up|nsd_up|haproxy_up"} == 0 and ignoring (instance, replica, job) {__name__=~"rackwatch_target_up|rackwatch_collector_success|rackwatch_ceph_mon_reachable|ovn_db_up|dns_up|unbound_up|nsd_up|haproxy_up"} == 1)
+          or 0 * group by (cluster, instance, sources) (rackwatch_replica_rank > 0)
+      - record: instance:rackwatch_answers:cut_off
+        expr: instance:rackwatch_answers:missed > on (cluster, sources) group_left () min by (cluster, sources) (instance:rackwatch_answers:missed)
+      # What each process of rackwatch finds. While it is absent or starts, and no replica takes over, its series stay
+      # for five minutes, and those of firing alerts until it is back.
+      - record: rackwatch:rackwatch_alert:held
+        expr: >-
+          label_replace(rackwatch_alert{rule_file="rackwatch"} unless (rackwatch_alert{alert=~"AllSourcesSilent|TargetSilent|ClusterSilent|MemberSilent|CephSilent|OvnSilent|OvnVswitchSilent|FrrAllRoutersSilent|FrrRouterSilent|BmcSilent|RackwatchCollectorFailing"} and on (cluster, instance) instance:rackwatch_answers:cut_off), "alertname", "$1", "alert", "(.*)")
+          or (rackwatch:rackwatch_alert:held and on (cluster, job, instance) last_over_time(rackwatch_replica_rank[5m]) or rackwatch:rackwatch_alert:held and on (cluster, alertname, collector, kind, member, name, source, target, thing) ALERTS{alertstate="firing"})
+          and on (cluster, job, instance) (up == 0 or rackwatch_replica_rank == 0) unless on (cluster, sources) rackwatch_replica_rank > 0
       # The replicas that reach the most targets. One that is cut off would report a blackout.
       - record: instance:rackwatch_replica_rank:best
         expr: (rackwatch_replica_rank > 0) == on (cluster, sources) group_left max by (cluster, sources) (rackwatch_replica_rank)
@@ -31,19 +35,33 @@ groups:
           or on (cluster, sources) topk by (cluster, sources) (1, instance:rackwatch_replica_rank:best)
           or on (cluster, sources) (instance:rackwatch_replica_rank:speaker unless on (cluster, job, instance) rackwatch_replica_rank > 0)
           and on (cluster, job) (rackwatch_replica_rank == 0 or last_over_time(up[5m]) unless on (cluster, job, instance) rackwatch_build_info)
+      # The same for all replicas, with the label `explained` if another message covers the fault. A new label would
+      # end an alert, so one that has fired stays as it is.
+      - record: rackwatch:rackwatch_alert:merged
+        expr: >-
+          label_replace(max without (instance, replica, job, alert, rule_file, sources, explained_by, away) (rackwatch:rackwatch_alert:held) and on (cluster, alertname, collector, kind, member, name, source, target, thing) (
+          rackwatch:rackwatch_alert:held{explained_by="maintenance"}
+          or rackwatch:rackwatch_alert:held{explained_by="cause"} unless on (cluster, instance) instance:rackwatch_answers:cut_off
+          or rackwatch:rackwatch_alert:held{explained_by!=""} and on (cluster, job, instance) (instance:rackwatch_replica_rank:speaker or rackwatch_outage_info and on (cluster, outage) ALERTS{alertname="Outage"})
+          or rackwatch:rackwatch_alert:held and on (cluster, away) member:rackwatch_alert:away
+          ) unless on (cluster, alertname, collector, kind, member, name, source, target, thing) ALERTS{alertstate="firing", explained=""}, "explained", "true", "", "")
+          or ignoring (explained) max without (instance, replica, job, alert, rule_file, sources, explained_by, away) (rackwatch:rackwatch_alert:held)
       # The time zone of rackwatch, also while it is down. See "Times in messages" in ../README.md.
       - record: rackwatch:rackwatch_utc_offset_seconds:last
         expr: topk by (cluster) (1, max by (cluster, utc_offset) (rackwatch_utc_offset_seconds)) or on (cluster) rackwatch:rackwatch_utc_offset_seconds:last and on (cluster) up
+      # Each `rackwatch_scrapes:*` rule records the maximum of all rackwatch replicas. While scrapes fail, it keeps its last
+      # values for five minutes (`:lost`). After that, it repeats them for one evaluation every few minutes (`:down`), so that
+      # `keep_firing_for` keeps firing alerts active and `for` prevents new ones. See "Failed scrapes" in ../README.md.
+      - record: rackwatch:rackwatch_scrapes:lost
+        expr: group by (cluster) (last_over_time({__name__=~"rackwatch_build_info|rackwatch_target_up"}[5m])) unless on (cluster) {__name__=~"rackwatch_build_info|rackwatch_target_up"}
+      - record: rackwatch:rackwatch_scrapes:down
+        expr: max by (cluster) (up{exporter="rackwatch"} or up{job="rackwatch"} or up and on (cluster, job, instance) instance:rackwatch_scrapes:success_ratio2m) == 0 unless on (cluster) (last_over_time(rackwatch_build_info[6m]) or last_over_time(rackwatch:rackwatch_scrapes:down[2m30s]))
       # The local time of the next scrape. Prometheus keeps the annotations from the last scrape with a fault, and the
       # next one finds the repair.
       - record: rackwatch_scrapes:rackwatch_period
         expr: max without (instance, replica, job) ((rackwatch_alert_last_seen_timestamp_seconds{rule_file="rackwatch"} + clamp_max(idelta(rackwatch_alert_last_seen_timestamp_seconds{rule_file="rackwatch"}[5m]), 120) or rackwatch_alert_last_seen_timestamp_seconds{rule_file="rackwatch"}) + on (cluster) group_left (utc_offset) rackwatch:rackwatch_utc_offset_seconds:last) or rackwatch_scrapes:rackwatch_period and on (cluster) rackwatch:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:rackwatch_period[5m]) and on (cluster) rackwatch:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:target_absent
-        expr: max without (instance, replica, job) (topk by (cluster, target) (1, rackwatch_absence_info{target!=""} or on (cluster, target) last_over_time(rackwatch_absence_info{target!=""}[1h]))) or rackwatch_scrapes:target_absent and on (cluster) rackwatch:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:target_absent[5m]) and on (cluster) rackwatch:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:bmc_up
-        expr: max without (instance, replica, job) (bmc_up) or rackwatch_scrapes:bmc_up and on (cluster) rackwatch:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:bmc_up[5m]) and on (cluster) rackwatch:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:collector_success
-        expr: max without (instance, replica, job) (rackwatch_collector_success) or rackwatch_scrapes:collector_success and on (cluster) rackwatch:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:collector_success[5m]) and on (cluster) rackwatch:rackwatch_scrapes:down
+      - record: rackwatch_scrapes:foreign_bmc_up
+        expr: max without (instance, replica, job) (bmc_up unless on (cluster, job, instance) rackwatch_replica_rank) or rackwatch_scrapes:foreign_bmc_up and on (cluster) rackwatch:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:foreign_bmc_up[5m]) and on (cluster) rackwatch:rackwatch_scrapes:down
       - record: rackwatch_scrapes:collector_repeated_series
         expr: max without (instance, replica, job) (rackwatch_collector_repeated_series) or rackwatch_scrapes:collector_repeated_series and on (cluster) rackwatch:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:collector_repeated_series[5m]) and on (cluster) rackwatch:rackwatch_scrapes:down
       - record: rackwatch_scrapes:samples_refused
@@ -52,8 +70,6 @@ groups:
         expr: max without (instance, replica, job) (rackwatch_series_left_out) or rackwatch_scrapes:series_left_out and on (cluster) rackwatch:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:series_left_out[5m]) and on (cluster) rackwatch:rackwatch_scrapes:down
       - record: rackwatch_scrapes:insight_success
         expr: max without (instance, replica, job) (rackwatch_insight_success) or rackwatch_scrapes:insight_success and on (cluster) rackwatch:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:insight_success[5m]) and on (cluster) rackwatch:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:expected_missing
-        expr: max without (instance, replica, job) (rackwatch_expected_missing) or rackwatch_scrapes:expected_missing and on (cluster) rackwatch:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:expected_missing[5m]) and on (cluster) rackwatch:rackwatch_scrapes:down
       # The outages with their texts. One that fires under the id of another process keeps that id.
       - record: instance:rackwatch_outage_info:speaker
         expr: >-
@@ -68,27 +84,24 @@ groups:
           or on (cluster, outage, severity) max without (instance, replica, job, alias, urgency, check, title, action, hint, affected, since, until) (label_replace(instance:rackwatch_outage_info:speaker{until=""}, "severity", "$1", "urgency", "(.+)"))
           unless on (cluster, outage) outage:rackwatch_outage_info:announced{severity="critical"}
       # A scrape target counts as rackwatch if it has the label `exporter: rackwatch` from prometheus.yml, if its job
-      # is called rackwatch, or if a rackwatch has responded in its job within the last day. The last case excludes
-      # targets that responded as another program, and includes targets that have never responded. The window is three
-      # minutes, but the name keeps its released suffix `2m`.
+      # is called rackwatch, or if it has responded as one within the last day. The window is three minutes, but the
+      # name keeps its released suffix `2m`.
       - record: instance:rackwatch_scrapes:success_ratio2m
         expr: >-
           avg_over_time(up{exporter="rackwatch"}[3m]) or avg_over_time(up{job="rackwatch"}[3m])
-          or avg_over_time(up[3m]) and on (cluster, job) last_over_time(rackwatch_build_info[1d])
-          unless on (cluster, job, instance) (max_over_time(up[1d]) == 1 unless on (cluster, job, instance) last_over_time(rackwatch_build_info[1d]))
+          or avg_over_time(up[3m]) and on (cluster, job, instance) (last_over_time(rackwatch_build_info[10m]) or instance:rackwatch_build_info:seen1d)
       - record: instance:rackwatch_scrapes:success_ratio15m
         expr: >-
           avg_over_time(up{exporter="rackwatch"}[15m]) or avg_over_time(up{job="rackwatch"}[15m])
-          or avg_over_time(up[15m]) and on (cluster, job) last_over_time(rackwatch_build_info[1d])
-          unless on (cluster, job, instance) (max_over_time(up[1d]) == 1 unless on (cluster, job, instance) last_over_time(rackwatch_build_info[1d]))
+          or avg_over_time(up[15m]) and on (cluster, job, instance) instance:rackwatch_scrapes:success_ratio2m
+      - record: rackwatch_scrapes:without_alerts
+        expr: >-
+          group by (cluster) (rackwatch_build_info unless on (cluster) rackwatch_replica_rank
+          or rackwatch_target_up and on (cluster, job, instance) rackwatch_build_info unless on (cluster, source) (rackwatch_target_up and on (cluster, job, instance) rackwatch_replica_rank)) or rackwatch_scrapes:without_alerts and on (cluster) rackwatch:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:without_alerts[5m]) and on (cluster) rackwatch:rackwatch_scrapes:down
       - record: instance:rackwatch_config_last_reload_successful:newest
         expr: rackwatch_config_last_reload_successful or instance:rackwatch_config_last_reload_successful:newest and on (cluster, instance) max_over_time(up[5m]) > up
-      - record: rackwatch_scrapes:rackwatch_finding
-        expr: max without (instance, replica, job) (max without (part, state) (rackwatch_finding{state!~"unknown|accepted"})) or rackwatch_scrapes:rackwatch_finding and on (cluster) rackwatch:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:rackwatch_finding[5m]) and on (cluster) rackwatch:rackwatch_scrapes:down
-      - record: instance:rackwatch_expectations_saved:newest
-        expr: rackwatch_expectations_saved or instance:rackwatch_expectations_saved:newest and on (cluster, instance) max_over_time(up[5m]) > up
       - record: instance:alertmanager_notifications_failed:increase15m
-        expr: increase(alertmanager_notifications_failed_total[15m]) and alertmanager_notifications_failed_total or instance:alertmanager_notifications_failed:increase15m and on (cluster, instance) max_over_time(up[5m]) > up
+        expr: increase(alertmanager_notifications_failed_total[15m]) and last_over_time(alertmanager_notifications_failed_total[4m])
       - record: receiver:alertmanager_notification_requests_accepted:increase15m
         expr: sum by (cluster, integration, receiver_name) (increase(alertmanager_notification_requests_total[15m]) - increase(alertmanager_notification_requests_failed_total[15m]))
       # Lasting failures that the ratio of failed notifications misses. The digest only counts as failed after a day of
@@ -112,31 +125,21 @@ groups:
           / sum by (cluster, integration, receiver_name) (increase(alertmanager_notifications_total[15m])) > 0.5
           or receiver:alertmanager_notifications:stuck) unless (receiver:alertmanager_notification_requests_accepted:increase15m > 0.5 unless receiver:alertmanager_notification_requests_accepted:increase15m{integration="webhook", receiver_name=""})
       - record: instance:alerting_config_last_reload_successful:newest
-        expr: prometheus_config_last_reload_successful or alertmanager_config_last_reload_successful or instance:alerting_config_last_reload_successful:newest and on (cluster, instance) max_over_time(up[5m]) > up
+        expr: last_over_time(prometheus_config_last_reload_successful[4m]) or last_over_time(alertmanager_config_last_reload_successful[4m])
       - record: instance:alertmanager_cluster_members:newest
-        expr: alertmanager_cluster_members or instance:alertmanager_cluster_members:newest and on (cluster, instance) max_over_time(up[5m]) > up
-      # The alerts whose findings an outage reports. They get the label `explained`, unless they have fired without it.
-      - record: rackwatch:rackwatch_alert_explained_info:speaker
+        expr: last_over_time(alertmanager_cluster_members[4m])
+      # 1 with the labels of a target that has one of ours. Otherwise the number of replicas whose labels differ.
+      - record: rackwatch_scrapes:label_conflict
         expr: >-
-          (rackwatch_alert_explained_info{rule_file="rackwatch"}
-          or rackwatch:rackwatch_alert_explained_info:speaker unless on (cluster, job, instance) rackwatch_replica_rank > 0) and on (cluster, job, instance) instance:rackwatch_replica_rank:speaker
+          group without (instance, replica, job, version, revision, node_version, demo) (
+          rackwatch_build_info unless group without (absent, adapter, address, afi, alert, away, backend, battery, bfd_name, cErrDisableIfStatusVlanIndex, chassis, check, ciscoEnvMonFanStatusDescr, ciscoEnvMonSupplyStatusDescr, ciscoEnvMonTemperatureStatusDescr, collector, controller, daemon, datapath, db, description, device, device_class, domain, drive, driver, explained, explained_by, fault, filesystem, fingerprint, flag, fstype, id, ifAlias, ifName, interface, kind, lag, local, local_as, maintenance, manager, member, module, mon, mountpoint, multihop, name, network, nexthop, nic, number, origin, osd, outage, part, peer, peer_as, pool, prefix, processor, project, proto, protocol, proxy, psu, redundancy, resource, role, router, rule_file, safi, sensor, server, source, sources, state, subinterface, switch, system, target, thing, urgency, vip, volume, vrf, vrid, warning, zpool) (rackwatch_build_info)
+          or rackwatch_build_info and on (cluster, job, instance) {__name__=~"dns_answer_correct|nsd_zone_state", exported_zone!=""})
+          or on (cluster) max by (cluster) (count by (cluster, sources) (group without (instance, replica, job) (rackwatch_replica_rank))) > 1 or rackwatch_scrapes:label_conflict and on (cluster) rackwatch:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:label_conflict[5m]) and on (cluster) rackwatch:rackwatch_scrapes:down
 
-      # Each target is covered by one of the following *Silent alerts, which test/alerts/targets.test.ts checks.
-      # This alert fires before those about single sources, and mutes them. It ignores BMCs and switches, which work
-      # without the servers, and services, which are read less often. Aggregated over all sources, because there is
-      # one cause. Ceph counts as up for a while with the last page of its manager, so its monitors decide.
       - alert: AllSourcesSilent
-        expr: >-
-          ((max by (cluster) (rackwatch_scrapes:target_up{source=~"lxd|incus|ovn|frr"} or rackwatch_scrapes:target_up{source="ceph"} unless on (cluster) rackwatch_scrapes:monitors_reachable == 0) == 0
-          and count by (cluster) (count by (cluster, source) (rackwatch_scrapes:target_up{source=~"lxd|incus|ceph|ovn|frr"})) > 1)
-          unless on (cluster) rackwatch_scrapes:rackwatch_accepted{alert="AllSourcesSilent"})
-          * on (cluster) group_left (explained) topk by (cluster) (1, rackwatch:rackwatch_alert_explained_info:speaker{alert="AllSourcesSilent"})
-          unless on (cluster) ALERTS{alertname="AllSourcesSilent", alertstate="firing", explained=""}
-          or ignoring (explained) ((max by (cluster) (rackwatch_scrapes:target_up{source=~"lxd|incus|ovn|frr"} or rackwatch_scrapes:target_up{source="ceph"} unless on (cluster) rackwatch_scrapes:monitors_reachable == 0) == 0
-          and count by (cluster) (count by (cluster, source) (rackwatch_scrapes:target_up{source=~"lxd|incus|ceph|ovn|frr"})) > 1)
-          unless on (cluster) rackwatch_scrapes:rackwatch_accepted{alert="AllSourcesSilent"})
+        expr: rackwatch:rackwatch_alert:merged{alertname="AllSourcesSilent"}
         for: 2m # same as FrrAllRoutersSilent, the fastest alert about a single source
-        keep_firing_for: 14m # longer than the alerts of single sources, which it mutes
+        keep_firing_for: 3m
         labels: { severity: critical, component: rackwatch }
         annotations:
           summary: "{{ range printf \"topk(1, rackwatch_alert_diagnosis_info{alert='ClusterSilent', cluster=%q, cause!=''})\" $labels.cluster | query }}{{ .Labels.cause }}{{ else }}No monitored system responds{{ end }}"
@@ -162,21 +165,10 @@ groups:
             {{ with printf "rackwatch_scrapes:rackwatch_period{alert='AllSourcesSilent', cluster=%q}" $labels.cluster | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
-      # Targets of all sources that none of the following alerts covers. An absent member mutes its node_exporter.
       - alert: TargetSilent
-        expr: >-
-          ((rackwatch_scrapes:target_up{source!~"lxd|incus|ceph|ovn|frr|bmc|node"} == 0
-          or label_replace(rackwatch_scrapes:target_up{source="node"}, "absent", "$1", "target", "(.*)") == 0
-          or rackwatch_scrapes:target_up{source=~"lxd|incus", target="instances"} == 0)
-          unless on (cluster, source, target) rackwatch_scrapes:rackwatch_accepted{alert="TargetSilent"})
-          * on (cluster, source, target) group_left (explained) topk by (cluster, source, target) (1, rackwatch:rackwatch_alert_explained_info:speaker{alert="TargetSilent"})
-          unless on (cluster, source, target) ALERTS{alertname="TargetSilent", alertstate="firing", explained=""}
-          or ignoring (explained) ((rackwatch_scrapes:target_up{source!~"lxd|incus|ceph|ovn|frr|bmc|node"} == 0
-          or label_replace(rackwatch_scrapes:target_up{source="node"}, "absent", "$1", "target", "(.*)") == 0
-          or rackwatch_scrapes:target_up{source=~"lxd|incus", target="instances"} == 0)
-          unless on (cluster, source, target) rackwatch_scrapes:rackwatch_accepted{alert="TargetSilent"})
+        expr: rackwatch:rackwatch_alert:merged{alertname="TargetSilent"}
         for: 5m # longer than a restart
-        keep_firing_for: 5m
+        keep_firing_for: 3m
         labels: { severity: warning, component: rackwatch }
         annotations:
           summary: "{{ $labels.target }} ({{ $labels.source }}) does not respond"
@@ -197,15 +189,9 @@ groups:
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       - alert: ClusterSilent
-        expr: >-
-          ((max without (target) (rackwatch_scrapes:target_up{source=~"lxd|incus", target="cluster"}) == 0)
-          unless on (cluster) rackwatch_scrapes:rackwatch_accepted{alert="ClusterSilent"})
-          * on (cluster) group_left (explained) topk by (cluster) (1, rackwatch:rackwatch_alert_explained_info:speaker{alert="ClusterSilent"})
-          unless on (cluster) ALERTS{alertname="ClusterSilent", alertstate="firing", explained=""}
-          or ignoring (explained) ((max without (target) (rackwatch_scrapes:target_up{source=~"lxd|incus", target="cluster"}) == 0)
-          unless on (cluster) rackwatch_scrapes:rackwatch_accepted{alert="ClusterSilent"})
+        expr: rackwatch:rackwatch_alert:merged{alertname="ClusterSilent"}
         for: 3m # rackwatch uses any member; three minutes are longer than an election of the leader
-        keep_firing_for: 7m # longer than TargetSilent, which it mutes
+        keep_firing_for: 3m
         labels: { severity: critical, component: lxd }
         annotations:
           summary: "{{ range printf \"topk(1, rackwatch_alert_diagnosis_info{alert='ClusterSilent', cluster=%q, cause!=''})\" $labels.cluster | query }}{{ .Labels.cause }}{{ else }}LXD or Incus responds on no server{{ end }}"
@@ -224,17 +210,10 @@ groups:
             {{ with printf "rackwatch_scrapes:rackwatch_period{alert='ClusterSilent', cluster=%q}" $labels.cluster | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
-      # Aggregated over source and target, because the label `member` has the name of the target.
       - alert: MemberSilent
-        expr: >-
-          ((max without (source, target) (label_replace(rackwatch_scrapes:target_up{source=~"lxd|incus", target!~"cluster|instances"}, "member", "$1", "target", "(.*)")) == 0)
-          unless on (cluster, member) rackwatch_scrapes:rackwatch_accepted{alert="MemberSilent"})
-          * on (cluster, member) group_left (explained) topk by (cluster, member) (1, rackwatch:rackwatch_alert_explained_info:speaker{alert="MemberSilent"})
-          unless on (cluster, member) ALERTS{alertname="MemberSilent", alertstate="firing", explained=""}
-          or ignoring (explained) ((max without (source, target) (label_replace(rackwatch_scrapes:target_up{source=~"lxd|incus", target!~"cluster|instances"}, "member", "$1", "target", "(.*)")) == 0)
-          unless on (cluster, member) rackwatch_scrapes:rackwatch_accepted{alert="MemberSilent"})
+        expr: rackwatch:rackwatch_alert:merged{alertname="MemberSilent"}
         for: 5m # an upgrade stops the LXD daemon for one or two minutes
-        keep_firing_for: 5m
+        keep_firing_for: 3m
         labels: { severity: warning, component: lxd, absent: "{{ $labels.member }}", scope: member }
         annotations:
           summary: LXD or Incus on {{ $labels.member }} does not respond
@@ -253,18 +232,10 @@ groups:
             {{ with printf "rackwatch_scrapes:rackwatch_period{alert='MemberSilent', cluster=%q, member=%q}" $labels.cluster $labels.member | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
-      # If managers do not respond but a monitor does, CephDataStale fires instead. Aggregated over the Ceph
-      # clusters of one configuration.
       - alert: CephSilent
-        expr: >-
-          ((max without (target) (rackwatch_scrapes:target_up{source="ceph"}) == 0 unless on (cluster) rackwatch_scrapes:monitors_reachable > 0)
-          unless on (cluster) rackwatch_scrapes:rackwatch_accepted{alert="CephSilent"})
-          * on (cluster) group_left (explained) topk by (cluster) (1, rackwatch:rackwatch_alert_explained_info:speaker{alert="CephSilent"})
-          unless on (cluster) ALERTS{alertname="CephSilent", alertstate="firing", explained=""}
-          or ignoring (explained) ((max without (target) (rackwatch_scrapes:target_up{source="ceph"}) == 0 unless on (cluster) rackwatch_scrapes:monitors_reachable > 0)
-          unless on (cluster) rackwatch_scrapes:rackwatch_accepted{alert="CephSilent"})
+        expr: rackwatch:rackwatch_alert:merged{alertname="CephSilent"}
         for: 3m # a failover of the manager takes half a minute, and the monitors respond meanwhile
-        keep_firing_for: 12m # the warnings that it mutes end later, because managers return after the monitors
+        keep_firing_for: 3m
         labels: { severity: critical, component: ceph }
         annotations:
           summary: Ceph does not respond
@@ -283,17 +254,10 @@ groups:
             {{ with printf "rackwatch_scrapes:rackwatch_period{alert='CephSilent', cluster=%q}" $labels.cluster | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
-      # Aggregated over target, because the databases form a single one.
       - alert: OvnSilent
-        expr: >-
-          ((max without (target) (rackwatch_scrapes:target_up{source="ovn", target="ovn"}) == 0)
-          unless on (cluster) rackwatch_scrapes:rackwatch_accepted{alert="OvnSilent"})
-          * on (cluster) group_left (explained) topk by (cluster) (1, rackwatch:rackwatch_alert_explained_info:speaker{alert="OvnSilent"})
-          unless on (cluster) ALERTS{alertname="OvnSilent", alertstate="firing", explained=""}
-          or ignoring (explained) ((max without (target) (rackwatch_scrapes:target_up{source="ovn", target="ovn"}) == 0)
-          unless on (cluster) rackwatch_scrapes:rackwatch_accepted{alert="OvnSilent"})
+        expr: rackwatch:rackwatch_alert:merged{alertname="OvnSilent"}
         for: 3m # an election of the databases takes seconds
-        keep_firing_for: 12m # mutes warnings until servers and daemons have reconnected
+        keep_firing_for: 3m
         labels: { severity: critical, component: ovn }
         annotations:
           summary: No OVN database responds
@@ -312,17 +276,10 @@ groups:
             {{ with printf "rackwatch_scrapes:rackwatch_period{alert='OvnSilent', cluster=%q}" $labels.cluster | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
-      # Aggregated over source and target, because the label `member` has the name of the target.
       - alert: OvnVswitchSilent
-        expr: >-
-          ((max without (source, target) (label_replace(rackwatch_scrapes:target_up{source="ovn", target!="ovn"}, "member", "$1", "target", "(.*)")) == 0)
-          unless on (cluster, member) rackwatch_scrapes:rackwatch_accepted{alert="OvnVswitchSilent"})
-          * on (cluster, member) group_left (explained) topk by (cluster, member) (1, rackwatch:rackwatch_alert_explained_info:speaker{alert="OvnVswitchSilent"})
-          unless on (cluster, member) ALERTS{alertname="OvnVswitchSilent", alertstate="firing", explained=""}
-          or ignoring (explained) ((max without (source, target) (label_replace(rackwatch_scrapes:target_up{source="ovn", target!="ovn"}, "member", "$1", "target", "(.*)")) == 0)
-          unless on (cluster, member) rackwatch_scrapes:rackwatch_accepted{alert="OvnVswitchSilent"})
+        expr: rackwatch:rackwatch_alert:merged{alertname="OvnVswitchSilent"}
         for: 5m # longer than a restart
-        keep_firing_for: 5m
+        keep_firing_for: 3m
         labels: { severity: warning, component: ovn, absent: "{{ $labels.member }}", scope: member }
         annotations:
           summary: Open vSwitch on {{ $labels.member }} does not respond
@@ -341,17 +298,10 @@ groups:
             {{ with printf "rackwatch_scrapes:rackwatch_period{alert='OvnVswitchSilent', cluster=%q, member=%q}" $labels.cluster $labels.member | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
-      # Aggregated over the routers, because the alert fires only if all of them are silent.
       - alert: FrrAllRoutersSilent
-        expr: >-
-          ((max without (target) (rackwatch_scrapes:target_up{source="frr"}) == 0)
-          unless on (cluster) rackwatch_scrapes:rackwatch_accepted{alert="FrrAllRoutersSilent"})
-          * on (cluster) group_left (explained) topk by (cluster) (1, rackwatch:rackwatch_alert_explained_info:speaker{alert="FrrAllRoutersSilent"})
-          unless on (cluster) ALERTS{alertname="FrrAllRoutersSilent", alertstate="firing", explained=""}
-          or ignoring (explained) ((max without (target) (rackwatch_scrapes:target_up{source="frr"}) == 0)
-          unless on (cluster) rackwatch_scrapes:rackwatch_accepted{alert="FrrAllRoutersSilent"})
+        expr: rackwatch:rackwatch_alert:merged{alertname="FrrAllRoutersSilent"}
         for: 2m # routers restart one after the other, never all together
-        keep_firing_for: 10m # the routers do not return together
+        keep_firing_for: 3m
         labels: { severity: critical, component: frr }
         annotations:
           summary: No router responds
@@ -371,17 +321,9 @@ groups:
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       - alert: FrrRouterSilent
-        expr: >-
-          (((max without (source) (rackwatch_scrapes:target_up{source="frr"}) == 0) * on (cluster, target) group_left (absent) rackwatch_scrapes:target_absent
-          or ignoring (absent) max without (source) (rackwatch_scrapes:target_up{source="frr"}) == 0)
-          unless on (cluster, target) rackwatch_scrapes:rackwatch_accepted{alert="FrrRouterSilent"})
-          * on (cluster, target) group_left (explained) topk by (cluster, target) (1, rackwatch:rackwatch_alert_explained_info:speaker{alert="FrrRouterSilent"})
-          unless on (cluster, target) ALERTS{alertname="FrrRouterSilent", alertstate="firing", explained=""}
-          or ignoring (explained) (((max without (source) (rackwatch_scrapes:target_up{source="frr"}) == 0) * on (cluster, target) group_left (absent) rackwatch_scrapes:target_absent
-          or ignoring (absent) max without (source) (rackwatch_scrapes:target_up{source="frr"}) == 0)
-          unless on (cluster, target) rackwatch_scrapes:rackwatch_accepted{alert="FrrRouterSilent"})
+        expr: rackwatch:rackwatch_alert:merged{alertname="FrrRouterSilent"}
         for: 5m # time for the instance to restart and for its daemons to load their routes
-        keep_firing_for: 5m
+        keep_firing_for: 3m
         labels: { severity: warning, component: frr, maintenance: expected }
         annotations:
           summary: Router {{ $labels.target }} does not respond
@@ -404,14 +346,10 @@ groups:
       # protocols with which rackwatch reads the BMC.
       - alert: BmcSilent
         expr: >-
-          ((max without (protocol) (rackwatch_scrapes:bmc_up) == 0)
-          unless on (cluster, member) rackwatch_scrapes:rackwatch_accepted{alert="BmcSilent"})
-          * on (cluster, member) group_left (explained) topk by (cluster, member) (1, rackwatch:rackwatch_alert_explained_info:speaker{alert="BmcSilent"})
-          unless on (cluster, member) ALERTS{alertname="BmcSilent", alertstate="firing", explained=""}
-          or ignoring (explained) ((max without (protocol) (rackwatch_scrapes:bmc_up) == 0)
-          unless on (cluster, member) rackwatch_scrapes:rackwatch_accepted{alert="BmcSilent"})
+          max without (protocol) (rackwatch_scrapes:foreign_bmc_up) == 0
+          or on (cluster, member) rackwatch:rackwatch_alert:merged{alertname="BmcSilent"}
         for: 15m # BMCs sometimes hang and recover, and take minutes to restart
-        keep_firing_for: 5m
+        keep_firing_for: 3m
         labels: { severity: warning, component: hardware }
         annotations:
           summary: The BMC of {{ $labels.member }} does not respond
@@ -432,17 +370,9 @@ groups:
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       - alert: RackwatchCollectorFailing
-        expr: >-
-          ((rackwatch_scrapes:collector_success == 0
-          and on (cluster, source, target) rackwatch_scrapes:target_up == 1)
-          unless on (cluster, source, target, collector) rackwatch_scrapes:rackwatch_accepted{alert="RackwatchCollectorFailing"})
-          * on (cluster, source, target, collector) group_left (explained) topk by (cluster, source, target, collector) (1, rackwatch:rackwatch_alert_explained_info:speaker{alert="RackwatchCollectorFailing"})
-          unless on (cluster, source, target, collector) ALERTS{alertname="RackwatchCollectorFailing", alertstate="firing", explained=""}
-          or ignoring (explained) ((rackwatch_scrapes:collector_success == 0
-          and on (cluster, source, target) rackwatch_scrapes:target_up == 1)
-          unless on (cluster, source, target, collector) rackwatch_scrapes:rackwatch_accepted{alert="RackwatchCollectorFailing"})
+        expr: rackwatch:rackwatch_alert:merged{alertname="RackwatchCollectorFailing"}
         for: 10m # LXD and Ceph are "busy" for minutes while a member leaves or returns
-        keep_firing_for: 5m
+        keep_firing_for: 3m
         labels: { severity: warning, component: rackwatch, maintenance: expected }
         annotations:
           summary: Collector {{ $labels.source }}/{{ $labels.collector }} fails{{ if ne $labels.target "cluster" }} on {{ $labels.target }}{{ end }}
@@ -530,18 +460,10 @@ groups:
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
           last_seen_local: '{{ range printf "time() + rackwatch:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
 
-      # Things that depend on a missing thing get no alert of their own. Discovered targets, such as DNS servers,
-      # are missing while an evacuation has stopped their instances, so they get the label `maintenance: expected`.
       - alert: ExpectedMissing
-        expr: >-
-          ((label_replace(rackwatch_scrapes:expected_missing, "maintenance", "expected", "kind", "target") == 1)
-          unless on (cluster, source, target, kind, name) rackwatch_scrapes:rackwatch_accepted{alert="ExpectedMissing"})
-          * on (cluster, source, target, kind, name) group_left (explained) topk by (cluster, source, target, kind, name) (1, rackwatch:rackwatch_alert_explained_info:speaker{alert="ExpectedMissing"})
-          unless on (cluster, source, target, kind, name) ALERTS{alertname="ExpectedMissing", alertstate="firing", explained=""}
-          or ignoring (explained) ((label_replace(rackwatch_scrapes:expected_missing, "maintenance", "expected", "kind", "target") == 1)
-          unless on (cluster, source, target, kind, name) rackwatch_scrapes:rackwatch_accepted{alert="ExpectedMissing"})
+        expr: rackwatch:rackwatch_alert:merged{alertname="ExpectedMissing"}
         for: 15m # longer than any restart
-        keep_firing_for: 5m
+        keep_firing_for: 3m
         labels: { severity: warning, component: rackwatch, absent: "{{ $labels.member }}", scope: member }
         annotations:
           summary: '{{ range printf "topk(1, group by (member, drive, serial, bay, daemons) (rackwatch_expected_missing_drive_info{cluster=%q, target=%q, name=%q}))" $labels.cluster $labels.target $labels.name | query }}Drive {{ or .Labels.serial $labels.name }}{{ with .Labels.bay }} in {{ if not (match "(?i)bay|slot" .) }}bay {{ end }}{{ . }}{{ end }}{{ with .Labels.member }} of {{ . }}{{ end }}{{ with .Labels.daemons }} ({{ . }}){{ end }}{{ else }}{{ $labels.source }}{{ with $labels.target }}{{ if ne . "cluster" }} {{ . }}{{ end }}{{ end }}: the {{ $labels.kind }} {{ $labels.name }}{{ end }} is missing'
@@ -638,6 +560,24 @@ groups:
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
           last_seen_local: '{{ range printf "time() + rackwatch:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
 
+      # One new replica for each source is sufficient.
+      - alert: RackwatchTooOld
+        expr: rackwatch_scrapes:without_alerts
+        for: 5m # an upgrade may replace the rules first
+        keep_firing_for: 5m
+        labels: { severity: critical, component: rackwatch }
+        annotations:
+          summary: rackwatch is older than its alert rules
+          description: >-
+            These rules need rackwatch 0.7 or later, so most faults raise no alert now. Upgrade rackwatch. After a
+            rollback, restore the rules and alertmanager.yml of the older release.
+          runbook_url: /runbooks/RackwatchTooOld.md
+          dashboard_url: /d/rackwatch-self
+          dashboard_panel: "10963" # Successful scrapes
+          verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + rackwatch:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+
       # Per replica, because each has its own configuration file.
       - alert: RackwatchConfigReloadFailed
         expr: instance:rackwatch_config_last_reload_successful:newest == 0
@@ -689,13 +629,9 @@ groups:
           last_seen_local: '{{ range printf "time() + rackwatch:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
 
       - alert: RackwatchOverloaded
-        expr: >-
-          (rackwatch_scrapes:rackwatch_finding{check="RackwatchOverloaded"} == 1)
-          * on (cluster, thing) group_left (explained) topk by (cluster, thing) (1, rackwatch:rackwatch_alert_explained_info:speaker{alert="RackwatchOverloaded"})
-          unless on (cluster, thing) ALERTS{alertname="RackwatchOverloaded", alertstate="firing", explained=""}
-          or ignoring (explained) (rackwatch_scrapes:rackwatch_finding{check="RackwatchOverloaded"} == 1)
+        expr: rackwatch:rackwatch_alert:merged{alertname="RackwatchOverloaded"}
         for: 5m # a host is busy while it boots, or takes the instances of another
-        keep_firing_for: 5m
+        keep_firing_for: 3m
         labels: { severity: warning, component: rackwatch }
         annotations:
           summary: rackwatch is short of CPU time
@@ -715,9 +651,9 @@ groups:
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       - alert: RackwatchReportNotSent
-        expr: rackwatch_scrapes:rackwatch_finding{check="RackwatchReportNotSent"} == 1
+        expr: rackwatch:rackwatch_alert:merged{alertname="RackwatchReportNotSent"}
         for: 60m # rackwatch tries again every minute, and a late report does no harm
-        keep_firing_for: 5m
+        keep_firing_for: 3m
         labels: { severity: info, component: rackwatch }
         annotations:
           summary: rackwatch cannot send the weekly report
@@ -736,17 +672,10 @@ groups:
             {{ with printf "rackwatch_scrapes:rackwatch_period{alert='RackwatchReportNotSent', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
-      # Per replica, because each has its own state file.
       - alert: RackwatchStateNotSaved
-        expr: >-
-          ((instance:rackwatch_expectations_saved:newest == 0)
-          unless on (cluster) rackwatch_scrapes:rackwatch_accepted{alert="RackwatchStateNotSaved"})
-          * on (cluster) group_left (explained) topk by (cluster) (1, rackwatch:rackwatch_alert_explained_info:speaker{alert="RackwatchStateNotSaved"})
-          unless on (cluster) ALERTS{alertname="RackwatchStateNotSaved", alertstate="firing", explained=""}
-          or ignoring (explained) ((instance:rackwatch_expectations_saved:newest == 0)
-          unless on (cluster) rackwatch_scrapes:rackwatch_accepted{alert="RackwatchStateNotSaved"})
+        expr: max without (alert, rule_file, sources, explained_by, away) (rackwatch:rackwatch_alert:held{alertname="RackwatchStateNotSaved"})
         for: 10m # rackwatch tries again at each change
-        keep_firing_for: 5m
+        keep_firing_for: 3m
         labels: { severity: warning, component: rackwatch }
         annotations:
           summary: rackwatch cannot write its state file
@@ -863,13 +792,9 @@ groups:
 
       # Arrives after the repair, or through a second Alertmanager. If the scrapes stop, rackwatch posts it itself.
       - alert: AlertingInterrupted
-        expr: >-
-          (rackwatch_scrapes:rackwatch_finding{check="AlertingInterrupted"} == 1)
-          * on (cluster, thing) group_left (explained) topk by (cluster, thing) (1, rackwatch:rackwatch_alert_explained_info:speaker{alert="AlertingInterrupted"})
-          unless on (cluster, thing) ALERTS{alertname="AlertingInterrupted", alertstate="firing", explained=""}
-          or ignoring (explained) (rackwatch_scrapes:rackwatch_finding{check="AlertingInterrupted"} == 1)
+        expr: rackwatch:rackwatch_alert:merged{alertname="AlertingInterrupted"}
         for: 10m # longer than an upgrade of Prometheus or Alertmanager
-        keep_firing_for: 5m
+        keep_firing_for: 3m
         labels: { severity: warning, component: rackwatch }
         annotations:
           summary: Alerts may be lost at {{ reReplaceAll "(^| )default/" "$1" $labels.name }}
@@ -903,6 +828,26 @@ groups:
           runbook_url: /runbooks/AlertmanagerMeshBroken.md
           dashboard_url: /d/rackwatch-self
           dashboard_panel: "11738" # Configuration and mesh
+          verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + rackwatch:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+
+      - alert: RackwatchLabelConflict
+        expr: rackwatch_scrapes:label_conflict
+        for: 10m # the series of a changed target remain for five minutes
+        keep_firing_for: 5m
+        labels: { severity: warning, component: rackwatch }
+        annotations:
+          summary: >-
+            {{ if gt $value 1.0 }}The replicas of rackwatch have different labels in Prometheus{{ else -}}
+            The target of rackwatch has a label that its alerts need:{{ $isNamed := false }}{{ range $name, $_ := $labels }}{{ if match "^(absent|adapter|address|afi|alert|away|backend|battery|bfd_name|cErrDisableIfStatusVlanIndex|chassis|check|ciscoEnvMonFanStatusDescr|ciscoEnvMonSupplyStatusDescr|ciscoEnvMonTemperatureStatusDescr|collector|controller|daemon|datapath|db|description|device|device_class|domain|drive|driver|explained|explained_by|fault|filesystem|fingerprint|flag|fstype|id|ifAlias|ifName|interface|kind|lag|local|local_as|maintenance|manager|member|module|mon|mountpoint|multihop|name|network|nexthop|nic|number|origin|osd|outage|part|peer|peer_as|pool|prefix|processor|project|proto|protocol|proxy|psu|redundancy|resource|role|router|rule_file|safi|sensor|server|source|sources|state|subinterface|switch|system|target|thing|urgency|vip|volume|vrf|vrid|warning|zpool)$" $name }} {{ $name }}{{ $isNamed = true }}{{ end }}{{ end }}{{ if not $isNamed }} zone{{ end }}{{ end }}
+          description: >-
+            {{ if gt $value 1.0 }}Each replica raises alerts of its own. Only instance, replica and job may differ.{{ else -}}
+            Prometheus replaces the label of rackwatch by that of the target, so alerts name the wrong thing or are missing.{{ end }}
+            Remove the label from this job with labeldrop in relabel_configs.
+          runbook_url: /runbooks/RackwatchLabelConflict.md
+          dashboard_url: /d/rackwatch-self
+          dashboard_panel: "10963" # Successful scrapes
           verdict: *verdict
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
           last_seen_local: '{{ range printf "time() + rackwatch:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'

@@ -5,75 +5,57 @@
 groups:
   - name: switch
     rules:
+      # What each process of rackwatch finds. While it is absent or starts, and no replica takes over, its series stay
+      # for five minutes, and those of firing alerts until it is back.
+      - record: switch:rackwatch_alert:held
+        expr: >-
+          label_replace(rackwatch_alert{rule_file="switch"} unless (rackwatch_alert{alert="SwitchDown"} and on (cluster, instance) instance:rackwatch_answers:cut_off), "alertname", "$1", "alert", "(.*)")
+          or (switch:rackwatch_alert:held and on (cluster, job, instance) last_over_time(rackwatch_replica_rank[5m]) or switch:rackwatch_alert:held and on (cluster, alertname, ciscoEnvMonFanStatusDescr, ciscoEnvMonSupplyStatusDescr, ciscoEnvMonTemperatureStatusDescr, ifName, part, switch, thing) ALERTS{alertstate="firing"})
+          and on (cluster, job, instance) (up == 0 or rackwatch_replica_rank == 0) unless on (cluster, sources) rackwatch_replica_rank > 0
+      # The same for all replicas, with the label `explained` if another message covers the fault. A new label would
+      # end an alert, so one that has fired stays as it is.
+      - record: switch:rackwatch_alert:merged
+        expr: >-
+          label_replace(max without (instance, replica, job, alert, rule_file, sources, explained_by, away) (switch:rackwatch_alert:held) and on (cluster, alertname, ciscoEnvMonFanStatusDescr, ciscoEnvMonSupplyStatusDescr, ciscoEnvMonTemperatureStatusDescr, ifName, part, switch, thing) (
+          switch:rackwatch_alert:held{explained_by="maintenance"}
+          or switch:rackwatch_alert:held{explained_by="cause"} unless on (cluster, instance) instance:rackwatch_answers:cut_off
+          or switch:rackwatch_alert:held{explained_by!=""} and on (cluster, job, instance) (instance:rackwatch_replica_rank:speaker or rackwatch_outage_info and on (cluster, outage) ALERTS{alertname="Outage"})
+          or switch:rackwatch_alert:held and on (cluster, away) member:rackwatch_alert:away
+          ) unless on (cluster, alertname, ciscoEnvMonFanStatusDescr, ciscoEnvMonSupplyStatusDescr, ciscoEnvMonTemperatureStatusDescr, ifName, part, switch, thing) ALERTS{alertstate="firing", explained=""}, "explained", "true", "", "")
+          or ignoring (explained) max without (instance, replica, job, alert, rule_file, sources, explained_by, away) (switch:rackwatch_alert:held)
+      # The time zone of rackwatch, also while it is down. See "Times in messages" in ../README.md.
+      - record: switch:rackwatch_utc_offset_seconds:last
+        expr: topk by (cluster) (1, max by (cluster, utc_offset) (rackwatch_utc_offset_seconds)) or on (cluster) switch:rackwatch_utc_offset_seconds:last and on (cluster) up
       # Each `rackwatch_scrapes:*` rule records the maximum of all rackwatch replicas. While scrapes fail, it keeps its last
       # values for five minutes (`:lost`). After that, it repeats them for one evaluation every few minutes (`:down`), so that
       # `keep_firing_for` keeps firing alerts active and `for` prevents new ones. See "Failed scrapes" in ../README.md.
       - record: switch:rackwatch_scrapes:lost
-        expr: group by (cluster) (last_over_time({__name__=~"rackwatch_(build_info|target_up)"}[5m])) unless on (cluster) {__name__=~"rackwatch_(build_info|target_up)"}
+        expr: group by (cluster) (last_over_time({__name__=~"rackwatch_build_info|rackwatch_target_up"}[5m])) unless on (cluster) {__name__=~"rackwatch_build_info|rackwatch_target_up"}
       - record: switch:rackwatch_scrapes:down
-        expr: max by (cluster) (up{exporter="rackwatch"} or up{job="rackwatch"} or up and on (cluster, job, instance) last_over_time(rackwatch_build_info[1d])) == 0 unless on (cluster) (last_over_time(rackwatch_build_info[6m]) or last_over_time(switch:rackwatch_scrapes:down[4m]))
-      - record: rackwatch_scrapes:switch_up
-        expr: max without (instance, replica, job) (switch_up) or rackwatch_scrapes:switch_up and on (cluster) switch:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:switch_up[5m]) and on (cluster) switch:rackwatch_scrapes:down
-      # Faults that `rackwatch accept` has accepted. The last line of an alert excludes them.
-      - record: rackwatch_scrapes:switch_accepted
-        expr: max without (instance, replica, job) (rackwatch_alert_accepted_info) or rackwatch_scrapes:switch_accepted and on (cluster) switch:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:switch_accepted[5m]) and on (cluster) switch:rackwatch_scrapes:down
-      # The time zone of rackwatch, also while it is down. See "Times in messages" in ../README.md.
-      - record: switch:rackwatch_utc_offset_seconds:last
-        expr: topk by (cluster) (1, max by (cluster, utc_offset) (rackwatch_utc_offset_seconds)) or on (cluster) switch:rackwatch_utc_offset_seconds:last and on (cluster) up
+        expr: max by (cluster) (up{exporter="rackwatch"} or up{job="rackwatch"} or up and on (cluster, job, instance) instance:rackwatch_scrapes:success_ratio2m) == 0 unless on (cluster) (last_over_time(rackwatch_build_info[6m]) or last_over_time(switch:rackwatch_scrapes:down[2m30s]))
       # The local time of the next scrape. Prometheus keeps the annotations from the last scrape with a fault, and the
       # next one finds the repair.
       - record: rackwatch_scrapes:switch_period
         expr: max without (instance, replica, job) ((rackwatch_alert_last_seen_timestamp_seconds{rule_file="switch"} + clamp_max(idelta(rackwatch_alert_last_seen_timestamp_seconds{rule_file="switch"}[5m]), 120) or rackwatch_alert_last_seen_timestamp_seconds{rule_file="switch"}) + on (cluster) group_left (utc_offset) switch:rackwatch_utc_offset_seconds:last) or rackwatch_scrapes:switch_period and on (cluster) switch:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:switch_period[5m]) and on (cluster) switch:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:ciscoEnvMonSupplyState
-        expr: max without (instance, replica, job) (ciscoEnvMonSupplyState) or rackwatch_scrapes:ciscoEnvMonSupplyState and on (cluster) switch:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ciscoEnvMonSupplyState[5m]) and on (cluster) switch:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:switch_part_healthy
-        expr: max without (instance, replica, job) (switch_part_healthy) or rackwatch_scrapes:switch_part_healthy and on (cluster) switch:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:switch_part_healthy[5m]) and on (cluster) switch:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:ciscoEnvMonFanState
-        expr: max without (instance, replica, job) (ciscoEnvMonFanState) or rackwatch_scrapes:ciscoEnvMonFanState and on (cluster) switch:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ciscoEnvMonFanState[5m]) and on (cluster) switch:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:ciscoEnvMonTemperatureState
-        expr: max without (instance, replica, job) (ciscoEnvMonTemperatureState) or rackwatch_scrapes:ciscoEnvMonTemperatureState and on (cluster) switch:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ciscoEnvMonTemperatureState[5m]) and on (cluster) switch:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:cswRingRedundant
-        expr: max without (instance, replica, job) (cswRingRedundant) or rackwatch_scrapes:cswRingRedundant and on (cluster) switch:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:cswRingRedundant[5m]) and on (cluster) switch:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:ifOperStatus
-        expr: max without (instance, replica, job) (ifOperStatus) or rackwatch_scrapes:ifOperStatus and on (cluster) switch:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ifOperStatus[5m]) and on (cluster) switch:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:ifAdminStatus
-        expr: max without (instance, replica, job) (ifAdminStatus) or rackwatch_scrapes:ifAdminStatus and on (cluster) switch:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ifAdminStatus[5m]) and on (cluster) switch:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:switch_port_info
-        expr: max without (instance, replica, job) (topk by (cluster, switch, ifName) (1, switch_port_info)) or rackwatch_scrapes:switch_port_info and on (cluster) switch:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:switch_port_info[5m]) and on (cluster) switch:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:dot3StatsDuplexStatus
-        expr: max without (instance, replica, job) (dot3StatsDuplexStatus) or rackwatch_scrapes:dot3StatsDuplexStatus and on (cluster) switch:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:dot3StatsDuplexStatus[5m]) and on (cluster) switch:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:cErrDisableIfStatusCause
-        expr: max without (instance, replica, job) (cErrDisableIfStatusCause) or rackwatch_scrapes:cErrDisableIfStatusCause and on (cluster) switch:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:cErrDisableIfStatusCause[5m]) and on (cluster) switch:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:switch_lag_member_in_sync
-        expr: max without (instance, replica, job) (switch_lag_member_in_sync) or rackwatch_scrapes:switch_lag_member_in_sync and on (cluster) switch:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:switch_lag_member_in_sync[5m]) and on (cluster) switch:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:switch_absent
-        expr: max without (instance, replica, job) (topk by (cluster, switch, ifName) (1, rackwatch_absence_info{ifName!=""} or on (cluster, switch, ifName) last_over_time(rackwatch_absence_info{ifName!=""}[1h]))) or rackwatch_scrapes:switch_absent and on (cluster) switch:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:switch_absent[5m]) and on (cluster) switch:rackwatch_scrapes:down
       - record: rackwatch_scrapes:dot3StatsFCSErrors_rate15m
         expr: max without (instance, replica, job) (rate(dot3StatsFCSErrors[15m]) and dot3StatsFCSErrors) or rackwatch_scrapes:dot3StatsFCSErrors_rate15m and on (cluster) switch:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:dot3StatsFCSErrors_rate15m[5m]) and on (cluster) switch:rackwatch_scrapes:down
+      # Faults that `rackwatch accept` has accepted. The last line of an alert excludes them.
+      - record: rackwatch_scrapes:switch_accepted
+        expr: max without (instance, replica, job) (rackwatch_alert_accepted_info) or rackwatch_scrapes:switch_accepted and on (cluster) switch:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:switch_accepted[5m]) and on (cluster) switch:rackwatch_scrapes:down
       - record: rackwatch_scrapes:ifOutDiscards_rate15m
         expr: max without (instance, replica, job) (rate(ifOutDiscards[15m]) and ifOutDiscards) or rackwatch_scrapes:ifOutDiscards_rate15m and on (cluster) switch:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ifOutDiscards_rate15m[5m]) and on (cluster) switch:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:cable_fault
-        expr: max without (instance, replica, job) (rackwatch_cable_fault) or rackwatch_scrapes:cable_fault and on (cluster) switch:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:cable_fault[5m]) and on (cluster) switch:rackwatch_scrapes:down
       - record: rackwatch_scrapes:switch_neighbor_info
         expr: max without (instance, replica, job) (switch_neighbor_info) or rackwatch_scrapes:switch_neighbor_info and on (cluster) switch:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:switch_neighbor_info[5m]) and on (cluster) switch:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:switch_finding
-        expr: max without (instance, replica, job) (max without (part, state) (rackwatch_finding{state!~"unknown|accepted"})) or rackwatch_scrapes:switch_finding and on (cluster) switch:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:switch_finding[5m]) and on (cluster) switch:rackwatch_scrapes:down
-      # The alerts whose findings an outage reports. They get the label `explained`, unless they have fired without it.
+      # The alerts with PromQL that need no message. They get the label `explained`, unless they have fired without it.
       - record: switch:rackwatch_alert_explained_info:speaker
         expr: >-
           (rackwatch_alert_explained_info{rule_file="switch"}
           or switch:rackwatch_alert_explained_info:speaker unless on (cluster, job, instance) rackwatch_replica_rank > 0) and on (cluster, job, instance) instance:rackwatch_replica_rank:speaker
 
       - alert: SwitchDown
-        expr: >-
-          ((rackwatch_scrapes:switch_up == 0)
-          unless on (cluster, switch) rackwatch_scrapes:switch_accepted{alert="SwitchDown"})
-          * on (cluster, switch) group_left (explained) topk by (cluster, switch) (1, switch:rackwatch_alert_explained_info:speaker{alert="SwitchDown"})
-          unless on (cluster, switch) ALERTS{alertname="SwitchDown", alertstate="firing", explained=""}
-          or ignoring (explained) ((rackwatch_scrapes:switch_up == 0)
-          unless on (cluster, switch) rackwatch_scrapes:switch_accepted{alert="SwitchDown"})
+        expr: switch:rackwatch_alert:merged{alertname="SwitchDown"}
         for: 2m # a busy switch gives SNMP the lowest priority
-        keep_firing_for: 5m
+        keep_firing_for: 3m
         labels: { severity: critical, component: switch }
         annotations:
           summary: Switch {{ $labels.switch }} does not respond
@@ -100,22 +82,10 @@ groups:
             {{ with printf "rackwatch_scrapes:switch_period{alert='SwitchDown', cluster=%q, switch=%q}" $labels.cluster $labels.switch | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
-      # The alerts for supplies, fans and temperature ignore the state 5 (notPresent), which is an empty bay.
-      # Switches without CISCO-ENVMON-MIB only have switch_part_healthy.
       - alert: SwitchSupplyFailed
-        expr: >-
-          ((rackwatch_scrapes:ciscoEnvMonSupplyState > 1 != 5
-          or rackwatch_scrapes:switch_part_healthy{kind="supply"} == 0
-          unless on (cluster, switch) rackwatch_scrapes:ciscoEnvMonSupplyState > 1 != 5)
-          unless on (cluster, switch, part, ciscoEnvMonSupplyStatusDescr) rackwatch_scrapes:switch_accepted{alert="SwitchSupplyFailed"})
-          * on (cluster, switch, part, ciscoEnvMonSupplyStatusDescr) group_left (explained) topk by (cluster, switch, part, ciscoEnvMonSupplyStatusDescr) (1, switch:rackwatch_alert_explained_info:speaker{alert="SwitchSupplyFailed"})
-          unless on (cluster, switch, part, ciscoEnvMonSupplyStatusDescr) ALERTS{alertname="SwitchSupplyFailed", alertstate="firing", explained=""}
-          or ignoring (explained) ((rackwatch_scrapes:ciscoEnvMonSupplyState > 1 != 5
-          or rackwatch_scrapes:switch_part_healthy{kind="supply"} == 0
-          unless on (cluster, switch) rackwatch_scrapes:ciscoEnvMonSupplyState > 1 != 5)
-          unless on (cluster, switch, part, ciscoEnvMonSupplyStatusDescr) rackwatch_scrapes:switch_accepted{alert="SwitchSupplyFailed"})
+        expr: switch:rackwatch_alert:merged{alertname="SwitchSupplyFailed"}
         for: 2m # two readings of the switch
-        keep_firing_for: 5m
+        keep_firing_for: 3m
         labels: { severity: warning, component: switch }
         annotations:
           summary: Power supply {{ or $labels.ciscoEnvMonSupplyStatusDescr $labels.part }} of {{ $labels.switch }} has failed
@@ -135,19 +105,9 @@ groups:
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       - alert: SwitchFanFailed
-        expr: >-
-          ((rackwatch_scrapes:ciscoEnvMonFanState > 1 != 5
-          or rackwatch_scrapes:switch_part_healthy{kind="fan"} == 0
-          unless on (cluster, switch) rackwatch_scrapes:ciscoEnvMonFanState > 1 != 5)
-          unless on (cluster, switch, part, ciscoEnvMonFanStatusDescr) rackwatch_scrapes:switch_accepted{alert="SwitchFanFailed"})
-          * on (cluster, switch, part, ciscoEnvMonFanStatusDescr) group_left (explained) topk by (cluster, switch, part, ciscoEnvMonFanStatusDescr) (1, switch:rackwatch_alert_explained_info:speaker{alert="SwitchFanFailed"})
-          unless on (cluster, switch, part, ciscoEnvMonFanStatusDescr) ALERTS{alertname="SwitchFanFailed", alertstate="firing", explained=""}
-          or ignoring (explained) ((rackwatch_scrapes:ciscoEnvMonFanState > 1 != 5
-          or rackwatch_scrapes:switch_part_healthy{kind="fan"} == 0
-          unless on (cluster, switch) rackwatch_scrapes:ciscoEnvMonFanState > 1 != 5)
-          unless on (cluster, switch, part, ciscoEnvMonFanStatusDescr) rackwatch_scrapes:switch_accepted{alert="SwitchFanFailed"})
+        expr: switch:rackwatch_alert:merged{alertname="SwitchFanFailed"}
         for: 2m # two readings of the switch
-        keep_firing_for: 5m
+        keep_firing_for: 3m
         labels: { severity: warning, component: switch }
         annotations:
           summary: Fan {{ or $labels.ciscoEnvMonFanStatusDescr $labels.part }} of {{ $labels.switch }} has failed
@@ -167,19 +127,9 @@ groups:
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       - alert: SwitchTooWarm
-        expr: >-
-          ((rackwatch_scrapes:ciscoEnvMonTemperatureState > 1 != 5
-          or rackwatch_scrapes:switch_part_healthy{kind="temperature"} == 0
-          unless on (cluster, switch) rackwatch_scrapes:ciscoEnvMonTemperatureState > 1 != 5)
-          unless on (cluster, switch, part, ciscoEnvMonTemperatureStatusDescr) rackwatch_scrapes:switch_accepted{alert="SwitchTooWarm"})
-          * on (cluster, switch, part, ciscoEnvMonTemperatureStatusDescr) group_left (explained) topk by (cluster, switch, part, ciscoEnvMonTemperatureStatusDescr) (1, switch:rackwatch_alert_explained_info:speaker{alert="SwitchTooWarm"})
-          unless on (cluster, switch, part, ciscoEnvMonTemperatureStatusDescr) ALERTS{alertname="SwitchTooWarm", alertstate="firing", explained=""}
-          or ignoring (explained) ((rackwatch_scrapes:ciscoEnvMonTemperatureState > 1 != 5
-          or rackwatch_scrapes:switch_part_healthy{kind="temperature"} == 0
-          unless on (cluster, switch) rackwatch_scrapes:ciscoEnvMonTemperatureState > 1 != 5)
-          unless on (cluster, switch, part, ciscoEnvMonTemperatureStatusDescr) rackwatch_scrapes:switch_accepted{alert="SwitchTooWarm"})
+        expr: switch:rackwatch_alert:merged{alertname="SwitchTooWarm"}
         for: 5m # a person may block the air inlet briefly
-        keep_firing_for: 5m
+        keep_firing_for: 3m
         labels: { severity: warning, component: switch }
         annotations:
           summary: "{{ $labels.switch }} is too warm"
@@ -199,17 +149,10 @@ groups:
             {{ with printf "rackwatch_scrapes:switch_period{alert='SwitchTooWarm', cluster=%q, switch=%q, part=%q, ciscoEnvMonTemperatureStatusDescr=%q}" $labels.cluster $labels.switch $labels.part $labels.ciscoEnvMonTemperatureStatusDescr | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
-      # Only stacks of two or more switches have this series.
       - alert: SwitchStackRingOpen
-        expr: >-
-          ((rackwatch_scrapes:cswRingRedundant == 2)
-          unless on (cluster, switch) rackwatch_scrapes:switch_accepted{alert="SwitchStackRingOpen"})
-          * on (cluster, switch) group_left (explained) topk by (cluster, switch) (1, switch:rackwatch_alert_explained_info:speaker{alert="SwitchStackRingOpen"})
-          unless on (cluster, switch) ALERTS{alertname="SwitchStackRingOpen", alertstate="firing", explained=""}
-          or ignoring (explained) ((rackwatch_scrapes:cswRingRedundant == 2)
-          unless on (cluster, switch) rackwatch_scrapes:switch_accepted{alert="SwitchStackRingOpen"})
+        expr: switch:rackwatch_alert:merged{alertname="SwitchStackRingOpen"}
         for: 5m # ignores the restart of a switch in the stack
-        keep_firing_for: 5m
+        keep_firing_for: 3m
         labels: { severity: warning, component: switch }
         annotations:
           summary: The ring of the stack {{ $labels.switch }} is open
@@ -228,19 +171,10 @@ groups:
             {{ with printf "rackwatch_scrapes:switch_period{alert='SwitchStackRingOpen', cluster=%q, switch=%q}" $labels.cluster $labels.switch | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
-      # A port that never had a link during the last week counts as unused, and is ignored.
       - alert: SwitchPortDown
-        expr: >-
-          (((rackwatch_scrapes:ifOperStatus != 1 and on (cluster, switch, ifName) rackwatch_scrapes:ifAdminStatus == 1 and on (cluster, switch, ifName) min_over_time(ifOperStatus[7d]) == 1)
-          * on (cluster, switch, ifName) group_left (role) rackwatch_scrapes:switch_port_info)
-          unless on (cluster, switch, ifName) rackwatch_scrapes:switch_accepted{alert="SwitchPortDown"})
-          * on (cluster, switch, ifName) group_left (explained) topk by (cluster, switch, ifName) (1, switch:rackwatch_alert_explained_info:speaker{alert="SwitchPortDown"})
-          unless on (cluster, switch, ifName) ALERTS{alertname="SwitchPortDown", alertstate="firing", explained=""}
-          or ignoring (explained) (((rackwatch_scrapes:ifOperStatus != 1 and on (cluster, switch, ifName) rackwatch_scrapes:ifAdminStatus == 1 and on (cluster, switch, ifName) min_over_time(ifOperStatus[7d]) == 1)
-          * on (cluster, switch, ifName) group_left (role) rackwatch_scrapes:switch_port_info)
-          unless on (cluster, switch, ifName) rackwatch_scrapes:switch_accepted{alert="SwitchPortDown"})
+        expr: switch:rackwatch_alert:merged{alertname="SwitchPortDown"}
         for: 2m # ignores a port reset by the device at the other end
-        keep_firing_for: 5m
+        keep_firing_for: 3m
         labels: { severity: warning, component: switch }
         annotations:
           summary: Port {{ $labels.ifName }} of {{ $labels.switch }} ({{ $labels.ifAlias }}) has no link
@@ -260,15 +194,9 @@ groups:
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       - alert: SwitchHalfDuplex
-        expr: >-
-          ((rackwatch_scrapes:dot3StatsDuplexStatus == 2 and on (cluster, switch, ifName) rackwatch_scrapes:ifOperStatus == 1)
-          unless on (cluster, switch, ifName) rackwatch_scrapes:switch_accepted{alert="SwitchHalfDuplex"})
-          * on (cluster, switch, ifName) group_left (explained) topk by (cluster, switch, ifName) (1, switch:rackwatch_alert_explained_info:speaker{alert="SwitchHalfDuplex"})
-          unless on (cluster, switch, ifName) ALERTS{alertname="SwitchHalfDuplex", alertstate="firing", explained=""}
-          or ignoring (explained) ((rackwatch_scrapes:dot3StatsDuplexStatus == 2 and on (cluster, switch, ifName) rackwatch_scrapes:ifOperStatus == 1)
-          unless on (cluster, switch, ifName) rackwatch_scrapes:switch_accepted{alert="SwitchHalfDuplex"})
+        expr: switch:rackwatch_alert:merged{alertname="SwitchHalfDuplex"}
         for: 15m # a BMC may change the duplex mode while its server starts
-        keep_firing_for: 5m
+        keep_firing_for: 3m
         labels: { severity: warning, component: switch }
         annotations:
           summary: "{{ $labels.ifName }} of {{ $labels.switch }} uses half duplex"
@@ -287,17 +215,10 @@ groups:
             {{ with printf "rackwatch_scrapes:switch_period{alert='SwitchHalfDuplex', cluster=%q, switch=%q, ifName=%q}" $labels.cluster $labels.switch $labels.ifName | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
-      # The series exists while the port is disabled.
       - alert: SwitchPortErrDisabled
-        expr: >-
-          ((rackwatch_scrapes:cErrDisableIfStatusCause > 0)
-          unless on (cluster, switch, ifName) rackwatch_scrapes:switch_accepted{alert="SwitchPortErrDisabled"})
-          * on (cluster, switch, ifName) group_left (explained) topk by (cluster, switch, ifName) (1, switch:rackwatch_alert_explained_info:speaker{alert="SwitchPortErrDisabled"})
-          unless on (cluster, switch, ifName) ALERTS{alertname="SwitchPortErrDisabled", alertstate="firing", explained=""}
-          or ignoring (explained) ((rackwatch_scrapes:cErrDisableIfStatusCause > 0)
-          unless on (cluster, switch, ifName) rackwatch_scrapes:switch_accepted{alert="SwitchPortErrDisabled"})
+        expr: switch:rackwatch_alert:merged{alertname="SwitchPortErrDisabled"}
         for: 2m # two readings of the switch
-        keep_firing_for: 5m
+        keep_firing_for: 3m
         labels: { severity: warning, component: switch }
         annotations:
           summary: "{{ $labels.switch }} has disabled {{ $labels.ifName }}"
@@ -316,20 +237,10 @@ groups:
             {{ with printf "rackwatch_scrapes:switch_period{alert='SwitchPortErrDisabled', cluster=%q, switch=%q, ifName=%q}" $labels.cluster $labels.switch $labels.ifName | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
-      # Ignores ports without a link: either the server is off, or LinkDown fires. While a server starts, its port
-      # has a link but is not in the bundle.
       - alert: SwitchLagLegMissing
-        expr: >-
-          ((((rackwatch_scrapes:switch_lag_member_in_sync == 0) * on (cluster, switch, ifName) group_left (absent) rackwatch_scrapes:switch_absent or ignoring (absent) rackwatch_scrapes:switch_lag_member_in_sync == 0)
-          and on (cluster, switch, ifName) rackwatch_scrapes:ifOperStatus == 1)
-          unless on (cluster, switch, ifName) rackwatch_scrapes:switch_accepted{alert="SwitchLagLegMissing"})
-          * on (cluster, switch, ifName) group_left (explained) topk by (cluster, switch, ifName) (1, switch:rackwatch_alert_explained_info:speaker{alert="SwitchLagLegMissing"})
-          unless on (cluster, switch, ifName) ALERTS{alertname="SwitchLagLegMissing", alertstate="firing", explained=""}
-          or ignoring (explained) ((((rackwatch_scrapes:switch_lag_member_in_sync == 0) * on (cluster, switch, ifName) group_left (absent) rackwatch_scrapes:switch_absent or ignoring (absent) rackwatch_scrapes:switch_lag_member_in_sync == 0)
-          and on (cluster, switch, ifName) rackwatch_scrapes:ifOperStatus == 1)
-          unless on (cluster, switch, ifName) rackwatch_scrapes:switch_accepted{alert="SwitchLagLegMissing"})
+        expr: switch:rackwatch_alert:merged{alertname="SwitchLagLegMissing"}
         for: 15m # longer than the start of a server
-        keep_firing_for: 5m
+        keep_firing_for: 3m
         labels: { severity: warning, component: switch, maintenance: expected }
         annotations:
           summary: Port {{ $labels.ifName }} of {{ $labels.switch }} is not active in its bundle
@@ -350,13 +261,21 @@ groups:
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       - alert: SwitchFcsErrors
-        expr: rackwatch_scrapes:dot3StatsFCSErrors_rate15m > 1 / 60
+        expr: >-
+          ((rackwatch_scrapes:dot3StatsFCSErrors_rate15m > 1 / 60)
+          unless on (cluster, switch, ifName) rackwatch_scrapes:switch_accepted{alert="SwitchFcsErrors"})
+          * on (cluster, switch, ifName) group_left (explained) topk by (cluster, switch, ifName) (1, switch:rackwatch_alert_explained_info:speaker{alert="SwitchFcsErrors"})
+          unless on (cluster, switch, ifName) ALERTS{alertname="SwitchFcsErrors", alertstate="firing", explained=""}
+          or ignoring (explained) ((rackwatch_scrapes:dot3StatsFCSErrors_rate15m > 1 / 60)
+          unless on (cluster, switch, ifName) rackwatch_scrapes:switch_accepted{alert="SwitchFcsErrors"})
         for: 15m # plugging in a cable damages some frames
         keep_firing_for: 5m
         labels: { severity: warning, component: switch }
         annotations:
           summary: Port {{ $labels.ifName }} of {{ $labels.switch }} receives damaged frames
           description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='SwitchFcsErrors', cluster=%q, switch=%q, ifName=%q})" $labels.cluster $labels.switch $labels.ifName | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             More than one frame a minute from {{ or $labels.ifAlias "the other end" }} has a wrong checksum and must be sent
             again. The cause is the cable, a connector or a transceiver. Replace the cable first.
           runbook_url: /runbooks/SwitchFcsErrors.md
@@ -383,17 +302,10 @@ groups:
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
           last_seen_local: '{{ range printf "time() + switch:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
 
-      # The switch is read once a minute and the member at each scrape, so they can disagree briefly after a change.
       - alert: SwitchCableWrong
-        expr: >-
-          ((rackwatch_scrapes:cable_fault == 1)
-          unless on (cluster, switch, ifName) rackwatch_scrapes:switch_accepted{alert="SwitchCableWrong"})
-          * on (cluster, switch, ifName) group_left (explained) topk by (cluster, switch, ifName) (1, switch:rackwatch_alert_explained_info:speaker{alert="SwitchCableWrong"})
-          unless on (cluster, switch, ifName) ALERTS{alertname="SwitchCableWrong", alertstate="firing", explained=""}
-          or ignoring (explained) ((rackwatch_scrapes:cable_fault == 1)
-          unless on (cluster, switch, ifName) rackwatch_scrapes:switch_accepted{alert="SwitchCableWrong"})
+        expr: switch:rackwatch_alert:merged{alertname="SwitchCableWrong"}
         for: 5m # someone may be moving cables
-        keep_firing_for: 5m
+        keep_firing_for: 3m
         labels: { severity: warning, component: switch }
         annotations:
           summary: "{{ $labels.ifName }} of {{ $labels.switch }} and {{ $labels.member }} disagree about their cable"
@@ -439,13 +351,9 @@ groups:
           last_seen_local: '{{ range printf "time() + switch:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
 
       - alert: SwitchLightOutOfRange
-        expr: >-
-          (rackwatch_scrapes:switch_finding{check="SwitchLightOutOfRange"} == 1)
-          * on (cluster, thing) group_left (explained) topk by (cluster, thing) (1, switch:rackwatch_alert_explained_info:speaker{alert="SwitchLightOutOfRange"})
-          unless on (cluster, thing) ALERTS{alertname="SwitchLightOutOfRange", alertstate="firing", explained=""}
-          or ignoring (explained) (rackwatch_scrapes:switch_finding{check="SwitchLightOutOfRange"} == 1)
+        expr: switch:rackwatch_alert:merged{alertname="SwitchLightOutOfRange"}
         for: 15m # a person cleans or moves the fibre
-        keep_firing_for: 5m
+        keep_firing_for: 3m
         labels: { severity: warning, component: switch, absent: "{{ $labels.member }}", scope: member }
         annotations:
           summary: The received light of {{ reReplaceAll "(^| )default/" "$1" $labels.name }} is outside of the limits of its transceiver
@@ -465,13 +373,9 @@ groups:
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       - alert: SwitchTransceiverFailing
-        expr: >-
-          (rackwatch_scrapes:switch_finding{check="SwitchTransceiverFailing"} == 1)
-          * on (cluster, thing) group_left (explained) topk by (cluster, thing) (1, switch:rackwatch_alert_explained_info:speaker{alert="SwitchTransceiverFailing"})
-          unless on (cluster, thing) ALERTS{alertname="SwitchTransceiverFailing", alertstate="firing", explained=""}
-          or ignoring (explained) (rackwatch_scrapes:switch_finding{check="SwitchTransceiverFailing"} == 1)
+        expr: switch:rackwatch_alert:merged{alertname="SwitchTransceiverFailing"}
         for: 15m # a laser warms up after the start
-        keep_firing_for: 5m
+        keep_firing_for: 3m
         labels: { severity: warning, component: switch, absent: "{{ $labels.member }}", scope: member }
         annotations:
           summary: The transceiver in {{ reReplaceAll "(^| )default/" "$1" $labels.name }} works outside of its limits
@@ -489,3 +393,11 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:switch_period{alert='SwitchTransceiverFailing', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+  - name: switch-traffic
+    rules:
+      # rackwatch reads a switch every one to two minutes, and the window must contain three reads. At a
+      # scrape interval of 15 s, its samples span exactly eight reads.
+      - record: role:switch_receive_bytes:rate8m
+        expr: sum by (cluster, role) (max by (cluster, switch, ifName) (rate(ifHCInOctets[8m15s])) * on (cluster, switch, ifName) group_left (role) max by (cluster, switch, ifName, role) (switch_port_info))
+      - record: role:switch_transmit_bytes:rate8m
+        expr: sum by (cluster, role) (max by (cluster, switch, ifName) (rate(ifHCOutOctets[8m15s])) * on (cluster, switch, ifName) group_left (role) max by (cluster, switch, ifName, role) (switch_port_info))

@@ -30,48 +30,6 @@ tests:
         eval_time: 52m # in maintenance
         exp_samples: [{ value: 1, labels: '{component="services", project="web", proxy="www", severity="critical"}' }]
 
-  # One of two load balancers that have nothing to do with each other.
-  - name: HaproxyNoServers
-    interval: 1m
-    input_series:
-      - series: 'haproxy_backend_status{project="web",proxy="www",name="office",member="abydos",state="DOWN"}'
-        values: '0x10'
-      - series: 'haproxy_backend_status{project="web",proxy="www",name="public",member="langara",state="DOWN"}'
-        values: '1x10'
-      - series: 'rackwatch_finding{check="HaproxyNoServers",part="services",thing="backend.web/www of public",name="web/www of public",state="broken"}'
-        values: '1x10'
-      - series: 'rackwatch_finding{check="HaproxyNoServers",part="services",thing="backend.blog",name="blog",state="broken"}'
-        values: '1x10'
-    promql_expr_test:
-      - expr: *HaproxyNoServers
-        eval_time: 5m
-        exp_samples:
-          - { value: 1, labels: '{component="services", project="web", proxy="www", severity="critical"}' }
-          - { value: 1, labels: '{component="services", proxy="blog", severity="critical"}' }
-
-  - name: HaproxyDown
-    interval: 1m
-    input_series:
-      - series: 'haproxy_up{project="web",name="haproxy1",member="abydos"}'
-        values: '1x9 0x6 1x10 0x7'
-      - series: 'haproxy_up{project="web",name="haproxy2",member="langara"}'
-        values: '1x35'
-      - series: 'rackwatch_member_maintenance{member="abydos"}'
-        values: '0x27 1x7'
-    promql_expr_test:
-      - expr: &HaproxyDown sum without (alertname, alertstate) (ALERTS{alertname="HaproxyDown", alertstate="firing"})
-        eval_time: 9m # silent
-        exp_samples: []
-      - expr: *HaproxyDown
-        eval_time: 14m # fires
-        exp_samples: [{ value: 1, labels: '{absent="abydos", component="services", member="abydos", name="haproxy1", project="web", scope="member", severity="warning"}' }]
-      - expr: *HaproxyDown
-        eval_time: 27m # recovers
-        exp_samples: []
-      - expr: *HaproxyDown
-        eval_time: 32m # in maintenance
-        exp_samples: [{ value: 1, labels: '{absent="abydos", component="services", member="abydos", name="haproxy1", project="web", scope="member", severity="warning"}' }]
-
   - name: HaproxyServerDown
     interval: 1m
     input_series:
@@ -81,10 +39,6 @@ tests:
         values: '0x65'
       - series: 'haproxy_backend_agg_server_status{project="web",proxy="www",name="haproxy1",member="abydos",state="MAINT"}'
         values: '2x65'
-      - series: 'rackwatch_backend_servers_down{project="web",proxy="www",member="abydos"}'
-        values: '0x9 1x14 0x19 1x20'
-      - series: 'rackwatch_backend_servers_down{project="web",proxy="www",member="langara"}'
-        values: '0x65'
       - series: 'rackwatch_member_maintenance{member="abydos"}'
         values: '0x44 1x20'
     promql_expr_test:
@@ -93,13 +47,13 @@ tests:
         exp_samples: []
       - expr: *HaproxyServerDown
         eval_time: 18m # fires
-        exp_samples: [{ value: 1, labels: '{absent="abydos", component="services", maintenance="expected", member="abydos", project="web", proxy="www", severity="warning"}' }]
+        exp_samples: [{ value: 1, labels: '{component="services", maintenance="expected", project="web", proxy="www", severity="warning"}' }]
       - expr: *HaproxyServerDown
         eval_time: 40m # recovers
         exp_samples: []
       - expr: *HaproxyServerDown
         eval_time: 55m # in maintenance
-        exp_samples: [{ value: 1, labels: '{absent="abydos", component="services", maintenance="expected", member="abydos", project="web", proxy="www", severity="warning"}' }]
+        exp_samples: [{ value: 1, labels: '{component="services", maintenance="expected", project="web", proxy="www", severity="warning"}' }]
 
   - name: HaproxyErrors
     interval: 1m
@@ -188,26 +142,3 @@ tests:
       - expr: *HaproxySessionsNearLimit
         eval_time: 8m
         exp_samples: [{ value: 1, labels: '{component="services", name="haproxy1", severity="warning"}' }]
-
-  - name: HaproxyReloadFailed
-    interval: 1m
-    input_series:
-      - series: 'haproxy_failed_reloads{project="web",name="haproxy1",member="abydos"}'
-        values: '0x9 1x8 0x10 1x9'
-      - series: 'haproxy_failed_reloads{project="web",name="haproxy2",member="langara"}'
-        values: '0x38'
-      - series: 'rackwatch_member_maintenance{member="abydos"}'
-        values: '0x28 1x10'
-    promql_expr_test:
-      - expr: &HaproxyReloadFailed sum without (alertname, alertstate) (ALERTS{alertname="HaproxyReloadFailed", alertstate="firing"})
-        eval_time: 9m # silent
-        exp_samples: []
-      - expr: *HaproxyReloadFailed
-        eval_time: 14m # fires
-        exp_samples: [{ value: 1, labels: '{component="services", member="abydos", name="haproxy1", project="web", severity="warning"}' }]
-      - expr: *HaproxyReloadFailed
-        eval_time: 30m # recovers
-        exp_samples: []
-      - expr: *HaproxyReloadFailed
-        eval_time: 36m # in maintenance
-        exp_samples: [{ value: 1, labels: '{component="services", member="abydos", name="haproxy1", project="web", severity="warning"}' }]

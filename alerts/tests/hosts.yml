@@ -38,7 +38,7 @@ tests:
       - series: 'node_filesystem_size_bytes{member="abydos",device="/dev/sda2",fstype="ext4",mountpoint="/"}'
         values: '100x90'
       # The finding of the same fault adds no second alert.
-      - series: 'rackwatch_finding{check="HostDiskNearlyFull",member="abydos",name="/ of abydos",thing="disk.abydos./",state="degraded"}'
+      - series: 'rackwatch_alert{alert="HostDiskNearlyFull",rule_file="hosts",mountpoint="/",check="HostDiskNearlyFull",member="abydos",name="/ of abydos",thing="disk.abydos./"}'
         values: '_x10 1x20 stale _x29 1x30'
       - series: 'rackwatch_member_maintenance{member="abydos"}'
         values: '0x59 1x31'

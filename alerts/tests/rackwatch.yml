@@ -117,29 +117,6 @@ tests:
         eval_time: 40m # in maintenance
         exp_samples: [{ value: 1, labels: '{component="rackwatch", instance="a:9947", severity="warning"}' }]
 
-  - name: RackwatchCollectorFailing
-    interval: 1m
-    input_series:
-      - series: 'rackwatch_collector_success{instance="a:9947",source="ceph",target="cluster",collector="pools"}'
-        values: '1x9 0x15 1x12 0x15 1x4'
-      - series: 'rackwatch_target_up{instance="a:9947",source="ceph",target="cluster"}'
-        values: '1x59'
-      - series: 'rackwatch_member_maintenance{member="abydos"}'
-        values: '0x38 1x20'
-    promql_expr_test:
-      - expr: &RackwatchCollectorFailing sum without (alertname, alertstate) (ALERTS{alertname="RackwatchCollectorFailing", alertstate="firing"})
-        eval_time: 19m # silent
-        exp_samples: []
-      - expr: *RackwatchCollectorFailing
-        eval_time: 21m # fires
-        exp_samples: [{ value: 1, labels: '{collector="pools", component="rackwatch", maintenance="expected", severity="warning", source="ceph", target="cluster"}' }]
-      - expr: *RackwatchCollectorFailing
-        eval_time: 33m # recovers
-        exp_samples: []
-      - expr: *RackwatchCollectorFailing
-        eval_time: 50m # in maintenance
-        exp_samples: [{ value: 1, labels: '{collector="pools", component="rackwatch", maintenance="expected", severity="warning", source="ceph", target="cluster"}' }]
-
   - name: RackwatchSeriesRepeated
     interval: 1m
     input_series:
@@ -257,29 +234,6 @@ tests:
         eval_time: 85m # in maintenance
         exp_samples: [{ value: 1, labels: '{component="rackwatch", instance="a:9947", severity="warning"}' }]
 
-  - name: RackwatchStateNotSaved
-    interval: 1m
-    input_series:
-      - series: 'rackwatch_expectations_saved{instance="a:9947"}'
-        values: '1x9 0x15 1x15 0x20'
-      - series: 'rackwatch_expectations_saved{instance="b:9947"}'
-        values: '1x60'
-      - series: 'rackwatch_member_maintenance{member="abydos"}'
-        values: '0x39 1x21'
-    promql_expr_test:
-      - expr: &RackwatchStateNotSaved sum without (alertname, alertstate) (ALERTS{alertname="RackwatchStateNotSaved", alertstate="firing"})
-        eval_time: 19m # silent
-        exp_samples: []
-      - expr: *RackwatchStateNotSaved
-        eval_time: 21m # fires
-        exp_samples: [{ value: 1, labels: '{component="rackwatch", instance="a:9947", severity="warning"}' }]
-      - expr: *RackwatchStateNotSaved
-        eval_time: 33m # recovers
-        exp_samples: []
-      - expr: *RackwatchStateNotSaved
-        eval_time: 55m # in maintenance
-        exp_samples: [{ value: 1, labels: '{component="rackwatch", instance="a:9947", severity="warning"}' }]
-
   - name: RackwatchInsightFailing
     interval: 1m
     input_series:
@@ -300,176 +254,6 @@ tests:
       - expr: *RackwatchInsightFailing
         eval_time: 50m # in maintenance
         exp_samples: [{ value: 1, labels: '{component="rackwatch", insight="routes", severity="warning"}' }]
-
-  - name: ClusterSilent
-    interval: 1m
-    input_series:
-      - series: 'rackwatch_target_up{source="lxd",target="cluster"}'
-        values: '1x9 0x8 1x14 0x8 1x4'
-      - series: 'rackwatch_target_up{source="lxd",target="abydos"}'
-        values: '0x47'
-      - series: 'rackwatch_member_maintenance{member="abydos"}'
-        values: '0x33 1x13'
-    promql_expr_test:
-      - expr: &ClusterSilent sum without (alertname, alertstate) (ALERTS{alertname="ClusterSilent", alertstate="firing"})
-        eval_time: 12m # silent
-        exp_samples: []
-      - expr: *ClusterSilent
-        eval_time: 14m # fires
-        exp_samples: [{ value: 1, labels: '{component="lxd", severity="critical", source="lxd"}' }]
-      - expr: *ClusterSilent
-        eval_time: 28m # recovers
-        exp_samples: []
-      - expr: *ClusterSilent
-        eval_time: 38m # in maintenance
-        exp_samples: [{ value: 1, labels: '{component="lxd", severity="critical", source="lxd"}' }]
-
-  - name: MemberSilent
-    interval: 1m
-    input_series:
-      - series: 'rackwatch_target_up{source="lxd",target="abydos"}'
-        values: '1x9 0x10 1x12 0x10 1x4'
-      - series: 'rackwatch_target_up{source="lxd",target="langara"}'
-        values: '1x49'
-      - series: 'rackwatch_target_up{source="lxd",target="instances"}'
-        values: '0x49'
-      - series: 'rackwatch_member_maintenance{member="abydos"}'
-        values: '0x33 1x15'
-    promql_expr_test:
-      - expr: &MemberSilent sum without (alertname, alertstate) (ALERTS{alertname="MemberSilent", alertstate="firing"})
-        eval_time: 14m # silent
-        exp_samples: []
-      - expr: *MemberSilent
-        eval_time: 16m # fires
-        exp_samples: [{ value: 1, labels: '{absent="abydos", component="lxd", member="abydos", scope="member", severity="warning"}' }]
-      - expr: *MemberSilent
-        eval_time: 28m # recovers
-        exp_samples: []
-      - expr: *MemberSilent
-        eval_time: 40m # in maintenance
-        exp_samples: [{ value: 1, labels: '{absent="abydos", component="lxd", member="abydos", scope="member", severity="warning"}' }]
-
-  - name: CephSilent
-    interval: 1m
-    input_series:
-      - series: 'rackwatch_target_up{source="ceph",target="cluster"}'
-        values: '1x9 0x8 1x14 0x8 1x4'
-      # managers that hang, while the monitors answer
-      - series: 'rackwatch_target_up{source="ceph",target="cluster",cluster="hung"}'
-        values: '0x46'
-      - series: 'rackwatch_ceph_mons_reachable{cluster="hung"}'
-        values: '3x46'
-      - series: 'rackwatch_member_maintenance{member="abydos"}'
-        values: '0x33 1x13'
-    promql_expr_test:
-      - expr: &CephSilent sum without (alertname, alertstate) (ALERTS{alertname="CephSilent", alertstate="firing"})
-        eval_time: 12m # silent
-        exp_samples: []
-      - expr: *CephSilent
-        eval_time: 14m # fires
-        exp_samples: [{ value: 1, labels: '{component="ceph", severity="critical", source="ceph"}' }]
-      - expr: *CephSilent
-        eval_time: 32m # recovers
-        exp_samples: []
-      - expr: *CephSilent
-        eval_time: 38m # in maintenance
-        exp_samples: [{ value: 1, labels: '{component="ceph", severity="critical", source="ceph"}' }]
-
-  - name: OvnSilent
-    interval: 1m
-    input_series:
-      - series: 'rackwatch_target_up{source="ovn",target="ovn"}'
-        values: '1x9 0x8 1x14 0x8 1x4'
-      - series: 'rackwatch_target_up{source="ovn",target="abydos"}'
-        values: '1x46'
-      - series: 'rackwatch_member_maintenance{member="abydos"}'
-        values: '0x33 1x13'
-    promql_expr_test:
-      - expr: &OvnSilent sum without (alertname, alertstate) (ALERTS{alertname="OvnSilent", alertstate="firing"})
-        eval_time: 12m # silent
-        exp_samples: []
-      - expr: *OvnSilent
-        eval_time: 14m # fires
-        exp_samples: [{ value: 1, labels: '{component="ovn", severity="critical", source="ovn"}' }]
-      - expr: *OvnSilent
-        eval_time: 32m # recovers
-        exp_samples: []
-      - expr: *OvnSilent
-        eval_time: 38m # in maintenance
-        exp_samples: [{ value: 1, labels: '{component="ovn", severity="critical", source="ovn"}' }]
-
-  - name: OvnVswitchSilent
-    interval: 1m
-    input_series:
-      - series: 'rackwatch_target_up{source="ovn",target="abydos"}'
-        values: '1x9 0x10 1x12 0x10 1x4'
-      - series: 'rackwatch_target_up{source="ovn",target="langara"}'
-        values: '1x49'
-      - series: 'rackwatch_target_up{source="ovn",target="ovn"}'
-        values: '0x49'
-      - series: 'rackwatch_member_maintenance{member="abydos"}'
-        values: '0x33 1x15'
-    promql_expr_test:
-      - expr: &OvnVswitchSilent sum without (alertname, alertstate) (ALERTS{alertname="OvnVswitchSilent", alertstate="firing"})
-        eval_time: 14m # silent
-        exp_samples: []
-      - expr: *OvnVswitchSilent
-        eval_time: 16m # fires
-        exp_samples: [{ value: 1, labels: '{absent="abydos", component="ovn", member="abydos", scope="member", severity="warning"}' }]
-      - expr: *OvnVswitchSilent
-        eval_time: 28m # recovers
-        exp_samples: []
-      - expr: *OvnVswitchSilent
-        eval_time: 40m # in maintenance
-        exp_samples: [{ value: 1, labels: '{absent="abydos", component="ovn", member="abydos", scope="member", severity="warning"}' }]
-
-  - name: FrrAllRoutersSilent
-    interval: 1m
-    input_series:
-      - series: 'rackwatch_target_up{source="frr",target="frr1"}'
-        values: '1x9 0x7 1x12 0x7 1x4'
-      - series: 'rackwatch_target_up{source="frr",target="frr2"}'
-        values: '0x43'
-      - series: 'rackwatch_member_maintenance{member="abydos"}'
-        values: '0x30 1x12'
-    promql_expr_test:
-      - expr: &FrrAllRoutersSilent sum without (alertname, alertstate) (ALERTS{alertname="FrrAllRoutersSilent", alertstate="firing"})
-        eval_time: 11m # silent
-        exp_samples: []
-      - expr: *FrrAllRoutersSilent
-        eval_time: 13m # fires
-        exp_samples: [{ value: 1, labels: '{component="frr", severity="critical", source="frr"}' }]
-      - expr: *FrrAllRoutersSilent
-        eval_time: 29m # recovers
-        exp_samples: []
-      - expr: *FrrAllRoutersSilent
-        eval_time: 34m # in maintenance
-        exp_samples: [{ value: 1, labels: '{component="frr", severity="critical", source="frr"}' }]
-
-  - name: FrrRouterSilent
-    interval: 1m
-    input_series:
-      - series: 'rackwatch_target_up{source="frr",target="frr1"}'
-        values: '1x9 0x10 1x12 0x10 1x4'
-      - series: 'rackwatch_target_up{source="frr",target="frr2"}'
-        values: '1x49'
-      - series: 'rackwatch_absence_info{absent="abydos",target="frr1"}'
-        values: '1x50'
-      - series: 'rackwatch_member_maintenance{member="abydos"}'
-        values: '0x33 1x15'
-    promql_expr_test:
-      - expr: &FrrRouterSilent sum without (alertname, alertstate) (ALERTS{alertname="FrrRouterSilent", alertstate="firing"})
-        eval_time: 14m # silent
-        exp_samples: []
-      - expr: *FrrRouterSilent
-        eval_time: 16m # fires
-        exp_samples: [{ value: 1, labels: '{absent="abydos", component="frr", maintenance="expected", severity="warning", target="frr1"}' }]
-      - expr: *FrrRouterSilent
-        eval_time: 28m # recovers
-        exp_samples: []
-      - expr: *FrrRouterSilent
-        eval_time: 40m # in maintenance
-        exp_samples: [{ value: 1, labels: '{absent="abydos", component="frr", maintenance="expected", severity="warning", target="frr1"}' }]
 
   - name: BmcSilent
     interval: 1m
@@ -541,56 +325,6 @@ tests:
         eval_time: 85m # in maintenance
         exp_samples: [{ value: 1, labels: '{component="rackwatch", integration="email", severity="critical"}' }]
 
-  - name: ExpectedMissing
-    interval: 1m
-    input_series:
-      - series: 'rackwatch_expected_missing{source="ovn",target="ovn",kind="chassis",name="c1",member="abydos"}'
-        values: '_x9 1x20 _x20 1x30'
-      # found among the instances, and stopped
-      - series: 'rackwatch_expected_missing{source="unbound",kind="target",name="dns1"}'
-        values: '_x9 1x20 _x50'
-      - series: 'rackwatch_member_maintenance{member="abydos"}'
-        values: '0x55 1x25'
-    promql_expr_test:
-      # If a label of the rule is empty in an alert, ALERTS has its template instead. Alertmanager gets no such label.
-      - expr: &ExpectedMissing sum without (alertname, alertstate) (label_replace(ALERTS{alertname="ExpectedMissing", alertstate="firing"}, "absent", "", "absent", "[{].*"))
-        eval_time: 20m # silent
-        exp_samples: []
-      - expr: *ExpectedMissing
-        eval_time: 26m # fires
-        exp_samples:
-          - { value: 1, labels: '{absent="abydos", component="rackwatch", kind="chassis", member="abydos", name="c1", scope="member", severity="warning", source="ovn", target="ovn"}' }
-          - { value: 1, labels: '{component="rackwatch", kind="target", maintenance="expected", name="dns1", scope="member", severity="warning", source="unbound"}' }
-      - expr: *ExpectedMissing
-        eval_time: 45m # recovers
-        exp_samples: []
-      - expr: *ExpectedMissing
-        eval_time: 70m # in maintenance
-        exp_samples: [{ value: 1, labels: '{absent="abydos", component="rackwatch", kind="chassis", member="abydos", name="c1", scope="member", severity="warning", source="ovn", target="ovn"}' }]
-
-  - name: TargetSilent
-    interval: 1m
-    input_series:
-      - series: 'rackwatch_target_up{source="lxd",target="instances"}'
-        values: '1x9 0x20 1x29 0x30'
-      - series: 'rackwatch_target_up{source="lxd",target="cluster"}'
-        values: '1x90'
-      - series: 'rackwatch_member_maintenance{member="abydos"}'
-        values: '0x59 1x31'
-    promql_expr_test:
-      - expr: &TargetSilent sum without (alertname, alertstate) (ALERTS{alertname="TargetSilent", alertstate="firing"})
-        eval_time: 9m # silent
-        exp_samples: []
-      - expr: *TargetSilent
-        eval_time: 16m # fires
-        exp_samples: [{ value: 1, labels: '{component="rackwatch", severity="warning", source="lxd", target="instances"}' }]
-      - expr: *TargetSilent
-        eval_time: 58m # recovers
-        exp_samples: []
-      - expr: *TargetSilent
-        eval_time: 85m # in maintenance
-        exp_samples: [{ value: 1, labels: '{component="rackwatch", severity="warning", source="lxd", target="instances"}' }]
-
   - name: Outage
     interval: 1m
     input_series:
@@ -613,33 +347,6 @@ tests:
       - expr: *Outage
         eval_time: 85m # in maintenance
         exp_samples: [{ value: 1, labels: '{component="rackwatch", member="orilla", outage="server.orilla", severity="critical"}' }]
-
-  - name: AllSourcesSilent
-    interval: 1m
-    input_series:
-      - series: 'rackwatch_target_up{source="switch",target="sw01"}'
-        values: '1x100'
-      - series: 'rackwatch_target_up{source="lxd",target="cluster"}'
-        values: '1x9 0x20 1x29 0x30'
-      - series: 'rackwatch_target_up{source="ceph",target="ceph"}'
-        values: '1x9 0x20 1x29 0x30'
-      - series: 'rackwatch_target_up{source="bmc",target="abydos"}'
-        values: '1x90'
-      - series: 'rackwatch_member_maintenance{member="abydos"}'
-        values: '0x59 1x31'
-    promql_expr_test:
-      - expr: &AllSourcesSilent sum without (alertname, alertstate) (ALERTS{alertname="AllSourcesSilent", alertstate="firing"})
-        eval_time: 9m # silent
-        exp_samples: []
-      - expr: *AllSourcesSilent
-        eval_time: 13m # fires
-        exp_samples: [{ value: 1, labels: '{component="rackwatch", severity="critical"}' }]
-      - expr: *AllSourcesSilent
-        eval_time: 58m # recovers
-        exp_samples: []
-      - expr: *AllSourcesSilent
-        eval_time: 85m # in maintenance
-        exp_samples: [{ value: 1, labels: '{component="rackwatch", severity="critical"}' }]
 
   - name: PrometheusAlertsDropped
     interval: 1m
@@ -707,3 +414,49 @@ tests:
       - expr: *AlertmanagerMeshBroken
         eval_time: 85m # in maintenance
         exp_samples: [{ value: 1, labels: '{component="rackwatch", severity="info"}' }]
+
+  - name: RackwatchTooOld
+    interval: 1m
+    input_series:
+      - series: 'rackwatch_build_info{instance="a"}'
+        values: '1x90'
+      - series: 'rackwatch_replica_rank{instance="a"}'
+        values: '2x9 stale _x20 2x28 stale _x30'
+      - series: 'rackwatch_member_maintenance{member="abydos"}'
+        values: '0x59 1x31'
+    promql_expr_test:
+      - expr: &RackwatchTooOld sum without (alertname, alertstate) (ALERTS{alertname="RackwatchTooOld", alertstate="firing"})
+        eval_time: 9m # silent
+        exp_samples: []
+      - expr: *RackwatchTooOld
+        eval_time: 18m # fires
+        exp_samples: [{ value: 1, labels: '{component="rackwatch", severity="critical"}' }]
+      - expr: *RackwatchTooOld
+        eval_time: 58m # recovers
+        exp_samples: []
+      - expr: *RackwatchTooOld
+        eval_time: 85m # in maintenance
+        exp_samples: [{ value: 1, labels: '{component="rackwatch", severity="critical"}' }]
+
+  - name: RackwatchLabelConflict
+    interval: 1m
+    input_series:
+      - series: 'rackwatch_build_info{role="monitoring"}'
+        values: '_x10 1x20 stale _x28 1x30'
+      - series: 'rackwatch_build_info{env="prod",zone="a"}'
+        values: '1x90'
+      - series: 'rackwatch_member_maintenance{member="abydos"}'
+        values: '0x59 1x31'
+    promql_expr_test:
+      - expr: &RackwatchLabelConflict sum without (alertname, alertstate) (ALERTS{alertname="RackwatchLabelConflict", alertstate="firing"})
+        eval_time: 9m # silent
+        exp_samples: []
+      - expr: *RackwatchLabelConflict
+        eval_time: 24m # fires
+        exp_samples: [{ value: 1, labels: '{component="rackwatch", role="monitoring", severity="warning"}' }]
+      - expr: *RackwatchLabelConflict
+        eval_time: 58m # recovers
+        exp_samples: []
+      - expr: *RackwatchLabelConflict
+        eval_time: 85m # in maintenance
+        exp_samples: [{ value: 1, labels: '{component="rackwatch", role="monitoring", severity="warning"}' }]

@@ -3,29 +3,6 @@ rule_files:
   - ../rules/unbound.yml
 evaluation_interval: 1m
 tests:
-  - name: UnboundDown
-    interval: 1m
-    input_series:
-      - series: 'unbound_up{project="infra",name="dns1",member="abydos"}'
-        values: '1x9 0x6 1x10 0x7'
-      - series: 'unbound_up{project="infra",name="dns2",member="langara"}'
-        values: '1x35'
-      - series: 'rackwatch_member_maintenance{member="abydos"}'
-        values: '0x27 1x7'
-    promql_expr_test:
-      - expr: &UnboundDown sum without (alertname, alertstate) (ALERTS{alertname="UnboundDown", alertstate="firing"})
-        eval_time: 9m # silent
-        exp_samples: []
-      - expr: *UnboundDown
-        eval_time: 14m # fires
-        exp_samples: [{ value: 1, labels: '{absent="abydos", component="services", member="abydos", name="dns1", project="infra", scope="member", severity="warning"}' }]
-      - expr: *UnboundDown
-        eval_time: 27m # recovers
-        exp_samples: []
-      - expr: *UnboundDown
-        eval_time: 32m # in maintenance
-        exp_samples: [{ value: 1, labels: '{absent="abydos", component="services", member="abydos", name="dns1", project="infra", scope="member", severity="warning"}' }]
-
   - name: UnboundQueriesDropped
     interval: 1m
     input_series:

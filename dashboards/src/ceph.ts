@@ -49,10 +49,15 @@ const fileSystems = table({
   ],
 });
 
+/** For a job that drops the series of the managers. */
+const versionsOfMonitors = `sum by (ceph_version) (max by (kind, ceph_version) (label_replace(rackwatch_ceph_daemons{${job}}, "ceph_version", "$1", "version", "(.*)")))`;
+
 const versions = table({
   title: 'Versions',
   description: 'Number of daemons by version. Several versions mean that an upgrade is in progress or incomplete.',
-  queries: [`count by (ceph_version) (max by (ceph_daemon, ceph_version) (${daemonMetadata}))`],
+  queries: [
+    `count by (ceph_version) (max by (ceph_daemon, ceph_version) (${daemonMetadata})) or on () ${versionsOfMonitors}`,
+  ],
   columns: [
     { field: 'ceph_version', title: 'Version', width: 740 },
     { field: 'Value', title: 'Daemons' },

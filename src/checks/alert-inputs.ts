@@ -1,5 +1,6 @@
 import type { AlertDefinition, FaultDefinition } from './definition.ts';
 import { defaultLimits } from './limits.ts';
+import { metricsOf } from './metric-names.ts';
 import { type RenderContext, render } from './template.ts';
 
 /** Maps rule files and `component` labels to their sources, where the names differ. */
@@ -18,11 +19,12 @@ const sharedFiles: readonly string[] = ['rackwatch', 'insights'];
 export const sourcesOfAlert = ({ component, file, sources }: AlertDefinition): readonly string[] =>
   sharedFiles.includes(file) ? (sources ?? sourcesOf(component)) : sourcesOf(file);
 
-/** Matches the recording rules that only track failed or slow scrapes. Their metrics are not inputs of an alert. */
-const scrapeStateRule = /rackwatch_scrapes:(lost|down|slow)$/;
+/** Matches the recording rules that only track failed scrapes. Their metrics are not inputs of an alert. */
+const scrapeStateRule = /rackwatch_scrapes:(lost|down)$/;
 
-/** The expression of the alert, and those of all recording rules that it uses, directly or indirectly. */
-export function expressionsOf({ alert, name }: FaultDefinition): readonly string[] {
+/** The metrics of the check, the expression of the alert, and those of all recording rules that it uses, directly or indirectly. */
+export function expressionsOf(fault: FaultDefinition): readonly string[] {
+  const { alert, name } = fault;
   const recorded = new Set<string>();
   const context: RenderContext = {
     clusterLabel: 'cluster',
@@ -34,5 +36,5 @@ export function expressionsOf({ alert, name }: FaultDefinition): readonly string
       if (!scrapeStateRule.test(recording.name)) recorded.add(render(recording.expr, context));
     },
   };
-  return [render(alert.expr, context), ...recorded];
+  return [...metricsOf(fault), render(alert.expr ?? '', context), ...recorded];
 }

@@ -1,9 +1,9 @@
+import { sourcesOfAlert } from './alert-inputs.ts';
 import type { CheckInput } from './check.ts';
-import type { AlertDefinition, FaultDefinition } from './definition.ts';
+import type { FaultDefinition } from './definition.ts';
 import type { DatedFinding } from './finding.ts';
 import { type Labels, labelSetsOf, lacksCollector } from './finding.ts';
-import { faults, faultsWithoutPromql } from './index.ts';
-import { fromFindings } from './recordings.ts';
+import { faults } from './index.ts';
 
 /** One thing for which an alert can fire, and the findings that it reports. */
 export interface AlertSeries {
@@ -23,11 +23,22 @@ export const hasFindings = ({ check, judgedAs }: FaultDefinition): boolean =>
   check !== undefined || judgedAs !== undefined;
 
 /** The labels by which rackwatch's metrics name a series of the alert. */
-export const identityOf = ({ expr, thingLabels }: AlertDefinition) => (expr === fromFindings ? ['thing'] : thingLabels);
+export const identityOf = ({ alert, check }: FaultDefinition) => alert.thingLabels ?? (check && ['thing']);
 
-/** Whether the alert gets the label `explained` while an outage reports its findings. */
-export const mayBeExplained = ({ alert }: FaultDefinition): boolean =>
-  identityOf(alert) !== undefined && (alert.severity === 'critical' || alert.severity === 'warning');
+/** The labels of the series of an alert that has findings. */
+export const labelNamesOf = ({ alert: { otherLabels = [], thingLabels } }: FaultDefinition): readonly string[] =>
+  thingLabels ? [...thingLabels, ...otherLabels] : ['check', 'thing', 'name', 'member'];
+
+/** The labels of all those alerts. */
+export const alertLabelNames: readonly string[] = [...new Set(faults.flatMap(labelNamesOf))].toSorted();
+
+/** Its PromQL is for the BMCs of `/probe`, which have no findings. */
+export const isForProbe = ({ alert, check }: FaultDefinition): boolean =>
+  check !== undefined && sourcesOfAlert(alert).join() === 'bmc';
+
+/** Whether findings can accept or explain what its PromQL finds. */
+export const followsFindings = (fault: FaultDefinition): boolean =>
+  Boolean(fault.alert.expr && fault.alert.thingLabels) && fault.alert.severity !== 'none' && !isForProbe(fault);
 
 /** Of the findings that an alert reports, those of its own check, if there are any. */
 export function preferOwn(
@@ -38,9 +49,9 @@ export function preferOwn(
   return own.length > 0 ? own : findings;
 }
 
-const alertsOfFindings = new Set(faultsWithoutPromql.map(({ name }) => name));
+const alertsOfFindings = new Set(faults.filter(({ alert }) => !alert.thingLabels).map(({ name }) => name));
 
-/** Like `seriesOfFindings`, and also the series of alerts that fire for findings, which `thing` identifies. */
+/** Like `seriesOfFindings`, and also the series of the alerts that `thing` identifies. */
 export const listAlertSeries = (findings: readonly DatedFinding[], input: CheckInput): readonly AlertSeries[] => [
   ...seriesOfFindings(findings, input).values(),
   ...findings
@@ -68,7 +79,10 @@ export function seriesOfFindings(
 
 const reportedFindings = ({ alert, name }: FaultDefinition, findings: readonly DatedFinding[], input: CheckInput) =>
   alert.thingLabels
-    ? [...findings.filter(({ check }) => check === name), ...(alert.reports?.(findings, input) ?? [])]
+    ? [
+        ...findings.filter(({ check }) => check === name),
+        ...((alert.reports ?? alert.firesFor)?.(findings, input) ?? []),
+      ]
     : [];
 
 const labelsOf = (finding: DatedFinding, names: readonly string[]) =>

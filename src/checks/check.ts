@@ -12,7 +12,7 @@ import type { Services } from '../model/services.ts';
 import type { ServerMembers } from '../model/survival/server-members.ts';
 import { thingOf } from '../model/things.ts';
 import type { LxdFacts } from '../sources/lxd/facts.ts';
-import type { Counter, Counts } from './counts.ts';
+import type { Counter, CounterInput, Counts } from './counts.ts';
 import type { DatedFinding, Fault, Finding } from './finding.ts';
 import type { Limits } from './template.ts';
 
@@ -62,13 +62,15 @@ export interface CheckInput {
   readonly layers: readonly Layer[];
   readonly setup?: Setup | undefined;
   readonly counts: Counts;
+  /** For the labels of alerts. A check decides by `facts`. */
+  readonly samples?: CounterInput['samples'];
   /** Set if the counts have begun anew at this time, because the stored verdict had none. */
   readonly countedSinceMs?: number | undefined;
   readonly services: Services;
   /** The rows of `services`. Empty if the insight `redundancy` is disabled. */
   readonly rows: readonly ServiceRow[];
   /** Expected routes that are missing on a router. */
-  readonly missingRoutes: readonly { readonly router: string; readonly prefix: string }[];
+  readonly missingRoutes: readonly { readonly router: string; readonly prefix: string; readonly nexthop?: string }[];
   /** Expected prefixes that no router has. */
   readonly unreachablePrefixes?: readonly string[];
   /** Routes that nothing in the cluster should announce. */

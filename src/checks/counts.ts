@@ -14,7 +14,7 @@ export interface CounterInput {
 
 export interface Counter {
   /** As in PromQL. With `increase`, a lower value means that the system has counted from 0 again. */
-  readonly counts: 'changes' | 'increase';
+  readonly counts: 'changes' | 'increase' | 'resets';
   readonly windowMinutes: number;
   /** rackwatch counts these events itself, so the value lacks those during its absence. */
   readonly isOfRackwatch?: true;
@@ -84,7 +84,7 @@ function withValue(last: Count, value: Count['value'], { counts }: Counter, nowM
   if (value === last.value)
     return unreadSinceMs === undefined && !last.isStored ? last : { keys, value, sinceMs, steps };
   const increase = Number(value) - (value > last.value ? Number(last.value) : 0);
-  const size = counts === 'changes' ? 1 : increase;
+  const size = { changes: 1, increase, resets: Number(value < last.value) }[counts];
   return { keys, value, sinceMs: nowMs, steps: size > 0 ? [...steps, { atMs: nowMs, size }] : steps };
 }
 

@@ -2,7 +2,7 @@ import type { FaultName } from '../engine/fault-names.ts';
 import type { InputName } from '../model/not-verified/item.ts';
 import type { Applies } from './applies.ts';
 import type { Check, CheckInput } from './check.ts';
-import type { DatedFinding } from './finding.ts';
+import { type DatedFinding, type Labels, labelSetsOf } from './finding.ts';
 import type { Settling } from './settling.ts';
 import type { Limit } from './template.ts';
 import { type Comment, cluster, type Text, template } from './template.ts';
@@ -24,9 +24,11 @@ export interface FaultDefinition {
   readonly applies?: Applies;
   /** The fault is listed as not monitored while one of these is missing. */
   readonly inputs?: readonly InputName[];
-  /** The collectors of its source that it needs, if neither its PromQL nor `check.needs` shows them. */
+  /** Metrics that have the facts of its check, and so name its collectors. `lxd_` stands for `incus_` too. */
+  readonly metrics?: readonly string[];
+  /** The collectors of its source that it needs, if neither metrics nor `check.needs` show them. */
   readonly collectors?: readonly string[];
-  /** For a fault without a check: the check that finds it too, so that it does not need Prometheus. */
+  /** For a fault without a check: the check from whose findings `alert.firesFor` selects. */
   readonly judgedAs?: FaultName;
   /** The threshold that `limits:` sets under the name of the fault. */
   readonly limit?: Limit;
@@ -36,19 +38,11 @@ export interface FaultDefinition {
   readonly settles?: readonly Settling[];
   /** Lesser faults of the same thing. This one is their cause, and an acceptance of this one covers them. */
   readonly explains?: FaultName | readonly FaultName[];
-  /** The alerts that Alertmanager holds back while this one fires. With this field, it cannot be switched off. */
-  readonly mutes?: readonly Muted[];
+  /** Why `limits:` cannot switch it off. */
+  readonly isRequiredBecause?: string;
   /** Alerts on rates, trends and the monitoring itself have no check. */
   readonly check?: Check;
   readonly alert: AlertDefinition;
-}
-
-export interface Muted {
-  readonly faults: readonly FaultName[];
-  /** Labels that both alerts must have in common, beside `cluster`. */
-  readonly equal?: readonly string[];
-  /** Labels that the muted alert must have. */
-  readonly labels?: Readonly<Record<string, string>>;
 }
 
 /** Users list the files in their configuration, so do not add new ones. */
@@ -78,10 +72,11 @@ export interface AlertDefinition {
   /** Sources of which the alert needs one, if they follow neither from `file` nor from `component`. */
   readonly sources?: readonly string[];
   readonly comment?: Comment;
-  readonly expr: Text;
+  /** Only for what no check sees: rates, trends, the monitoring itself, and the series of other scrape targets. */
+  readonly expr?: Text;
   /** How long the fault must last before the alert fires. */
   readonly for?: Duration;
-  /** Five minutes by default, which keeps the alert firing while rackwatch is down. */
+  /** By default three minutes after a finding, and five for an alert without findings. */
   readonly keepFiringFor?: Duration | false;
   /** See "Muted during maintenance" in alerts/README.md. A template in `severity` makes the field above its maximum. */
   readonly labels?: {
@@ -91,12 +86,20 @@ export interface AlertDefinition {
     readonly maintenance?: 'expected';
   };
   /**
-   * The labels of `expr` that identify the faulty thing; none for a fault of the whole cluster. A series does not fire
-   * while all findings with the same values of these labels are accepted. Not needed with `fromFindings`.
+   * The labels that identify the faulty thing; none for a fault of the whole cluster. Without this field, the alert
+   * of a check has the labels `check`, `thing`, `name` and `member`.
    */
   readonly thingLabels?: readonly string[];
-  /** Selects findings of other checks that this alert reports as well, so that their acceptance covers it. */
+  /** Those that a finding lacks are looked up in `metrics` (alert-labels.ts). */
+  readonly otherLabels?: readonly string[];
+  /** Selects its findings, if these are not all those of its own check. */
+  readonly firesFor?: SelectFindings;
+  /** Findings of other checks whose acceptance covers its PromQL, also that of release 0.6. Default: `firesFor`. */
   readonly reports?: SelectFindings;
+  /** It follows from a missing answer, so it does not fire for a replica that reaches less than another one. */
+  readonly isAboutReach?: true;
+  /** It is about one process of rackwatch, and keeps the labels `instance` and `job`. */
+  readonly isPerReplica?: true;
   readonly summary: Text;
   /** The effect on users, and the first step of the repair. */
   readonly description: Text;
@@ -113,15 +116,24 @@ export const findingsOfChecks =
   (findings) =>
     findings.filter(({ check }) => checks.includes(check));
 
+export const findingsOfCheck =
+  (name: FaultName, isSelected: (finding: DatedFinding) => unknown): SelectFindings =>
+  (findings) =>
+    findings.filter((finding) => finding.check === name && isSelected(finding));
+
+/** Copies of the findings for other series. `relabel` returns undefined to omit one. */
+export const withLabels = (findings: readonly DatedFinding[], relabel: (labels: Labels) => Labels | undefined) =>
+  findings.map((finding) => ({
+    ...finding,
+    labels: labelSetsOf(finding).flatMap<Labels>((labels) => relabel(labels) ?? []),
+  }));
+
 export const defineFault = (definition: FaultDefinition): FaultDefinition => definition;
 
-/** For an alert whose inhibition rules in alertmanager.yml are not generated. */
-export const mutesByLabels = [] as const;
-
-/** Labels that mute an alert while its own member is offline or in maintenance. */
+/** Labels of an alert that the absence of its own member can cause, for silences and inhibition rules. */
 export const mutedWithMember = { absent: '{{ $labels.member }}', scope: 'member' } as const;
 
-/** Labels that mute an alert while the member in `absent` is offline or in maintenance; without `absent`, any member. */
+/** The same for the member in `absent`; without `absent`, for any member. */
 export const mutedInMaintenance = { maintenance: 'expected' } as const;
 
 const unlessDefaultProject = (text: string): string =>

@@ -53,6 +53,8 @@ export interface Fault {
    * `member` defaults to the field above.
    */
   readonly labels?: Labels | readonly Labels[];
+  /** `$value` in the texts of its alert, or one for each entry of `labels`. 1 by default. */
+  readonly value?: number | readonly number[] | undefined;
   /** A sentence without a full stop, which notifications show too. It becomes a label: only names and fixed words. */
   readonly hint?: string;
   /** Replaces `hint` in notifications, which lack `text`. */

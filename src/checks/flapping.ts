@@ -8,7 +8,7 @@ import type { Limits } from './template.ts';
 
 interface Flapping<L extends string> extends Pick<Counter, 'counts' | 'windowMinutes'> {
   readonly part: ClusterPart;
-  /** The metric that the alert counts too, and the labels that distinguish its series. */
+  /** The counted metric, and the labels that distinguish its series. */
   readonly metric: string;
   readonly labels: readonly L[];
   /** The checks that report a single loss of the thing. */
@@ -42,7 +42,7 @@ export function flappingCheck<const L extends string>(flapping: Flapping<L>): Ch
         const labels = labelsOf(count.keys);
         const fault = describe(labels);
         const text = `${fault.text} ${plural(totalOf(count), 'time')} in ${windowMinutes} minutes`;
-        return { ...fault, state: 'degraded', labels, text, isEarlyWarning: true };
+        return { ...fault, state: 'degraded', labels, value: totalOf(count), text, isEarlyWarning: true };
       });
   return { part, counter, find, lacksInput: untilCounted(counter) };
 }

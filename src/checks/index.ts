@@ -1,5 +1,6 @@
 import { groupBy } from '../engine/list-at.ts';
 import { merge } from '../engine/merge.ts';
+import { withAlertLabels } from './alert-labels.ts';
 import { type CheckInput, runCheck } from './check.ts';
 import { beginWait, confirmByEffects, pastOf, shareWaits } from './confirmation.ts';
 import type { FaultDefinition } from './definition.ts';
@@ -44,7 +45,6 @@ import { switchHardwareFaults } from './network/switch-hardware.ts';
 import { switchPortFaults } from './network/switch-ports.ts';
 import { transceiverFaults } from './network/transceivers.ts';
 import { probeFaults } from './probes/definitions.ts';
-import { fromFindings } from './recordings.ts';
 import { electionFaults } from './redundancy/elections.ts';
 import { survivalFaults } from './redundancy/survival.ts';
 import { redundancyFaults } from './redundancy/units.ts';
@@ -78,12 +78,12 @@ import { collectorFaults } from './watching/collectors.ts';
 import { expectationFaults } from './watching/expectations.ts';
 import { outage } from './watching/outage.ts';
 import { processFaults } from './watching/process.ts';
+import { defineLabelConflict, rackwatchTooOld } from './watching/rule-inputs.ts';
 import { scrapeFaults } from './watching/scrapes.ts';
 import { silentDeviceFaults } from './watching/silent-devices.ts';
 import { silentSourceFaults } from './watching/silent-sources.ts';
 
-/** All faults, in the order of their checks and of their alerts in a file. Redundancy and probes read the other findings. */
-export const faults: readonly FaultDefinition[] = [
+const listed: readonly FaultDefinition[] = [
   ...silentSourceFaults,
   ...silentDeviceFaults,
   ...collectorFaults,
@@ -150,6 +150,7 @@ export const faults: readonly FaultDefinition[] = [
   ...expectationFaults,
   outage,
   ...scrapeFaults,
+  rackwatchTooOld,
   ...processFaults,
   ...alertingFaults,
   ...electionFaults,
@@ -158,8 +159,8 @@ export const faults: readonly FaultDefinition[] = [
   ...probeFaults,
 ];
 
-/** Faults whose alert fires for the findings of their check. */
-export const faultsWithoutPromql = faults.filter(({ alert }) => alert.expr === fromFindings);
+/** All faults, in the order of their checks and of their alerts in a file. Redundancy and probes read the other findings. */
+export const faults: readonly FaultDefinition[] = [...listed, defineLabelConflict(listed)];
 
 export const checkNames: readonly string[] = faults.flatMap(({ check, name }) => (check ? [name] : []));
 
@@ -190,7 +191,7 @@ export function findFaults(input: CheckInput, evidence?: Evidence): readonly Fin
     if (!check) continue;
     const own = { ...context, check: name };
     const supersededBy = worseFaults.get(name);
-    const found = runCheck(check, own).map((fault) => {
+    const found = withAlertLabels(runCheck(check, own), definition, past).map((fault) => {
       const named = isProjectOmitted ? withShortNames(fault) : fault;
       const finding = supersededBy ? { ...named, supersededBy } : named;
       const oldEvidence = needsEvidence(finding) && !finding.oldEvidence ? evidence?.ofFound(finding) : undefined;

@@ -32,3 +32,8 @@ export const unionOfNames = (sets: readonly MetricNames[]): MetricNames => ({
 /** Whether an expression reads a metric family, including the `_bucket`, `_sum` and `_count` series. */
 export const readsFamily = (names: MetricNames, family: string): boolean =>
   ['', '_bucket', '_sum', '_count'].some((suffix) => names.has(family + suffix));
+
+/** The `metrics` of a definition, with the names that Incus has for those of LXD. */
+export const metricsOf = ({ metrics = [] }: { readonly metrics?: readonly string[] }): readonly string[] => [
+  ...new Set([...metrics, ...metrics.map((name) => name.replace(/^lxd_/, 'incus_'))]),
+];

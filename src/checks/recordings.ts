@@ -16,11 +16,20 @@ export function recorded(name: string, expr: Text, comment: Comment = []): Recor
   return recording;
 }
 
-/** The scrape targets that are a rackwatch. */
-export const rackwatchScrapes = promql`up{exporter="rackwatch"} or up{job="rackwatch"} or up and on (${cluster}, job, instance) last_over_time(rackwatch_build_info[1d])`;
+/** For a range of hours or days, which is too expensive for each evaluation. The result can be four minutes old. */
+export const fromHistory = (name: string, expr: Text, comment?: Comment): Recording =>
+  Object.assign(recorded(name, expr, comment), { isOfHistory: true } as const);
+
+/** Each scrape of `/metrics` has this series, if rackwatch is new enough to expose its alerts. */
+export const RANK = 'rackwatch_replica_rank';
+
+export const onProcess = promql`on (${cluster}, job, instance)`;
+
+/** Recorded by rackwatch.yml, for each target that is a rackwatch. */
+export const SUCCESS_RATIO = 'instance:rackwatch_scrapes:success_ratio2m';
 
 /** Every successful scrape has one of these series. */
-export const scrapedSeries = '{__name__=~"rackwatch_(build_info|target_up)"}';
+const scrapedSeries = '{__name__=~"rackwatch_build_info|rackwatch_target_up"}';
 
 /** Each file has its own rules about the state of scrapes, so that users can load any subset of the files. */
 export const perFile = (create: (file: string) => Template): Template => ({
@@ -42,7 +51,7 @@ const whileLost = perFile((file) => {
 
 const whileDown = perFile((file) => {
   const name = `${file}:rackwatch_scrapes:down`;
-  const expr = promql`max by (${cluster}) (${rackwatchScrapes}) == 0 unless on (${cluster}) (last_over_time(rackwatch_build_info[6m]) or last_over_time(${name}[4m]))`;
+  const expr = promql`max by (${cluster}) (up{exporter="rackwatch"} or up{job="rackwatch"} or up and ${onProcess} ${SUCCESS_RATIO}) == 0 unless on (${cluster}) (last_over_time(rackwatch_build_info[6m]) or last_over_time(${name}[2m30s]))`;
   return promql`on (${cluster}) ${recorded(name, expr)}`;
 });
 
@@ -60,6 +69,10 @@ export const heldAs = (name: string, expr: Text, comment?: Comment): Recording =
 /** The current value of a metric of rackwatch, from all replicas and across failed scrapes. */
 export const held = (metric: string): Recording => heldAs(metric.replace(/^rackwatch_/, ''), metric);
 
+/** Like `heldAs`, for the series that no check has seen: those of `/probe` and of other exporters. */
+export const heldForeign = (name: string, selector = name): Recording =>
+  heldAs(`foreign_${name}`, promql`${selector} unless ${onProcess} ${RANK}`);
+
 /** Selects a metric that has the prefix `lxd_` or `incus_`, depending on the server. */
 export const lxdOrIncus = (metric: string): string => `{__name__=~"(lxd|incus)_${metric}"}`;
 
@@ -70,30 +83,8 @@ export const heldLxd = (metric: string): Recording => heldAs(metric, lxdOrIncus(
 export const heldPerInstance = (name: string, expr: Text): Recording =>
   recorded(name, promql`${expr} or ${name} and on (${cluster}, instance) max_over_time(up[5m]) > up`);
 
-const slowScrapes = perFile((file) =>
-  recorded(
-    `${file}:rackwatch_scrapes:slow`,
-    promql`min by (${cluster}) (count_over_time(up[5m30s]) and up offset 5m and on (${cluster}, job, instance) ${scrapedSeries}) < 5`,
-    [
-      'Scrapes are more than a minute apart. Alerts with `for: 1m` then wait a minute longer, so that they need a second reading.',
-      'The offset excludes targets that are too new to have five samples.',
-    ],
-  ),
-);
-
-/** For alerts with `for: 1m`: requires a second reading if scrapes are more than a minute apart. */
-export const readTwice = (fault: Recording): Template =>
-  promql`${fault} unless on (${cluster}) ${slowScrapes} or ${fault} and ${fault} offset 1m`;
-
-/** Without the label `state`, so that `for` does not restart when a fault gets worse. */
-export const heldFindings = perFile((file) =>
-  heldAs(`${file}_finding`, 'max without (part, state) (rackwatch_finding{state!~"unknown|accepted"})'),
-);
-
-/** The expression of an alert that fires for the findings of its check. It needs a scrape of the full `/metrics`. */
-export const fromFindings: Template = {
-  render: (context) => `${heldFindings.render(context)}{check="${context.alert}"} == 1`,
-};
+/** The name of the series that the alerts of findings in this file select (src/rules/finding-rules.ts). */
+export const mergedAlerts: Template = { render: ({ file }) => `${file}:rackwatch_alert:merged` };
 
 /** The series of alerts whose findings are all accepted, with the label `alert` and its `thingLabels`. */
 export const heldAcceptances = perFile((file) =>

@@ -23,6 +23,8 @@ export interface Recording extends Template {
   readonly name: string;
   readonly expr: Text;
   readonly comment: Comment;
+  /** It reads hours or days of samples, and is evaluated rarely. */
+  readonly isOfHistory?: true;
 }
 
 /** A threshold that `limits:` can change. In a template, it stands for its value. */

@@ -9,6 +9,7 @@ import { describeAdditions, describeWaysToStart } from './configure/instructions
 import { listVersionNeeds } from './configure/integrations.ts';
 import { describeDeadLinks } from './configure/links.ts';
 import { describeReceivers, listReceivers } from './configure/receivers.ts';
+import { describeUpgrade } from './configure/upgrade-notes.ts';
 import { describeOutcomes, type Outcomes } from './configure/written-files.ts';
 import type { CliOptions } from './options.ts';
 import { findOwnCertificate } from './own-certificate.ts';
@@ -42,6 +43,8 @@ export async function configure({ config: file = '', for: setup = 'compose' }: C
   const write = Object.hasOwn(setups, setup) ? setups[setup] : undefined;
   if (!write) throw new Error(`--for ${setup}: not one of ${Object.keys(setups).join(', ')}`);
   const config = loadConfig(file, sources, insights);
+  const ofUpgrade =
+    setup === 'debian' ? [] : describeUpgrade(resolve(dirname(file), 'alerts'), config, setup === 'existing');
   const { folder, instructions, outcomes } = write(file, config);
   const receivers = listReceivers(config.notify);
   const lines = [
@@ -52,6 +55,7 @@ export async function configure({ config: file = '', for: setup = 'compose' }: C
     ...describeDeadLinks(config, setup),
     ...describeMissingAccess(config),
     ...describeOutcomes(outcomes, folder),
+    ...ofUpgrade,
     '',
     ...instructions,
   ];

@@ -8,6 +8,7 @@ import { sources } from '../sources/index.ts';
 import { configureFolder, hasForeignAlerts } from './configure/folder.ts';
 import { describeReceivers, listReceivers } from './configure/receivers.ts';
 import { describeSite } from './configure/site.ts';
+import { describeUpgrade } from './configure/upgrade-notes.ts';
 import { describeOutcomes } from './configure/written-files.ts';
 import { configOfInit, SERVICE_FOLDER } from './default-config.ts';
 import { chooseAccess } from './init/access.ts';
@@ -162,7 +163,8 @@ function finishFolder(file: string, config: Config): boolean {
     print(`alerts/ is kept. ${suggestCommand('configure', file)} writes its files from notify:.`, '');
     return false;
   }
-  print(...describeOutcomes(configureFolder(file, config), folder));
+  const ofUpgrade = describeUpgrade(resolve(folder, 'alerts'), config);
+  print(...describeOutcomes(configureFolder(file, config), folder), ...ofUpgrade);
   print(...describeReceivers(listReceivers(config.notify)), '');
   return true;
 }

@@ -1,9 +1,8 @@
 import { stringify } from 'yaml';
-import { sourcesOf, sourcesOfAlert } from '../checks/alert-inputs.ts';
-import { faults } from '../checks/index.ts';
-import { createLimits, type LimitSettings } from '../checks/limits.ts';
+import { createLimits, limitsByKey } from '../checks/limits.ts';
 import { renderRuleFiles } from '../rules/render.ts';
 import { groupsOf, type RuleFile } from '../rules/rule.ts';
+import { fillInLimits, readFrozenExpressions, withFrozenRecordings } from './alerts/frozen.ts';
 import { parseLimitOptions } from './alerts/limit-options.ts';
 import type { CliOptions } from './options.ts';
 
@@ -52,48 +51,28 @@ export async function rules(options: CliOptions): Promise<number> {
   if (!format) throw new Error(`--format ${options.format}: not one of ${Object.keys(formats).join(', ')}`);
   if (clusterLabel !== undefined && !/^[a-zA-Z_]\w*$/.test(clusterLabel))
     throw new Error(`--cluster-label ${clusterLabel}: not a valid label name`);
-  const config = options.config === undefined ? withoutConfig : await readConfig(options.config);
-  const limits = createLimits({ ...config.limits, ...parseLimitOptions(options.set ?? []) });
-  const files = renderRuleFiles({ limits, clusterLabel, dashboards, runbooks });
-  await new Promise((resolve) => process.stdout.write(format(withoutUnused(files, config)), resolve));
+  const config = options.config === undefined ? undefined : await readConfig(options.config);
+  const changes = parseLimitOptions(options.set ?? []);
+  const limits = createLimits({ ...config?.limits, ...changes });
+  const changed = Object.keys(changes)
+    .filter((key) => limitsByKey.has(key))
+    .map((key) => key.split('.')[0]);
+  // rackwatch does not know these thresholds, so PromQL has to apply them.
+  const frozen = [...readFrozenExpressions()].filter(([name]) => changed.includes(name));
+  const expressions = new Map(frozen.map(([name, expr]) => [name, fillInLimits(expr, limits, clusterLabel)]));
+  const settings = { ...config?.settings, limits, clusterLabel, dashboards, runbooks, expressions };
+  await new Promise((resolve) =>
+    process.stdout.write(format(withFrozenRecordings(renderRuleFiles(settings), settings)), resolve),
+  );
   return 0;
 }
 
-interface RuleConfig {
-  readonly limits: LimitSettings;
-  /** Takes names of sources, or of anything else. False only if they include sources, and none is configured. */
-  readonly isUsed: (names: readonly string[]) => boolean;
-}
-
-const withoutConfig: RuleConfig = { limits: {}, isUsed: () => true };
-
-/** Omits the files and alerts of sources that are not configured. */
-function withoutUnused(files: readonly RuleFile[], { isUsed }: RuleConfig): readonly RuleFile[] {
-  const unusedAlerts = new Set<string>(
-    faults.filter(({ alert }) => !isUsed(sourcesOfAlert(alert))).map(({ name }) => name),
-  );
-  return files
-    .filter(({ name }) => isUsed(sourcesOf(name)))
-    .map((file) => ({
-      ...file,
-      groups: file.groups.map((group) => ({
-        ...group,
-        rules: group.rules.filter(({ rule }) => !unusedAlerts.has(rule.alert ?? '')),
-      })),
-    }));
-}
-
 /** Imports the sources only here, because loading them takes longer than the rest of the command. */
-async function readConfig(file: string): Promise<RuleConfig> {
+async function readConfig(file: string) {
   const { loadConfig } = await import('../config/load.ts');
   const { insights } = await import('../insights/index.ts');
   const { sources } = await import('../sources/index.ts');
+  const { ruleSettingsOf } = await import('./alerts/rule-settings.ts');
   const config = loadConfig(file, sources, insights);
-  return {
-    limits: config.limits,
-    isUsed(names) {
-      const isSource = sources.some((source) => names.includes(source.name));
-      return !isSource || names.some((source) => Object.hasOwn(config.sources, source));
-    },
-  };
+  return { limits: config.limits, settings: ruleSettingsOf(config) };
 }

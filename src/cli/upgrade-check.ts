@@ -1,13 +1,13 @@
 import { parse } from 'yaml';
-import { createLimits } from '../checks/limits.ts';
 import { loadConfig } from '../config/load.ts';
 import { LOCAL_ALERTMANAGER, wantsWeeklyReport } from '../config/notify.ts';
 import type { Config } from '../config/schema.ts';
 import { describeError } from '../engine/errors.ts';
 import { insights } from '../insights/index.ts';
 import { fetchUrl } from '../protocols/http/fetch.ts';
-import { renderRuleFiles } from '../rules/render.ts';
+import { type RuleSettings, renderRuleFiles } from '../rules/render.ts';
 import { sources } from '../sources/index.ts';
+import { ruleSettingsOf, usesAnyOf } from './alerts/rule-settings.ts';
 import { REHEARSAL_CLUSTER } from './configure/additions.ts';
 import { describeSite } from './configure/site.ts';
 import { DEFAULT_CONFIG, findConfig } from './default-config.ts';
@@ -40,7 +40,7 @@ export async function upgradeCheck(options: CliOptions): Promise<number> {
   const changes = [
     ...checkPrometheus(
       { groups, targets: activeTargets, patterns },
-      renderRuleFiles({ limits: createLimits(config?.limits ?? {}) }),
+      renderRuleFiles(config ? ruleSettingsOf(config) : await inferSettings(prometheus)),
     ),
     ...checkAlertmanager(parse(status.config.original) as AlertmanagerConfig, silences),
     ...checkOutageRoutes(status.config.original, config ? describeSite(config).cluster : REHEARSAL_CLUSTER),
@@ -57,6 +57,16 @@ function tryLoadConfig(): Config | undefined {
   } catch {
     return undefined;
   }
+}
+
+/** `configure` only writes the rules of the configured sources. Without the configuration, their series show them. */
+async function inferSettings(prometheus: string): Promise<RuleSettings> {
+  const path = `query?query=${encodeURIComponent('group by (source) (rackwatch_target_up)')}`;
+  const answer = await readPrometheus<{ result?: { metric: { source: string } }[] }>(prometheus, path).catch(
+    () => undefined,
+  );
+  const scraped = answer?.result?.map(({ metric }) => metric.source) ?? [];
+  return scraped.length > 0 ? { isUsed: usesAnyOf(scraped), hasFleet: false } : {};
 }
 
 function checkWeeklyReport(config: Config | undefined, alertmanagerConfig: string): readonly Change[] {

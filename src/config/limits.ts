@@ -11,8 +11,7 @@ const numberSchemas = (error?: string) => ({
   count: z.number().min(0),
 });
 
-function switchOf({ mutes, name }: FaultDefinition) {
-  const reason = name === 'Watchdog' ? 'it proves that alerts arrive' : mutes && 'it mutes other alerts';
+function switchOf({ isRequiredBecause: reason, name }: FaultDefinition) {
   const choices = `${delayKey(name)} sets its delay${reason ? '' : ', and false switches it off'}`;
   const off = z.literal(false, { error: `this alert has no threshold: ${choices}` });
   return reason ? off.refine(() => false, `cannot be switched off, because ${reason}`) : off;
@@ -21,9 +20,9 @@ function switchOf({ mutes, name }: FaultDefinition) {
 function thresholdKey([key, { defaultValue, help, kind }]: readonly [string, Limit]) {
   if (kind === 'constant') return [];
   const fault = faultsByName.get(key);
-  const number = numberSchemas(fault && !fault.mutes ? 'must be more than 0, or false to switch it off' : undefined)[
-    kind
-  ];
+  const number = numberSchemas(
+    fault && !fault.isRequiredBecause ? 'must be more than 0, or false to switch it off' : undefined,
+  )[kind];
   const value: z.ZodType<number | false> = fault
     ? z.union([number, switchOf(fault)], { error: 'expected a number, or false' })
     : number;
@@ -46,5 +45,5 @@ export const limitsConfig: z.ZodType<LimitSettings> = z
   })
   .prefault({})
   .describe(
-    'Thresholds and delays, by the name of the alert. A threshold applies to the pages, the notes of `preflight` and the rules of `rackwatch rules --config`. `ALERT.for: 10m` sets how long a fault must last before any one alert fires. `ALERT: false` [switches a fault off](../../docs/accept.md#switch-a-fault-off).',
+    'Thresholds and delays, by the name of the alert. The threshold of a check applies to the pages, `preflight` and its alert after a reload. Other thresholds, and delays, are written into the rules. `ALERT.for: 10m` sets how long a fault must last before any one alert fires. `ALERT: false` [switches a fault off](../../docs/accept.md#switch-a-fault-off).',
   );

@@ -1,6 +1,6 @@
 import { hasFindings, identityOf } from '../checks/alert-series.ts';
-import type { AlertDefinition, FaultDefinition } from '../checks/definition.ts';
-import { fromFindings, heldPeriods, utcOffset } from '../checks/recordings.ts';
+import type { FaultDefinition } from '../checks/definition.ts';
+import { heldPeriods, utcOffset } from '../checks/recordings.ts';
 import { cluster, type RenderContext, render, template } from '../checks/template.ts';
 import { ofOutage, outage } from '../checks/watching/outage.ts';
 import { panelId } from './panel-id.ts';
@@ -22,8 +22,8 @@ export function renderAnnotations(
   const [uid, title, id] = alert.dashboard;
   const panel = title === undefined ? undefined : String(id ?? panelId(title));
   return {
-    summary: renderText(alert, 'summary', context),
-    description: renderDiagnosis(alert, context) + renderText(alert, 'description', context),
+    summary: renderText(fault, 'summary', context),
+    description: renderDiagnosis(fault, context) + renderText(fault, 'description', context),
     runbook_url: `${withoutTrailingSlash(runbooks)}/runbooks/${runbook}.md`,
     dashboard_url: dashboards
       ? `${withoutTrailingSlash(dashboards)}/d/${uid}?${dashboardQuery(panel, context.clusterLabel)}`
@@ -35,20 +35,24 @@ export function renderAnnotations(
 }
 
 /** The name of a finding has its project. Like `projectSuffix`, the texts omit the project `default`. */
-function renderText(alert: AlertDefinition, field: 'summary' | 'description', context: RenderContext): string {
+function renderText(
+  { alert, check }: FaultDefinition,
+  field: 'summary' | 'description',
+  context: RenderContext,
+): string {
   const text = render(alert[field], context);
-  if (alert.expr !== fromFindings) return text;
+  if (!check || alert.thingLabels) return text;
   return text.replaceAll('{{ $labels.name }}', () => '{{ reReplaceAll "(^| )default/" "$1" $labels.name }}');
 }
 
 /** `Cause: langara is powered off. Affected: web/www1 and web/www2. `, or nothing if rackwatch has no finding. */
-function renderDiagnosis(definition: AlertDefinition, context: RenderContext): string {
+function renderDiagnosis(definition: FaultDefinition, context: RenderContext): string {
   const { alert, clusterLabel } = context;
   const identity = identityOf(definition);
   if (!identity) return '';
   const labels = [clusterLabel, ...identity];
   const selector = `rackwatch_alert_diagnosis_info{alert='${alert}'${labels.map((name) => `, ${name}=%q`).join('')}}`;
-  const isCauseInSummary = render(definition.summary, context).includes('.Labels.cause');
+  const isCauseInSummary = render(definition.alert.summary, context).includes('.Labels.cause');
   const cause = isCauseInSummary ? '' : '{{ with .Labels.cause }}Cause: {{ . }}. {{ end }}';
   return [
     `{{ range printf "topk(1, ${selector})" ${labels.map((name) => `$labels.${name}`).join(' ')} | query -}}`,
@@ -101,7 +105,7 @@ const periodOfOutage = ofOutage(
 function renderTimes(fault: FaultDefinition, context: RenderContext): Readonly<Record<string, string>> {
   const times = { last_seen: lastSeen, last_seen_local: lastSeenLocal.render(context) };
   if (fault === outage) return { ...times, fault_period: periodOfOutage.render(context) };
-  const identity = identityOf(fault.alert);
+  const identity = identityOf(fault);
   if (!identity || !hasFindings(fault)) return times;
   const labels = [context.clusterLabel, ...identity];
   const selector = `${heldPeriods.render(context)}{alert='${fault.name}'${labels.map((name) => `, ${name}=%q`).join('')}}`;

@@ -5,15 +5,13 @@ import type { RecordingFile } from './files.ts';
 
 const idleMembers = promql`0 * max by (${cluster}, member) (rackwatch_member_reachable) unless on (${cluster}, member) ${withoutAgent()}`;
 
-export const dashboardRecordings: RecordingFile = {
-  name: 'recording',
-  comment: [
-    'Recording rules that both panels and alerts use, or that join many series. Replicas of rackwatch expose the',
-    'same series except for `instance`, and the maximum selects one of them. The rules query the metrics of LXD and',
-    'Incus separately, because rate() removes the metric name: after a migration, one selector for both would',
-    'return duplicate series.',
-  ],
-  groups: [
+/**
+ * The groups for the dashboards, by rule file. Replicas expose the same series except for `instance`, and the maximum
+ * selects one of them. The rules query the metrics of LXD and Incus separately, because rate() removes the metric name:
+ * after a migration, one selector for both would return duplicate series.
+ */
+export const dashboardRecordings: Readonly<Record<string, RecordingFile['groups']>> = {
+  lxd: [
     {
       name: 'traffic',
       recordings: [
@@ -32,18 +30,6 @@ export const dashboardRecordings: RecordingFile = {
         recorded(
           'project:network_transmit_bytes:rate5m',
           promql`sum by (${cluster}, project) (max without (instance, replica, job) (rate(lxd_network_transmit_bytes_total{device!="lo"}[5m]) or rate(incus_network_transmit_bytes_total{device!="lo"}[5m])))`,
-        ),
-        recorded(
-          'role:switch_receive_bytes:rate8m',
-          promql`sum by (${cluster}, role) (max by (${cluster}, switch, ifName) (rate(ifHCInOctets[8m15s])) * on (${cluster}, switch, ifName) group_left (role) max by (${cluster}, switch, ifName, role) (switch_port_info))`,
-          [
-            'rackwatch reads a switch every one to two minutes, and the window must contain three reads. At a',
-            'scrape interval of 15 s, its samples span exactly eight reads.',
-          ],
-        ),
-        recorded(
-          'role:switch_transmit_bytes:rate8m',
-          promql`sum by (${cluster}, role) (max by (${cluster}, switch, ifName) (rate(ifHCOutOctets[8m15s])) * on (${cluster}, switch, ifName) group_left (role) max by (${cluster}, switch, ifName, role) (switch_port_info))`,
         ),
       ],
     },
@@ -100,6 +86,8 @@ export const dashboardRecordings: RecordingFile = {
         ),
       ],
     },
+  ],
+  ceph: [
     {
       name: 'storage',
       recordings: [
@@ -123,15 +111,23 @@ export const dashboardRecordings: RecordingFile = {
         ),
       ],
     },
+  ],
+  switch: [
     {
-      name: 'old-names',
-      comment: ['Names of release 0.1.0, for existing dashboards and rules.'],
+      name: 'switch-traffic',
       recordings: [
-        recorded('role:lxd_link_receive_bytes:rate5m', 'role:link_receive_bytes:rate5m'),
-        recorded('role:lxd_link_transmit_bytes:rate5m', 'role:link_transmit_bytes:rate5m'),
-        recorded('project:lxd_network_receive_bytes:rate5m', 'project:network_receive_bytes:rate5m'),
-        recorded('project:lxd_network_transmit_bytes:rate5m', 'project:network_transmit_bytes:rate5m'),
-        recorded('member_device:lxd_link_utilization:ratio5m', 'member_device:link_utilization:ratio5m'),
+        recorded(
+          'role:switch_receive_bytes:rate8m',
+          promql`sum by (${cluster}, role) (max by (${cluster}, switch, ifName) (rate(ifHCInOctets[8m15s])) * on (${cluster}, switch, ifName) group_left (role) max by (${cluster}, switch, ifName, role) (switch_port_info))`,
+          [
+            'rackwatch reads a switch every one to two minutes, and the window must contain three reads. At a',
+            'scrape interval of 15 s, its samples span exactly eight reads.',
+          ],
+        ),
+        recorded(
+          'role:switch_transmit_bytes:rate8m',
+          promql`sum by (${cluster}, role) (max by (${cluster}, switch, ifName) (rate(ifHCOutOctets[8m15s])) * on (${cluster}, switch, ifName) group_left (role) max by (${cluster}, switch, ifName, role) (switch_port_info))`,
+        ),
       ],
     },
   ],

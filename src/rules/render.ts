@@ -1,40 +1,55 @@
-import { identityOf, mayBeExplained } from '../checks/alert-series.ts';
+import { sourcesOf, sourcesOfAlert } from '../checks/alert-inputs.ts';
+import { followsFindings, hasFindings, identityOf, isForProbe } from '../checks/alert-series.ts';
 import type { FaultDefinition } from '../checks/definition.ts';
 import { faults } from '../checks/index.ts';
 import { defaultLimits } from '../checks/limits.ts';
-import { heldAcceptances, heldAs } from '../checks/recordings.ts';
+import { heldAcceptances } from '../checks/recordings.ts';
 import type { Limits } from '../checks/template.ts';
 import { type Recording, type RenderContext, render } from '../checks/template.ts';
-import { fasterAlerts } from '../checks/watching/blackout-alerts.ts';
 import { explainedAlerts } from '../checks/watching/outage.ts';
 import { type Links, renderAnnotations } from './annotations.ts';
 import { alertFiles, type RecordingFile } from './files.ts';
+import { selectFindings } from './finding-rules.ts';
 import { dashboardRecordings } from './recording.ts';
-import { type CommentedRule, groupsOf, type Rule, type RuleFile } from './rule.ts';
+import { type CommentedGroup, type CommentedRule, groupsOf, type Rule, type RuleFile } from './rule.ts';
 
 export interface RuleSettings extends Links {
   readonly limits?: Limits;
   readonly clusterLabel?: string | undefined;
+  /** Takes names of sources, or of anything else. False only if they include sources, and none is configured. */
+  readonly isUsed?: (names: readonly string[]) => boolean;
+  /** False if no BMC is read with `/probe`. */
+  readonly hasFleet?: boolean;
+  /** By alert: PromQL that decides in place of its check. */
+  readonly expressions?: ReadonlyMap<string, string>;
 }
+
+/** Shorter than the five minutes for which Prometheus looks back. */
+const HISTORY_INTERVAL = '4m';
 
 /** The files that `alerts/prometheus.yml` loads, sorted by name. */
 export function renderRuleFiles(settings: RuleSettings = {}): readonly RuleFile[] {
-  const withAlerts = Object.entries(alertFiles).map(([name, comment]) => {
-    const selected = faults.filter(({ alert }) => alert.file === name);
-    const { context, recordings } = createContext(name, settings);
-    // The recording rules of a fault that is switched off remain, because dashboards and users read them.
-    const alerts = selected
-      .map((fault) => renderAlert(fault, settings, context))
-      .filter(({ rule }) => !context.limits.isOff(rule.alert ?? ''));
-    // A scrape can arrive between two rules. An alert must not see its fault before the explanation.
-    const explanation = explainedAlerts.render(context);
-    const isExplanation = ({ rule }: CommentedRule) => Number(rule.record === explanation);
-    const inputs = recordings().toSorted((a, b) => isExplanation(a) - isExplanation(b));
-    return { name, comment, groups: [{ name, rules: [...inputs, ...alerts] }] };
-  });
-  return [...withAlerts, renderRecordingFile(dashboardRecordings, settings)].toSorted((a, b) =>
-    a.name < b.name ? -1 : 1,
-  );
+  const { isUsed = () => true } = settings;
+  return Object.entries(alertFiles)
+    .filter(([name]) => isUsed(sourcesOf(name)))
+    .map(([name, comment]) => {
+      const selected = faults.filter(({ alert }) => alert.file === name && isUsed(sourcesOfAlert(alert)));
+      const { groups } = renderRecordingFile({ name, comment, groups: dashboardRecordings[name] ?? [] }, settings);
+      return { name, comment, groups: [...renderAlertGroups(name, selected, settings), ...groups] };
+    });
+}
+
+function renderAlertGroups(name: string, selected: readonly FaultDefinition[], settings: RuleSettings) {
+  const { context, recordings } = createContext(name, settings);
+  const alerts = selected.map((fault) => renderAlert(fault, settings, context)).filter(({ rule }) => rule.expr !== '');
+  // A scrape can arrive between two rules. An alert must not see its fault before the explanation.
+  const isExplanation = ({ rule }: CommentedRule) => Number(rule.record?.includes('_explained_'));
+  const inputs = recordings().toSorted((a, b) => isExplanation(a) - isExplanation(b));
+  const groups: readonly CommentedGroup[] = [
+    { name: `${name}-history`, interval: HISTORY_INTERVAL, rules: inputs.filter(({ isOfHistory }) => isOfHistory) },
+    { name, rules: [...inputs.filter(({ isOfHistory }) => !isOfHistory), ...alerts] },
+  ];
+  return groups.filter(({ rules }) => rules.length > 0);
 }
 
 /** All rules of `renderRuleFiles`, as Prometheus reads them. */
@@ -43,9 +58,9 @@ export const renderRules = (settings?: RuleSettings): readonly Rule[] =>
     .flatMap(groupsOf)
     .flatMap(({ rules }) => rules);
 
-/** The condition of one alert, without the label `explained`. */
-export const renderExpression = (fault: FaultDefinition, limits: Limits): string =>
-  withoutAccepted(fault, { ...createContext(fault.alert.file, { limits }).context, alert: fault.name });
+/** The PromQL of one alert that has some. */
+export const renderExpression = ({ alert }: FaultDefinition, limits: Limits): string =>
+  render(alert.expr ?? '', createContext(alert.file, { limits }).context);
 
 export function renderRecordingFile(file: RecordingFile, settings: RuleSettings = {}): RuleFile {
   const groups = file.groups.map(({ recordings: list, ...group }) => {
@@ -58,28 +73,37 @@ export function renderRecordingFile(file: RecordingFile, settings: RuleSettings 
 
 /** The context collects the recording rules that templates use, each after the rules that it reads. */
 function createContext(file: string, { clusterLabel = 'cluster', limits = defaultLimits }: RuleSettings) {
-  const recordings = new Map<string, CommentedRule>();
+  const recordings = new Map<string, CommentedRule & { readonly isOfHistory: boolean }>();
   const context: RenderContext = {
     clusterLabel,
     limits,
     file,
     alert: '',
     delay: '',
-    record({ comment, expr, name }: Recording) {
+    record({ comment, expr, isOfHistory, name }: Recording) {
       const rule = { record: name, expr: render(expr, context) };
       const known = recordings.get(name);
       if (known && known.rule.expr !== rule.expr) throw new Error(`${file}: ${name} has two different expressions`);
-      if (!known) recordings.set(name, { rule, comment: comment.map((line) => render(line, context)) });
+      if (!known)
+        recordings.set(name, {
+          rule,
+          isOfHistory: isOfHistory === true,
+          comment: comment.map((line) => render(line, context)),
+        });
     },
   };
   return { context, recordings: () => [...recordings.values()] };
 }
 
-const defaultKeepFiring = ['5m', undefined] as const;
-
 function renderAlert(fault: FaultDefinition, settings: RuleSettings, fileContext: RenderContext): CommentedRule {
   const { alert, name } = fault;
-  const { comment = [], component, keepFiringFor = defaultKeepFiring, labels, severity } = alert;
+  const {
+    comment = [],
+    component,
+    keepFiringFor = [hasFindings(fault) ? '3m' : '5m', undefined],
+    labels,
+    severity,
+  } = alert;
   const delay = fileContext.limits.delayOf(name) ?? alert.for?.[0];
   const context = { ...fileContext, alert: name, delay: delay ?? '' };
   const [keepFiring, keepFiringReason] = keepFiringFor || [];
@@ -88,7 +112,7 @@ function renderAlert(fault: FaultDefinition, settings: RuleSettings, fileContext
     notes: { for: alert.for?.[1], keep_firing_for: keepFiringReason, dashboard_panel: alert.dashboard[1] },
     rule: {
       alert: name,
-      expr: withExplained(fault, context),
+      expr: renderCondition(fault, settings, context),
       ...(delay && { for: delay }),
       ...(keepFiring && { keep_firing_for: keepFiring }),
       labels: { severity, component, ...labels },
@@ -97,31 +121,30 @@ function renderAlert(fault: FaultDefinition, settings: RuleSettings, fileContext
   };
 }
 
-function withoutOutage(alert: FaultDefinition['name'], context: RenderContext): string {
-  const check = fasterAlerts.get(alert);
-  if (!check) return '';
-  const effects = heldAs(`${context.file}_outage_effect`, 'rackwatch_finding_cause_info{cause_check="ClusterSilent"}', [
-    'Effects of the loss of all servers, which AllSourcesSilent or ClusterSilent reports in one notification.',
-  ]);
-  return `\nunless on (${context.clusterLabel}) ${effects.render(context)}{check="${check}"}`;
+/** Empty if the alert is switched off, unless rackwatch does that itself, and so can switch it on again. */
+function renderCondition(fault: FaultDefinition, settings: RuleSettings, context: RenderContext): string {
+  const { alert, name } = fault;
+  const hasPromql = alert.expr && !(isForProbe(fault) && settings.hasFleet === false);
+  // Its recording rules remain in any case, because dashboards and users read them.
+  const expr = hasPromql ? render(alert.expr, context) : '';
+  const replacement = settings.expressions?.get(name);
+  if (replacement) return withVerdict(fault, replacement, context);
+  const ofFindings = hasFindings(fault) ? selectFindings(fault).render(context) : '';
+  if (!expr || context.limits.isOff(name)) return ofFindings;
+  const own = followsFindings(fault) ? withVerdict(fault, expr, context) : expr;
+  return ofFindings ? `${own}\nor on (${listIdentity(fault, context)}) ${ofFindings}` : own;
 }
 
-/** Excludes accepted faults. An alert that fires for findings needs no such clause: it ignores accepted ones. */
-function withoutAccepted({ alert: { expr, thingLabels }, name }: FaultDefinition, context: RenderContext): string {
-  const fault = render(expr, context);
-  if (!thingLabels) return fault;
-  const labels = [context.clusterLabel, ...thingLabels].join(', ');
-  return `(${fault})${withoutOutage(name, context)}\nunless on (${labels}) ${heldAcceptances.render(context)}{alert="${name}"}`;
-}
+const listIdentity = (fault: FaultDefinition, { clusterLabel }: RenderContext): string =>
+  [clusterLabel, ...(identityOf(fault) ?? [])].join(', ');
 
 /**
- * Adds the label `explained`. A new label ends the alert without it, so one that has fired stays as it is. A template
- * would be shorter, but Prometheus 2 writes its text into `ALERTS` if the result is empty.
+ * Excludes accepted faults, and adds the label `explained`. A new label ends the alert without it, so one that has fired
+ * stays as it is. A template would be shorter, but Prometheus 2 writes its text into `ALERTS` if the result is empty.
  */
-function withExplained(fault: FaultDefinition, context: RenderContext): string {
-  const expr = withoutAccepted(fault, context);
-  if (!mayBeExplained(fault)) return expr;
-  const labels = [context.clusterLabel, ...(identityOf(fault.alert) ?? [])].join(', ');
+function withVerdict(fault: FaultDefinition, condition: string, context: RenderContext): string {
+  const labels = listIdentity(fault, context);
+  const expr = `(${condition})\nunless on (${labels}) ${heldAcceptances.render(context)}{alert="${fault.name}"}`;
   return [
     `(${expr})`,
     `* on (${labels}) group_left (explained) topk by (${labels}) (1, ${explainedAlerts.render(context)}{alert="${fault.name}"})`,

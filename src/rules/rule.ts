@@ -11,6 +11,7 @@ export interface Rule {
 
 export interface RuleGroup {
   readonly name: string;
+  readonly interval?: string;
   readonly rules: readonly Rule[];
 }
 
@@ -25,6 +26,7 @@ export interface CommentedRule {
 export interface CommentedGroup {
   readonly name: string;
   readonly comment?: readonly string[];
+  readonly interval?: string;
   readonly rules: readonly CommentedRule[];
 }
 
@@ -54,4 +56,8 @@ const foldRule = ({ annotations, ...rule }: Rule): Rule => ({
 
 /** The groups of a file, as they result from parsing its YAML. */
 export const groupsOf = ({ groups }: RuleFile): readonly RuleGroup[] =>
-  groups.map(({ name, rules }) => ({ name, rules: rules.map(({ rule }) => foldRule(rule)) }));
+  groups.map(({ interval, name, rules }) => ({
+    name,
+    ...(interval && { interval }),
+    rules: rules.map(({ rule }) => foldRule(rule)),
+  }));

@@ -11,13 +11,17 @@ const indent = (lines: readonly string[]): readonly string[] => lines.map((line)
 
 const commentLines = (comment: readonly string[] = []): readonly string[] => comment.map((line) => `# ${line}`);
 
-function groupLines({ comment, name, rules }: CommentedGroup): readonly string[] {
+function groupLines({ comment, interval, name, rules }: CommentedGroup): readonly string[] {
   const firstVerdict = rules.find(({ rule }) => rule.annotations?.['verdict']);
   const lines = rules.flatMap((rule, index) => [
     ...(index > 0 && rule.rule.alert ? [''] : []),
     ...ruleLines(rule, rule === firstVerdict),
   ]);
-  return [...commentLines(comment), `- name: ${name}`, ...indent(['rules:', ...indent(lines)])];
+  return [
+    ...commentLines(comment),
+    `- name: ${name}`,
+    ...indent([...(interval ? [`interval: ${interval}`] : []), 'rules:', ...indent(lines)]),
+  ];
 }
 
 /** @param definesVerdict later alerts refer to this one's verdict with a YAML alias */

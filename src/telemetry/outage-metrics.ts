@@ -1,7 +1,5 @@
-import { thingLabelNames } from '../checks/alert-series.ts';
-import type { WatchedTarget } from '../checks/check.ts';
 import { type Emit, gauge, info } from '../engine/metric.ts';
-import type { ExplainedSeries } from '../verdict/outages/explained-alerts.ts';
+import type { AlertReport } from '../verdict/alerts/alerts.ts';
 import type { Outages } from '../verdict/outages/outages.ts';
 import { formatLocalTime } from './local-time.ts';
 
@@ -18,24 +16,13 @@ export const outageMetrics = {
     help: 'An id that another replica or an earlier process may have given to the outage.',
     labels: ['outage', 'alias'],
   }),
-  explained: info('rackwatch_alert_explained_info', {
-    help: 'A series of an alert whose findings an outage reports, with only the labels that identify its thing.',
-    labels: ['alert', 'rule_file', 'explained', 'thing', ...thingLabelNames],
-  }),
 };
 
-export interface OutageReport {
-  readonly outages: Outages;
-  readonly explained: readonly ExplainedSeries[];
-  readonly sources: readonly string[];
-  readonly targets: readonly WatchedTarget[];
-}
-
-export function emitOutages(emit: Emit, { explained, outages, sources, targets }: OutageReport): void {
+export function emitOutages(emit: Emit, { outages, sources, targets }: AlertReport): void {
   // Of two that reach as many targets, one may have missed a crash.
   const knowledge = 1 - 0.5 ** outages.open.length;
   const rank = outages.isComplete ? 1 + targets.filter(({ up }) => up).length + knowledge : 0;
-  emit(outageMetrics.rank, { sources: sources.toSorted().join() }, rank);
+  emit(outageMetrics.rank, { sources }, rank);
   if (!outages.isComplete) return;
   for (const { endedAtMs, id, isCritical, member, sinceMs, texts } of outages.open) {
     const times = { since: formatLocalTime(sinceMs), until: endedAtMs === undefined ? '' : formatLocalTime(endedAtMs) };
@@ -46,10 +33,6 @@ export function emitOutages(emit: Emit, { explained, outages, sources, targets }
     );
   }
   emitAliases(emit, outages);
-  for (const { alert, file, labels } of explained) {
-    const all = { alert, rule_file: file, explained: 'true', ...labels };
-    emit({ ...outageMetrics.explained, labels: Object.keys(all) }, all, 1);
-  }
 }
 
 /** An alias belongs to the oldest outage that has it, or a new one could pass for one that has been reported. */

@@ -1,4 +1,3 @@
-import { thingLabelNames } from '../checks/alert-series.ts';
 import type { CheckInput } from '../checks/check.ts';
 import { verdictStates } from '../checks/finding.ts';
 import { merge } from '../engine/merge.ts';
@@ -8,14 +7,13 @@ import type { TargetView } from '../engine/target.ts';
 import type { Families } from '../engine/text/family-text.ts';
 import { SampleBuffer } from '../engine/text/sample-buffer.ts';
 import type { InsightResult } from '../insights/run-insight.ts';
-import type { AcceptedSeries } from '../verdict/accepted-alerts.ts';
-import type { AlertPeriod } from '../verdict/alert-periods.ts';
-import type { Diagnosis } from '../verdict/diagnoses.ts';
+import type { AlertReport } from '../verdict/alerts/alerts.ts';
 import type { Preflight } from '../verdict/preflight/preflight.ts';
 import { countLostInstances, type Verdict } from '../verdict/verdict.ts';
 import { revision, version } from '../version.ts';
-import { formatLocalTime, formatUtcOffset, utcOffsetMs } from './local-time.ts';
-import { emitOutages, type OutageReport, outageMetrics } from './outage-metrics.ts';
+import { alertMetrics, emitAlerts } from './alert-metrics.ts';
+import { formatUtcOffset, utcOffsetMs } from './local-time.ts';
+import { outageMetrics } from './outage-metrics.ts';
 
 const targetLabels = ['source', 'target'] as const;
 const collectorLabels = ['source', 'target', 'collector'] as const;
@@ -108,18 +106,6 @@ const metrics = {
     help: 'Pools, instances and volumes that a finding may affect, at most 50 per finding.',
     labels: ['check', 'thing', 'affected', 'name'],
   }),
-  alertAccepted: info('rackwatch_alert_accepted_info', {
-    help: 'A series of an alert whose findings are accepted, with only the labels that identify its thing.',
-    labels: ['alert', ...thingLabelNames],
-  }),
-  alertDiagnosis: info('rackwatch_alert_diagnosis_info', {
-    help: 'The cause, the first affected instances and a hint, for the notification of a series of an alert.',
-    labels: ['alert', 'cause', 'affected', 'hint', 'title', 'thing', ...thingLabelNames],
-  }),
-  alertPeriod: gauge('rackwatch_alert_last_seen_timestamp_seconds', {
-    help: 'When the fault of a series of an alert was last seen, with its start and its end in local time.',
-    labels: ['alert', 'rule_file', 'since', 'until', 'thing', ...thingLabelNames],
-  }),
   utcOffset: gauge('rackwatch_utc_offset_seconds', {
     help: 'Time by which the time zone of rackwatch is ahead of UTC.',
     labels: ['utc_offset'],
@@ -131,7 +117,11 @@ const metrics = {
 };
 
 /** Used to generate METRICS.md. */
-export const selfMetrics: readonly Metric[] = [...Object.values(metrics), ...Object.values(outageMetrics)];
+export const selfMetrics: readonly Metric[] = [
+  ...Object.values(metrics),
+  ...Object.values(alertMetrics),
+  ...Object.values(outageMetrics),
+];
 
 interface SelfMetricsInput {
   readonly views: readonly TargetView[];
@@ -143,15 +133,12 @@ interface SelfMetricsInput {
   readonly processErrors: ProcessErrors | undefined;
   /** Results for the whole cluster. Absent if the scrape selects only some sources or targets. */
   readonly conclusions: Conclusions | undefined;
+  readonly alerts?: AlertReport | undefined;
 }
 
 interface Conclusions {
   readonly verdict: Verdict;
   readonly ownCertificates?: CheckInput['ownCertificates'];
-  readonly acceptedAlerts: readonly AcceptedSeries[];
-  readonly alertPeriods: readonly AlertPeriod[];
-  readonly outages: OutageReport;
-  readonly diagnoses: readonly Diagnosis[];
   /** Whether each member can be rebooted now. */
   readonly rebootReadiness: ReadonlyMap<string, Pick<Preflight, 'answer'>>;
   readonly emitExpectations: (emit: Emit) => void;
@@ -182,34 +169,20 @@ export function renderSelfMetrics(input: SelfMetricsInput): Families {
   }
   for (const view of views) emitTarget(emit, view);
   if (conclusions) emitCluster(emit, conclusions);
+  if (input.alerts) emitAlerts(emit, input.alerts);
   for (const { expiresAt, fingerprint, kind, name } of conclusions?.ownCertificates ?? [])
     emit(metrics.certificateExpiry, { kind, name, fingerprint }, expiresAt);
   return buffer.seal();
 }
 
 function emitCluster(emit: Emit, conclusions: Conclusions): void {
-  const { acceptedAlerts, diagnoses, emitExpectations, rebootReadiness, verdict } = conclusions;
+  const { emitExpectations, rebootReadiness, verdict } = conclusions;
   emitVerdict(emit, verdict);
   const lostCount = countLostInstances(verdict);
   if (lostCount !== undefined) emit(metrics.instancesDown, {}, lostCount);
-  for (const { alert, labels } of acceptedAlerts)
-    emit({ ...metrics.alertAccepted, labels: ['alert', ...Object.keys(labels)] }, { alert, ...labels }, 1);
-  for (const { labels, ...diagnosis } of diagnoses) {
-    const all = { ...diagnosis, ...labels };
-    emit({ ...metrics.alertDiagnosis, labels: Object.keys(all) }, all, 1);
-  }
-  for (const period of conclusions.alertPeriods) emitPeriod(emit, period);
-  emitOutages(emit, conclusions.outages);
   emitExpectations(emit);
   for (const [member, { answer }] of rebootReadiness)
     if (answer !== 'unknown') emit(metrics.preflightReady, { member }, answer === 'yes' ? 1 : 0);
-}
-
-/** The times are text, because only rackwatch knows which offset its time zone had then. */
-function emitPeriod(emit: Emit, { alert, file, fromMs, hasEnded, labels, toMs }: AlertPeriod): void {
-  const until = hasEnded ? formatLocalTime(toMs) : '';
-  const all = { alert, rule_file: file, since: formatLocalTime(fromMs), until, ...labels };
-  emit({ ...metrics.alertPeriod, labels: Object.keys(all) }, all, toMs / 1000);
 }
 
 /** Also used by `/probe`. */

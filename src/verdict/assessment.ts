@@ -1,5 +1,4 @@
 import type { z } from 'zod';
-import { listAlertSeries } from '../checks/alert-series.ts';
 import type { CheckInput } from '../checks/check.ts';
 import { advanceCounts } from '../checks/counts.ts';
 import { counters, findFaults } from '../checks/index.ts';
@@ -29,8 +28,7 @@ import { osdLosses } from '../model/survival/storage.ts';
 import { listLosses } from '../model/survival.ts';
 import { samplesOf } from '../usage/samples.ts';
 import { settle } from './acceptances/settle.ts';
-import { AcceptedAlerts } from './accepted-alerts.ts';
-import { AlertPeriods } from './alert-periods.ts';
+import { Alerts } from './alerts/alerts.ts';
 import { Continuity } from './continuity.ts';
 import { listUnread } from './evidence/after-restart.ts';
 import { EvidenceOfReads } from './evidence/evidence.ts';
@@ -38,7 +36,6 @@ import { withReachabilityOf } from './evidence/gaps.ts';
 import type { KnownThings } from './expectations/expectations.ts';
 import type { Observation } from './expectations/learner.ts';
 import { memoryIn } from './expectations/reader-memory.ts';
-import { ExplainedAlerts } from './outages/explained-alerts.ts';
 import { type Preflight, preparePreflight } from './preflight/preflight.ts';
 import { RebootAnswers } from './reboot-answers.ts';
 import { type Evaluation, Records } from './records.ts';
@@ -72,12 +69,10 @@ export class Assessment {
   readonly weeklyReport: StateFolder['weeklyReport'];
   readonly records: Records;
   readonly rebootAnswers: RebootAnswers;
-  readonly acceptedAlerts = new AcceptedAlerts();
-  readonly alertPeriods = new AlertPeriods();
+  readonly alerts = new Alerts();
   readonly remembered = (kind: string) => this.#stores.expectations.remembered(kind);
   readonly memoryOf = (source: string, target: string) =>
     memoryIn(() => this.#stores.expectations.things, source, target);
-  readonly #explainedAlerts = new ExplainedAlerts();
   readonly #folder: StateFolder;
   readonly #writesStateFile: boolean;
   #settings: AssessmentSettings;
@@ -106,8 +101,7 @@ export class Assessment {
   /** Keeps all ages as they are after a step of the wall clock. The start times are shown and stored, so they are wall times. */
   followClock(stepMs: number): void {
     this.#continuity?.followClock(stepMs);
-    this.acceptedAlerts.followClock(stepMs);
-    this.#explainedAlerts.followClock(stepMs);
+    this.alerts.followClock(stepMs);
     this.records.followClock(stepMs);
   }
 
@@ -149,8 +143,7 @@ export class Assessment {
       nowMs,
     );
     this.#continuity = past;
-    const series = listAlertSeries(findingsOf(verdict), input);
-    this.#explainedAlerts.update(series, past.outages.update(verdict, series, input), nowMs);
+    this.alerts.update({ input, verdict }, past.outages);
     if (this.#stores.isWriter) {
       this.#stores.seenFaults.update(
         state_file,
@@ -160,8 +153,6 @@ export class Assessment {
       const stored = past.toStored();
       if (stored) this.#stores.verdictFile.update(state_file, stored);
     }
-    this.acceptedAlerts.update(allFindingsOf(verdict), input);
-    this.alertPeriods.update(findingsOf(verdict), input);
     const events = this.#stores.events.update(input.facts, findingsOf(verdict), nowMs);
     this.records.add(
       { input, verdict, views, events },
@@ -172,7 +163,9 @@ export class Assessment {
   }
 
   /** Computes the verdict, and the lines that it adds to the acceptances. */
-  #judge(input: CheckInput, views: readonly TargetView[], past: Continuity) {
+  #judge(stored: CheckInput, views: readonly TargetView[], past: Continuity) {
+    // The input of the last result stays in memory, and must not hold the samples.
+    const input = { ...stored, samples: samplesOf(views) };
     const { nowMs, targets, undiscovered = [] } = input;
     const { state_file } = this.#settings.expectations;
     const { findings: previousFindings, sightings, unread, verdict: previous } = past;
@@ -185,7 +178,7 @@ export class Assessment {
       nowMs,
       profiles: this.#settings.profiles,
       past: { atMs: previous?.atMs ?? nowMs, findings: previousFindings, sightings, unread },
-      findWith: (other) => findFaults({ ...this.#withOtherFacts(input, other), previousFindings }),
+      findWith: (other) => findFaults({ ...this.#withOtherFacts(stored, other), previousFindings }),
     });
     const draft = computeVerdict(input, previous, acceptances, evidence);
     const added = settle(acceptances, { findings: allFindingsOf(draft), previousFindings, targets, nowMs });
@@ -307,12 +300,6 @@ export class Assessment {
       await yieldIfNeeded();
     }
     return results;
-  }
-
-  /** The outages after an update. */
-  reportOutages({ input: { nowMs, targets } }: Evaluation) {
-    const sources = Object.keys(this.#settings.digests);
-    return { outages: this.#pastAt(nowMs).outages, explained: this.#explainedAlerts.series, sources, targets };
   }
 
   emitExpectations(emit: Emit): void {

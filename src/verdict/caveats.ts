@@ -1,3 +1,4 @@
+import { hasFindings } from '../checks/alert-series.ts';
 import type { CheckInput } from '../checks/check.ts';
 import { faultsByName } from '../checks/index.ts';
 import { plainText } from '../engine/plain-text.ts';
@@ -18,7 +19,7 @@ export function listUnjudgedAlerts(
     const fault = faultsByName.get(alertname);
     if (!fault || rehearsal || (component ?? fault.alert.component) !== fault.alert.component) return false;
     // Prometheus can have an input that the check lacks, such as node_exporter.
-    return !fault.check || notVerified.some(({ alerts }) => alerts.includes(alertname));
+    return !hasFindings(fault) || notVerified.some(({ alerts }) => alerts.includes(alertname));
   });
   return ['critical', 'warning'].flatMap((severity) =>
     unjudged.filter(({ labels }) => labels['severity'] === severity),

@@ -31,6 +31,7 @@ const findingFields = {
   sinceMs: time,
   member: text,
   labels: optional(z.union([z.array(labelSet), labelSet])),
+  value: optional(z.union([z.array(z.number()), z.number()])),
   items: texts,
   acceptedUntilMs: number,
 

@@ -68,7 +68,7 @@ function withProbes(path: string): string {
 }
 
 /** Labels without text between them are alternatives, of which one must be set. */
-const markEmptyLabels = (template: string): string =>
+export const markEmptyLabels = (template: string): string =>
   template.replaceAll(/(?:\{\{ \$labels\.\w+ \}\})+/g, (actions) => {
     const labels = actions.match(/\$labels\.\w+/g) ?? [];
     return `{{ or ${labels.join(' ')} "<empty ${labels[0]?.replace('$labels.', '')}>" }}`;

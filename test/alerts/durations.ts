@@ -6,10 +6,7 @@ import { resolveRecordings, secondsOf } from './shipped.ts';
 export const MAX_SCRAPE_SECONDS = 120;
 
 /** While rackwatch is down, its last values return for one evaluation at least this often, see alerts/README.md. */
-const MAX_PAUSE_SECONDS = 300;
-
-/** Prometheus resends a resolved alert for this long. If the alert is muted for longer, nobody is notified of its end. */
-export const RESEND_SECONDS = 15 * 60;
+export const MAX_PAUSE_SECONDS = 180;
 
 /** Longer ranges look up the history of a thing, such as the member that it ran on. */
 const MAX_WINDOW_SECONDS = 30 * 60;
@@ -44,33 +41,17 @@ export function isRightOfSet(node: SyntaxNode): boolean {
 }
 
 /** Time for which the expression can remain true after the fault has ended. */
-export const windowSecondsOf = (expr: string): number =>
+const windowSecondsOf = (expr: string): number =>
   Math.max(0, ...windowsOf(expr).flatMap(({ seconds }) => (seconds <= MAX_WINDOW_SECONDS ? seconds : [])));
 
 /** Whether the expression counts events or failed scrapes, for which it needs several readings. */
 export const countsEvents = (expr: string): boolean =>
   windowsOf(expr).some(({ name }) => /^(increase|changes|resets|avg_over_time)$/.test(name));
 
-/** Whether the expression itself waits for a second reading if scrapes are more than a minute apart. */
-const waitsIfSlow = (expr: string): boolean =>
-  /^\(?(\S+) unless on \(cluster\) \w+:rackwatch_scrapes:slow or \1 and \1 offset 1m($|\) unless | or \S+( == 1)? and on .* ALERTS)/.test(
-    expr,
-  );
-
-const guardSecondsOf = (expr: string): number => (waitsIfSlow(expr) ? 60 : 0);
-
-/** The shortest `keep_firing_for` with which an alert continues while rackwatch is down, and after its return. */
-export const minKeepSeconds = (expr: string): number =>
-  MAX_PAUSE_SECONDS + (expr.includes('ALERTS{') ? 0 : guardSecondsOf(expr));
-
-/** Longest time from the first reading of a fault until its alert fires. */
-export const startSecondsOf = (alert: Timed): number => secondsOf(alert.for ?? '0s') + guardSecondsOf(alert.expr);
-
 /** The shortest `for` with which a single reading fires no alert. */
 export function minForSeconds(expr: string): number {
-  // A comparison with time() has its own delay.
-  if (countsEvents(expr) || /^\(?time\(\) - /.test(expr)) return 0;
-  return Math.max(MAX_SCRAPE_SECONDS - guardSecondsOf(expr), windowSecondsOf(expr));
+  if (countsEvents(expr)) return 0;
+  return Math.max(MAX_SCRAPE_SECONDS, windowSecondsOf(expr));
 }
 
 interface Timed {
@@ -80,6 +61,3 @@ interface Timed {
 }
 
 export const keepSecondsOf = ({ keep_firing_for = '0s' }: Timed): number => secondsOf(keep_firing_for);
-
-/** Longest time from the end of a fault until the end of its alert. */
-export const endSecondsOf = (alert: Timed): number => keepSecondsOf(alert) + windowSecondsOf(alert.expr);

@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { causedByAbsence, causedByWork } from '../../src/checks/storage/health-checks.ts';
 import { alerts, readShipped } from './shipped.ts';
 
 const releases = ['16.2.15', '18.2.7', '20.2.4'];
@@ -32,8 +33,7 @@ test('alert and runbook describe the checks equally and in the same order', () =
 });
 
 test('an absent member mutes the checks that it explains according to the runbook', () => {
-  const [, mutablePattern = ''] = /"maintenance", "expected", "check",\s+"(.+?)"/.exec(rule?.expr ?? '') ?? [];
-  const isMutable = (check: string) => new RegExp(`^(?:${mutablePattern})$`).test(check);
+  const isMutable = (check: string) => causedByAbsence.matches(check) || causedByWork.matches(check);
   const rowOf = (name: string) => rows.find(({ check }) => new RegExp(`^(?:${check})$`).test(name));
   const checkNames = [...names, ...rows.map(({ check }) => check).filter((check) => /^[A-Z_]+$/.test(check))];
   expect(checkNames.filter((name) => isMutable(name) !== (rowOf(name)?.isExplained ?? false))).toEqual([]);
@@ -53,11 +53,9 @@ test.each([
 /** Composed names (`OSD_HOST_DOWN`), and checks of cephadm, which Debian does not package. */
 const undocumented = /^(OSD_\[A-Z_\]\+_DOWN|HOST_IN_MAINTENANCE|CEPHADM_.*|UPGRADE_.*|HEALTH_(WARN|ERR))$/;
 
-test('Ceph has every check that the runbooks and rules name', () => {
-  const { expr: writesRefused = '' } = alerts.find(({ alert }) => alert === 'CephWritesRefused') ?? {};
+test('Ceph has every check that the runbooks name', () => {
   const patterns = [
     ...rows.map(({ check }) => check),
-    ...[...writesRefused.matchAll(/check=~?"(.+?)"/g)].flatMap(([, checks = '']) => checks.split('|')),
     ...[...readShipped('runbooks/CephHealthError.md').matchAll(/`([A-Z_]+)`/g)].map(([, check = '']) => check),
   ];
   const unknown = patterns.filter(

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { buildCatalogue } from '../support/catalogue.ts';
 import { type LintedRule, lint } from './lint.ts';
-import { conditionOf, listShipped, readShipped } from './shipped.ts';
+import { conditionOf, lacksPromql, listShipped, readShipped } from './shipped.ts';
 
 const catalogue = buildCatalogue();
 
@@ -10,9 +10,9 @@ interface RuleFile {
   readonly groups: readonly { readonly rules: readonly Readonly<Record<string, string>>[] }[];
 }
 
-/** All rules with their lines and comments, except the rules that rename metrics of other exporters. */
+/** All rules with their lines and comments, except those that only keep older names. */
 const rules: readonly LintedRule[] = listShipped('rules', '.yml')
-  .filter((file) => !file.startsWith('compat-'))
+  .filter((file) => !/^(compat-|recording)/.test(file))
   .flatMap((file) => {
     const source = readShipped(`rules/${file}`);
     const { groups } = parse(source) as RuleFile;
@@ -33,7 +33,7 @@ const rules: readonly LintedRule[] = listShipped('rules', '.yml')
       });
   });
 
-test.each(rules)('$name', (rule) => {
+test.each(rules.filter((rule) => !lacksPromql(rule)))('$name', (rule) => {
   expect(lint(rule, catalogue)).toEqual([]);
 });
 

@@ -2,7 +2,7 @@ import type { SyntaxNode } from '@lezer/common';
 import { parser } from '@prometheus-io/lezer-promql';
 import type { Catalogue } from '../support/catalogue.ts';
 import { labelsOf } from '../support/promql.ts';
-import { isRightOfSet, MAX_SCRAPE_SECONDS, minForSeconds, minKeepSeconds } from './durations.ts';
+import { isRightOfSet, MAX_PAUSE_SECONDS, MAX_SCRAPE_SECONDS, minForSeconds } from './durations.ts';
 import { secondsOf } from './shipped.ts';
 
 /** A shipped alerting or recording rule, and its text with comments. */
@@ -49,8 +49,7 @@ function checkFor({ expr, for: wait = '0s', isAlert, text }: LintedRule): readon
 function checkKeepFiring({ expr, isAlert, keep_firing_for, name, text }: LintedRule): readonly string[] {
   if (!isAlert || name === 'Watchdog' || /\bincrease\(/.test(expr)) return [];
   if (keep_firing_for === undefined) return ['has no keep_firing_for'];
-  const isShort =
-    secondsOf(keep_firing_for) < minKeepSeconds(expr) && !/keep_firing_for: .* # shorter than /.test(text);
+  const isShort = secondsOf(keep_firing_for) < MAX_PAUSE_SECONDS && !/keep_firing_for: .* # shorter than /.test(text);
   return isShort ? ['ends while rackwatch is down: keep_firing_for'] : [];
 }
 

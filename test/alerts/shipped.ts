@@ -27,11 +27,14 @@ interface RuleFile {
 /** End of the expression of a recording rule, which keeps the last values while scrapes fail (alerts/README.md). */
 const KEEP_LAST_VALUES = / or (\S+) and on \(cluster(?:, member)?\) \w+:rackwatch_scrapes:lost or .*$/s;
 
-/** Alerts and recording rules of all files. */
-export const rules = listShipped('rules', '.yml').flatMap((file) => {
-  const { groups } = parse(readShipped(`rules/${file}`)) as RuleFile;
-  return groups.flatMap((group) => group.rules).map((rule) => ({ ...rule, file }));
-});
+/** Alerts and recording rules of all files in a folder. */
+export const readRules = (folder: string) =>
+  readdirSync(folder).flatMap((file) => {
+    const { groups } = parse(readFileSync(`${folder}/${file}`, 'utf8')) as RuleFile;
+    return groups.flatMap((group) => group.rules).map((rule) => ({ ...rule, file }));
+  });
+
+export const rules = readRules(`${alertsFolder}rules`);
 
 /** Expression of each recording while scrapes succeed. */
 const recordings = new Map(
@@ -42,11 +45,22 @@ const recordings = new Map(
 export const resolveRecordings = (expr: string): string =>
   expr.replaceAll(/[a-z]\w*(?::\w+)+/g, (name) => {
     const definition = recordings.get(name);
-    return definition === undefined ? name : `(${resolveRecordings(definition.replaceAll(name, 'itself'))})`;
+    return definition === undefined || name.includes(':rackwatch_alert:')
+      ? name
+      : `(${resolveRecordings(definition.replaceAll(name, 'itself'))})`;
   });
 
-/** An expression without the part that adds the label `explained`. */
-export const conditionOf = (expr: string): string => /or ignoring \(explained\) \((.*)\)$/s.exec(expr)?.[1] ?? expr;
+const OF_FINDINGS =
+  /(?:^| or on \([^)]*\) )(?:max without \([^)]*\) \()?\w+:rackwatch_alert:\w+\{alertname="\w+"\}\)?$/;
+
+/** Whether the alert only selects what rackwatch exposes. */
+export const lacksPromql = ({ expr }: { readonly expr: string }): boolean => expr.replace(OF_FINDINGS, '') === '';
+
+/** An expression without the parts that add the findings and the label `explained` to its own PromQL. */
+export function conditionOf(expr: string): string {
+  const own = expr.replace(OF_FINDINGS, '') || expr;
+  return /or ignoring \(explained\) \((.*)\)$/s.exec(own)?.[1] ?? own;
+}
 
 /** With only their conditions in `expr`. */
 export const alerts: readonly Alert[] = rules

@@ -1,4 +1,4 @@
-import { faultsWithoutPromql } from '../../src/checks/index.ts';
+import { faults } from '../../src/checks/index.ts';
 
 /** Faults of the monitoring itself, which no scenario of the demo covers, with their description. */
 export const monitoringFaults = {
@@ -16,7 +16,7 @@ export const monitoringFaults = {
   'alertmanager-stops': 'The only Alertmanager stops.',
   'mesh-split': 'Prometheus scrapes two Alertmanagers that are not in the same cluster.',
   'host-suffers':
-    'The test serves metrics of node_exporter with a full disk, an unsynchronised clock, a degraded RAID array and ZFS pool, exhausted NAT ports, rising error counters of OVN and FRR, and findings of checks.',
+    'The test serves metrics of node_exporter with a full disk, an unsynchronised clock, a degraded RAID array and ZFS pool, exhausted NAT ports, rising error counters of OVN and FRR, findings of checks, and an old rackwatch with a label of its target.',
   'way-out-dead': 'The mail server, the pager and the dead man’s switch refuse connections.',
 } as const;
 
@@ -44,7 +44,7 @@ const hardware: readonly Row[] = [
   ['BmcPoweredOff', 'member-dies', { member: 'langara' }],
   ['BmcDriveUnhealthy', 'drive-expects-to-fail', { member: 'orilla', drive: 'Disk.Bay.2' }],
   ['BmcPartUnhealthy', 'module-fails', { member: 'orilla', module: 'P1-DIMMA1' }],
-  ['BmcSystemUnhealthy', 'module-fails', { member: 'orilla', system: 'System' }],
+  ['BmcSystemUnhealthy', 'host-suffers'],
   ['BmcSensorFault', 'chassis-open', { member: 'abydos', state: 'general_chassis_intrusion' }],
   ['BmcFirmwareDiffers', 'firmware-differs', { product: 'SYS-6028U-TR4+' }],
   ['BmcLogCritical', 'log-critical', { member: 'orilla' }],
@@ -139,8 +139,10 @@ const insights: readonly Row[] = [
   ['JoinIncomplete', 'port-unbound', { join: 'port_chassis' }],
 ];
 
-/** Alerts that fire for the findings of their check. */
-const findings: readonly Row[] = faultsWithoutPromql.map(({ name }) => [name, 'host-suffers', { thing: 'proof' }]);
+/** Alerts with the label `thing`. */
+const findings: readonly Row[] = faults
+  .filter(({ alert, check }) => check && !alert.thingLabels)
+  .map(({ name }) => [name, 'host-suffers', { thing: 'proof' }]);
 
 const hosts: readonly Row[] = [
   ['BgpdCrashing', 'host-suffers'],
@@ -220,6 +222,8 @@ const services: readonly Row[] = [
 const monitoring: readonly Row[] = [
   ['Watchdog', 'nothing'],
   ['RackwatchDown', 'rackwatch-stops'],
+  ['RackwatchTooOld', 'host-suffers'],
+  ['RackwatchLabelConflict', 'host-suffers'],
   ['RackwatchScrapesFailing', 'scrapes-fail'],
   ['RackwatchReplicaDown', 'replica-stops'],
   ['RackwatchConfigReloadFailed', 'bad-configuration'],

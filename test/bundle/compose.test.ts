@@ -123,7 +123,7 @@ test.each(configured)('$name finds $file and all files that it refers to', ({ na
   expect(existsSync(path)).toBe(true);
   const { rule_files = [] } = parse(readFileSync(path, 'utf8')) as { rule_files?: string[] };
   // Users who migrate from another exporter add its rules themselves.
-  const shipped = readdirSync(`${root}alerts/rules`).filter((rules) => !rules.startsWith('compat-'));
+  const shipped = readdirSync(`${root}alerts/rules`).filter((rules) => !/^(compat-|recording)/.test(rules));
   const expected = name.startsWith('prometheus') ? shipped.map((rules) => `rules/${rules}`) : [];
   expect([...rule_files].sort()).toEqual(expected);
   for (const rules of rule_files) expect(existsSync(hostPathOf(name, file.replace(/[^/]+$/, rules))), rules).toBe(true);

@@ -101,6 +101,7 @@ const cases: Readonly<Record<string, readonly [facts: object, limit: number]>> =
   BgpSessionFlapping: [{}, 1],
   BfdSessionFlapping: [{}, 1],
   VrrpFlapping: [{}, 1],
+  FrrDaemonDown: [{ frr: [{ target: 'ceph', facts: { daemons: [{ name: 'b', up: true }] } }] }, 2],
   OvnTunnelFlapping: [{}, 1],
   OvnNorthdCrashing: [{}, 1],
   InstanceRestartLoop: [lxd({ instances: [running('web', 'a')] }), 2],
@@ -127,8 +128,7 @@ test('each threshold of a check has a case', () => {
   const names = faults
     .filter(({ check, limit }) => check && limit && limit.kind !== 'constant')
     .map(({ name }) => name);
-  // The threshold of FrrDaemonDown counts restarts, which only the alert can see.
-  expect(names.filter((name) => !cases[name])).toEqual(['FrrDaemonDown']);
+  expect(names.filter((name) => !cases[name])).toEqual([]);
 });
 
 test.each([

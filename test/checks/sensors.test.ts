@@ -68,7 +68,7 @@ test('a discrete sensor lists its fault states as items, and is not merged with 
     { thing: 'sensors.a.7.CPU1', items: ['ierr', 'thermal_trip'], text: 'CPU1 of a reports ierr and thermal trip' },
     {
       thing: 'sensors.a.7.CPU2',
-      labels: { member: 'a', sensor: 'CPU2', number: '7' },
+      labels: [{ member: 'a', sensor: 'CPU2', number: '7', state: 'ierr' }],
       items: ['ierr'],
       formerId: { check: 'BmcSensorFault', thing: 'sensors.a.7' },
     },

@@ -104,6 +104,7 @@ test('a load balancer that reaches no server, while another one does', () => {
   expect(serviceFindings(view).map(({ member, state, text }) => [state, text, member])).toEqual([
     ['broken', 'the only server of the backend web/blog is down', undefined],
     ['degraded', 'haproxy1 reaches no server of the backend www', 'm1'],
+    ['degraded', 'the server www1 of the backend web/www is down for some load balancers', undefined],
     ['degraded', 'the server www2 of the backend web/www is down', undefined],
   ]);
 });
@@ -208,6 +209,7 @@ test('load balancers with backends of the same name at different addresses have 
   ]);
   expect(texts(balancerWith('lb1', '10.0.0.1', 'up'), balancerWith('lb2', '10.0.0.1', 'down'))).toEqual([
     'degraded: lb2 reaches no server of the backend www',
+    'degraded: the server a of the backend web/www is down for some load balancers',
   ]);
   // Each load balancer has its own server at this address.
   expect(texts(balancerWith('lb1', '127.0.0.1', 'up'), balancerWith('lb2', '127.0.0.1', 'down'))).toEqual([

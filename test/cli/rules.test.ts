@@ -52,10 +52,9 @@ test('limits, durations, links and the cluster label can be changed', async () =
   const links = ['--runbooks', 'https://wiki.example.net/', '--dashboards', 'https://grafana.example.net'];
   const settings = ['--set', 'CephOsdNearlyFull=0.7', '--set', 'CephOsdNearlyFull.for=1h'];
   const rules = rulesOf(parse(await print(...links, ...settings, '--cluster-label', 'rack')));
-  const before = find(shipped, 'CephOsdNearlyFull');
   expect(find(rules, 'CephOsdNearlyFull')).toMatchObject({
     for: '1h',
-    expr: before?.expr.replaceAll('> 0.8', '> 0.7').replaceAll('(cluster', '(rack'),
+    expr: expect.stringMatching(/^\(\(rackwatch_scrapes:ceph_osd_used_ratio > 0\.7 .* on \(rack\)/),
     annotations: {
       runbook_url: 'https://wiki.example.net/runbooks/CephOsdNearlyFull.md',
       dashboard_url: expect.stringMatching(
@@ -71,8 +70,7 @@ test('limits, durations, links and the cluster label can be changed', async () =
     "rackwatch_verdict{rack=%q, part='cluster'",
   );
   expect(JSON.stringify(rules)).not.toMatch(/\bcluster=%q/);
-  // Only the threshold changes, not the expression that is compared.
-  expect(find(rules, 'ClusterSilent')?.expr).toContain('target="cluster"');
+  expect(find(rules, 'CephOsdFull')?.expr).toBe(find(shipped, 'CephOsdFull')?.expr);
 });
 
 test('rules of sources that the configuration lacks are omitted', async () => {

@@ -1,13 +1,16 @@
 import { parser } from '@prometheus-io/lezer-promql';
 import { expect, test } from 'vitest';
 import { FAULTS_TITLE } from '../../dashboards/src/kit/findings.ts';
-import { faultsWithoutPromql } from '../../src/checks/index.ts';
+import { hasFindings } from '../../src/checks/alert-series.ts';
+import { faults } from '../../src/checks/index.ts';
 import { panelId } from '../../src/rules/panel-id.ts';
+import { labelsOfAlert } from '../alerts/alert-labels.ts';
 import { isRightOfSet } from '../alerts/durations.ts';
 import { readShippedRules } from '../alerts/rule-files.ts';
-import { alerts, readShipped } from '../alerts/shipped.ts';
+import { alerts, readRules, readShipped } from '../alerts/shipped.ts';
+import { pathOf } from '../released/releases.ts';
 import { buildCatalogue } from '../support/catalogue.ts';
-import { labelsOf, seriesOf } from '../support/promql.ts';
+import { seriesOf } from '../support/promql.ts';
 import { type BuiltDashboard, type BuiltPanel, built, contentPanels } from './built.ts';
 
 const catalogue = buildCatalogue();
@@ -80,15 +83,26 @@ function shows(panel: BuiltPanel, families: ReadonlySet<string>, variables: read
   return selectors.length > 0 && required.every(isUsed);
 }
 
+const released = readRules(pathOf('31d271f', 'shipped-rules'));
+
+/** The panel of an alert of findings shows those, or the series that its rule in 0.6.0 has read. */
+function subjectOf(name: string, expr: string): string {
+  if (/^Rackwatch(TooOld|LabelConflict)$/.test(name)) return 'instance:rackwatch_scrapes:success_ratio2m';
+  if (name !== 'Outage' && !faults.some((fault) => fault.name === name && hasFindings(fault))) return expr;
+  return released.find(({ alert }) => alert === name)?.expr ?? 'rackwatch_finding';
+}
+
 // The dead man's switch has no series.
 test.each(alerts.filter(({ alert }) => alert !== 'Watchdog'))(
   'the link of $alert opens a panel that shows its series, filtered by its labels',
   ({ alert, annotations, expr, file, labels }) => {
     const [, dashboard] = built.find(([, { uid }]) => annotations['dashboard_url'] === `/d/${uid}`) ?? [];
     if (!dashboard) throw new Error(`no such dashboard: ${annotations['dashboard_url']}`);
-    // An outage consists of findings.
-    const families = familiesOf(alert === 'Outage' ? 'rackwatch_finding' : expr);
-    const variables = variablesFor(dashboard, new Set([...labelsOf(expr, catalogue).labels, ...Object.keys(labels)]));
+    const families = familiesOf(subjectOf(alert, expr));
+    const variables = variablesFor(
+      dashboard,
+      new Set([...labelsOfAlert({ alert, annotations, expr, file, labels }, catalogue), ...Object.keys(labels)]),
+    );
     const suitableLines = contentPanels(dashboard)
       .filter((panel) => shows(panel, families, variables))
       .map(({ id, title }) => `dashboard_panel: "${id}" # ${title}`);
@@ -98,11 +112,15 @@ test.each(alerts.filter(({ alert }) => alert !== 'Watchdog'))(
   },
 );
 
-test.each(faultsWithoutPromql)('the panel of $name lists the findings of its part', ({ alert, check }) => {
-  const [, dashboard] = built.find(([, { uid }]) => uid === alert.dashboard[0]) ?? [];
-  const panel = (dashboard ? contentPanels(dashboard) : []).find(({ id }) => id === panelId(FAULTS_TITLE));
-  // The panel of the overview lists all parts.
-  const [, part = check?.part] =
-    /rackwatch_finding\{[^}]*part="(\w+)"/.exec(panel?.targets?.[0]?.expr ?? expect.unreachable('no such panel')) ?? [];
-  expect(part).toBe(check?.part);
-});
+test.each(faults.filter(({ alert, check }) => check && !alert.thingLabels))(
+  'the panel of $name lists the findings of its part',
+  ({ alert, check }) => {
+    const [, dashboard] = built.find(([, { uid }]) => uid === alert.dashboard[0]) ?? [];
+    const panel = (dashboard ? contentPanels(dashboard) : []).find(({ id }) => id === panelId(FAULTS_TITLE));
+    // The panel of the overview lists all parts.
+    const [, part = check?.part] =
+      /rackwatch_finding\{[^}]*part="(\w+)"/.exec(panel?.targets?.[0]?.expr ?? expect.unreachable('no such panel')) ??
+      [];
+    expect(part).toBe(check?.part);
+  },
+);

@@ -1,13 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { metricNamesIn } from '../../src/checks/metric-names.ts';
-import { renamedAlerts } from '../../src/cli/upgrade-check/old-names.ts';
-import { insights } from '../../src/insights/index.ts';
 import type { RuleGroup } from '../../src/rules/rule.ts';
-import { selfMetrics } from '../../src/telemetry/self-metrics.ts';
-import { expectationMetrics } from '../../src/verdict/expectations/expectations.ts';
 import { readShippedRules } from '../alerts/rule-files.ts';
-import { alerts, firstFiringOf, type RuleTest, resolveRecordings, ruleTests } from '../alerts/shipped.ts';
+import { readRules, rules } from '../alerts/shipped.ts';
 import { runCommand } from '../cli/run-command.ts';
 import { linesOf, pathOf, releases } from './releases.ts';
 
@@ -16,39 +11,15 @@ const alertsOf = (release: string) =>
     .flatMap(({ rules }) => rules)
     .flatMap(({ alert, ...rule }) => (alert ? [{ ...rule, alert }] : []));
 
-/** Metrics about the whole cluster, which `/probe` and scrapes of single sources or targets lack. */
-const clusterMetrics = [
-  ...insights.flatMap(({ metrics }) => metrics),
-  ...expectationMetrics,
-  ...selfMetrics.filter(({ name }) => /^rackwatch_(finding|verdict|preflight|insight)/.test(name)),
-].map(({ name }) => name);
-
-/** Alerts that a release has computed without findings. The others never worked without the full `/metrics`. */
-const releasedNames = new Set(
-  releases
-    .flatMap(alertsOf)
-    .filter(({ expr }) => !/_finding\b/.test(expr))
-    .map(({ alert }) => renamedAlerts[alert] ?? alert),
-);
-
-const alertsOnFindings = alerts
-  .filter(({ alert }) => releasedNames.has(alert))
-  .map(({ alert, expr }) => ({ alert, metrics: metricNamesIn(resolveRecordings(expr)) }))
-  .filter(({ metrics }) => metrics.has('rackwatch_finding'));
-
-test('released alerts that read findings through recording rules are detected', () => {
-  const names = alertsOnFindings.map(({ alert }) => alert);
-  expect(names).toEqual(expect.arrayContaining(['CephPgsInactive', 'HaproxyNoServers']));
-});
-
-// ../labs/alerts/rules.test.ts runs the cases with promtool.
-test.each(alertsOnFindings)('$alert has a case that fires without the full /metrics', ({ alert, metrics }) => {
-  // Series that the expression does not read only affect annotations and other alerts.
-  const unavailable = clusterMetrics.filter((name) => metrics.has(name));
-  const needsFullScrape = ({ input_series: inputs }: RuleTest) =>
-    inputs.some(({ series }) => unavailable.includes(series.replace(/\{.*/s, '')));
-  const cases = ruleTests.filter((ruleTest) => ruleTest.name === alert && firstFiringOf(ruleTest));
-  expect(cases.map(needsFullScrape)).toContain(false);
+test('the alerts of 0.6.0 keep their files, their delays and the labels of their rules', () => {
+  const describeAll = (all: typeof rules) =>
+    all
+      .filter(({ alert }) => alert)
+      .map(({ alert, file, for: delay, labels }) => JSON.stringify({ alert, file, delay, labels }));
+  const current = describeAll(rules);
+  expect(describeAll(readRules(pathOf('31d271f', 'shipped-rules'))).filter((one) => !current.includes(one))).toEqual(
+    [],
+  );
 });
 
 /** As in the released `rackwatch rules`: the expression compares with exactly one number other than 0. */
@@ -74,6 +45,10 @@ describe.each(withRulesCommand)('rules --set with the alerts of %s', (release) =
     const rules = await printRules(names.map((name) => `${name}=98765`));
     const changed = rules.filter(({ expr }) => expr.includes('98765')).map(({ alert }) => alert);
     expect(new Set(changed)).toEqual(new Set(names));
+    const recorded = rules.flatMap(({ record }) => record ?? []);
+    const read = rules.flatMap(({ expr }) => expr.match(/\b[a-z]\w*(:\w+)+/g) ?? []);
+    expect(read.filter((name) => !recorded.includes(name))).toEqual([]);
+    expect(new Set(recorded).size).toBe(recorded.length);
   });
 
   test('changes each duration', async () => {

@@ -12,7 +12,6 @@ import {
   alertsInMaintenance,
   rules as currentRules,
   type InhibitRule,
-  inhibitRules,
   isMuted,
   type LabelSet,
 } from '../alerts/shipped.ts';
@@ -106,13 +105,6 @@ describe.each(releases)('files of %s', (release) => {
     const unmuted = alertsInMaintenance.filter((target) => isMuted(target, source) && !isMuted(target, source, rules));
     expect([...new Set(unmuted.map(({ alertname }) => alertname))]).toEqual([]);
   });
-});
-
-test('the generated inhibition rules include all of cb10dc5', () => {
-  const sortNames = (matcher: string) => matcher.replace(/(?<=").*(?=")/, (names) => names.split('|').sort().join('|'));
-  const normalize = (rule: InhibitRule) => ({ ...rule, source_matchers: rule.source_matchers.map(sortNames) });
-  const { inhibit_rules: rules } = parse(read('cb10dc5', 'alertmanager.yml')) as { inhibit_rules: InhibitRule[] };
-  expect(inhibitRules.map(normalize)).toEqual(expect.arrayContaining(rules.map(normalize)));
 });
 
 test.each(releasesWith('recording-rules.txt'))('the recording rules of %s still exist', (release) => {

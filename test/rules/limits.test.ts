@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { faults, faultsWithoutPromql } from '../../src/checks/index.ts';
+import { faults } from '../../src/checks/index.ts';
 import { createLimits, type LimitSettings, limitsByKey } from '../../src/checks/limits.ts';
 import { durationInWords } from '../../src/checks/template.ts';
 import { renderRules } from '../../src/rules/render.ts';
@@ -15,7 +15,8 @@ const find = (rules: readonly Rule[], name: string) => rules.find(({ alert }) =>
 const textsOf = (rule?: Rule) => `${rule?.annotations?.['summary']} ${rule?.annotations?.['description']}`;
 
 const inPromql = [...limitsByKey.keys()].filter(
-  (key) => !faultsWithoutPromql.some(({ name }) => name === key.split('.')[0]),
+  (key) =>
+    key !== 'CephPoolFillingUp.days' && faults.some(({ alert, name }) => alert.expr && name === key.split('.')[0]),
 );
 
 test.each(inPromql)('%s changes its own alert and no other rule', (key) => {
@@ -29,13 +30,18 @@ test.each(inPromql)('%s changes its own alert and no other rule', (key) => {
 
 test.each<[LimitSettings, string, string]>([
   [{ HaproxyErrors: 0.07 }, 'HaproxyErrors', 'More than 7 % of the responses'],
-  [{ CertificateExpiresSoon: 1 }, 'CertificateExpiresSoon', 'expires within one day'],
-  [{ VrrpFlapping: 12 }, 'VrrpFlapping', 'more than 12 times'],
   [{ 'CephPoolFillingUp.days': 3 }, 'CephPoolFillingUp', 'will be full within three days'],
   [{ 'CephOsdDown.for': '1h30m' }, 'CephOsdDown', 'down for an hour and 30 minutes.'],
   [{ 'MemberOffline.for': '45s' }, 'MemberOffline', 'for over 45 seconds,'],
 ])('%j is in the text of the alert', (settings, name, text) => {
   expect(textsOf(find(renderWith(settings), name))).toContain(text);
+});
+
+test('no rule and no text has a threshold that a reload of rackwatch changes', () => {
+  const ofChecks = [...limitsByKey.keys()].filter((key) =>
+    faults.some(({ alert, name }) => !alert.expr && name === key.split('.')[0]),
+  );
+  expect(renderWith(Object.fromEntries(ofChecks.map((key) => [key, 0.4321])))).toEqual(shipped);
 });
 
 test('no text keeps the default delay of its alert', () => {
@@ -56,12 +62,12 @@ describe('rackwatch rules --config', () => {
 
   test('applies thresholds and delays, and --set overrides them', async () => {
     const { stdout } = await print(
-      'CephOsdNearlyFull: 0.7, CephOsdFull: 0.8, CephOsdDown.for: 20m',
+      'CephOsdSlow: 0.7, CephOsdFull: 0.8, CephOsdDown.for: 20m',
       '--set',
       'CephOsdFull=0.85',
     );
     const rules = (parse(stdout) as { groups: RuleGroup[] }).groups.flatMap((group) => group.rules);
-    expect(find(rules, 'CephOsdNearlyFull')?.expr).toContain('> 0.7 ');
+    expect(find(rules, 'CephOsdSlow')?.expr).toContain('> 0.7 ');
     expect(find(rules, 'CephOsdFull')?.expr).toContain('> 0.85 ');
     expect(find(rules, 'CephOsdDown')?.for).toBe('20m');
   });

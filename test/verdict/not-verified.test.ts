@@ -13,7 +13,7 @@ import { indexFaults } from '../../src/verdict/fault-index.ts';
 import { listAllNotVerified } from '../../src/verdict/not-verified.ts';
 import { inputOf } from '../checks/judging.ts';
 import { configFile } from '../cli/program.ts';
-import { host } from '../sources/node/hosts.ts';
+import { disk, host } from '../sources/node/hosts.ts';
 import { watchRack } from './watched-rack.ts';
 
 const allSources = sources.map(({ name }) => name).filter((name) => name !== 'incus');
@@ -50,9 +50,9 @@ test('without Prometheus and node_exporter, every fault is either judged, not ap
   const hasCheck = (name?: string) => faults.some((fault) => fault.name === name && fault.check);
   for (const { judgedAs, name } of faults) {
     const expr = rules.find(({ alert }) => alert === name)?.expr ?? '';
-    const needsNodeExporter = name === 'HostDiskReadOnly' || (/\bnode_/.test(expr) && !expr.includes('ovn_vswitch'));
+    const needsNodeExporter = name === 'HostDiskReadOnly' || (/\bnode_/.test(expr) && name !== 'ConnectionsNearlyFull');
     const isJudged = (hasCheck(name) || hasCheck(judgedAs)) && !needsNodeExporter;
-    const isAboutPrometheus = /^(Watchdog|Outage|Prometheus|Alert|RackwatchScrapes|RackwatchReplica)/.test(name);
+    const isAboutPrometheus = /^(Watchdog|Outage|Prometheus|Alert|Rackwatch(Scrapes|Replica|TooOld|Label))/.test(name);
     expect
       .soft(
         alerts.filter((alert) => alert === name),
@@ -78,7 +78,7 @@ test('lists every fault whose declared collector is switched off', () => {
   }
 });
 
-test.each(['lxd', 'incus'])('finds the collectors of %s in the PromQL', (source) => {
+test.each(['lxd', 'incus'])('finds the collectors of %s by their metrics', (source) => {
   const names = [source, 'bmc', 'probes'];
   expect(listed({ names, settings: { collectors: { images: false } } })).toEqual(['ImagesNotUpdated']);
   expect(listed({ names, settings: { links: [] } })).toContain('BondLegLost');
@@ -99,6 +99,8 @@ test('a relayed node_exporter only covers the values that it has', () => {
   expect(listed({ facts: host({ zpools: [] }) })).toEqual(['HostZfsPoolUnhealthy']);
   expect(listed({ isScraped: false })).toContain('HostClockFree');
   expect(listed({ facts: host({ missesExt4Errors: true }) })).toEqual(['HostDiskReadOnly']);
+  const btrfs = { missesBtrfsErrors: true, hostFilesystems: [disk({ fstype: 'btrfs' })] };
+  expect(listed({ facts: host(btrfs) })).toEqual(['HostDiskReadOnly']);
   expect(listed({ facts: host({ hostFilesystems: [] }) })).toEqual(['HostDiskNearlyFull', 'HostDiskReadOnly']);
 });
 

@@ -19,11 +19,13 @@ function serve(stateFile = temporaryFile('state')) {
   const hold = (observed: ObservedCluster, seconds: number, isPending = false) => {
     const read = () => {
       nowMs += 15_000;
-      return assessment.reportOutages(assessment.update(viewsOf(structuredClone(observed), isPending), nowMs));
+      assessment.update(viewsOf(structuredClone(observed), isPending), nowMs);
+      return assessment.alerts.report([]) ?? expect.unreachable();
     };
     for (let passed = 15; passed < seconds; passed += 15) read();
-    const { explained, outages } = read();
-    return { open: outages.open, isComplete: outages.isComplete, explained: explained.map(({ alert }) => alert) };
+    const { alerts, outages } = read();
+    const explained = alerts.filter(({ explanation }) => explanation).map(({ fault }) => fault.name);
+    return { open: outages.open, isComplete: outages.isComplete, explained };
   };
   const stepClock = (stepMs: number) => {
     nowMs += stepMs;

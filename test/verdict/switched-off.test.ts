@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { hasFindings } from '../../src/checks/alert-series.ts';
 import { faults } from '../../src/checks/index.ts';
 import { createLimits } from '../../src/checks/limits.ts';
 import { limitsConfig } from '../../src/config/limits.ts';
@@ -6,7 +7,7 @@ import { renderRules } from '../../src/rules/render.ts';
 import { preparePreflight } from '../../src/verdict/preflight/preflight.ts';
 import type { LatestResult } from '../../src/verdict/records.ts';
 import { findingsOf, type Verdict } from '../../src/verdict/verdict.ts';
-import { readShipped } from '../alerts/shipped.ts';
+import { lacksPromql, readShipped } from '../alerts/shipped.ts';
 import { createFolder } from '../cli/configure/folder.ts';
 import { runCommand } from '../cli/run-command.ts';
 import { disk, host } from '../sources/node/hosts.ts';
@@ -38,24 +39,27 @@ test('exactly Watchdog, Outage and the sources of inhibition rules cannot be swi
   );
 });
 
-test('the switches remove their alerts, and change no other rule', () => {
-  const others = renderRules().filter(({ alert }) => !switchable.some((name) => name === alert));
-  expect(renderRules({ limits: limitsWithout(switchable) })).toEqual(others);
+test('the switches remove all PromQL of their alerts, and leave the findings to rackwatch', () => {
+  const left = renderRules({ limits: limitsWithout(switchable) }).filter(({ alert }) =>
+    switchable.some((name) => name === alert),
+  );
+  expect(left.filter((rule) => !lacksPromql(rule))).toEqual([]);
+  expect(left).toHaveLength(faults.filter((fault) => hasFindings(fault) && switchable.includes(fault.name)).length);
 });
 
 test.each([false, 'off', 'No'])('configure and rules omit an alert that is %s', async (value) => {
-  const { file, read } = createFolder({ limits: { CephOsdNearlyFull: value, CephHealthWarning: value } });
+  const { file, read } = createFolder({ limits: { CephOsdSlow: value, CephScrubDisabled: value } });
   await runCommand('configure', '--config', file);
   for (const text of [read('alerts/rules/ceph.yml'), (await runCommand('rules', '--config', file)).stdout]) {
     expect(text).toContain('alert: CephOsdDown');
-    expect(text).not.toMatch(/alert: (CephOsdNearlyFull|CephHealthWarning)/);
+    expect(text).not.toMatch(/alert: (CephOsdSlow|CephScrubDisabled)/);
   }
 });
 
 test.each([
   ['Watchdog', false, 'cannot be switched off, because it proves'],
   ['MemberOffline', 'off', 'cannot be switched off, because it mutes'],
-  ['StoragePoolFull', false, 'cannot be switched off, because it mutes'],
+  ['RackwatchDown', false, 'cannot be switched off, because it mutes'],
   ['InstanceDown', 5, 'this alert has no threshold'],
   ['instancedown', false, 'unknown key: did you mean InstanceDown?'],
   ['CephOsdNearlyFull', 80, 'must be at most 1'],
@@ -72,7 +76,10 @@ test('the fault is no finding, is listed as not monitored, and stops a rule that
   expect(textOf(renderRecords('/monitoring', assessment.records))).toContain(
     'InstanceDown Reason: the configuration switches it off',
   );
-  expect(assessment.acceptedAlerts.series).toMatchObject([{ alert: 'InstanceDown', labels: { name: 'web' } }]);
+  expect(assessment.alerts.report([])).toMatchObject({
+    alerts: [],
+    accepted: [{ alert: 'InstanceDown', labels: { name: 'web' } }],
+  });
 });
 
 test('preflight has the same answer, also after the source has stopped', () => {

@@ -26,9 +26,11 @@ export async function run(report) {
   for (const members of SIZES) await measure(report, members);
 }
 
-/** The reference cluster, and larger ones with 125 instances, 25 OSDs and 25 peers per member. */
+/** One server, the reference cluster, and larger ones with 125 instances, 25 OSDs and 25 peers per member. */
 const sizeOf = (members) =>
-  members === 3 ? {} : { members, instances: Math.min(10_000, 125 * members), osds: 25 * members, peers: 25 * members };
+  members <= 3
+    ? { members }
+    : { members, instances: Math.min(10_000, 125 * members), osds: 25 * members, peers: 25 * members };
 
 /**
  * Starts simulated clusters of this size. Each process simulates the whole cluster but is only used for some sources,
@@ -44,7 +46,9 @@ async function startRack(members) {
   const sources = Object.assign(
     { ...configs.at(-1).sources },
     ...racks.map(({ sourceNames }, index) =>
-      Object.fromEntries(sourceNames.map((name) => [name, configs[index].sources[name]])),
+      Object.fromEntries(
+        sourceNames.filter((name) => name in first.sources).map((name) => [name, configs[index].sources[name]]),
+      ),
     ),
   );
   return {
@@ -57,11 +61,12 @@ async function startRack(members) {
   };
 }
 
-/** The complete page of a cluster of this size. */
-export async function readPage(members) {
+/** The complete page of a cluster of this size. @param useConfig is called while the files of the configuration exist */
+export async function readPage(members, useConfig) {
   const rack = await startRack(members);
   const rackwatch = await serve(rack.config);
   const { text } = await readCompletePage(rackwatch);
+  useConfig?.(rack.config);
   await rackwatch.stop();
   await rack.stop();
   return Buffer.from(text, 'latin1');
@@ -195,7 +200,7 @@ export async function serve({ insights, sources }, { patient = true } = {}) {
     const patientSources = Object.fromEntries(
       Object.entries(sources).map(([name, source]) => [name, { ...source, ...overrides }]),
     );
-    if (patient) patientSources.ovn.answer_timeout = overrides.timeout;
+    if (patient && patientSources.ovn) patientSources.ovn.answer_timeout = overrides.timeout;
     const config = {
       ...{ listen: `127.0.0.1:${port}`, scrape_timeout: patient ? '600s' : '10s' },
       ...{ sources: patientSources, insights },

@@ -1,69 +1,117 @@
-import { spawn } from 'node:child_process';
+import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { appendFileSync, cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { readPage } from './fleet.mjs';
-import { cpuMsOf, freePort } from './process.mjs';
+import { exactCpuMsOf, freePort } from './process.mjs';
 import { scaled } from './short.mjs';
 
-/** Measures the CPU time of a real Prometheus with all shipped rules, for a small and a large cluster. */
+/** Measures the CPU time of the rules beside those of 0.6.0, each in a real Prometheus with the same week of samples. */
 
-const SIZES = (process.env.BENCH_MEMBERS ?? scaled('3,40', '3')).split(',').map(Number);
+const SIZES = (process.env.BENCH_MEMBERS ?? scaled('1,3', '3')).split(',').map(Number);
 const INTERVAL_S = scaled(15, 1);
-const rules = join(import.meta.dirname, '../../alerts/rules/*.yml');
+/** Four minutes, in which the rules about the history run once. */
+const ROUNDS = scaled(16, 2);
+const MAX_PAST_S = scaled(7 * 86_400, 60);
+const root = join(import.meta.dirname, '../..');
+const released = join(root, 'test/released/31d271f/shipped-rules');
 
 export const needs = ['prometheus'];
 
 export async function run(report) {
-  for (const members of SIZES) await measure(report, members, await readPage(members));
+  for (const members of SIZES) {
+    const home = mkdtempSync(join(tmpdir(), 'rackwatch-bench-rules-'));
+    const page = await readPage(members, (config) => writeRules(home, config));
+    const server = createServer(
+      (_request, response) => void response.setHeader('content-type', 'text/plain').end(page),
+    );
+    await once(server.listen(0, '127.0.0.1'), 'listening');
+    try {
+      const [none, old, current, upgraded] = await measure(home, page, `127.0.0.1:${server.address().port}`);
+      const name = members === 1 ? 'one server' : `${members} members`;
+      const note = (cpuMs) =>
+        `${Math.round(cpuMs - none)} ms against ${Math.round(old - none)} ms every ${INTERVAL_S} s`;
+      report(`${name}: rules of configure`, (current - none) / (old - none), '× CPU of 0.6.0', note(current));
+      report(`${name}: with recording.yml`, (upgraded - none) / (old - none), '× CPU of 0.6.0', note(upgraded));
+    } finally {
+      server.close();
+      rmSync(home, { recursive: true });
+    }
+  }
 }
 
-async function measure(report, members, page) {
-  const server = createServer((_request, response) => void response.end(page));
-  await once(server.listen(0, '127.0.0.1'), 'listening');
-  const home = mkdtempSync(join(tmpdir(), 'rackwatch-bench-rules-'));
-  const port = await freePort();
+function writeRules(home, config) {
+  const file = join(home, 'rackwatch.yaml');
+  writeFileSync(file, JSON.stringify(config));
+  const rackwatch = (command) =>
+    execFileSync(process.execPath, [join(root, 'dist/main.js'), command, '--config', file], { maxBuffer: 2 ** 24 });
+  rackwatch('configure');
+  writeFileSync(join(home, 'upgraded.yml'), rackwatch('rules'));
+}
+
+const listRules = (folder) =>
+  readdirSync(folder)
+    .filter((name) => !name.startsWith('compat-'))
+    .map((name) => join(folder, name));
+
+/** @returns the CPU milliseconds per interval without rules, with those of 0.6.0, and with the two new sets */
+async function measure(home, page, address) {
+  const sets = [[], listRules(released), listRules(join(home, 'alerts/rules')), [join(home, 'upgraded.yml')]];
+  writePast(home, `${page}up 1\n`, address, sets.flat());
+  const children = await Promise.all(sets.map((files, index) => start(home, index, files, address)));
+  try {
+    // Prometheus waits some seconds before its first scrape.
+    await delay(5000 + 3 * INTERVAL_S * 1000);
+    const before = children.map(({ pid }) => exactCpuMsOf(pid));
+    await delay(ROUNDS * INTERVAL_S * 1000);
+    return children.map(({ pid }, index) => (exactCpuMsOf(pid) - before[index]) / ROUNDS);
+  } finally {
+    for (const child of children) child.kill();
+    await Promise.all(children.map((child) => once(child, 'exit')));
+  }
+}
+
+/** Each series gets a sample every 15 s, as far back as any rule reads it. Older samples would cost the rules nothing. */
+function writePast(home, page, address, ruleFiles) {
+  const rules = ruleFiles.map((file) => readFileSync(file, 'utf8')).join('');
+  const ranges = new Map();
+  for (const [, name, count, unit] of rules.matchAll(/(\w+)(?:\{[^}]*\})?(?:\[\w+\])?\)*\[(\d+)([mhd])/g))
+    ranges.set(name, Math.max(ranges.get(name) ?? 0, count * { m: 60, h: 3600, d: 86_400 }[unit]));
+  const now = Math.floor(Date.now() / 1000);
+  const file = join(home, 'past.txt');
+  for (const [, name, labels, value] of page.matchAll(/^(\w+)(?:\{(.*)\})? (\S+)$/gm)) {
+    const length = Math.min(ranges.get(name) ?? 0, MAX_PAST_S) / 15;
+    const series = `${name}{${labels ? `${labels},` : ''}job="rackwatch",instance="${address}"} ${value}`;
+    appendFileSync(file, Array.from({ length }, (_, step) => `${series} ${now - 15 * (length - step)}\n`).join(''));
+  }
+  appendFileSync(file, '# EOF\n');
+  execFileSync('promtool', [
+    'tsdb',
+    'create-blocks-from',
+    'openmetrics',
+    '--max-block-duration=500h',
+    file,
+    join(home, 'past'),
+  ]);
+}
+
+async function start(home, index, ruleFiles, address) {
   const interval = `${INTERVAL_S}s`;
   const config = {
     global: { scrape_interval: interval, scrape_timeout: interval, evaluation_interval: interval },
-    rule_files: [rules],
-    scrape_configs: [{ job_name: 'rackwatch', static_configs: [{ targets: [`127.0.0.1:${server.address().port}`] }] }],
+    rule_files: ruleFiles,
+    scrape_configs: [{ job_name: 'rackwatch', static_configs: [{ targets: [address] }] }],
   };
-  writeFileSync(join(home, 'prometheus.yml'), JSON.stringify(config));
-  const child = spawn(
-    'prometheus',
-    [
-      `--config.file=${home}/prometheus.yml`,
-      `--storage.tsdb.path=${home}/data`,
-      `--web.listen-address=127.0.0.1:${port}`,
-    ],
-    { stdio: 'ignore' },
-  );
-  try {
-    // The first evaluations have no data.
-    await delay(4 * INTERVAL_S * 1000);
-    const before = cpuMsOf(child.pid);
-    await delay(2 * INTERVAL_S * 1000);
-    const cpuMs = (cpuMsOf(child.pid) - before) / 2;
-    const metricsPage = await (await fetch(`http://127.0.0.1:${port}/metrics`)).text();
-    const groups = [...metricsPage.matchAll(/^prometheus_rule_group_last_duration_seconds\{.*\} (.*)$/gm)];
-    const seconds = groups.reduce((sum, [, value]) => sum + Number(value), 0);
-    const series = page.toString('latin1').match(/^[^#\n]/gm).length;
-    const note = `${series} series, ${groups.length} groups one after the other`;
-    report(`${members} members: all rules, once`, seconds, 's', note);
-    report(
-      `${members} members: all of Prometheus, every ${interval}`,
-      cpuMs / 1000,
-      's CPU',
-      'scrape, storage and rules',
-    );
-  } finally {
-    child.kill();
-    await once(child, 'exit');
-    server.close();
-    rmSync(home, { recursive: true });
-  }
+  const base = join(home, `prometheus-${index}`);
+  writeFileSync(`${base}.yml`, JSON.stringify(config));
+  cpSync(join(home, 'past'), base, { recursive: true });
+  const flags = [
+    `--config.file=${base}.yml`,
+    `--storage.tsdb.path=${base}`,
+    `--web.listen-address=127.0.0.1:${await freePort()}`,
+  ];
+  return spawn('prometheus', flags, { stdio: 'ignore' });
 }

@@ -3,12 +3,12 @@ import { withSeveralServers } from '../applies.ts';
 import { allOf, type Find } from '../check.ts';
 import { defineFault, type FaultDefinition } from '../definition.ts';
 import { amountLimit } from '../limit.ts';
-import { held, heldAs, recorded } from '../recordings.ts';
+import { held, heldAs, heldForeign, recorded } from '../recordings.ts';
 import { cluster, delay, promql, template } from '../template.ts';
 import { discreteState } from './sensors.ts';
 import { fanOrSupplyIds, findUnhealthyComponents, forEachServer, isWholeSystem } from './servers.ts';
 
-const partUnhealthy = heldAs(
+const partUnhealthy = heldForeign(
   'bmc_part_unhealthy',
   '{__name__=~"bmc_(memory|processor|storage_controller|volume|battery|manager|pcie_device|network_adapter|nic|redundancy)_health", state=~"warning|critical"}',
 );
@@ -63,7 +63,7 @@ const bmcPartUnhealthy = defineFault({
   },
 });
 
-const systemUnhealthy = heldAs(
+const systemUnhealthy = heldForeign(
   'bmc_system_unhealthy',
   '{__name__=~"bmc_(system|chassis)_health", state=~"warning|critical"}',
 );
@@ -86,6 +86,7 @@ const bmcSystemUnhealthy = defineFault({
     expr: promql`max without (state) (${systemUnhealthy}) == 1`,
     for: ['15m', 'the alert about the part fires first'],
     thingLabels: ['member'],
+    otherLabels: ['system', 'id', 'chassis'],
     reports: (findings) => findings.filter(({ subject }) => subject.kind === 'part'),
     summary: '{{ or $labels.system $labels.chassis }} of {{ $labels.member }} is not healthy',
     description: template`
@@ -135,8 +136,8 @@ const bmcChassisFault = defineFault({
     severity: 'warning',
     comment: ['If a sensor reports that the chassis is open, BmcSensorFault fires instead.'],
     expr: promql`
-      ${held('bmc_chassis_fault')} == 1
-      or label_replace(${held('bmc_intrusion')} == 1, "fault", "intrusion", "", "")
+      ${heldForeign('bmc_chassis_fault')} == 1
+      or label_replace(${heldForeign('bmc_intrusion')} == 1, "fault", "intrusion", "", "")
       unless on (${cluster}, member) ${discreteState}{state="general_chassis_intrusion"}
     `,
     for: ['5m', 'some boards report a fault while they start'],

@@ -15,9 +15,9 @@ import type { FaultDefinition } from '../definition.ts';
 import { defineFault } from '../definition.ts';
 import type { DatedFinding, Fault } from '../finding.ts';
 import { severityItems } from '../finding.ts';
-import { inPercent, ratioLimit } from '../limit.ts';
+import { ratioLimit } from '../limit.ts';
 import { awaitedIf } from '../missing-input.ts';
-import { fromFindings, held } from '../recordings.ts';
+import { heldForeign } from '../recordings.ts';
 import { promql, template } from '../template.ts';
 import { driveInFull, eachDrive } from './drive-texts.ts';
 import type { Server } from './servers.ts';
@@ -84,11 +84,12 @@ const bmcDriveUnhealthy = defineFault({
     severity: 'warning',
     comment: ['Aggregated over the two states that are not healthy.'],
     expr: promql`
-      max without (state) (${held('bmc_drive_health')}{state=~"warning|critical"}) == 1
-      or ${held('bmc_drive_life_left_ratio')} < ${minLifeLeft}
+      max without (state) (${heldForeign('bmc_drive_health')}{state=~"warning|critical"}) == 1
+      or ${heldForeign('bmc_drive_life_left_ratio')} < ${minLifeLeft}
     `,
     for: ['5m', 'two readings of a slow BMC'],
     thingLabels: ['member', 'id'],
+    otherLabels: ['drive'],
     summary: template`Drive ${eachDrive('member=%q, id=%q', '$labels.member $labels.id')}${driveInFull('$labels.drive')}{{ else }}{{ $labels.drive }} of {{ $labels.member }}{{ end }} is not healthy`,
     description: template`
       The BMC of {{ $labels.member }} reports drive {{ $labels.drive }} as worn or failing. The page Disks shows
@@ -146,7 +147,6 @@ const driveAlert = {
   component: 'hardware',
   severity: 'warning',
   sources: ['ceph', 'bmc', 'incus'],
-  expr: fromFindings,
   dashboard: ['rackwatch-hardware', 'Faults'],
 } as const;
 
@@ -157,7 +157,6 @@ const driveFailing = defineFault({
   inputs: ['smart'],
   collectors: ['drives'],
   explains: ['DriveWornOut', 'DriveTooHot'],
-  mutes: [{ faults: ['DriveWornOut', 'DriveTooHot'], equal: ['thing'] }],
   check: {
     part: 'hardware',
     lacksInput: awaitedIf(isUnread),
@@ -175,7 +174,6 @@ const driveFailing = defineFault({
   alert: {
     ...driveAlert,
     for: ['5m', 'the other sources add the bay and the OSD meanwhile'],
-    keepFiringFor: ['7m', 'longer than DriveWornOut and DriveTooHot, which it mutes'],
     summary: template`${driveOfAlert} is failing`,
     description: template`
       The SMART data of {{ $labels.name }} shows unreadable sectors, new errors or a failed test or attribute, or its
@@ -210,7 +208,7 @@ const driveWornOut = defineFault({
     for: ['15m', 'DriveFailing fires first'],
     summary: template`${driveOfAlert} is wearing out`,
     description: template`
-      {{ $labels.name }} has used more than ${inPercent(maxWear)} of its rated writes, or reports their end, and may
+      {{ $labels.name }} has used most of its rated writes, or reports their end, and may
       become read-only. Order a replacement, and check the other drives of the same age on the page Disks.
     `,
   },

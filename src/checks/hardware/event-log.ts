@@ -12,7 +12,7 @@ import { defineFault, type FaultDefinition } from '../definition.ts';
 import { ofMember } from '../finding.ts';
 import { amountLimit } from '../limit.ts';
 import { untilWatched } from '../missing-input.ts';
-import { held, heldAs, heldFindings } from '../recordings.ts';
+import { held, heldForeign } from '../recordings.ts';
 import { cluster, promql, template } from '../template.ts';
 import type { Server } from './servers.ts';
 import { componentThing, fanIds, forEachServer, sensorThing, supplyIds } from './servers.ts';
@@ -54,6 +54,7 @@ const findLogEntries = (faults: readonly LogFault[]): Find =>
         state: 'degraded',
         thing,
         name: owner,
+        value: entries.length,
         text: `the BMC of ${owner} logged ${faultTexts[first.fault]} (${plainText(first.text, 100)})`,
         plural: `BMCs logged ${faultTexts[first.fault]}`,
         ...((texts.length > 1 || first.text.length > 100) && { details: texts.slice(0, MAX_DETAILS) }),
@@ -91,8 +92,8 @@ function isUnpluggedForWork({ atMs, fault }: DatedEntry, name: string, facts: Fa
   return atMs >= 1000 * evacuatedAt && (reportedPhase(member, view) !== undefined || atMs <= 1000 * restoredAt);
 }
 
-const recentFaults = held('bmc_log_recent_faults');
-const selEvents = heldAs('bmc_sel_events', 'bmc_sel_events_total');
+const recentFaults = heldForeign('bmc_log_recent_faults');
+const selEvents = heldForeign('bmc_sel_events', 'bmc_sel_events_total');
 
 const bmcLogCritical = defineFault({
   name: 'BmcLogCritical',
@@ -108,7 +109,7 @@ const bmcLogCritical = defineFault({
     component: 'hardware',
     severity: 'warning',
     comment: [
-      'Around a maintenance, only the finding knows whether a loss of power was a part of it.',
+      'A loss of power may be a part of a maintenance.',
       'The last term is for entries of unknown age, and for exporters before 0.5.0. It avoids increase(), which in',
       'VictoriaMetrics counts the first sample of a series, and thus old events. After a reset of the counter, all its',
       'events are new. Aggregated over the logs of one BMC, because many write the same event to two logs.',
@@ -116,8 +117,7 @@ const bmcLogCritical = defineFault({
     expr: promql`
       sum by (${cluster}, member) (${recentFaults}{kind!~"memory|power_loss"}
       or ${recentFaults}{kind="power_loss"} unless on (${cluster}, member) max_over_time(rackwatch_member_maintenance[1h]) == 1) > 0
-      or max by (${cluster}, member) (${heldFindings}{check="BmcLogCritical"})
-      or max by (${cluster}, member) (${held('bmc_log_entries')}{severity="critical"} - max without (instance, replica, job) (min_over_time(bmc_log_entries{severity="critical"}[1h]))
+      or max by (${cluster}, member) (${heldForeign('bmc_log_entries')}{severity="critical"} - max without (instance, replica, job) (min_over_time(bmc_log_entries{severity="critical"}[1h]))
       or last_over_time(bmc_sel_events_total{kind=~"processor|critical_interrupt"}[1h]) - min_over_time(bmc_sel_events_total{kind=~"processor|critical_interrupt"}[1h]) * (resets(bmc_sel_events_total{kind=~"processor|critical_interrupt"}[1h]) == bool 0)
       and on (${cluster}, member) ${selEvents}) > 0 unless on (${cluster}, member) ${recentFaults}
     `,

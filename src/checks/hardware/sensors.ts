@@ -1,9 +1,9 @@
 import { partOf, thingId, thingOf } from '../../model/things.ts';
 import type { BmcFacts, FaultySensor } from '../../sources/bmc/facts.ts';
 import type { Find } from '../check.ts';
-import { defineFault, type FaultDefinition } from '../definition.ts';
+import { defineFault, type FaultDefinition, findingsOfCheck } from '../definition.ts';
 import { enumerate, type Fault } from '../finding.ts';
-import { held, heldAs } from '../recordings.ts';
+import { heldForeign } from '../recordings.ts';
 import { cluster, delay, promql, template } from '../template.ts';
 import { describeReading } from './sensor-reading.ts';
 import {
@@ -15,7 +15,7 @@ import {
 } from './sensor-states.ts';
 import { fanOrSupplyIds, fanThing, forEachServer, isFan, needsBmc, type Server, sensorThing } from './servers.ts';
 
-export const discreteState = heldAs('bmc_state', 'bmc_discrete_state');
+export const discreteState = heldForeign('bmc_state', 'bmc_discrete_state');
 
 const thingLabels = ['member', 'sensor', 'number'];
 
@@ -76,7 +76,7 @@ const findFaultStates: Find = forEachServer((server, { check }) => {
     const thing = thingOf('sensors', owner, number);
     const id = isNumberShared ? { thing: partOf(thing, sensor), formerId: { check, thing: thing.id } } : { thing };
     const possibleCauses = listCausesOfState(facts, server);
-    const labels = { member: owner, sensor, number };
+    const labels = items.map((state) => ({ member: owner, sensor, number, state }));
     return [{ ...id, state: faults.length > 0 ? 'degraded' : 'info', name, text, labels, items, possibleCauses }];
   });
 });
@@ -102,9 +102,9 @@ const bmcSensorCritical = defineFault({
       'be "critical" as well, so such servers are excluded. Aggregated over the two critical states.',
     ],
     expr: promql`
-      max without (state) (${held('bmc_sensor_state')}{state=~"critical|nonrecoverable"}) == 1
+      max without (state) (${heldForeign('bmc_sensor_state')}{state=~"critical|nonrecoverable"}) == 1
       unless on (${cluster}, member, sensor, number) ${discreteState}
-      unless on (${cluster}, member) ${held('bmc_chassis_power_on')} == 0
+      unless on (${cluster}, member) ${heldForeign('bmc_chassis_power_on')} == 0
     `,
     for: ['2m', 'two readings; a single one may be noise on the bus'],
     thingLabels,
@@ -130,9 +130,9 @@ const bmcSensorWarning = defineFault({
     component: 'hardware',
     severity: 'warning',
     expr: promql`
-      max without (state) (${held('bmc_sensor_state')}{state="noncritical"}) == 1
+      max without (state) (${heldForeign('bmc_sensor_state')}{state="noncritical"}) == 1
       unless on (${cluster}, member, sensor, number) ${discreteState}
-      unless on (${cluster}, member) ${held('bmc_chassis_power_on')} == 0
+      unless on (${cluster}, member) ${heldForeign('bmc_chassis_power_on')} == 0
     `,
     for: ['15m', 'fans pass this range when they change their speed'],
     thingLabels,
@@ -166,10 +166,12 @@ const bmcSensorFault = defineFault({
       or ${discreteState}{state=~"${faultStatesWithoutPresence}"} == 1
       unless on (${cluster}, member, sensor, number) ${discreteState}{state=~"presence_detected|drive_presence"}
       or ${discreteState}{state=~"${faultStatesIfUnhealthy}"} == 1
-      and on (${cluster}, member, sensor, number) ${held('bmc_sensor_state')}{state="noncritical"} == 1
+      and on (${cluster}, member, sensor, number) ${heldForeign('bmc_sensor_state')}{state="noncritical"} == 1
     `,
     for: ['2m', 'two readings of the BMC'],
     thingLabels,
+    otherLabels: ['state'],
+    firesFor: findingsOfCheck('BmcSensorFault', ({ state }) => state !== 'info'),
     summary: '{{ $labels.sensor }} of {{ $labels.member }} reports {{ $labels.state }}',
     description: template`
       {{ $labels.sensor }} of {{ $labels.member }} has been in the state {{ $labels.state }} for ${delay}. ipmitool sel

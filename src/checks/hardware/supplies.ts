@@ -11,7 +11,7 @@ import type { BmcFacts } from '../../sources/bmc/facts.ts';
 import type { Find } from '../check.ts';
 import { defineFault, type FaultDefinition, findingsOfChecks } from '../definition.ts';
 import { type Fault, severityItems } from '../finding.ts';
-import { held, heldAs } from '../recordings.ts';
+import { fromHistory, heldForeign } from '../recordings.ts';
 import { cluster, promql, template } from '../template.ts';
 import { forEachServer, needsBmc } from './servers.ts';
 
@@ -50,7 +50,7 @@ const findSupplies = (severities: Readonly<Record<string, Fault['state']>>): Fin
     }),
   );
 
-const psuFailed = heldAs('bmc_psu_failed', '{__name__=~"bmc_psu_(failed|configuration_error)"}');
+const psuFailed = heldForeign('bmc_psu_failed', '{__name__=~"bmc_psu_(failed|configuration_error)"}');
 
 const bmcPsuFailed = defineFault({
   name: 'BmcPsuFailed',
@@ -93,7 +93,7 @@ export function supplyStateText(supply: Supply): string {
   return reportsHealth(supply) ? 'works' : 'does not report whether it works';
 }
 
-const psuInputLost = heldAs('bmc_psu_input_lost', '{__name__=~"bmc_psu_(input_lost|input_out_of_range)"}');
+const psuInputLost = heldForeign('bmc_psu_input_lost', '{__name__=~"bmc_psu_(input_lost|input_out_of_range)"}');
 
 const bmcPsuInputLost = defineFault({
   name: 'BmcPsuInputLost',
@@ -135,7 +135,7 @@ const bmcPsuFailurePredicted = defineFault({
     file: 'bmc',
     component: 'hardware',
     severity: 'warning',
-    expr: promql`${held('bmc_psu_failure_predicted')} == 1`,
+    expr: promql`${heldForeign('bmc_psu_failure_predicted')} == 1`,
     for: ['15m', 'the cause may be a single reading of a fan or a temperature'],
     thingLabels: ['member', 'psu', 'id'],
     reports: findingsOfChecks('BmcPsuFailed', 'BmcPsuInputLost'),
@@ -145,6 +145,11 @@ const bmcPsuFailurePredicted = defineFault({
     dashboard: ['rackwatch-hardware', 'Power supplies'],
   },
 });
+
+const formerSupplies = fromHistory(
+  'member:bmc_psu_present:seen6h',
+  promql`group by (${cluster}, member, psu, id) (max_over_time(bmc_psu_present[6h]) == 1 or last_over_time(ALERTS{alertname="BmcPsuRemoved"}[6h]))`,
+);
 
 const bmcPsuRemoved = defineFault({
   name: 'BmcPsuRemoved',
@@ -164,9 +169,8 @@ const bmcPsuRemoved = defineFault({
       'because a query over the whole absence would read weeks of samples at each evaluation.',
     ],
     expr: promql`
-      ${held('bmc_psu_present')} == 0
-      and on (${cluster}, member, psu, id) (max_over_time(bmc_psu_present[6h]) == 1 or last_over_time(ALERTS{alertname="BmcPsuRemoved"}[6h])
-      or last_over_time(rackwatch_alert_accepted_info{alert="BmcPsuRemoved"}[6h]))
+      ${heldForeign('bmc_psu_present')} == 0
+      and on (${cluster}, member, psu, id) ${formerSupplies}
     `,
     for: ['15m', 'time to exchange a power supply'],
     thingLabels: ['member', 'psu', 'id'],

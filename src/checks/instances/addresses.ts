@@ -7,7 +7,6 @@ import { partOf } from '../../model/things.ts';
 import type { CheckContext } from '../check.ts';
 import { defineFault, type FaultDefinition, mutedWithMember } from '../definition.ts';
 import type { Fault } from '../finding.ts';
-import { fromFindings } from '../recordings.ts';
 import { ifItLasts } from '../settling.ts';
 import { template } from '../template.ts';
 import { networkIds, type PortFault, portThing, withSegmentFaults } from './port-faults.ts';
@@ -25,7 +24,6 @@ const instanceAddressLost = defineFault({
     file: 'lxd',
     component: 'instances',
     severity: 'warning',
-    expr: fromFindings,
     for: ['7m', 'the addresses of an instance are read every five minutes'],
     labels: mutedWithMember,
     summary: 'A running instance has no address: {{ $labels.name }}',

@@ -6,7 +6,6 @@ import { lxdFacts } from '../../sources/lxd/facts.ts';
 import type { CheckContext } from '../check.ts';
 import { defineFault, type FaultDefinition, mutedWithMember } from '../definition.ts';
 import { enumerate, type Fault } from '../finding.ts';
-import { fromFindings } from '../recordings.ts';
 import { ifItLasts } from '../settling.ts';
 import { template } from '../template.ts';
 import { STATE_DELAY_SECONDS } from './addresses.ts';
@@ -24,7 +23,6 @@ const instanceAddressDuplicate = defineFault({
     file: 'lxd',
     component: 'instances',
     severity: 'warning',
-    expr: fromFindings,
     for: ['7m', 'the addresses of an instance are read every five minutes'],
     labels: mutedWithMember,
     summary: 'The address of {{ $labels.name }} is in use twice',
@@ -74,7 +72,6 @@ const instanceOutsideBridge = defineFault({
     file: 'lxd',
     component: 'instances',
     severity: 'warning',
-    expr: fromFindings,
     for: ['3m', 'the ports of a bridge are read once a minute'],
     labels: mutedWithMember,
     summary: 'A running instance is cut off from its bridge: {{ $labels.name }}',

@@ -11,11 +11,9 @@ import { defineFault, type FaultDefinition, inProject, projectOption, projectSuf
 import type { Fault, Finding } from '../finding.ts';
 import { ratioLimit } from '../limit.ts';
 import { untilCounted } from '../missing-input.ts';
-import { fromFindings, heldAs, lxdOrIncus } from '../recordings.ts';
 import { ifItLasts } from '../settling.ts';
-import { promql, template } from '../template.ts';
+import { template } from '../template.ts';
 import { isOfInstanceInUse, mayBeInUse } from './in-use.ts';
-import { recentKills } from './usage-queries.ts';
 
 const maxMemoryUsed = ratioLimit(0.97, 'Used memory of an instance without its page cache, as a ratio of its limit.');
 
@@ -44,7 +42,6 @@ const instanceMemoryExhausted = defineFault({
     file: 'lxd',
     component: 'instances',
     severity: 'warning',
-    expr: fromFindings,
     for: ['5m', 'a short peak ends by itself, or the kernel kills a process'],
     summary: '{{ $labels.name }} is at its memory limit',
     description: template`
@@ -75,8 +72,6 @@ function describeMemory(memory: MemoryFacts): Pick<Fault, 'state' | 'text' | 'pl
   return { state: 'degraded', text, plural: 'instances are at their memory limit' };
 }
 
-const oomKills = heldAs('instance_out_of_memory', `${recentKills('15m')} and ${lxdOrIncus('memory_OOM_kills_total')}`);
-
 /** The member is a key, because two of them can report an instance that has just moved. */
 const kills: Counter = {
   counts: 'increase',
@@ -96,15 +91,14 @@ const instanceOutOfMemory = defineFault({
   subject: 'out-of-memory kills in instances',
   inputs: ['guest-agent'],
   collectors: ['native'],
+  metrics: ['lxd_memory_OOM_kills_total'],
   check: { part: 'instances', counter: kills, lacksInput: untilCounted(kills, isOfInstanceInUse), find: findKills },
   alert: {
     file: 'lxd',
     component: 'instances',
     severity: 'warning',
-    comment: ['Aggregated over members, because a moved instance has series on two members.'],
-    expr: promql`sum without (member) (${oomKills}) > 0`,
-    keepFiringFor: ['30m', 'a job that fails every few minutes is one fault'],
     thingLabels: ['project', 'name'],
+    otherLabels: ['type'],
     summary: template`{{ $labels.name }}${projectSuffix} ran out of memory`,
     description: template`
       The kernel has killed processes in {{ $labels.name }}${inProject} within the last 15 minutes,

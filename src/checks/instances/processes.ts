@@ -8,7 +8,6 @@ import { defineFault, type FaultDefinition, mutedWithMember } from '../definitio
 import { type Fault, plural } from '../finding.ts';
 import { amountLimit, ratioLimit } from '../limit.ts';
 import { untilCounted } from '../missing-input.ts';
-import { fromFindings } from '../recordings.ts';
 import { ifItLasts } from '../settling.ts';
 import { template } from '../template.ts';
 import { STATE_DELAY_SECONDS } from './addresses.ts';
@@ -50,7 +49,6 @@ const instanceRestartLoop = defineFault({
     file: 'lxd',
     component: 'instances',
     severity: 'warning',
-    expr: fromFindings,
     for: ['2m', 'the count already delays the alert'],
     labels: mutedWithMember,
     summary: '{{ $labels.name }} restarts again and again',
@@ -109,7 +107,6 @@ const instanceProcessesExhausted = defineFault({
     file: 'lxd',
     component: 'instances',
     severity: 'warning',
-    expr: fromFindings,
     for: ['7m', 'the state of an instance is read every five minutes'],
     labels: mutedWithMember,
     summary: '{{ $labels.name }} is at its limit of processes',

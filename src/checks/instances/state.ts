@@ -12,30 +12,30 @@ import {
   mutedWithMember,
   projectOption,
   projectSuffix,
+  type SelectFindings,
 } from '../definition.ts';
-import { ofMember } from '../finding.ts';
-import { fromFindings, held, heldAs, heldLxd, readTwice } from '../recordings.ts';
+import { isAbsence, ofMember } from '../finding.ts';
+import { fromHistory, heldAs, heldLxd } from '../recordings.ts';
 import { afterAChange } from '../settling.ts';
-import { cluster, delay, promql, type Template, template } from '../template.ts';
+import { delay, promql, template } from '../template.ts';
 import { findDownInstances, instanceFields, whileItMayRestart } from './stopped.ts';
 
-const down = held('rackwatch_instance_down');
-const ended = held('rackwatch_instance_ended_by_itself');
-
-/** Conditions on the past must not end an alert while scrapes fail. */
-const stillFiring = (alert: string) =>
-  promql`on (${cluster}, project, name, member) ALERTS{alertname="${alert}", alertstate="firing", explained=""}`;
-
-/** A delay that the operator has set is the only one. */
-const unlessDelayIsSet = (byDefault: Template, plain: Template): Template => ({
-  render: (context) => (context.limits.delayOf(context.alert) ? plain : byDefault).render(context),
-});
+/** The instances of an absent server need no alerts of their own. */
+const downInstances: SelectFindings = (findings) => {
+  const absent = new Set(
+    findings
+      .filter((one) => isAbsence(one) && (one.state === 'broken' || one.planned === 'absent'))
+      .map(({ name }) => name),
+  );
+  return findings.filter(({ check, member = '' }) => check === 'InstanceDown' && !absent.has(member));
+};
 
 const instanceDown = defineFault({
   name: 'InstanceDown',
   action: 'Start NAME',
   inputs: ['all-instances'],
   settles: [afterAChange, whileItMayRestart],
+  metrics: ['lxd_instance_state'],
   check: {
     part: 'instances',
     needs: { source: lxdFacts, collectors: ['instances'], subject: 'the state of the instances' },
@@ -45,21 +45,12 @@ const instanceDown = defineFault({
     file: 'lxd',
     component: 'instances',
     severity: 'warning',
-    comment: [
-      'Only a crash or a failed start fires after `for`. Other stops wait four minutes longer, because a backup or a',
-      'move stops a container for a minute or two.',
-    ],
-    expr: unlessDelayIsSet(
-      promql`
-        ${readTwice(held('rackwatch_instance_failed'))}
-        or ${down} == 1 and ${stillFiring('InstanceDown')}
-        or ${down} == 1 and ${down} offset 4m == 1 and min_over_time(${down}[4m]) == 1
-      `,
-      promql`${down} == 1`,
-    ),
+    comment: ['Without a sign of a crash or a failed start, rackwatch exposes the series four minutes later.'],
     for: ['1m', 'an instance that restarts itself stops first'],
     labels: mutedWithMember,
     thingLabels: ['project', 'name'],
+    otherLabels: ['member'],
+    firesFor: downInstances,
     summary: template`{{ $labels.name }}${projectSuffix} is down`,
     description: template`
       {{ $labels.name }}${inProject} on {{ $labels.member }} should run, but does not.
@@ -73,11 +64,13 @@ const instanceDisplaced = defineFault({
   name: 'InstanceDisplaced',
   applies: withSeveralServers,
   action: 'Move NAME back',
+  metrics: ['lxd_instance_state'],
   check: {
     part: 'instances',
     find: ({ facts }) =>
       displacedInstances(viewCluster(facts)).map((instance) => ({
         ...instanceFields(instance),
+        labels: { project: instance.project, name: instance.name, origin: instance.evacuateOrigin },
         state: 'info',
         plural: 'instances did not return after a maintenance',
         text: `${instanceName(instance)} did not return after a maintenance`,
@@ -87,10 +80,10 @@ const instanceDisplaced = defineFault({
     file: 'lxd',
     component: 'instances',
     severity: 'info',
-    expr: promql`${held('rackwatch_instance_displaced')} == 1`,
     for: ['2h', 'time to move the instance back manually'],
     labels: { absent: '{{ $labels.origin }}', maintenance: 'expected' },
     thingLabels: ['project', 'name'],
+    otherLabels: ['member', 'origin'],
     summary: template`{{ $labels.name }}${projectSuffix} has not returned to its member`,
     description: template`
       {{ $labels.name }} is still on {{ $labels.member }}, although {{ $labels.origin }}, from which it was evacuated,
@@ -120,7 +113,6 @@ const instanceWithoutDestination = defineFault({
     file: 'lxd',
     component: 'instances',
     severity: 'info',
-    expr: fromFindings,
     for: ['60m', 'time to change several members, groups or projects'],
     labels: mutedWithMember,
     summary: '{{ $labels.name }} can only run on {{ $labels.member }}',
@@ -155,17 +147,10 @@ const instanceEndedByItself = defineFault({
     file: 'lxd',
     component: 'instances',
     severity: 'warning',
-    comment: ['If an instance is expected to run, InstanceDown fires instead.'],
-    expr: unlessDelayIsSet(
-      promql`
-        ${readTwice(ended)}
-        or ${ended} and ${stillFiring('InstanceEndedByItself')}
-      `,
-      promql`${ended} == 1`,
-    ),
     for: ['1m', 'an instance that restarts itself stops first'],
     labels: mutedWithMember,
     thingLabels: ['project', 'name'],
+    otherLabels: ['member'],
     summary: template`{{ $labels.name }}${projectSuffix} has stopped by itself`,
     description: template`
       {{ $labels.name }}${inProject} on {{ $labels.member }} has stopped without a request: it was
@@ -178,7 +163,10 @@ const instanceEndedByItself = defineFault({
 
 const instanceAgentSeen = heldAs(
   'instance_agent_seen',
-  'max_over_time(lxd_instance_agent_up[1d]) == 1 or max_over_time(incus_instance_agent_up[1d]) == 1',
+  fromHistory(
+    'name:instance_agent_up:seen1d',
+    'max_over_time(lxd_instance_agent_up[1d]) == 1 or max_over_time(incus_instance_agent_up[1d]) == 1',
+  ),
 );
 
 const instanceAgentGone = defineFault({

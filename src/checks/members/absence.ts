@@ -4,27 +4,25 @@ import { bmcFacts } from '../../sources/bmc/facts.ts';
 import { lxdFacts } from '../../sources/lxd/facts.ts';
 import { withSeveralServers } from '../applies.ts';
 import { allOf } from '../check.ts';
-import { defineFault, type FaultDefinition, findingsOfChecks, mutedWithMember, mutesByLabels } from '../definition.ts';
+import { defineFault, type FaultDefinition, findingsOfChecks, mutedWithMember } from '../definition.ts';
+import type { Finding } from '../finding.ts';
 import { forEachServer, needsBmc } from '../hardware/servers.ts';
-import { held, heldAs, lxdOrIncus, readTwice, recorded } from '../recordings.ts';
+import { heldForeign } from '../recordings.ts';
 import { ifItLasts } from '../settling.ts';
 import { cluster, delay, promql, template } from '../template.ts';
 import { findMemberFaults } from './worst-fault.ts';
 
-const memberStatus = heldAs('member_status', lxdOrIncus('cluster_member_status'));
-
-export const offlineMembers = recorded(
-  'rackwatch_scrapes:member_offline',
-  promql`max without (status) (${memberStatus}{status="offline"}) == 1`,
-);
+export const isOffline = ({ check, part, planned }: Finding): boolean =>
+  check === 'MemberOffline' || (check === 'BmcPoweredOff' && part === 'members' && !planned);
 
 const memberOffline = defineFault({
   name: 'MemberOffline',
-  mutes: mutesByLabels,
+  isRequiredBecause: 'it mutes other alerts',
   applies: withSeveralServers,
   action: 'Check the power and the console of NAME',
   // After a fault of the network, Incus can list members that answer as offline for a minute.
   settles: [ifItLasts(90, 'degraded')],
+  metrics: ['lxd_cluster_member_status'],
   check: {
     part: 'members',
     needs: { source: lxdFacts, collectors: ['members'], subject: 'the state of the servers' },
@@ -34,18 +32,11 @@ const memberOffline = defineFault({
     file: 'lxd',
     component: 'lxd',
     severity: 'critical',
-    comment: [
-      'Once it fires, one reading keeps it firing. After the return of the member, MemberInMaintenance mutes the',
-      'effects, which end later.',
-    ],
-    expr: promql`
-      ${readTwice(offlineMembers)}
-      or ${offlineMembers} and on (${cluster}, member) ALERTS{alertname="MemberOffline", alertstate="firing"}
-    `,
     for: ['1m', 'LXD itself waits for 20 s (cluster.offline_threshold)'],
     labels: { absent: '{{ $labels.member }}' },
     thingLabels: ['member'],
     reports: (findings) => findings.filter(({ check, part }) => check === 'BmcPoweredOff' && part === 'members'),
+    firesFor: (findings) => findings.filter(isOffline),
     summary: 'Member {{ $labels.member }} is offline',
     description: template`
       {{ $labels.member }} has not responded to the other members for over ${delay}, and was not evacuated. Its
@@ -88,7 +79,7 @@ const bmcPoweredOff = defineFault({
     file: 'bmc',
     component: 'hardware',
     severity: 'warning',
-    expr: promql`${held('bmc_chassis_power_on')} == 0`,
+    expr: promql`${heldForeign('bmc_chassis_power_on')} == 0`,
     for: ['5m', 'a power cycle takes a minute'],
     labels: mutedWithMember,
     thingLabels: ['member'],
@@ -106,7 +97,6 @@ const healedMemberStillPowered = defineFault({
   name: 'HealedMemberStillPowered',
   applies: withSeveralServers,
   action: 'Power off NAME',
-  mutes: [{ faults: ['MemberHealedAway'], equal: ['member'] }],
   check: {
     part: 'members',
     restsOn: bmcFacts,
@@ -117,8 +107,6 @@ const healedMemberStillPowered = defineFault({
     component: 'lxd',
     severity: 'critical',
     comment: ['Immediate, because two writers on one RBD image destroy it.'],
-    expr: promql`${held('rackwatch_member_healed_while_powered')} == 1`,
-    keepFiringFor: ['7m', 'longer than MemberHealedAway, which it mutes'],
     thingLabels: ['member'],
     summary: '{{ $labels.member }} was replaced by healing, and is still powered on',
     description: template`
@@ -132,7 +120,7 @@ const healedMemberStillPowered = defineFault({
 
 const memberHealedAway = defineFault({
   name: 'MemberHealedAway',
-  mutes: mutesByLabels,
+  isRequiredBecause: 'it mutes other alerts',
   applies: withSeveralServers,
   action: 'Repair and restore NAME',
   check: {
@@ -143,14 +131,10 @@ const memberHealedAway = defineFault({
     file: 'lxd',
     component: 'lxd',
     severity: 'critical',
-    comment: [
-      'MemberOffline ends after healing, because LXD then reports the member as evacuated. The cluster still lacks',
-      'a member. Immediate, because LXD has already waited for cluster.healing_threshold.',
-    ],
-    expr: promql`${held('rackwatch_member_healed')} == 1`,
+    comment: ['Immediate, because LXD has already waited for cluster.healing_threshold.'],
     labels: { absent: '{{ $labels.member }}' },
     thingLabels: ['member'],
-    reports: findingsOfChecks('HealedMemberStillPowered'),
+    firesFor: findingsOfChecks('MemberHealedAway', 'HealedMemberStillPowered'),
     summary: '{{ $labels.member }} has failed, and its instances were started on other members',
     description: template`
       The cluster has started the instances of {{ $labels.member }} on other members. Until this member is repaired and
@@ -165,6 +149,7 @@ const memberBlocked = defineFault({
   name: 'MemberBlocked',
   applies: withSeveralServers,
   action: 'Upgrade all servers to the same release',
+  metrics: ['lxd_cluster_member_status'],
   check: {
     part: 'members',
     find: findMemberFaults,
@@ -173,7 +158,6 @@ const memberBlocked = defineFault({
     file: 'lxd',
     component: 'lxd',
     severity: 'warning',
-    expr: promql`max without (status) (${memberStatus}{status="blocked"}) == 1`,
     for: ['30m', 'during an upgrade, members wait for each other for minutes'],
     thingLabels: ['member'],
     summary: '{{ $labels.member }} is blocked',

@@ -10,13 +10,13 @@ import { ovnFacts } from '../../sources/ovn/facts.ts';
 import type { CheckInput } from '../check.ts';
 import { defineFault, type FaultDefinition } from '../definition.ts';
 import { type Fault, plural } from '../finding.ts';
-import { amountLimit, inWords } from '../limit.ts';
+import { amountLimit } from '../limit.ts';
 import { oneOf } from '../pattern.ts';
-import { held, heldAs } from '../recordings.ts';
-import { promql, template } from '../template.ts';
+import { template } from '../template.ts';
 
 const minDaysLeft = amountLimit(30, 'Minimum remaining validity of a certificate, in days.');
 
+/** LXD and Incus renew them 18 to 30 days before they expire. */
 const minAcmeDaysLeft = amountLimit(
   14,
   'Remaining validity at which the automatic renewal of an ACME certificate has failed, in days.',
@@ -62,15 +62,11 @@ export const describeCertificates = (input: CheckInput) =>
         name: fullName,
         title,
         labels: { kind, name, fingerprint },
+        value: expiresAt - nowMs / 1000,
         text: `the certificate ${title} ${expiry}`,
       };
       return { daysLeft, isAutoRenewed, isUrgent, fault };
     });
-
-const certificateExpiry = heldAs(
-  'certificate_expiry_timestamp_seconds',
-  '{__name__=~"(lxd|incus|ovn|ceph|bmc|rackwatch)_certificate_expiry_timestamp_seconds"}',
-);
 
 const certificateExpiring = defineFault({
   name: 'CertificateExpiring',
@@ -78,6 +74,12 @@ const certificateExpiring = defineFault({
   stableText: 'the certificate NAME must be renewed',
   limit: minDaysLeft,
   otherLimits: { acme: minAcmeDaysLeft },
+  metrics: [
+    'lxd_certificate_expiry_timestamp_seconds',
+    'ovn_certificate_expiry_timestamp_seconds',
+    'ceph_certificate_expiry_timestamp_seconds',
+    'bmc_certificate_expiry_timestamp_seconds',
+  ],
   check: {
     part: 'members',
     find: (input) =>
@@ -89,18 +91,9 @@ const certificateExpiring = defineFault({
     file: 'lxd',
     component: 'lxd',
     severity: 'warning',
-    comment: [
-      'An expired certificate can stop the whole cluster. LXD and Incus renew ACME certificates 18 to 30 days',
-      template`before they expire. If they have less than ${minAcmeDaysLeft} days left, the renewal has failed.`,
-      'MicroOVN renews those of its servers.',
-    ],
-    expr: promql`
-      ${certificateExpiry}{kind!="pinned"} - time() < ${minDaysLeft} * 86400
-      unless ${certificateExpiry}{kind="cluster", name="acme"} > time() + ${minAcmeDaysLeft} * 86400
-      unless ${held('ovn_certificate_renewal_due_timestamp_seconds')} > time()
-    `,
     for: ['1h', 'not urgent after years of validity'],
     thingLabels: ['kind', 'name', 'fingerprint'],
+    otherLabels: ['member'],
     summary:
       'Certificate {{ if eq $labels.kind "cluster" }}API{{ else }}{{ $labels.kind }}{{ end }} {{ with $labels.name }}{{ . }} {{ end }}({{ $labels.fingerprint }}) expires in {{ $value | humanizeDuration }}',
     description: template`
@@ -111,17 +104,13 @@ const certificateExpiring = defineFault({
   },
 });
 
-const memberCertificateExpiry = heldAs(
-  'member_certificate_expiry_timestamp_seconds',
-  '{__name__=~"(lxd|incus|ovn|rackwatch)_certificate_expiry_timestamp_seconds"}',
-);
-
 const certificateExpiresSoon = defineFault({
   name: 'CertificateExpiresSoon',
   action: 'Renew the certificate(s) NAME',
   stableText: 'the certificate NAME must be renewed',
   explains: 'CertificateExpiring',
   limit: urgentDaysLeft,
+  metrics: ['lxd_certificate_expiry_timestamp_seconds', 'ovn_certificate_expiry_timestamp_seconds'],
   check: {
     part: 'members',
     find: (input) => describeCertificates(input).flatMap(({ fault, isUrgent }) => (isUrgent ? [fault] : [])),
@@ -130,13 +119,12 @@ const certificateExpiresSoon = defineFault({
     file: 'lxd',
     component: 'lxd',
     severity: 'critical',
-    expr: promql`${memberCertificateExpiry}{kind=~"${criticalKinds}"} - time() < ${urgentDaysLeft} * 86400`,
-    for: ['10m', 'time to correct a wrong clock on the host of Prometheus'],
+    for: ['10m', 'time to correct a wrong clock on the host of rackwatch'],
     thingLabels: ['kind', 'name', 'fingerprint'],
     summary:
       'Certificate {{ if eq $labels.kind "cluster" }}API{{ else }}{{ $labels.kind }}{{ end }} ({{ $labels.fingerprint }}) expires in {{ $value | humanizeDuration }}',
     description: template`
-      The certificate expires within ${inWords(urgentDaysLeft, 'day')}, or has expired. When that of the API or of a server expires,
+      The certificate expires very soon, or has expired. When that of the API or of a server expires,
       connections to LXD or Incus fail at once. With the kind own, rackwatch loses its access. Renew it today; the runbook has
       the commands.
     `,

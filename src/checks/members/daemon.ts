@@ -10,8 +10,7 @@ import { defineFault, type FaultDefinition, mutedInMaintenance } from '../defini
 import { memberSuffix, ofMember } from '../finding.ts';
 import { amountLimit } from '../limit.ts';
 import { oneOf } from '../pattern.ts';
-import { heldLxd } from '../recordings.ts';
-import { delay, promql, template } from '../template.ts';
+import { delay, template } from '../template.ts';
 import { findWrongClocks } from './hosts.ts';
 import { poolFields } from './pools.ts';
 
@@ -25,6 +24,7 @@ const operationHangs = defineFault({
   action: 'Check or cancel the operation',
   stableText: 'an operation hangs',
   limit: maxOperationHours,
+  metrics: ['lxd_operations_oldest_start_timestamp_seconds'],
   check: {
     part: 'members',
     find: forEachTarget(lxdFacts, ({ operations = [] }, { limits, nowMs }) =>
@@ -37,6 +37,7 @@ const operationHangs = defineFault({
             thing: thingOf('operation', member, description),
             name: description,
             labels: { description },
+            value: 3600 * hours,
             ...ofMember(member),
             sinceMs: startedAt * 1000,
             text: `the operation "${description}"${memberSuffix(member)} has run for ${Math.floor(hours)} hours`,
@@ -49,11 +50,6 @@ const operationHangs = defineFault({
     file: 'lxd',
     component: 'lxd',
     severity: 'warning',
-    comment: [
-      template`Even copying a large volume takes less than ${maxOperationHours} h. Commands and consoles are ignored: they last as long as`,
-      'they are used.',
-    ],
-    expr: promql`time() - ${heldLxd('operations_oldest_start_timestamp_seconds')}{description!~"${interactiveOperations}"} > ${maxOperationHours} * 3600`,
     thingLabels: ['member', 'description'],
     summary: 'An operation on {{ $labels.member }} has not ended: {{ $labels.description }}',
     description: template`
@@ -67,7 +63,7 @@ const operationHangs = defineFault({
 
 /**
  * Warnings about missing features of the kernel, the host or dnsmasq. Offline members are also ignored here, because
- * MemberOffline reports them.
+ * MemberOffline reports them. LXD's severities are of no use: a failed autostart and a wrong clock are "low".
  */
 const ignoredWarnings = oneOf(...featureWarnings, 'Offline cluster member');
 const MAX_MESSAGES = 5;
@@ -76,6 +72,7 @@ const serverWarningActive = defineFault({
   name: 'ServerWarningActive',
   action: 'Resolve or acknowledge the warning',
   stableText: 'the server reports a warning',
+  metrics: ['lxd_warnings'],
   check: {
     part: 'members',
     find: forEachTarget(lxdFacts, ({ warnings = [] }, input) =>
@@ -100,19 +97,12 @@ const serverWarningActive = defineFault({
     file: 'lxd',
     component: 'lxd',
     severity: 'warning',
-    comment: [
-      "Selected by name, because LXD's severities are not useful: a failed autostart, a wrong clock and a",
-      'certificate that cannot be updated all are "low". Warnings about missing features of the kernel or the host',
-      'are ignored, and an offline member has its own alert. Aggregated over projects, to count all warnings of a',
-      'member.',
-    ],
-    expr: promql`sum without (project, severity_level) (${heldLxd('warnings')}{warning!~"${ignoredWarnings}"}) > 0`,
     for: ['15m', 'LXD resolves many of its warnings itself'],
     labels: mutedInMaintenance,
     thingLabels: ['member', 'warning'],
     summary: 'The server warns on {{ $labels.member }}: {{ $labels.warning }}',
     description: template`
-      The server has had the warning "{{ $labels.warning }}" about {{ $value }} entities for ${delay}. lxc (or incus)
+      The server has had the warning "{{ $labels.warning }}" for ${delay}. lxc (or incus)
       warning list shows them. Acknowledge them there when you know the cause.
     `,
     dashboard: ['rackwatch-maintenance', 'Server warnings'],

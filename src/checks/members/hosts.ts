@@ -11,19 +11,13 @@ import { cluster, delay, promql, template } from '../template.ts';
 
 const maxMemoryUsed = ratioLimit(0.95, 'Used memory of a host without caches, as a ratio.');
 
-const memberMemoryUsedRatio = heldAs(
-  'member_memory_used_ratio',
-  promql`
-    ${lxdOrIncus('cluster_member_memory_used_bytes')} / ${lxdOrIncus('cluster_member_memory_total_bytes')}
-  `,
-);
-
 const memberMemoryFull = defineFault({
   name: 'MemberMemoryFull',
   action: 'Free memory on NAME',
   stableText: 'the memory of NAME is nearly full',
   inputs: ['host-resources'],
   limit: maxMemoryUsed,
+  metrics: ['lxd_cluster_member_memory_used_bytes'],
   check: {
     part: 'members',
     find: forEachTarget(lxdFacts, ({ host }, { limits }) => {
@@ -32,17 +26,13 @@ const memberMemoryFull = defineFault({
       const ratio = memoryUsedBytes / memoryTotalBytes;
       if (ratio <= limits.of(maxMemoryUsed)) return [];
       const text = `${member} has ${percent(ratio)} of its memory in use`;
-      return [{ state: 'degraded', thing: thingOf('server', member), name: member, member, text }];
+      return [{ state: 'degraded', thing: thingOf('server', member), name: member, member, text, value: ratio }];
     }),
   },
   alert: {
     file: 'lxd',
     component: 'lxd',
     severity: 'warning',
-    comment: [
-      template`The ratio excludes caches. At ${maxMemoryUsed}, the kernel has already freed them and is about to kill processes.`,
-    ],
-    expr: promql`${memberMemoryUsedRatio} > ${maxMemoryUsed}`,
     for: ['10m', 'an evacuation causes a peak'],
     thingLabels: ['member'],
     summary: '{{ $labels.member }} has {{ $value | humanizePercentage }} of its memory in use',
@@ -54,14 +44,10 @@ const memberMemoryFull = defineFault({
   },
 });
 
+/** At 5 s, the other members treat it as offline. */
 const maxClockOffset = amountLimit(
   3,
   'Maximum offset of the clock of a member from the median of all members, in seconds.',
-);
-
-const memberClockOffsetSeconds = heldAs(
-  'member_clock_offset_seconds',
-  lxdOrIncus('cluster_member_clock_offset_seconds'),
 );
 
 const memberClockOff = defineFault({
@@ -70,6 +56,7 @@ const memberClockOff = defineFault({
   stableText: 'the clock of NAME is off',
   applies: withSeveralServers,
   limit: maxClockOffset,
+  metrics: ['lxd_cluster_member_clock_offset_seconds'],
   check: {
     part: 'members',
     needs: { source: lxdFacts, collectors: ['hosts'], subject: 'the state of the hosts' },
@@ -79,12 +66,6 @@ const memberClockOff = defineFault({
     file: 'lxd',
     component: 'lxd',
     severity: 'warning',
-    comment: [
-      "Compared with the median of all members, because the clock of rackwatch's host may be wrong too. The limit",
-      template`is ${maxClockOffset} s, because other members treat a member with a difference of 5 s as offline. Aggregated over members,`,
-      'for their median.',
-    ],
-    expr: promql`abs(${memberClockOffsetSeconds} - on (${cluster}) group_left quantile by (${cluster}) (0.5, ${memberClockOffsetSeconds})) > ${maxClockOffset}`,
     for: ['5m', 'a host contacts its time servers after a boot'],
     labels: mutedWithMember,
     thingLabels: ['member'],
@@ -107,7 +88,7 @@ export function findWrongClocks({ facts, limits }: CheckInput): readonly Fault[]
     const deviation = Math.abs(offsetSeconds - (low + high) / 2);
     if (deviation <= limits.of(maxClockOffset)) return [];
     const text = `the clock of ${member} is ${Math.round(deviation)} s off`;
-    return [{ state: 'degraded', thing: thingOf('server', member), name: member, member, text }];
+    return [{ state: 'degraded', thing: thingOf('server', member), name: member, member, text, value: deviation }];
   });
 }
 

@@ -5,22 +5,22 @@ import { toleratedFailures } from '../../model/services/rows.ts';
 import { thingId, thingOf } from '../../model/things.ts';
 import { withSeveralServers } from '../applies.ts';
 import type { CheckInput } from '../check.ts';
-import { defineFault, type FaultDefinition, findingsOfChecks, mutesByLabels } from '../definition.ts';
-import { enumerate, type Fault } from '../finding.ts';
+import { defineFault, type FaultDefinition, findingsOfChecks, type SelectFindings } from '../definition.ts';
+import { enumerate, type Fault, type Finding } from '../finding.ts';
 import { ratioLimit } from '../limit.ts';
-import { held, heldAcceptances, heldAs, recorded } from '../recordings.ts';
+import { held, mergedAlerts } from '../recordings.ts';
 import { perServerComponents } from '../redundancy/missing-units.ts';
 import { cluster, delay, promql, template } from '../template.ts';
-import { offlineMembers } from './absence.ts';
+import { isOffline } from './absence.ts';
 import { findMemberFaults } from './worst-fault.ts';
 
 const memberMaintenance = held('rackwatch_member_maintenance');
 
 const evacuatedMemberUnreachable = defineFault({
   name: 'EvacuatedMemberUnreachable',
+  isRequiredBecause: 'it mutes other alerts',
   applies: withSeveralServers,
   action: 'Check the console of NAME',
-  mutes: [{ faults: ['MaintenanceOverrun'], equal: ['member'] }],
   check: {
     part: 'members',
     find: findMemberFaults,
@@ -29,15 +29,11 @@ const evacuatedMemberUnreachable = defineFault({
     file: 'lxd',
     component: 'lxd',
     severity: 'critical',
-    comment: [
-      'LXD still reports an evacuated member that has failed as "evacuated", so this uses rackwatch\'s own',
-      'connection.',
-    ],
-    expr: promql`${memberMaintenance} == 1 and on (${cluster}, member) ${held('rackwatch_member_reachable')} == 0`,
     for: ['30m', 'a reboot with memory test and firmware updates takes up to 20 minutes'],
-    keepFiringFor: ['7m', 'longer than MaintenanceOverrun, which it mutes'],
     thingLabels: ['member'],
-    reports: (findings) => findings.filter(({ check, planned }) => check === 'BmcPoweredOff' && planned),
+    isAboutReach: true,
+    firesFor: (findings) =>
+      findings.filter(({ planned, subject }) => subject.kind === 'server' && planned === 'absent'),
     summary: '{{ $labels.member }} has not returned from maintenance',
     description: template`
       {{ $labels.member }} was evacuated and has not responded for ${delay}. The cluster still shows it as evacuated.
@@ -47,14 +43,20 @@ const evacuatedMemberUnreachable = defineFault({
   },
 });
 
-const failedMembers = recorded(
-  'rackwatch_scrapes:member_failed',
-  promql`${offlineMembers} or ${held('rackwatch_member_healed')} == 1`,
-);
+const hasFailed = (finding: Finding): boolean =>
+  isOffline(finding) || ['MemberHealedAway', 'HealedMemberStillPowered'].includes(finding.check);
+
+/** No acceptance ends this alert, and that of a failure begins it. */
+const expectedAbsences: SelectFindings = (findings) =>
+  findings
+    .filter((one) => one.subject.kind === 'server' && (one.planned || (hasFailed(one) && one.acceptedUntilMs)))
+    .map(({ acceptedUntilMs: _, ...finding }) => finding);
+
+const FAILURES = 'alertname=~"MemberOffline|MemberHealedAway"';
 
 const memberInMaintenance = defineFault({
   name: 'MemberInMaintenance',
-  mutes: mutesByLabels,
+  isRequiredBecause: 'it mutes other alerts',
   action: 'Finish the maintenance of NAME',
   check: {
     part: 'members',
@@ -65,24 +67,22 @@ const memberInMaintenance = defineFault({
     component: 'lxd',
     severity: 'none',
     comment: [
-      'Sends no notification, but mutes the expected alerts of a reboot. The state in LXD is not sufficient: it is',
-      '"online" as soon as a restore starts, and remains "evacuated" if the member does not return. Immediate, so',
-      'that it starts before them.',
-      'It also fires for a failed member that has returned or whose fault is accepted, so that the effects remain',
-      'muted. A new name would be unknown to the inhibition rules of existing installations.',
+      'Sends no notification, but mutes the alerts of a reboot that no finding can explain. Immediate, so that it starts',
+      'before them. Those outlast a failure too, so it takes over when the member returns. Aggregated over the two',
+      'alerts of a failure.',
     ],
     expr: promql`
-      ${memberMaintenance} == 1
-      or (${failedMembers} offset 1m unless ${failedMembers})
-      and on (${cluster}, member) ALERTS{alertname=~"MemberOffline|MemberHealedAway", alertstate="firing"}
-      or ${failedMembers}
-      and on (${cluster}, member) ${heldAcceptances}{alert=~"MemberOffline|MemberHealedAway"}
+      max without (alertname, explained) (${mergedAlerts}{${FAILURES}} offset 1m)
+      unless on (${cluster}, member) ${mergedAlerts}{${FAILURES}}
+      and on (${cluster}, member) ALERTS{${FAILURES}, alertstate="firing"}
     `,
     keepFiringFor: [
       '12m',
       'muted faults may last five minutes after the restore, and their alerts five minutes longer',
     ],
     labels: { absent: '{{ $labels.member }}' },
+    thingLabels: ['member'],
+    firesFor: expectedAbsences,
     summary: '{{ $labels.member }} is in maintenance or recovering',
     description: template`
       An evacuation of {{ $labels.member }} has started, and its restore has not ended, or it has just returned after a
@@ -102,6 +102,7 @@ const maintenanceOverrun = defineFault({
     severity: 'warning',
     expr: promql`${memberMaintenance} == 1`,
     for: ['2h', 'four times the duration of evacuation, reboot and restore with 20 instances'],
+    keepFiringFor: ['3m', 'no longer than EvacuatedMemberUnreachable, which mutes it'],
     thingLabels: ['member'],
     reports: findingsOfChecks('MemberInMaintenance', 'EvacuatedMemberUnreachable', 'BmcPoweredOff'),
     summary: template`{{ $labels.member }} has been in maintenance for over ${delay}`,
@@ -116,14 +117,6 @@ const maintenanceOverrun = defineFault({
 
 const tooManyInMaintenance = ratioLimit(0.5, 'Members in maintenance that are too many, as a ratio of all members.');
 
-const spareNeeded = heldAs(
-  'spare_needed',
-  promql`
-    rackwatch_redundancy_expected{component!~"${perServerComponents}"} - rackwatch_redundancy_current > 1
-    and rackwatch_redundancy_faults_tolerated < 1
-  `,
-);
-
 const severalMembersInMaintenance = defineFault({
   name: 'SeveralMembersInMaintenance',
   applies: withSeveralServers,
@@ -137,15 +130,6 @@ const severalMembersInMaintenance = defineFault({
     file: 'lxd',
     component: 'lxd',
     severity: 'critical',
-    comment: [
-      'Two of forty members in maintenance are not a problem. The alert fires if at least half of all members are',
-      'in maintenance, or if a quorum, pool or gateway lacks two members and has no redundancy left. Aggregated',
-      'over members, to count them.',
-    ],
-    expr: promql`
-      count by (${cluster}) (${memberMaintenance} == 1) > 1
-      and on (${cluster}) (count by (${cluster}) (${memberMaintenance} == 1) >= ${tooManyInMaintenance} * count by (${cluster}) (${memberMaintenance}) or ${spareNeeded})
-    `,
     for: ['2m', 'a restore may end after the next evacuation has started'],
     thingLabels: [],
     summary: '{{ $value }} members are in maintenance at the same time, and redundancy is exhausted',
@@ -182,6 +166,7 @@ function findSeveralInMaintenance({ facts, limits, rows }: CheckInput): readonly
       thing: thingOf('redundancy', 'members'),
       name: 'members in maintenance',
       items: names,
+      value: names.length,
       text,
       possibleCauses,
     },

@@ -7,7 +7,6 @@ import type { Fault } from '../finding.ts';
 import { amountLimit } from '../limit.ts';
 import { heldPerInstance } from '../recordings.ts';
 import { delay, promql, template } from '../template.ts';
-import { orFromFindings } from './host-alerts.ts';
 
 const forEachHost =
   (find: (host: Partial<NodeFacts>, member: string) => readonly Fault[]): Find =>
@@ -88,9 +87,10 @@ const hostArrayDegraded = defineFault({
     file: 'hosts',
     component: 'hardware',
     severity: 'warning',
-    expr: orFromFindings(promql`${mdDisksMissing} > 0`, 'device'),
+    expr: promql`${mdDisksMissing} > 0`,
     for: ['5m', 'ignores a disk that returns after a reset'],
     thingLabels: ['member', 'device'],
+    otherLabels: ['check', 'thing', 'name'],
     summary:
       '{{ $labels.device }} of {{ or $labels.member $labels.instance }} {{ if $labels.check }}is degraded{{ else }}lacks {{ $value }} of its disks{{ end }}',
     description: template`
@@ -133,9 +133,10 @@ const hostZfsPoolUnhealthy = defineFault({
     component: 'hardware',
     severity: 'warning',
     comment: ['Aggregated over the states, so that a pool that gets worse remains one alert.'],
-    expr: orFromFindings(promql`${zpoolNotOnline} == 1`, 'zpool'),
+    expr: promql`${zpoolNotOnline} == 1`,
     for: ['5m', 'ignores a disk that returns after a reset'],
     thingLabels: ['member', 'zpool'],
+    otherLabels: ['check', 'thing', 'name'],
     summary: 'The ZFS pool {{ $labels.zpool }} of {{ or $labels.member $labels.instance }} is not online',
     description: template`
       The pool has lost a disk, and may not survive the loss of another one, or it serves no data at all. zpool status

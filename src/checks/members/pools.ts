@@ -8,9 +8,8 @@ import { type FindOnTarget, forEachTarget } from '../check.ts';
 import { defineFault, type FaultDefinition } from '../definition.ts';
 import { dependingOn, type Fault, ofMember } from '../finding.ts';
 import { ratioLimit } from '../limit.ts';
-import { heldAs, heldLxd } from '../recordings.ts';
 import { afterAChange } from '../settling.ts';
-import { delay, type Limit, type Limits, promql, type Template, template } from '../template.ts';
+import { delay, type Limit, type Limits, template } from '../template.ts';
 
 /** The fields of a fault that identify a storage pool. Shared pools have no member. */
 export const poolFields = ({ member, name }: { readonly name: string; readonly member?: string }) => ({
@@ -24,6 +23,7 @@ const storagePoolUnavailable = defineFault({
   name: 'StoragePoolUnavailable',
   action: 'Repair the storage pool(s) NAME',
   settles: [afterAChange],
+  metrics: ['lxd_storage_pool_up'],
   check: {
     part: 'members',
     needs: {
@@ -53,12 +53,12 @@ const storagePoolUnavailable = defineFault({
     file: 'lxd',
     component: 'lxd',
     severity: 'critical',
-    expr: promql`${heldLxd('storage_pool_up')} == 0`,
     for: [
       '5m',
       'Ceph does not respond during an election, and a host imports its pools one after the other when it starts',
     ],
     thingLabels: ['member', 'pool'],
+    otherLabels: ['driver'],
     summary: 'Storage pool {{ $labels.pool }}{{ with $labels.member }} on {{ . }}{{ end }} cannot be used',
     description: template`
       The server has not been able to read pool {{ $labels.pool }} ({{ $labels.driver }}) for ${delay}. Instances on it
@@ -70,21 +70,12 @@ const storagePoolUnavailable = defineFault({
 
 const nearlyFull = ratioLimit(0.85, 'Used space of a local storage pool, as a ratio.');
 
-const localPoolUsedRatio = heldAs(
-  'local_pool_used_ratio',
-  '{__name__=~"(lxd|incus)_storage_pool_used_bytes", driver!~"ceph.*"} / {__name__=~"(lxd|incus)_storage_pool_size_bytes", driver!~"ceph.*"}',
-);
-
-const localPoolInodesUsedRatio = heldAs(
-  'local_pool_inodes_used_ratio',
-  '{__name__=~"(lxd|incus)_storage_pool_inodes_used", driver!~"ceph.*"} / ({__name__=~"(lxd|incus)_storage_pool_inodes", driver!~"ceph.*"} > 0)',
-);
-
 const storagePoolNearlyFull = defineFault({
   name: 'StoragePoolNearlyFull',
   action: 'Make room in the storage pool(s) NAME',
   stableText: 'the storage pool NAME is nearly full',
   limit: nearlyFull,
+  metrics: ['lxd_storage_pool_used_bytes'],
   check: {
     part: 'members',
     find: forEachTarget(lxdFacts, findFullPools(nearlyFull, 'degraded')),
@@ -93,13 +84,9 @@ const storagePoolNearlyFull = defineFault({
     file: 'lxd',
     component: 'lxd',
     severity: 'warning',
-    comment: [
-      template`${nearlyFull} leaves time to react. Pools on Ceph have their own alerts, which use Ceph's values and account for`,
-      'replication.',
-    ],
-    expr: promql`${localPoolUsedRatio} > ${nearlyFull} or ${localPoolInodesUsedRatio} > ${nearlyFull}`,
     for: ['30m', 'a backup temporarily needs space'],
     thingLabels: ['member', 'pool'],
+    otherLabels: ['driver'],
     summary: 'Storage pool {{ $labels.pool }} on {{ $labels.member }} is {{ $value | humanizePercentage }} full',
     description: template`
       Pool {{ $labels.pool }} ({{ $labels.driver }}) on {{ $labels.member }} uses {{ $value | humanizePercentage }} of
@@ -110,6 +97,7 @@ const storagePoolNearlyFull = defineFault({
   },
 });
 
+/** File systems such as btrfs and ZFS reject writes before they are completely full. */
 const full = ratioLimit(0.97, 'Used space of a local storage pool at which its instances may stop, as a ratio.');
 
 /**
@@ -121,7 +109,6 @@ const FULL_WITH_RESERVE = 0.945;
 /** A threshold that the operator has set applies to all drivers. */
 const fullDirRatio = (limits: Limits): number =>
   limits.of(full) === full.defaultValue ? FULL_WITH_RESERVE : limits.of(full);
-const fullDir: Template = { render: ({ limits }) => String(fullDirRatio(limits)) };
 
 type PoolUse = LxdFacts['poolUse'][number];
 
@@ -149,6 +136,7 @@ function findFullPools(limit: Limit, state: Fault['state']): FindOnTarget<LxdFac
         return {
           ...fields,
           possibleCauses: disk ? [disk.id] : [],
+          value: pool.usedRatio,
           state,
           text: `the storage pool ${fields.name} ${describeUse(pool, limit, limits)}`,
         };
@@ -160,8 +148,8 @@ const storagePoolFull = defineFault({
   action: 'Make room in the storage pool(s) NAME',
   stableText: 'the storage pool NAME is full',
   explains: 'StoragePoolNearlyFull',
-  mutes: [{ faults: ['StoragePoolNearlyFull'], equal: ['member', 'pool'] }],
   limit: full,
+  metrics: ['lxd_storage_pool_used_bytes'],
   check: {
     part: 'members',
     find: forEachTarget(lxdFacts, findFullPools(full, 'broken')),
@@ -170,14 +158,9 @@ const storagePoolFull = defineFault({
     file: 'lxd',
     component: 'lxd',
     severity: 'critical',
-    comment: [
-      template`${full}, because file systems such as btrfs and ZFS reject writes before they are completely full.`,
-      template`${fullDir} for the driver dir, because ext4 reserves the rest for root.`,
-    ],
-    expr: promql`${localPoolUsedRatio} > ${full} or ${localPoolUsedRatio}{driver="dir"} > ${fullDir} or ${localPoolInodesUsedRatio} > ${full}`,
     for: ['2m', 'short, because the remaining space can run out within minutes'],
-    keepFiringFor: ['7m', 'longer than StoragePoolNearlyFull, which it mutes'],
     thingLabels: ['member', 'pool'],
+    otherLabels: ['driver'],
     summary: 'Storage pool {{ $labels.pool }} on {{ $labels.member }} is full ({{ $value | humanizePercentage }})',
     description: template`
       Pool {{ $labels.pool }} ({{ $labels.driver }}) on {{ $labels.member }} uses {{ $value | humanizePercentage }} of

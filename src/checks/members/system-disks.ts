@@ -11,9 +11,8 @@ import type { CheckInput, Find } from '../check.ts';
 import { defineFault, type FaultDefinition } from '../definition.ts';
 import type { Fault } from '../finding.ts';
 import { ratioLimit } from '../limit.ts';
-import { fromFindings, heldPerInstance } from '../recordings.ts';
+import { heldPerInstance } from '../recordings.ts';
 import { promql, template } from '../template.ts';
-import { orFromFindings } from './host-alerts.ts';
 
 /** Completes a sentence about a system disk. Undefined without a fault. */
 type Describe = (disk: FilesystemFacts, input: CheckInput, wasWritable: boolean) => string | undefined;
@@ -74,9 +73,10 @@ const hostDiskNearlyFull = defineFault({
     comment: [
       "File systems of the operating system and of Ceph's monitors. Instances have their own disks and alerts.",
     ],
-    expr: orFromFindings(promql`${hostDiskUsed} > ${maxDiskUsed}`, 'mountpoint'),
+    expr: promql`${hostDiskUsed} > ${maxDiskUsed}`,
     for: ['5m', 'unpacking a package temporarily needs space'],
     thingLabels: ['member', 'mountpoint'],
+    otherLabels: ['check', 'thing', 'name'],
     summary:
       '{{ $labels.mountpoint }} of {{ or $labels.member $labels.instance }} is {{ if $labels.check }}nearly{{ else }}{{ $value | humanizePercentage }}{{ end }} full',
     description: template`
@@ -102,7 +102,6 @@ const hostDiskReadOnly = defineFault({
     file: 'hosts',
     component: 'hardware',
     severity: 'critical',
-    expr: fromFindings,
     for: ['5m', 'a shutdown also remounts the disks'],
     summary: 'The system disk {{ $labels.name }} has become read-only',
     description: template`

@@ -4,7 +4,7 @@ import { forEachTarget } from '../check.ts';
 import { defineFault, type FaultDefinition, mutedWithMember } from '../definition.ts';
 import { ofMember } from '../finding.ts';
 import { countLimit, ratioLimit } from '../limit.ts';
-import { fromFindings, heldAs, heldPerInstance } from '../recordings.ts';
+import { heldAs, heldPerInstance } from '../recordings.ts';
 import { ifItRepeats } from '../settling.ts';
 import { delay, promql, template } from '../template.ts';
 
@@ -41,7 +41,6 @@ const ovnVswitchDown = defineFault({
     file: 'ovn',
     component: 'ovn',
     severity: 'warning',
-    expr: fromFindings,
     for: ['2m', 'an upgrade restarts ovs-vswitchd within seconds'],
     labels: mutedWithMember,
     summary: 'Open vSwitch on {{ $labels.member }} does not work',
@@ -75,7 +74,6 @@ const ovnVswitchPortFailed = defineFault({
     file: 'ovn',
     component: 'ovn',
     severity: 'warning',
-    expr: fromFindings,
     for: ['5m', 'a card that is being replaced, or a driver that is reloaded'],
     labels: mutedWithMember,
     summary: 'Open vSwitch cannot open the port {{ $labels.name }}',
@@ -89,11 +87,6 @@ const ovnVswitchPortFailed = defineFault({
 
 const maxConnections = ratioLimit(0.9, 'Used part of the connection tracking table, as a ratio.');
 
-const vswitchConnectionsRatio = heldAs(
-  'ovn_vswitch_connections_ratio',
-  'ovn_vswitch_connections / (ovn_vswitch_connections_limit > 0)',
-);
-
 const nfConntrackEntriesRatio = heldPerInstance(
   'host:node_nf_conntrack_entries:ratio',
   'max without (replica, job) (node_nf_conntrack_entries / (node_nf_conntrack_entries_limit > 0))',
@@ -104,12 +97,22 @@ const connectionsNearlyFull = defineFault({
   action: 'Find the instance with the most connections on NAME',
   stableText: 'the connection tracking table of NAME is nearly full',
   limit: maxConnections,
+  metrics: ['ovn_vswitch_connections'],
   check: {
     part: 'network',
     find: forEachTarget(ovnFacts, ({ vswitch: { connectionsRatio = 0, member } = noVswitch }, { limits }) => {
       if (connectionsRatio <= limits.of(maxConnections)) return [];
       const text = `the connection tracking table of ${member} is ${Math.round(connectionsRatio * 100)} % full`;
-      return [{ state: 'degraded', thing: thingOf('connections', member), name: member, text, ...ofMember(member) }];
+      return [
+        {
+          state: 'degraded',
+          thing: thingOf('connections', member),
+          name: member,
+          text,
+          value: connectionsRatio,
+          ...ofMember(member),
+        },
+      ];
     }),
   },
   alert: {
@@ -120,9 +123,10 @@ const connectionsNearlyFull = defineFault({
       "node_exporter reports the kernel's connection tracking table, if prometheus.yml scrapes it. Open vSwitch",
       'reports the table of a userspace datapath.',
     ],
-    expr: promql`${vswitchConnectionsRatio} > ${maxConnections} or ${nfConntrackEntriesRatio} > ${maxConnections}`,
+    expr: promql`${nfConntrackEntriesRatio} > ${maxConnections}`,
     for: ['5m', 'closed connections remain in the table for up to two minutes'],
     thingLabels: ['member'],
+    otherLabels: ['datapath'],
     summary:
       '{{ or $labels.member $labels.instance }} uses {{ $value | humanizePercentage }} of its connection tracking table',
     description: template`

@@ -9,7 +9,6 @@ import { defineFault } from '../definition.ts';
 import type { Fault } from '../finding.ts';
 import { enumerate, memberSuffix } from '../finding.ts';
 import { STATE_DELAY_SECONDS } from '../instances/addresses.ts';
-import { fromFindings } from '../recordings.ts';
 import { ifItLasts } from '../settling.ts';
 import { template } from '../template.ts';
 
@@ -26,7 +25,6 @@ const forwardTargetMissing = defineFault({
     file: 'lxd',
     component: 'network',
     severity: 'warning',
-    expr: fromFindings,
     for: ['7m', 'the addresses of an instance are read every five minutes'],
     summary: 'The {{ $labels.name }} has a target that no instance has',
     description: template`

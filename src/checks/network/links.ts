@@ -19,9 +19,8 @@ import {
   mutedWithMember,
 } from '../definition.ts';
 import type { Fault } from '../finding.ts';
-import { heldAs, heldMerged, lxdOrIncus } from '../recordings.ts';
 import { afterAChange } from '../settling.ts';
-import { cluster, delay, promql, template } from '../template.ts';
+import { delay, template } from '../template.ts';
 
 const linksByMember = oncePerView((facts) => groupBy(linksAndBonds(facts), ({ member }) => member));
 
@@ -65,7 +64,7 @@ const findLinks = (
       return {
         thing,
         name: `${device} of ${member}`,
-        labels: { device },
+        labels: { device, role: link.role },
         member,
         dependsOn,
         possibleCauses,
@@ -82,15 +81,13 @@ const describeDown = ({ device, member, role }: LinkFacts) => ({
   text: `the ${role === '' ? '' : `${role} `}link ${device} of ${member} is down`,
 });
 
-const linkUp = heldAs('link_up', '{__name__=~"(lxd|incus|rackwatch)_link_up"}');
-
 const linkDown = defineFault({
   name: 'LinkDown',
   action: 'Check the cable and the switch port of NAME',
   subject: 'failed network links',
   inputs: ['port-carrier', 'virtual-carrier'],
   settles: [afterAChange],
-  mutes: [{ faults: ['BondLegLost', 'MeshBondLegLost'], equal: ['member', 'device'] }],
+  metrics: ['lxd_link_up'],
   check: {
     part: 'network',
     needs: { source: lxdFacts, collectors: ['links'], subject: 'the state of the links' },
@@ -100,14 +97,10 @@ const linkDown = defineFault({
     file: 'lxd',
     component: 'network',
     severity: 'warning',
-    comment: [
-      'Excludes mesh links, which are down while the member at the other end reboots. MeshLinkDown covers them.',
-    ],
-    expr: promql`${linkUp}{role!="mesh"} == 0`,
     for: ['2m', 'spanning tree and LACP take up to a minute'],
-    keepFiringFor: ['7m', 'longer than BondLegLost, which it mutes'],
     labels: mutedWithMember,
     thingLabels: ['member', 'device'],
+    otherLabels: ['role'],
     summary: '{{ $labels.device }} ({{ $labels.role }}) on {{ $labels.member }} is down',
     description: template`
       The {{ $labels.role }} link {{ $labels.device }} of {{ $labels.member }} has had no carrier for ${delay}. Run ip
@@ -145,18 +138,13 @@ function listDisabledPorts(facts: FactsView, { member, ports }: LinkFacts): read
   return disabled.length < down.length ? [] : disabled.map((cable) => thingId('port', cable.switch, cable.ifName));
 }
 
-const absentMeshPeer = heldAs(
-  'lxd_absent',
-  promql`topk by (${cluster}, member, device) (1, rackwatch_absence_info{device!=""} or on (${cluster}, member, device) last_over_time(rackwatch_absence_info{device!=""}[1h]))`,
-);
-
 const meshLinkDown = defineFault({
   name: 'MeshLinkDown',
   action: 'Check the cable of NAME',
   subject: 'failed network links',
   applies: withSeveralServers,
   inputs: ['port-carrier', 'virtual-carrier'],
-  mutes: [{ faults: ['BondLegLost', 'MeshBondLegLost'], equal: ['member', 'device'] }],
+  metrics: ['lxd_link_up'],
   check: {
     part: 'network',
     find: findLinks((link) => link.up === false && isMesh(link), describeDown),
@@ -165,14 +153,10 @@ const meshLinkDown = defineFault({
     file: 'lxd',
     component: 'network',
     severity: 'warning',
-    expr: promql`
-      (${linkUp}{role="mesh"} == 0) * on (${cluster}, member, device) group_left (absent) ${absentMeshPeer}
-      or ignoring (absent) ${linkUp}{role="mesh"} == 0
-    `,
     for: ['2m', 'LACP takes up to a minute'],
-    keepFiringFor: ['7m', 'longer than MeshBondLegLost, which it mutes'],
     labels: mutedInMaintenance,
     thingLabels: ['member', 'device'],
+    otherLabels: ['role', 'absent'],
     summary: 'Mesh link {{ $labels.device }} on {{ $labels.member }} is down',
     description: template`
       The mesh bond {{ $labels.device }} of {{ $labels.member }} has had no carrier for ${delay}. Traffic of Ceph and
@@ -187,19 +171,16 @@ const countFailedLegs = ({ bondLegs = 0, bondLegsUp = bondLegs, up }: LinkFacts)
 
 const describeFailedLegs = (link: LinkFacts) => ({
   state: 'degraded' as const,
+  value: countFailedLegs(link),
   text: `the bond ${link.device} of ${link.member} has lost ${countFailedLegs(link)} of its ${link.bondLegs} legs`,
 });
-
-const linkBondLegsLost = heldMerged(
-  'link_bond_legs_lost',
-  promql`max without (instance, replica, job) (${lxdOrIncus('link_bond_legs')}) - min without (instance, replica, job) ({__name__=~"(lxd|incus|rackwatch)_link_bond_legs_up"})`,
-);
 
 const bondLegLost = defineFault({
   name: 'BondLegLost',
   action: 'Check the cables of NAME',
   subject: 'failed network links',
   inputs: ['port-carrier'],
+  metrics: ['lxd_link_bond_legs'],
   check: {
     part: 'network',
     find: findLinks((link) => countFailedLegs(link) > 0 && !isMesh(link), describeFailedLegs),
@@ -208,10 +189,10 @@ const bondLegLost = defineFault({
     file: 'lxd',
     component: 'network',
     severity: 'warning',
-    expr: promql`${linkBondLegsLost}{role!="mesh"} > 0`,
     for: ['2m', 'LACP takes up to a minute'],
     labels: mutedWithMember,
     thingLabels: ['member', 'device'],
+    otherLabels: ['role'],
     reports: findingsOfChecks('LinkDown'),
     summary: '{{ $labels.device }} on {{ $labels.member }} has lost {{ $value }} of its legs',
     description: template`
@@ -228,6 +209,7 @@ const meshBondLegLost = defineFault({
   subject: 'failed network links',
   applies: withSeveralServers,
   inputs: ['port-carrier'],
+  metrics: ['lxd_link_bond_legs'],
   check: {
     part: 'network',
     find: findLinks((link) => countFailedLegs(link) > 0 && isMesh(link), describeFailedLegs),
@@ -236,13 +218,10 @@ const meshBondLegLost = defineFault({
     file: 'lxd',
     component: 'network',
     severity: 'warning',
-    expr: promql`
-      (${linkBondLegsLost}{role="mesh"} > 0) * on (${cluster}, member, device) group_left (absent) ${absentMeshPeer}
-      or ignoring (absent) ${linkBondLegsLost}{role="mesh"} > 0
-    `,
     for: ['2m', 'LACP takes up to a minute'],
     labels: mutedInMaintenance,
     thingLabels: ['member', 'device'],
+    otherLabels: ['role', 'absent'],
     reports: findingsOfChecks('MeshLinkDown'),
     summary: 'Mesh bond {{ $labels.device }} on {{ $labels.member }} has lost {{ $value }} of its legs',
     description: template`

@@ -16,16 +16,14 @@ import {
 } from '../definition.ts';
 import { type Fault, ofMember } from '../finding.ts';
 import { ratioLimit } from '../limit.ts';
-import { heldAs, heldLxd } from '../recordings.ts';
 import { afterAChange } from '../settling.ts';
-import { delay, promql, template } from '../template.ts';
-
-const networkUp = heldAs('network_up', '{__name__=~"(lxd|incus)_network_(up|member_up)"}');
+import { delay, template } from '../template.ts';
 
 const networkUnavailable = defineFault({
   name: 'NetworkUnavailable',
   action: 'Repair the network(s) NAME',
   settles: [afterAChange],
+  metrics: ['lxd_network_up', 'lxd_network_member_up'],
   check: {
     part: 'network',
     find: allOf(
@@ -58,7 +56,6 @@ const networkUnavailable = defineFault({
     file: 'lxd',
     component: 'network',
     severity: 'warning',
-    expr: promql`${networkUp} == 0`,
     for: ['10m', 'the server tries again every minute, and OVN may need to elect a leader first'],
     labels: mutedInMaintenance,
     thingLabels: ['project', 'network', 'member'],
@@ -77,19 +74,12 @@ const MAX_FIXED_SIZE = 8;
 
 const minAddressesFree = ratioLimit(0.05, 'Minimum of free IPv4 addresses of a network, as a ratio.');
 
-const networkAddressesFreeRatio = heldAs(
-  'network_addresses_free_ratio',
-  promql`
-    ovn_network_addresses_free / (ovn_network_addresses > ${MAX_FIXED_SIZE})
-    or rackwatch_bridge_addresses_free / (rackwatch_bridge_addresses > ${MAX_FIXED_SIZE})
-  `,
-);
-
 const networkAddressesFew = defineFault({
   name: 'NetworkAddressesFew',
   action: 'Extend the addresses of NAME',
   stableText: 'NAME has few addresses left',
   limit: minAddressesFree,
+  metrics: ['ovn_network_addresses', 'lxd_network_info'],
   check: {
     part: 'network',
     find: findNearlyExhaustedPools,
@@ -98,11 +88,6 @@ const networkAddressesFew = defineFault({
     file: 'lxd',
     component: 'network',
     severity: 'warning',
-    comment: [
-      'Networks with at most eight addresses are ignored, because they are usually created for a fixed number of',
-      'instances.',
-    ],
-    expr: promql`${networkAddressesFreeRatio} < ${minAddressesFree}`,
     for: ['15m', 'CI jobs temporarily create many instances'],
     thingLabels: ['project', 'network', 'member'],
     summary: template`${networkName}{{ with $labels.member }} on {{ . }}{{ end }} has {{ $value | humanizePercentage }} of its addresses left`,
@@ -133,6 +118,7 @@ function findNearlyExhaustedPools({ facts, limits }: CheckInput): readonly Fault
       ...identity,
       state: 'degraded',
       plural: 'networks have few addresses left',
+      value: free / size,
       text: `${identity.name} has ${free} of ${size} addresses left`,
     }));
 }
@@ -140,15 +126,16 @@ function findNearlyExhaustedPools({ facts, limits }: CheckInput): readonly Fault
 const networkPeerDown = defineFault({
   name: 'NetworkPeerDown',
   action: 'Connect or delete the peer(s) NAME',
+  metrics: ['lxd_network_peer_state'],
   check: {
     part: 'network',
     find: forEachTarget(lxdFacts, ({ networkPeers = [] }) =>
       networkPeers
         .filter(({ state }) => state === 'pending' || state === 'errored')
-        .map(({ name, network, project }) => ({
+        .map(({ name, network, project, state }) => ({
           state: 'degraded',
           thing: thingOf('network', project, network, name),
-          labels: { project, network, peer: name },
+          labels: { project, network, peer: name, state },
           name: `${project}/${network} ${name}`,
           text: `the peer ${name} of network ${project}/${network} is not connected to another network`,
         })),
@@ -158,9 +145,9 @@ const networkPeerDown = defineFault({
     file: 'lxd',
     component: 'network',
     severity: 'warning',
-    expr: promql`${heldLxd('network_peer_state')}{state=~"pending|errored"} == 1`,
     for: ['1h', 'both peers are created manually, possibly by different people'],
     thingLabels: ['project', 'network', 'peer'],
+    otherLabels: ['target', 'state'],
     summary: template`Peer {{ $labels.peer }} of network {{ $labels.network }}${projectSuffix} is not connected`,
     description: template`
       The peer {{ $labels.peer }} of network {{ $labels.network }}${inProject} has been

@@ -10,27 +10,18 @@ import { defineFault, type FaultDefinition, mutedWithMember } from '../definitio
 import { enumerate, type Fault, ofMember } from '../finding.ts';
 import { amountLimit, inWords } from '../limit.ts';
 import { untilWatched } from '../missing-input.ts';
-import { fromFindings, held, heldAs } from '../recordings.ts';
+import { heldAs } from '../recordings.ts';
 import { ifItRepeats, NEXT_READ_MS } from '../settling.ts';
-import { cluster, delay, promql, template } from '../template.ts';
+import { delay, promql, template } from '../template.ts';
 import { noVswitch } from './datapath.ts';
 import { listServersWithoutQuorum } from './ovn-databases.ts';
-
-const chassisNbCfgLagDelta5m = heldAs(
-  'ovn_chassis_nb_cfg_lag_delta5m',
-  'delta(ovn_chassis_nb_cfg_lag[5m]) and ovn_chassis_nb_cfg_lag',
-);
-
-const confirmations5m = heldAs(
-  'ovn_chassis_nb_cfg_timestamp_seconds_changes5m',
-  'changes(ovn_chassis_nb_cfg_timestamp_seconds[5m]) and ovn_chassis_nb_cfg_timestamp_seconds',
-);
 
 const ovnChassisBehind = defineFault({
   name: 'OvnChassisBehind',
   action: 'Check ovn-controller on NAME',
   stableText: 'ovn-controller of NAME does not apply changes',
   inputs: ['ovn-databases', 'ovn-controller'],
+  metrics: ['ovn_chassis_nb_cfg_lag'],
   check: {
     part: 'network',
     needs: { source: ovnFacts, collectors: ['chassis'], subject: 'the state of the chassis' },
@@ -45,7 +36,10 @@ const ovnChassisBehind = defineFault({
         return [
           ...chassis
             .filter(({ chassis: id, stale }) => behind.has(id) && !stale)
-            .map(({ chassis: id, member }) => describeBehind(member, 'does not apply the newest configuration', id)),
+            .map(({ chassis: id, configLag, member }) => ({
+              ...describeBehind(member, 'does not apply the newest configuration', id),
+              value: configLag,
+            })),
           ...stalledControllers.map(({ member, sinceMs }) => ({
             ...describeBehind(member, 'does not bind new ports'),
             sinceMs,
@@ -58,23 +52,12 @@ const ovnChassisBehind = defineFault({
     file: 'ovn',
     component: 'ovn',
     severity: 'warning',
-    comment: [
-      'A stopped ovn-controller is only detected at the next change of a network. A chassis is not stuck if it',
-      'remains equally far behind while the configuration changes. Aggregated over all labels of ovn_sb_cfg,',
-      'because two rackwatch replicas may label it differently. If only the southbound database is read, a chassis',
-      'that still confirms changes is not stuck. Incus never increments nb_cfg, so there the changes are the ports',
-      'of starting instances.',
-    ],
-    expr: promql`
-      ${held('ovn_chassis_nb_cfg_lag')} > 0
-      unless ${chassisNbCfgLagDelta5m} < on (${cluster}) group_left () 0.5 * max by (${cluster}) (delta(ovn_sb_cfg[5m]))
-      unless (${confirmations5m} > 0 unless on (${cluster}) ${held('ovn_sb_cfg')})
-      or ${held('ovn_controller_overdue_ports')} > 0
-    `,
     for: ['5m', 'a large change takes seconds'],
     labels: mutedWithMember,
     thingLabels: ['member'],
-    summary: 'ovn-controller on {{ $labels.member }} is {{ $value }} changes behind',
+    otherLabels: ['chassis'],
+    summary:
+      'ovn-controller on {{ $labels.member }} {{ if $labels.chassis }}is {{ $value }} changes behind{{ else }}does not bind new ports{{ end }}',
     description: template`
       The ovn-controller on {{ $labels.member }} has not confirmed the newest configuration for ${delay}. Running
       instances there are not affected, but new or moved ones have no network. Run systemctl status ovn-controller on
@@ -88,7 +71,7 @@ function describeBehind(member: string, problem: string, chassis = ''): Fault {
   const name = member || chassis;
   const thing = thingOf('controller', name);
   const text = `ovn-controller of ${name} ${problem}`;
-  return { state: 'degraded', thing, name, text, ...ofMember(member) };
+  return { state: 'degraded', thing, name, text, labels: { chassis }, ...ofMember(member) };
 }
 
 const ovnChassisStale = defineFault({
@@ -113,7 +96,6 @@ const ovnChassisStale = defineFault({
     file: 'ovn',
     component: 'ovn',
     severity: 'info',
-    expr: fromFindings,
     for: ['60m', 'the replacement of a host'],
     labels: mutedWithMember,
     summary: 'The chassis {{ $labels.name }} is a leftover',
@@ -146,7 +128,6 @@ const ovnSystemIdShared = defineFault({
     file: 'ovn',
     component: 'ovn',
     severity: 'warning',
-    expr: fromFindings,
     for: ['2m', 'a host that is replaced by its clone'],
     labels: mutedWithMember,
     summary: '{{ $labels.name }} have the same system-id in Open vSwitch',
@@ -220,7 +201,6 @@ const ovnControllerCutOff = defineFault({
     file: 'ovn',
     component: 'ovn',
     severity: 'warning',
-    expr: fromFindings,
     for: ['5m', 'an upgrade or a restart of the database'],
     labels: mutedWithMember,
     summary: 'ovn-controller on {{ $labels.member }} does not receive changes',

@@ -11,14 +11,8 @@ import {
   type SelectFindings,
 } from '../definition.ts';
 import { type Fault, ofMember } from '../finding.ts';
-import { fromFindings, held, heldAs } from '../recordings.ts';
 import { ifItRepeats } from '../settling.ts';
-import { cluster, delay, promql, template } from '../template.ts';
-
-const absentServer = heldAs(
-  'ovn_absent_server',
-  promql`topk by (${cluster}, server) (1, rackwatch_absence_info{server!=""} or on (${cluster}, server) last_over_time(rackwatch_absence_info{server!=""}[1h]))`,
-);
+import { delay, template } from '../template.ts';
 
 /** If no server answers, the only finding is OvnSilent. It then stands for each of them. */
 export const silentServers: SelectFindings = (findings, { facts }) => {
@@ -29,12 +23,11 @@ export const silentServers: SelectFindings = (findings, { facts }) => {
   return findings.filter(({ check }) => check === 'OvnSilent').map((finding) => ({ ...finding, labels }));
 };
 
-const dbUp = held('ovn_db_up');
-
 const ovnDatabaseServerDown = defineFault({
   name: 'OvnDatabaseServerDown',
   action: 'Start the database server(s) NAME',
   settles: [ifItRepeats],
+  metrics: ['ovn_db_up'],
   check: {
     part: 'network',
     needs: { source: ovnFacts, collectors: ['databases'], subject: 'the state of the databases' },
@@ -50,14 +43,12 @@ const ovnDatabaseServerDown = defineFault({
     file: 'ovn',
     component: 'ovn',
     severity: 'warning',
-    expr: promql`
-      (${dbUp} == 0) * on (${cluster}, server) group_left (absent) ${absentServer}
-      or ignoring (absent) ${dbUp} == 0
-    `,
     for: ['5m', 'a server reads its log for some seconds after a restart'],
     labels: mutedInMaintenance,
     thingLabels: ['db', 'server'],
+    otherLabels: ['absent'],
     reports: silentServers,
+    isAboutReach: true,
     summary: "OVN's {{ $labels.db }} server {{ $labels.server }} does not answer",
     description: template`
       The server {{ $labels.server }} of OVN's {{ $labels.db }} database has not responded for ${delay}. The others
@@ -113,6 +104,7 @@ const raftStatusOf = ({ raftServers = [] }: Partial<OvnFacts>, server: string, d
 const ovnDatabaseServerCutOff = defineFault({
   name: 'OvnDatabaseServerCutOff',
   action: 'Check the network of the database server(s) NAME',
+  metrics: ['ovn_db_connected'],
   check: {
     part: 'network',
     find: forEachTarget(ovnFacts, (ovn, input) =>
@@ -127,13 +119,10 @@ const ovnDatabaseServerCutOff = defineFault({
     file: 'ovn',
     component: 'ovn',
     severity: 'warning',
-    expr: promql`
-      ((${held('ovn_db_connected')} == 0) * on (${cluster}, server) group_left (absent) ${absentServer} or ignoring (absent) ${held('ovn_db_connected')} == 0)
-      and on (${cluster}, db, server) ${dbUp} == 1
-    `,
     for: ['5m', 'a server that joins again first needs to catch up'],
     labels: mutedInMaintenance,
     thingLabels: ['db', 'server'],
+    otherLabels: ['absent'],
     summary: "OVN's {{ $labels.db }} server {{ $labels.server }} is disconnected from the others",
     description: template`
       {{ $labels.server }} returns old data, because it has not been connected to a majority of OVN's {{ $labels.db }}
@@ -155,7 +144,6 @@ const ovnDatabaseMemberDead = defineFault({
     file: 'ovn',
     component: 'ovn',
     severity: 'warning',
-    expr: fromFindings,
     for: ['5m', 'a server that restarts'],
     labels: mutedWithMember,
     summary: 'A dead server counts in the majority of an OVN database: {{ $labels.name }}',

@@ -8,7 +8,7 @@ import { forEachTarget } from '../check.ts';
 import { defineFault, type FaultDefinition, mutedInMaintenance, mutedWithMember, networkName } from '../definition.ts';
 import { enumerate, type Fault } from '../finding.ts';
 import { amountLimit, inWords } from '../limit.ts';
-import { fromFindings, held, heldAs } from '../recordings.ts';
+import { held, heldAs } from '../recordings.ts';
 import { afterAChange } from '../settling.ts';
 import { cluster, delay, promql, template } from '../template.ts';
 
@@ -16,6 +16,7 @@ const ovnGatewayUnbound = defineFault({
   name: 'OvnGatewayUnbound',
   action: 'Start ovn-controller on a server that can be the gateway',
   settles: [afterAChange],
+  metrics: ['ovn_gateway_unbound'],
   check: {
     part: 'network',
     needs: { source: ovnFacts, collectors: ['gateways'], subject: 'the state of the gateways' },
@@ -36,8 +37,6 @@ const ovnGatewayUnbound = defineFault({
     file: 'ovn',
     component: 'ovn',
     severity: 'critical',
-    comment: ['The label `network` is the name in OVN. Texts look up the name in LXD or Incus.'],
-    expr: promql`${held('ovn_gateway_unbound')} == 1`,
     for: ['2m', 'a failover takes seconds with BFD, or up to a minute without'],
     thingLabels: ['network'],
     summary: template`Network ${networkName} has no gateway`,
@@ -129,7 +128,6 @@ const ovnNextHopDown = defineFault({
     file: 'ovn',
     component: 'ovn',
     severity: 'warning',
-    expr: fromFindings,
     for: ['5m', 'a router that restarts'],
     labels: mutedWithMember,
     summary: 'A logical router cannot reach its next hop: {{ $labels.name }}',
@@ -156,7 +154,6 @@ const ovnUplinkDown = defineFault({
     file: 'ovn',
     component: 'ovn',
     severity: 'critical',
-    expr: fromFindings,
     for: ['2m', 'a switch that restarts a port'],
     labels: mutedWithMember,
     summary: '{{ $labels.name }} has no external access through {{ $labels.member }}',

@@ -7,12 +7,9 @@ import type { Fault } from '../finding.ts';
 import { flappingCheck } from '../flapping.ts';
 import { amountLimit } from '../limit.ts';
 import { untilWatched } from '../missing-input.ts';
-import { fromFindings, held, heldAs } from '../recordings.ts';
 import { ifItRepeats } from '../settling.ts';
-import { delay, promql, template } from '../template.ts';
+import { delay, template } from '../template.ts';
 import { listServersWithoutQuorum } from './ovn-databases.ts';
-
-const sbCfgChanges5m = heldAs('ovn_sb_cfg_changes5m', 'changes(ovn_sb_cfg[5m]) and ovn_sb_cfg');
 
 /** In a busy network, ovn-northd is always behind. It is only stuck if it stays at the same configuration. */
 const progress: Counter = {
@@ -31,6 +28,7 @@ const ovnNorthdStuck = defineFault({
   name: 'OvnNorthdStuck',
   action: 'Restart ovn-northd',
   inputs: ['ovn-databases', 'ovn-northd'],
+  metrics: ['ovn_nb_cfg'],
   check: {
     part: 'network',
     counter: progress,
@@ -41,19 +39,11 @@ const ovnNorthdStuck = defineFault({
     file: 'ovn',
     component: 'ovn',
     severity: 'critical',
-    comment: [
-      'In a busy network, northd is always one or two changes behind. It is only stuck if it is behind and makes no',
-      'progress. Incus never increments nb_cfg, so rackwatch also compares the contents of the two databases.',
-    ],
-    expr: promql`
-      ${held('ovn_nb_cfg')} - ${held('ovn_sb_cfg')} > 0 unless ${sbCfgChanges5m} > 0
-      or ${held('ovn_northd_overdue_changes')} > 0
-    `,
     for: ['5m', 'northd takes seconds, even for a large change'],
     thingLabels: [],
     summary: 'ovn-northd does not process changes',
     description: template`
-      ovn-northd has been {{ $value }} changes behind the northbound database for ${delay}. New instances have no
+      ovn-northd has been behind the northbound database for ${delay}. New instances have no
       network, and moved ones lose theirs. Run systemctl status ovn-northd on each member; one of them must be active.
     `,
     dashboard: ['rackwatch-network', 'Pending changes'],
@@ -111,7 +101,6 @@ const ovnNorthdCutOff = defineFault({
     file: 'ovn',
     component: 'ovn',
     severity: 'warning',
-    expr: fromFindings,
     for: ['5m', 'an upgrade or a restart of the databases'],
     labels: mutedWithMember,
     summary: 'ovn-northd on the host of rackwatch cannot process changes',
@@ -126,17 +115,13 @@ const ovnNorthdCutOff = defineFault({
 
 const crashingStarts = amountLimit(4, 'Number of starts of ovn-northd within 15 minutes.');
 
-const northdStartChanges15m = heldAs(
-  'ovn_northd_start_timestamp_seconds_changes15m',
-  'changes(ovn_northd_start_timestamp_seconds[15m]) and ovn_northd_start_timestamp_seconds',
-);
-
 const ovnNorthdCrashing = defineFault({
   name: 'OvnNorthdCrashing',
   action: 'Read the log of ovn-northd',
   stableText: 'ovn-northd restarts repeatedly',
   subject: 'restarts of ovn-northd',
   limit: crashingStarts,
+  metrics: ['ovn_northd_start_timestamp_seconds'],
   check: flappingCheck({
     part: 'network',
     metric: 'ovn_northd_start_timestamp_seconds',
@@ -150,10 +135,7 @@ const ovnNorthdCrashing = defineFault({
     file: 'ovn',
     component: 'ovn',
     severity: 'warning',
-    comment: ['After each crash, a new northd process takes over and responds, so no other alert detects the crashes.'],
-    expr: promql`${northdStartChanges15m} >= ${crashingStarts}`,
     for: ['1m', 'the range of the query already delays the alert'],
-    keepFiringFor: ['15m', 'a process that has been up for a while may still be unstable'],
     thingLabels: [],
     summary: 'ovn-northd restarts repeatedly',
     description: template`

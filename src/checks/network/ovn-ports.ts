@@ -10,10 +10,9 @@ import { isMisplaced, type OvnFacts, ovnFacts, type PortFacts } from '../../sour
 import { type CheckInput, forEachTarget } from '../check.ts';
 import { defineFault, type FaultDefinition, mutedWithMember, projectSuffix } from '../definition.ts';
 import type { Fault } from '../finding.ts';
-import { fromFindings, held, heldAs } from '../recordings.ts';
 import { dependenciesOf } from '../services/programs.ts';
 import { afterAChange, ifItLasts } from '../settling.ts';
-import { cluster, delay, promql, template } from '../template.ts';
+import { delay, template } from '../template.ts';
 
 const ovnPortMisplaced = defineFault({
   name: 'OvnPortMisplaced',
@@ -36,9 +35,9 @@ const ovnPortMisplaced = defineFault({
     file: 'ovn',
     component: 'ovn',
     severity: 'warning',
-    expr: promql`${held('ovn_port_location_mismatch')} == 1`,
     for: ['5m', 'a live migration temporarily binds the port on both members'],
     thingLabels: ['project', 'name', 'device'],
+    otherLabels: ['network', 'member'],
     summary: template`The port of {{ $labels.name }}${projectSuffix} is bound on the wrong member`,
     description: template`
       OVN has bound {{ $labels.device }} of {{ $labels.name }} on {{ $labels.member }}, but the instance runs on another
@@ -55,7 +54,7 @@ function describePorts(
   { facts, missing }: CheckInput,
   wording: { readonly status: string; readonly pluralText: string },
 ): readonly Fault[] {
-  return ports.flatMap(({ device, instanceUuid, location, state }) => {
+  return ports.flatMap(({ device, instanceUuid, location, member: boundMember, network, state }) => {
     const instance = instancesByUuid(facts).get(instanceUuid);
     if (!instance || !isRunning(instance) || location === undefined || state === 'disabled') return [];
     const name = `${device} of ${instanceName(instance)}`;
@@ -64,7 +63,13 @@ function describePorts(
       {
         state: 'broken',
         thing: thingOf('nic', instance.project, instance.name, device),
-        labels: { project: instance.project, name: instance.name, device },
+        labels: {
+          project: instance.project,
+          name: instance.name,
+          device,
+          network: networkNames(facts).get(network)?.lxdNetwork ?? network,
+          member: boundMember ?? member,
+        },
         name,
         member,
         plural: wording.pluralText,
@@ -81,8 +86,6 @@ function describePorts(
     ];
   });
 }
-
-const runningInstance = heldAs('ovn_running_instance', '{__name__=~"(lxd|incus)_instance_state", state="running"}');
 
 const ovnPortDown = defineFault({
   name: 'OvnPortDown',
@@ -107,10 +110,10 @@ const ovnPortDown = defineFault({
     file: 'ovn',
     component: 'ovn',
     severity: 'warning',
-    expr: promql`${held('ovn_port_up')} == 0 and on (${cluster}, project, name) ${runningInstance} == 1`,
     for: ['5m', 'a port is up within seconds after an instance has started or moved'],
     labels: mutedWithMember,
     thingLabels: ['project', 'name', 'device'],
+    otherLabels: ['network', 'member'],
     summary: template`{{ $labels.name }}${projectSuffix} has no network on {{ $labels.device }}`,
     description: template`
       {{ $labels.name }} runs, but its port {{ $labels.device }} on network {{ $labels.network }} has been down for
@@ -159,7 +162,6 @@ const ovnPortMissing = defineFault({
     file: 'ovn',
     component: 'ovn',
     severity: 'warning',
-    expr: fromFindings,
     for: ['5m', 'a port exists within seconds after an instance has started'],
     labels: mutedWithMember,
     summary: 'OVN has no port for {{ $labels.name }}',

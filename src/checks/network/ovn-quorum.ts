@@ -1,22 +1,13 @@
+import { currentList } from '../../model/known-list.ts';
 import { thingOf } from '../../model/things.ts';
 import { ovnFacts } from '../../sources/ovn/facts.ts';
 import { forEachTarget } from '../check.ts';
-import { defineFault, type FaultDefinition } from '../definition.ts';
+import { defineFault, type FaultDefinition, type SelectFindings } from '../definition.ts';
 import { enumerate, type Labels } from '../finding.ts';
 import { releasedConstant } from '../limit.ts';
-import { held, readTwice, recorded } from '../recordings.ts';
 import { belowMinimum } from '../redundancy/missing-units.ts';
-import { cluster, delay, promql, template } from '../template.ts';
-import { silentServers } from './ovn-databases.ts';
-
-const dbNoQuorum = recorded(
-  'rackwatch_scrapes:ovn_db_no_quorum',
-  promql`${held('ovn_db_servers_connected')} == 0 and ${held('ovn_db_servers')} > 0`,
-  [
-    'A single server that is connected to a majority proves that there is a quorum, even if rackwatch reaches no',
-    'other server.',
-  ],
-);
+import { delay, template } from '../template.ts';
+import { listServersWithoutQuorum, silentServers } from './ovn-databases.ts';
 
 const databaseNames: Labels = { ovn_nb: 'northbound', ovn_sb: 'southbound' };
 
@@ -25,19 +16,25 @@ const databasesWithoutQuorum = belowMinimum(({ part = '' }) =>
   databaseNames[part] ? { db: databaseNames[part] } : undefined,
 );
 
+/** Without the insight `redundancy`, only the servers have findings. One that has contact with a majority proves the quorum. */
+const lostQuorums: SelectFindings = (findings, input) => {
+  if (input.rows.length > 0) return databasesWithoutQuorum(findings, input);
+  const servers = listServersWithoutQuorum(currentList(input.facts, ovnFacts, 'databases'));
+  return findings.filter(({ thing }) => servers.includes(thing));
+};
+
 const ovnDatabaseNoQuorum = defineFault({
   name: 'OvnDatabaseNoQuorum',
   judgedAs: 'RedundancyBelowMinimum',
-  mutes: [{ faults: ['OvnDatabaseNoLeader'], equal: ['db'] }],
+  metrics: ['ovn_db_servers'],
   alert: {
     file: 'ovn',
     component: 'ovn',
     severity: 'critical',
-    expr: readTwice(dbNoQuorum),
     for: ['1m', 'an election takes one to two election timers, which are seconds'],
-    keepFiringFor: ['12m', 'mutes warnings until servers and daemons have reconnected'],
     thingLabels: ['db'],
-    reports: (findings, input) => [...databasesWithoutQuorum(findings, input), ...silentServers(findings, input)],
+    isAboutReach: true,
+    firesFor: (findings, input) => [...lostQuorums(findings, input), ...silentServers(findings, input)],
     summary: "OVN's {{ $labels.db }} database has no quorum",
     description: template`
       No server of OVN's {{ $labels.db }} database is connected to a majority. Existing traffic continues, but no change
@@ -47,30 +44,18 @@ const ovnDatabaseNoQuorum = defineFault({
   },
 });
 
-const dbNoLeader = recorded(
-  'rackwatch_scrapes:ovn_db_no_leader',
-  promql`
-    max without (server) (${held('ovn_db_leader')}) == 0
-    and ${held('ovn_db_servers_connected')} == 0
-    and ${held('ovn_db_servers')} > 0
-  `,
-  [
-    'Aggregated over servers, because one leader is sufficient. A server that is connected to a majority has a',
-    'leader, even if the leader is not among the servers that rackwatch reads.',
-  ],
-);
-
 const ovnDatabaseNoLeader = defineFault({
   name: 'OvnDatabaseNoLeader',
+  judgedAs: 'RedundancyBelowMinimum',
+  metrics: ['ovn_db_leader'],
   alert: {
     file: 'ovn',
     component: 'ovn',
     severity: 'critical',
-    expr: readTwice(dbNoLeader),
     for: ['1m', 'an election takes one to two election timers, which are seconds'],
-    keepFiringFor: ['6m', 'includes the minute for a second reading after an outage of rackwatch'],
     thingLabels: ['db'],
-    reports: databasesWithoutQuorum,
+    isAboutReach: true,
+    firesFor: lostQuorums,
     summary: "OVN's {{ $labels.db }} database has no leader",
     description: template`
       OVN's {{ $labels.db }} database has had no leader for ${delay}, so nothing can be written. ovs-appctl
@@ -86,6 +71,7 @@ const ovnDatabaseSplit = defineFault({
   name: 'OvnDatabaseSplit',
   action: 'Join the database servers into one cluster',
   limit: oneCluster,
+  metrics: ['ovn_db_info'],
   check: {
     part: 'network',
     find: forEachTarget(ovnFacts, ({ databases = [] }) =>
@@ -94,9 +80,23 @@ const ovnDatabaseSplit = defineFault({
         const leaders = servers.filter(
           ({ connected, leader, model, up }) => up && leader && connected && model !== 'standalone',
         );
-        if (leaders.length < 2) return [];
-        const text = `the ${db} database has two leaders: ${enumerate(leaders.map(({ server }) => server))}`;
-        return [{ state: 'broken', thing: thingOf('database', db), name: `${db} database`, labels: { db }, text }];
+        const clusters = new Set(servers.flatMap(({ clusterId }) => clusterId ?? [])).size;
+        if (leaders.length < 2 && clusters < 2) return [];
+        const text =
+          leaders.length < 2
+            ? `the servers of the ${db} database belong to different clusters`
+            : `the ${db} database has two leaders: ${enumerate(leaders.map(({ server }) => server))}`;
+        const state = leaders.length < 2 ? 'degraded' : 'broken';
+        return [
+          {
+            state,
+            thing: thingOf('database', db),
+            name: `${db} database`,
+            labels: { db },
+            value: Math.max(clusters, leaders.length),
+            text,
+          },
+        ];
       }),
     ),
   },
@@ -104,8 +104,6 @@ const ovnDatabaseSplit = defineFault({
     file: 'ovn',
     component: 'ovn',
     severity: 'critical',
-    comment: ['Aggregated over servers, to count the different cluster ids of a database.'],
-    expr: promql`count by (${cluster}, db) (count by (${cluster}, db, cid) (${held('ovn_db_info')}{cid!=""})) > ${oneCluster}`,
     for: ['5m', 'a server that is being recreated temporarily has its own cluster'],
     thingLabels: ['db'],
     summary: "The servers of OVN's {{ $labels.db }} database belong to {{ $value }} clusters",

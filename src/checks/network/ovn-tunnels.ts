@@ -6,10 +6,9 @@ import { withSeveralServers } from '../applies.ts';
 import { type CheckInput, forEachTarget } from '../check.ts';
 import { defineFault, type FaultDefinition, findingsOfChecks } from '../definition.ts';
 import { flappingCheck } from '../flapping.ts';
-import { amountLimit, inWords } from '../limit.ts';
-import { held, heldAs } from '../recordings.ts';
+import { amountLimit } from '../limit.ts';
 import { afterAChange } from '../settling.ts';
-import { delay, promql, template } from '../template.ts';
+import { delay, template } from '../template.ts';
 
 const meshLinksBetween = (facts: CheckInput['facts'], member: string, peer: string): readonly string[] =>
   meshLinks(facts).flatMap((link) => (link.member === member && link.peerMember === peer ? [linkThing(link).id] : []));
@@ -20,6 +19,7 @@ const ovnTunnelDown = defineFault({
   applies: withSeveralServers,
   inputs: ['tunnels'],
   settles: [afterAChange],
+  metrics: ['ovn_tunnel_up'],
   check: {
     part: 'network',
     needs: { source: ovnFacts, collectors: ['tunnels'], subject: 'the state of the tunnels' },
@@ -47,11 +47,10 @@ const ovnTunnelDown = defineFault({
     file: 'ovn',
     component: 'ovn',
     severity: 'warning',
-    comment: ['Muted while the member at either end is offline or in maintenance.'],
-    expr: promql`${held('ovn_tunnel_up')} == 0`,
     for: ['2m', 'BFD takes seconds, and the failure of a member is detected by then'],
     labels: { absent: '{{ $labels.peer }}', maintenance: 'expected' },
     thingLabels: ['member', 'peer'],
+    otherLabels: ['interface'],
     summary: 'The tunnel from {{ $labels.member }} to {{ $labels.peer }} is down',
     description: template`
       Open vSwitch on {{ $labels.member }} has not reached {{ $labels.peer }} through the tunnel for ${delay}. Instances
@@ -64,11 +63,6 @@ const ovnTunnelDown = defineFault({
 
 const maxFlaps = amountLimit(6, 'Maximum number of state changes of a tunnel within half an hour.');
 
-const tunnelFlapsIncrease30m = heldAs(
-  'ovn_tunnel_flaps_increase30m',
-  'increase(ovn_tunnel_flaps_total[30m]) and ovn_tunnel_flaps_total',
-);
-
 const ovnTunnelFlapping = defineFault({
   name: 'OvnTunnelFlapping',
   action: 'Check the network from NAME',
@@ -77,6 +71,7 @@ const ovnTunnelFlapping = defineFault({
   applies: withSeveralServers,
   inputs: ['tunnels'],
   limit: maxFlaps,
+  metrics: ['ovn_tunnel_flaps_total'],
   check: flappingCheck({
     part: 'network',
     metric: 'ovn_tunnel_flaps_total',
@@ -97,14 +92,13 @@ const ovnTunnelFlapping = defineFault({
     file: 'ovn',
     component: 'ovn',
     severity: 'warning',
-    comment: ['BFD counts both the loss and the return, so a reboot counts as two.'],
-    expr: promql`${tunnelFlapsIncrease30m} > ${maxFlaps}`,
     for: ['1m', 'the range of the query already delays the alert'],
     thingLabels: ['member', 'peer'],
+    otherLabels: ['interface'],
     reports: findingsOfChecks('OvnTunnelDown'),
     summary: 'The tunnel from {{ $labels.member }} to {{ $labels.peer }} flaps',
     description: template`
-      BFD on the tunnel from {{ $labels.member }} to {{ $labels.peer }} has changed its state more than ${inWords(maxFlaps, 'time')} within
+      BFD on the tunnel from {{ $labels.member }} to {{ $labels.peer }} has changed its state {{ $value }} times within
       half an hour. Each time, gateways move and connections are interrupted. Check for packet loss between the two
       members.
     `,

@@ -17,12 +17,9 @@ const switchCableWrong = defineFault({
     file: 'switch',
     component: 'switch',
     severity: 'warning',
-    comment: [
-      'The switch is read once a minute and the member at each scrape, so they can disagree briefly after a change.',
-    ],
-    expr: promql`${held('rackwatch_cable_fault')} == 1`,
     for: ['5m', 'someone may be moving cables'],
     thingLabels: ['switch', 'ifName'],
+    otherLabels: ['member', 'device', 'fault'],
     summary: '{{ $labels.ifName }} of {{ $labels.switch }} and {{ $labels.member }} disagree about their cable',
     description: template`
       {{ if eq $labels.fault "wrong_port" }}The port leads to {{ $labels.device }} of {{ $labels.member }}, and its
@@ -45,7 +42,10 @@ function findCableFault({ device, faults, ifAlias, ifName, isUpAtMember, member,
     (faults.wrong_port && `${port} leads to ${memberEnd}, but is described as "${ifAlias}"`) ||
     (faults.wrong_bundle && `${port} is not bundled with the other legs of its bond on ${member}`) ||
     (faults.one_end_down && isUpAtMember && `${port} has no link, but ${memberEnd} at its other end has one`);
-  return text ? [{ state: 'degraded', ...identifyPort(target, ifName), text }] : [];
+  const labels = Object.entries(faults)
+    .filter(([, isPresent]) => isPresent)
+    .map(([fault]) => ({ switch: target, ifName, member, device, fault }));
+  return text ? [{ state: 'degraded', ...identifyPort(target, ifName), labels, text }] : [];
 }
 
 const switchNeighborChanged = defineFault({

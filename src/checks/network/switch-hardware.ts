@@ -3,12 +3,11 @@ import { STACK_MEMBER } from '../../model/inventories/switch-things.ts';
 import { thingOf } from '../../model/things.ts';
 import { switchComponentThing } from '../../model/things-of-facts.ts';
 import { type SwitchComponentFacts, switchFacts } from '../../sources/switch/facts.ts';
-import { type Find, forEachTarget } from '../check.ts';
+import { type CheckInput, type Find, forEachTarget } from '../check.ts';
 import { defineFault, type FaultDefinition } from '../definition.ts';
-import { type Fault, severityItems } from '../finding.ts';
+import { type Fault, type Labels, severityItems } from '../finding.ts';
 import { releasedConstant } from '../limit.ts';
-import { held } from '../recordings.ts';
-import { cluster, promql, template } from '../template.ts';
+import { template } from '../template.ts';
 import { absenceFromStack } from './stacks.ts';
 
 const normalSupply = releasedConstant(1);
@@ -20,8 +19,17 @@ const descriptionLabels = {
   temperature: 'ciscoEnvMonTemperatureStatusDescr',
 } as const;
 
+function labelsOf({ kind, name }: SwitchComponentFacts, target: string, samples: CheckInput['samples']): Labels {
+  const label = descriptionLabels[kind];
+  let labels: Labels = { switch: target, part: name, kind };
+  samples?.(label.replace('StatusDescr', 'State'), ['switch', label], (keys) => {
+    if (keys[0] === target && keys[1] === name) labels = { switch: target, [label]: name, kind: '' };
+  });
+  return labels;
+}
+
 const findUnhealthyComponents = (kind: SwitchComponentFacts['kind']): Find =>
-  forEachTarget(switchFacts, ({ components = [] }, { hasSeen, target }) =>
+  forEachTarget(switchFacts, ({ components = [] }, { hasSeen, samples, target }) =>
     components
       .filter((component) => component.kind === kind)
       // A supply that never had a state is only not verified.
@@ -35,20 +43,19 @@ const findUnhealthyComponents = (kind: SwitchComponentFacts['kind']): Find =>
         describeHealth(component, target).map((fault) => ({
           thing: switchComponentThing(target, component),
           name: `${component.name} of ${target}`,
-          labels: ['part', descriptionLabels[kind]].map((label) => ({ switch: target, [label]: component.name })),
+          labels: labelsOf(component, target, samples),
           dependsOn: absenceFromStack(target, component.unit),
           ...fault,
         })),
       ),
   );
 
-const partHealthy = held('switch_part_healthy');
-
 const switchSupplyFailed = defineFault({
   name: 'SwitchSupplyFailed',
   action: 'Check the feed of the power supply NAME, or replace it',
   inputs: ['switch-supplies'],
   limit: normalSupply,
+  metrics: ['ciscoEnvMonSupplyState', 'switch_part_healthy'],
   check: {
     part: 'network',
     needs: { source: switchFacts, collectors: ['environment'], subject: 'the state of power supplies and fans' },
@@ -58,17 +65,9 @@ const switchSupplyFailed = defineFault({
     file: 'switch',
     component: 'switch',
     severity: 'warning',
-    comment: [
-      'The alerts for supplies, fans and temperature ignore the state 5 (notPresent), which is an empty bay.',
-      'Switches without CISCO-ENVMON-MIB only have switch_part_healthy.',
-    ],
-    expr: promql`
-      ${held('ciscoEnvMonSupplyState')} > ${normalSupply} != 5
-      or ${partHealthy}{kind="supply"} == 0
-      unless on (${cluster}, switch) ${held('ciscoEnvMonSupplyState')} > ${normalSupply} != 5
-    `,
     for: ['2m', 'two readings of the switch'],
     thingLabels: ['switch', 'part', descriptionLabels.supply],
+    otherLabels: ['kind'],
     summary:
       'Power supply {{ or $labels.ciscoEnvMonSupplyStatusDescr $labels.part }} of {{ $labels.switch }} has failed',
     description: template`
@@ -104,6 +103,7 @@ const switchFanFailed = defineFault({
   name: 'SwitchFanFailed',
   action: 'Replace the fan(s) NAME',
   limit: normalFan,
+  metrics: ['ciscoEnvMonFanState', 'switch_part_healthy'],
   check: {
     part: 'network',
     find: findUnhealthyComponents('fan'),
@@ -112,13 +112,9 @@ const switchFanFailed = defineFault({
     file: 'switch',
     component: 'switch',
     severity: 'warning',
-    expr: promql`
-      ${held('ciscoEnvMonFanState')} > ${normalFan} != 5
-      or ${partHealthy}{kind="fan"} == 0
-      unless on (${cluster}, switch) ${held('ciscoEnvMonFanState')} > ${normalFan} != 5
-    `,
     for: ['2m', 'two readings of the switch'],
     thingLabels: ['switch', 'part', descriptionLabels.fan],
+    otherLabels: ['kind'],
     summary: 'Fan {{ or $labels.ciscoEnvMonFanStatusDescr $labels.part }} of {{ $labels.switch }} has failed',
     description: template`
       The other fans still cool {{ $labels.switch }}. Watch its temperature, and replace the fan module; the switch can
@@ -134,6 +130,7 @@ const switchTooWarm = defineFault({
   name: 'SwitchTooWarm',
   action: 'Check the cooling of the switch',
   limit: normalTemperature,
+  metrics: ['ciscoEnvMonTemperatureState', 'switch_part_healthy'],
   check: {
     part: 'network',
     find: findUnhealthyComponents('temperature'),
@@ -142,13 +139,9 @@ const switchTooWarm = defineFault({
     file: 'switch',
     component: 'switch',
     severity: 'warning',
-    expr: promql`
-      ${held('ciscoEnvMonTemperatureState')} > ${normalTemperature} != 5
-      or ${partHealthy}{kind="temperature"} == 0
-      unless on (${cluster}, switch) ${held('ciscoEnvMonTemperatureState')} > ${normalTemperature} != 5
-    `,
     for: ['5m', 'a person may block the air inlet briefly'],
     thingLabels: ['switch', 'part', descriptionLabels.temperature],
+    otherLabels: ['kind'],
     summary: '{{ $labels.switch }} is too warm',
     description: template`
       {{ or $labels.ciscoEnvMonTemperatureStatusDescr $labels.part }} has exceeded its limit. If the temperature
@@ -162,6 +155,7 @@ const switchTooWarm = defineFault({
 const switchStackRingOpen = defineFault({
   name: 'SwitchStackRingOpen',
   action: 'Reseat the stack cables of NAME',
+  metrics: ['cswRingRedundant'],
   check: {
     part: 'network',
     find: forEachTarget(switchFacts, ({ isRingOpen }, { missing, target }) => {
@@ -187,8 +181,6 @@ const switchStackRingOpen = defineFault({
     file: 'switch',
     component: 'switch',
     severity: 'warning',
-    comment: ['Only stacks of two or more switches have this series.'],
-    expr: promql`${held('cswRingRedundant')} == 2`,
     for: ['5m', 'ignores the restart of a switch in the stack'],
     thingLabels: ['switch'],
     summary: 'The ring of the stack {{ $labels.switch }} is open',

@@ -7,11 +7,11 @@ import { thingId } from '../../model/things.ts';
 import { linkThing, portThing } from '../../model/things-of-facts.ts';
 import { switchFacts } from '../../sources/switch/facts.ts';
 import { forEachTarget } from '../check.ts';
-import { defineFault, type FaultDefinition, mutedInMaintenance } from '../definition.ts';
+import { defineFault, type FaultDefinition, findingsOfChecks, mutedInMaintenance } from '../definition.ts';
 import type { Fault } from '../finding.ts';
 import { countLimit, inWords } from '../limit.ts';
-import { held, heldAs } from '../recordings.ts';
-import { cluster, promql, template } from '../template.ts';
+import { heldAs } from '../recordings.ts';
+import { promql, template } from '../template.ts';
 import { absenceFromStack } from './stacks.ts';
 
 export const identifyPort = (target: string, ifName: string) => ({
@@ -20,23 +20,21 @@ export const identifyPort = (target: string, ifName: string) => ({
   labels: { switch: target, ifName },
 });
 
-const portInfo = heldAs('switch_port_info', promql`topk by (${cluster}, switch, ifName) (1, switch_port_info)`);
-
-const ifOperStatusSeries = held('ifOperStatus');
-
 const switchPortDown = defineFault({
   name: 'SwitchPortDown',
   action: 'Check the cable at NAME',
   stableText: 'port NAME has no link',
+  metrics: ['ifOperStatus'],
   check: {
     part: 'network',
     needs: { source: switchFacts, collectors: ['interfaces'], subject: 'the state of the ports' },
     find: forEachTarget(switchFacts, ({ ports = [] }, { facts, target }) =>
       ports
         .filter(({ isEnabled, isUp, role }) => role !== undefined && isEnabled && !isUp)
-        .map(({ ifAlias, ifName }) => ({
+        .map(({ ifAlias, ifName, role }) => ({
           state: 'degraded',
           ...identifyPort(target, ifName),
+          labels: { switch: target, ifName, ifAlias, role },
           ...causesOfPortFault(facts, target, ifName),
           text: `port ${ifName} of ${target} (${ifAlias}) has no link`,
         })),
@@ -46,13 +44,9 @@ const switchPortDown = defineFault({
     file: 'switch',
     component: 'switch',
     severity: 'warning',
-    comment: ['A port that never had a link during the last week counts as unused, and is ignored.'],
-    expr: promql`
-      (${ifOperStatusSeries} != 1 and on (${cluster}, switch, ifName) ${held('ifAdminStatus')} == 1 and on (${cluster}, switch, ifName) min_over_time(ifOperStatus[7d]) == 1)
-      * on (${cluster}, switch, ifName) group_left (role) ${portInfo}
-    `,
     for: ['2m', 'ignores a port reset by the device at the other end'],
     thingLabels: ['switch', 'ifName'],
+    otherLabels: ['ifAlias', 'role'],
     summary: 'Port {{ $labels.ifName }} of {{ $labels.switch }} ({{ $labels.ifAlias }}) has no link',
     description: template`
       The role of this port is {{ $labels.role }}. Check first whether the device at the other end is switched on, then
@@ -93,6 +87,7 @@ function causesOfPortFault(
 const switchHalfDuplex = defineFault({
   name: 'SwitchHalfDuplex',
   action: 'Enable autonegotiation at NAME',
+  metrics: ['dot3StatsDuplexStatus'],
   check: {
     part: 'network',
     find: forEachTarget(switchFacts, ({ ports = [] }, { target }) =>
@@ -109,11 +104,9 @@ const switchHalfDuplex = defineFault({
     file: 'switch',
     component: 'switch',
     severity: 'warning',
-    expr: promql`
-      ${held('dot3StatsDuplexStatus')} == 2 and on (${cluster}, switch, ifName) ${ifOperStatusSeries} == 1
-    `,
     for: ['15m', 'a BMC may change the duplex mode while its server starts'],
     thingLabels: ['switch', 'ifName'],
+    otherLabels: ['ifAlias'],
     summary: '{{ $labels.ifName }} of {{ $labels.switch }} uses half duplex',
     description: template`
       Only one end of the link to {{ or $labels.ifAlias "this port" }} uses autonegotiation, so frames collide under
@@ -127,6 +120,7 @@ const switchPortErrDisabled = defineFault({
   name: 'SwitchPortErrDisabled',
   action: 'Remove the cause, and enable NAME',
   stableText: 'the switch has disabled port NAME',
+  metrics: ['cErrDisableIfStatusCause'],
   check: {
     part: 'network',
     find: forEachTarget(switchFacts, ({ ports = [] }, { target }) =>
@@ -143,10 +137,9 @@ const switchPortErrDisabled = defineFault({
     file: 'switch',
     component: 'switch',
     severity: 'warning',
-    comment: ['The series exists while the port is disabled.'],
-    expr: promql`${held('cErrDisableIfStatusCause')} > 0`,
     for: ['2m', 'two readings of the switch'],
     thingLabels: ['switch', 'ifName'],
+    otherLabels: ['ifAlias', 'cErrDisableIfStatusVlanIndex'],
     summary: '{{ $labels.switch }} has disabled {{ $labels.ifName }}',
     description: template`
       The switch has detected a problem at {{ or $labels.ifAlias "this port" }}, such as a loop or a flapping link, and
@@ -156,14 +149,10 @@ const switchPortErrDisabled = defineFault({
   },
 });
 
-const absentNeighbor = heldAs(
-  'switch_absent',
-  promql`topk by (${cluster}, switch, ifName) (1, rackwatch_absence_info{ifName!=""} or on (${cluster}, switch, ifName) last_over_time(rackwatch_absence_info{ifName!=""}[1h]))`,
-);
-
 const switchLagLegMissing = defineFault({
   name: 'SwitchLagLegMissing',
   action: 'Check the cable and LACP at NAME',
+  metrics: ['switch_lag_member_in_sync'],
   check: {
     part: 'network',
     find: forEachTarget(switchFacts, ({ lagPorts = [], ports = [] }, { facts, target }) => {
@@ -182,17 +171,10 @@ const switchLagLegMissing = defineFault({
     file: 'switch',
     component: 'switch',
     severity: 'warning',
-    comment: [
-      'Ignores ports without a link: either the server is off, or LinkDown fires. While a server starts, its port',
-      'has a link but is not in the bundle.',
-    ],
-    expr: promql`
-      ((${held('switch_lag_member_in_sync')} == 0) * on (${cluster}, switch, ifName) group_left (absent) ${absentNeighbor} or ignoring (absent) ${held('switch_lag_member_in_sync')} == 0)
-      and on (${cluster}, switch, ifName) ${ifOperStatusSeries} == 1
-    `,
     for: ['15m', 'longer than the start of a server'],
     labels: mutedInMaintenance,
     thingLabels: ['switch', 'ifName'],
+    otherLabels: ['lag', 'absent'],
     summary: 'Port {{ $labels.ifName }} of {{ $labels.switch }} is not active in its bundle',
     description: template`
       The port has a link, but the two ends do not agree that it belongs to {{ or $labels.lag "a bundle" }}. The bundle
@@ -220,6 +202,8 @@ const switchFcsErrors = defineFault({
     severity: 'warning',
     expr: promql`${dot3StatsFCSErrorsRate15m} > ${maxDamagedFrames} / 60`,
     for: ['15m', 'plugging in a cable damages some frames'],
+    thingLabels: ['switch', 'ifName'],
+    reports: findingsOfChecks('SwitchLightOutOfRange'),
     summary: 'Port {{ $labels.ifName }} of {{ $labels.switch }} receives damaged frames',
     description: template`
       More than ${inWords(maxDamagedFrames, 'frame')} a minute from {{ or $labels.ifAlias "the other end" }} has a wrong checksum and must be sent

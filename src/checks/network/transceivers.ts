@@ -3,7 +3,6 @@ import { type SwitchFacts, switchFacts, type TransceiverFacts } from '../../sour
 import { type Find, forEachTarget, type TargetInput } from '../check.ts';
 import { defineFault, type FaultDefinition, mutedWithMember } from '../definition.ts';
 import type { Fault } from '../finding.ts';
-import { fromFindings } from '../recordings.ts';
 import { template } from '../template.ts';
 import { cablesByPort, identifyPort } from './switch-ports.ts';
 
@@ -46,7 +45,6 @@ const switchLightOutOfRange = defineFault({
     file: 'switch',
     component: 'switch',
     severity: 'warning',
-    expr: fromFindings,
     for: ['15m', 'a person cleans or moves the fibre'],
     labels: mutedWithMember,
     summary: 'The received light of {{ $labels.name }} is outside of the limits of its transceiver',
@@ -123,7 +121,6 @@ const switchTransceiverFailing = defineFault({
     file: 'switch',
     component: 'switch',
     severity: 'warning',
-    expr: fromFindings,
     for: ['15m', 'a laser warms up after the start'],
     labels: mutedWithMember,
     summary: 'The transceiver in {{ $labels.name }} works outside of its limits',

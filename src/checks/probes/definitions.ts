@@ -1,12 +1,11 @@
 import { LOSS_ROUNDS, probesFacts } from '../../sources/probes/facts.ts';
 import type { FaultDefinition } from '../definition.ts';
 import { defineFault, mutedInMaintenance } from '../definition.ts';
-import { fromFindings } from '../recordings.ts';
 import { ifItRepeats } from '../settling.ts';
 import { cluster, delay, template } from '../template.ts';
 import { findCutOffProbes, findProbeFaults, inALaterRound, lacksProbe, maxLosses } from './faults.ts';
 
-const alert = { file: 'insights', component: 'services', sources: ['probes'], expr: fromFindings } as const;
+const alert = { file: 'insights', component: 'services', sources: ['probes'] } as const;
 const check = { part: 'services', find: findProbeFaults, lacksInput: lacksProbe } as const;
 
 /** The name of the probe with its instances. The range covers the time for which the alert outlasts its finding. */
@@ -18,13 +17,11 @@ const probeFailing = defineFault({
   inputs: ['probe-route'],
   settles: [inALaterRound],
   explains: 'ProbeLosingRequests',
-  mutes: [{ faults: ['ProbeLosingRequests'], equal: ['thing'] }],
   check: { ...check, needs: { source: probesFacts, collectors: ['results'], subject: 'the result of the probes' } },
   alert: {
     ...alert,
     severity: 'critical',
     for: ['3m', 'longer than the boot of an instance, and than the other sources need to find a cause'],
-    keepFiringFor: ['7m', 'longer than ProbeLosingRequests, which it mutes'],
     summary: template`Clients cannot use ${title}`,
     description: template`
       Its probe has failed for ${delay}. Check the service itself and its instance, then the
@@ -81,7 +78,7 @@ const probesCutOff = defineFault({
     ...alert,
     component: 'rackwatch',
     severity: 'warning',
-    for: ['5m', 'longer than the alerts about a silent cluster, which mute it'],
+    for: ['5m', 'longer than the alerts about a silent cluster, which explain it'],
     summary: 'The host of rackwatch cannot send its probes',
     description: template`
       The probes fail before they leave the host of rackwatch, so the state of their services is unknown.

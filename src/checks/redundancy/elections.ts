@@ -8,7 +8,6 @@ import { type Counter, countsOf, totalOf } from '../counts.ts';
 import { defineFault, type FaultDefinition } from '../definition.ts';
 import { countLimit } from '../limit.ts';
 import { untilCounted } from '../missing-input.ts';
-import { fromFindings } from '../recordings.ts';
 import { template } from '../template.ts';
 
 /** An OVN server hands over its leadership before it compacts its log, at most every ten minutes. */
@@ -78,7 +77,6 @@ const leaderUnstable = defineFault({
     component: 'redundancy',
     severity: 'warning',
     sources: ['lxd', 'incus', 'ceph', 'ovn'],
-    expr: fromFindings,
     for: ['5m', 'a restart of all servers causes several elections'],
     summary: 'There are constant elections in {{ $labels.name }}',
     description: template`

@@ -7,16 +7,9 @@ import type { Component } from '../../model/services/service.ts';
 import { partOf, thingOf } from '../../model/things.ts';
 import type { Find } from '../check.ts';
 import type { SelectFindings } from '../definition.ts';
+import { withLabels } from '../definition.ts';
 import type { NamedFault } from '../finding.ts';
-import {
-  enumerate,
-  type Fault,
-  type Finding,
-  indexByThing,
-  type Labels,
-  labelSetsOf,
-  memberSuffix,
-} from '../finding.ts';
+import { enumerate, type Fault, type Finding, indexByThing, type Labels, memberSuffix } from '../finding.ts';
 import { oneOf } from '../pattern.ts';
 import { explainMissingUnits } from './explain-units.ts';
 
@@ -136,12 +129,21 @@ export const faultsOfUnits: SelectFindings = (findings, { rows }) => {
 export const belowMinimum =
   (relabel: (labels: Labels) => Labels | undefined): SelectFindings =>
   (findings) =>
-    findings
-      .filter(({ check }) => check === 'RedundancyBelowMinimum')
-      .map((finding) => ({
-        ...finding,
-        labels: labelSetsOf(finding).flatMap<Labels>((labels) => relabel(labels) ?? []),
-      }));
+    withLabels(
+      findings.filter(({ check }) => check === 'RedundancyBelowMinimum'),
+      relabel,
+    );
+
+/** Selects the faults after which the next one is an outage. The parts of one server have alerts that name the unit. */
+export const withoutSpareUnit: SelectFindings = (findings, input) => {
+  const rows = input.rows.filter((row) => toleratedFailures(row) === 0 && !perServerComponents.matches(row.component));
+  const exhausted = new Set(rows.map(({ component, name }) => `${component} ${name}`));
+  const own = findings.filter(({ check }) => check === 'RedundancyExhausted');
+  return [
+    ...withLabels(own, (labels) => (exhausted.has(`${labels['part']} ${labels['name']}`) ? labels : undefined)),
+    ...faultsOfUnits(findings, { ...input, rows }),
+  ];
+};
 
 interface Group {
   readonly rows: ServiceRow[];

@@ -1,8 +1,16 @@
 import { withSeveralServers } from '../applies.ts';
-import { defineFault, type FaultDefinition, mutedInMaintenance } from '../definition.ts';
+import {
+  defineFault,
+  type FaultDefinition,
+  findingsOfChecks,
+  mutedInMaintenance,
+  type SelectFindings,
+} from '../definition.ts';
+import { indexByThing } from '../finding.ts';
 import { ratioLimit } from '../limit.ts';
-import { held, heldAs } from '../recordings.ts';
+import { fromHistory, held, heldAs } from '../recordings.ts';
 import { cluster, promql, template } from '../template.ts';
+import { explainMissingUnits } from './explain-units.ts';
 
 const minSurvivableTime = ratioLimit(
   0.5,
@@ -13,6 +21,31 @@ const survivesMemberLoss = heldAs(
   'survives_member_loss',
   'rackwatch_survives_member_loss unless rackwatch_member_loss_by_design_info',
 );
+
+const survivableTime = fromHistory(
+  'member:rackwatch_survives_member_loss:avg1d',
+  promql`avg_over_time(${survivesMemberLoss}[1d:1h])`,
+);
+
+const earlierAlerts = fromHistory(
+  'member:rackwatch_survives_member_loss:alerted1d',
+  promql`group by (${cluster}, member, resource, name) (last_over_time(ALERTS{alertname="MemberLossNotSurvivable"}[1d]))`,
+);
+
+/** After the fault of a unit, the loss of another one is not survivable. That needs no further message. */
+const lostUnits: SelectFindings = (findings, { rows }) => {
+  const findingsAbout = indexByThing(findings);
+  return rows.flatMap(({ service }) => {
+    const { resource } = service.of;
+    if (!resource) return [];
+    const labels = { resource, name: resource === 'gateways' ? '' : service.name };
+    const isOfPool = resource === 'storage_availability';
+    const faults = isOfPool
+      ? findings.filter(({ check }) => check === 'CephOsdDown')
+      : explainMissingUnits(service, findingsAbout).explaining;
+    return faults.map((finding) => ({ ...finding, labels }));
+  });
+};
 
 const memberLossNotSurvivable = defineFault({
   name: 'MemberLossNotSurvivable',
@@ -32,10 +65,12 @@ const memberLossNotSurvivable = defineFault({
     ],
     expr: promql`
       ${survivesMemberLoss}{resource!="storage_recovery"} == 0
-      and on (${cluster}, member, resource, name) (avg_over_time(${survivesMemberLoss}[1d:1h]) > ${minSurvivableTime} or last_over_time(ALERTS{alertname="MemberLossNotSurvivable"}[1d]))
+      and on (${cluster}, member, resource, name) (${survivableTime} > ${minSurvivableTime} or ${earlierAlerts})
     `,
     for: ['30m', 'an import or a build temporarily needs memory'],
     labels: mutedInMaintenance,
+    thingLabels: ['resource', 'name'],
+    reports: lostUnits,
     summary:
       'The cluster would not survive the loss of {{ $labels.member }}: {{ $labels.resource }}{{ with $labels.name }} {{ . }}{{ end }}',
     description: template`
@@ -58,6 +93,8 @@ const osdLossNotSurvivable = defineFault({
     expr: promql`count without (osd) (${held('rackwatch_survives_osd_loss')} == 0) > 0`,
     for: ['1h', 'recovery moves data between OSDs'],
     labels: mutedInMaintenance,
+    thingLabels: ['device_class'],
+    reports: findingsOfChecks('CephOsdDown', 'CephOsdNearlyFull'),
     summary: '{{ $labels.member }} cannot replace one of its {{ $value }} {{ $labels.device_class }} OSDs',
     description: template`
       If one of {{ $value }} {{ $labels.device_class }} OSDs of {{ $labels.member }} failed now, the other OSDs of this

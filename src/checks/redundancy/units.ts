@@ -1,23 +1,21 @@
 import { defineFault, type FaultDefinition, mutedInMaintenance } from '../definition.ts';
-import { heldAs } from '../recordings.ts';
 import { afterAChange, onlyFor } from '../settling.ts';
-import { cluster, promql, template } from '../template.ts';
-import { faultsOfUnits, findMissingUnits, perServerComponents } from './missing-units.ts';
-
-const redundancyFaultsTolerated = heldAs(
-  'redundancy_faults_tolerated',
-  'max without (component) (label_replace(rackwatch_redundancy_faults_tolerated, "part", "$1", "component", "(.*)"))',
-);
+import { cluster, template } from '../template.ts';
+import { belowMinimum, faultsOfUnits, findMissingUnits, withoutSpareUnit } from './missing-units.ts';
 
 const afterAMove = onlyFor(
   ([component]) => component === 'ovn_gateway' || component === 'anycast_origin',
   afterAChange,
 );
 
+/** Quorums, gateways, VRRP and providers have their own alerts, which describe the effect on users. */
+const withoutOwnAlert = ['ceph_mgr', 'ceph_mds', 'ceph_osd_host', 'ovn_northd', 'lxd_voter', 'anycast_origin'];
+
 const redundancyBelowMinimum = defineFault({
   name: 'RedundancyBelowMinimum',
   action: 'Repair the failed units',
   settles: [afterAMove],
+  metrics: ['rackwatch_redundancy_faults_tolerated'],
   check: {
     // Each finding has the part of its component.
     part: 'members',
@@ -27,13 +25,10 @@ const redundancyBelowMinimum = defineFault({
     file: 'insights',
     component: 'redundancy',
     severity: 'critical',
-    comment: [
-      'Quorums, gateways, VRRP and providers have their own alerts, which describe the effect on users. The label',
-      '`component` of the metric is renamed to `part`, because alerts have their own label `component`.',
-    ],
-    expr: promql`${redundancyFaultsTolerated}{part=~"ceph_mgr|ceph_mds|ceph_osd_host|ovn_northd|lxd_voter|anycast_origin"} < 0`,
     for: ['3m', 'failovers take at most a minute'],
     thingLabels: ['part', 'member', 'name'],
+    isAboutReach: true,
+    firesFor: belowMinimum((labels) => (withoutOwnAlert.includes(labels['part'] ?? '') ? labels : undefined)),
     summary: 'There are fewer {{ $labels.part }}{{ with $labels.name }} {{ . }}{{ end }} than needed',
     description: template`
       The component {{ $labels.part }}{{ with $labels.name }} {{ . }}{{ end }} has fewer working units than
@@ -44,15 +39,11 @@ const redundancyBelowMinimum = defineFault({
   },
 });
 
-const redundancyDesigned = heldAs(
-  'redundancy_designed',
-  'max without (component) (label_replace(rackwatch_redundancy_expected - rackwatch_redundancy_minimum, "part", "$1", "component", "(.*)"))',
-);
-
 const redundancyExhausted = defineFault({
   name: 'RedundancyExhausted',
   action: 'Repair the failed units before any maintenance',
   settles: [afterAMove],
+  metrics: ['rackwatch_redundancy_faults_tolerated'],
   check: {
     // Each finding has the part of its component.
     part: 'members',
@@ -62,16 +53,12 @@ const redundancyExhausted = defineFault({
     file: 'insights',
     component: 'redundancy',
     severity: 'warning',
-    comment: [
-      'Power supplies, fans, bonds and links have their own alerts, which name the faulty unit. The label',
-      '`component` of the metric is renamed to `part`, because alerts have their own label `component`. The name of',
-      'a gateway is that of its network in OVN. The texts look up the name in LXD or Incus.',
-    ],
-    expr: promql`${redundancyFaultsTolerated}{part!~"${perServerComponents}"} == 0 and ${redundancyDesigned} > 0`,
     for: ['10m', 'longer than a restart'],
     labels: mutedInMaintenance,
     thingLabels: ['part', 'member', 'name'],
     reports: faultsOfUnits,
+    isAboutReach: true,
+    firesFor: withoutSpareUnit,
     summary: template`The next failure of {{ $labels.part }}{{ with $labels.name }} {{ range printf "topk(1, ovn_network_info{${cluster}=%q, network=%q, project!=''})" $labels.${cluster} . | query }}{{ .Labels.project }}/{{ .Labels.lxd_network }}{{ else }}{{ . }}{{ end }}{{ end }} is an outage`,
     description: template`
       The component {{ $labels.part }}{{ with $labels.name }}

@@ -7,14 +7,13 @@ import { forEachTarget } from '../check.ts';
 import { defineFault, type FaultDefinition, findingsOfChecks, mutedInMaintenance } from '../definition.ts';
 import { type Fault, ofMember } from '../finding.ts';
 import { flappingCheck } from '../flapping.ts';
-import { amountLimit, inWords } from '../limit.ts';
-import { held, heldAs } from '../recordings.ts';
-import { cluster, delay, promql, template } from '../template.ts';
-import { absentPeer } from './sessions.ts';
+import { amountLimit } from '../limit.ts';
+import { delay, template } from '../template.ts';
 
 const bfdSessionDown = defineFault({
   name: 'BfdSessionDown',
   action: 'Check the BFD session of NAME',
+  metrics: ['frr_bfd_peer_state'],
   check: {
     part: 'routing',
     find: forEachTarget(frrFacts, ({ bfdSessions = [] }, { facts, servers = {}, target: router }) => {
@@ -28,13 +27,10 @@ const bfdSessionDown = defineFault({
     file: 'frr',
     component: 'frr',
     severity: 'warning',
-    expr: promql`
-      ((${held('frr_bfd_peer_state')} == 0) * on (${cluster}, router, vrf, peer) group_left (absent, member) ${absentPeer} or ignoring (absent, member) ${held('frr_bfd_peer_state')} == 0)
-      unless ignoring (absent, member) ${held('frr_bfd_peer_admin_down')} == 1
-    `,
     for: ['5m', 'longer than the restart of a router'],
     labels: mutedInMaintenance,
     thingLabels: ['router', 'vrf', 'peer', 'interface'],
+    otherLabels: ['local', 'multihop', 'bfd_name', 'absent', 'member'],
     summary: 'BFD between {{ $labels.router }} and {{ $labels.peer }} is down',
     description: template`
       The BFD session of {{ $labels.router }} with {{ $labels.peer }} has been down for ${delay}, so a failed link is
@@ -65,11 +61,6 @@ function describeBfdSession(
 
 const flappingDrops = amountLimit(3, 'Number of losses of a BFD session within half an hour.');
 
-const bfdPeerSessionDownIncrease30m = heldAs(
-  'frr_bfd_peer_session_down_increase30m',
-  'increase(frr_bfd_peer_session_down_total[30m]) and frr_bfd_peer_session_down_total',
-);
-
 const bfdSessionFlapping = defineFault({
   name: 'BfdSessionFlapping',
   action: 'Check the link of NAME',
@@ -77,6 +68,7 @@ const bfdSessionFlapping = defineFault({
   explains: 'BfdSessionDown',
   applies: withBfd,
   limit: flappingDrops,
+  metrics: ['frr_bfd_peer_session_down_total'],
   check: flappingCheck({
     part: 'routing',
     metric: 'frr_bfd_peer_session_down_total',
@@ -94,14 +86,13 @@ const bfdSessionFlapping = defineFault({
     file: 'frr',
     component: 'frr',
     severity: 'warning',
-    comment: ['Maintenance of either side drops the session fewer than three times in half an hour.'],
-    expr: promql`${bfdPeerSessionDownIncrease30m} >= ${flappingDrops}`,
     for: ['1m', 'the range of the query already delays the alert'],
     thingLabels: ['router', 'vrf', 'peer', 'interface'],
+    otherLabels: ['local', 'multihop', 'bfd_name'],
     reports: findingsOfChecks('BfdSessionDown'),
     summary: 'BFD between {{ $labels.router }} and {{ $labels.peer }} flaps',
     description: template`
-      The BFD session of {{ $labels.router }} with {{ $labels.peer }} has gone down at least ${inWords(flappingDrops, 'time')} within half an
+      The BFD session of {{ $labels.router }} with {{ $labels.peer }} has gone down {{ $value }} times within half an
       hour, and with it BGP. Packets are lost, or the timers are too short for the link. Run vtysh -c 'show bfd peer
       {{ $labels.peer }} counters' there.
     `,

@@ -10,15 +10,14 @@ import {
 } from '../definition.ts';
 import { flappingCheck } from '../flapping.ts';
 import { amountLimit } from '../limit.ts';
-import { fromFindings, held, heldAs } from '../recordings.ts';
-import { cluster, delay, promql, template } from '../template.ts';
-import { absentPeer, findFailedSessions, identifySession, titleOf } from './sessions.ts';
-
-const bgpPeerState = held('frr_bgp_peer_state');
+import { held } from '../recordings.ts';
+import { delay, promql, template } from '../template.ts';
+import { findFailedSessions, identifySession, titleOf } from './sessions.ts';
 
 const bgpSessionDown = defineFault({
   name: 'BgpSessionDown',
   action: 'Check the BGP session of NAME',
+  metrics: ['frr_bgp_peer_state'],
   check: {
     part: 'routing',
     find: findFailedSessions(({ role }) => role !== 'transit'),
@@ -27,18 +26,10 @@ const bgpSessionDown = defineFault({
     file: 'frr',
     component: 'frr',
     severity: 'warning',
-    comment: [
-      'Sessions with hosts and other routers, which end when a member reboots. FRR learns the AS number of some',
-      'peers with their first session, which starts a new series. The last `unless` ignores the old series.',
-    ],
-    expr: promql`
-      ((${bgpPeerState} == 0) * on (${cluster}, router, vrf, peer) group_left (absent, member) ${absentPeer} or ignoring (absent, member) ${bgpPeerState} == 0)
-      unless on (${cluster}, router, vrf, local_as, peer, peer_as) ${held('frr_bgp_peer_info')}{role="transit"}
-      unless on (${cluster}, router, vrf, afi, safi, peer) ${bgpPeerState} == 1
-    `,
     for: ['10m', 'ignores a host that reboots without an evacuation'],
     labels: mutedInMaintenance,
     thingLabels: ['router', 'vrf', 'peer'],
+    otherLabels: ['afi', 'safi', 'local_as', 'peer_as', 'absent', 'member'],
     summary: '{{ $labels.router }} has no session with {{ $labels.peer }} ({{ $labels.afi }})',
     description: template`
       {{ $labels.router }} has had no {{ $labels.afi }} session with {{ $labels.peer }} (AS {{ $labels.peer_as }}) for
@@ -51,11 +42,6 @@ const bgpSessionDown = defineFault({
 
 const flappingDrops = amountLimit(3, 'Number of losses of a BGP session within half an hour.');
 
-const bgpPeerDroppedIncrease30m = heldAs(
-  'frr_bgp_peer_dropped_increase30m',
-  'increase(frr_bgp_peer_dropped_total[30m]) and frr_bgp_peer_dropped_total',
-);
-
 const bgpSessionFlapping = defineFault({
   name: 'BgpSessionFlapping',
   action: 'Check the link and the log of NAME',
@@ -63,6 +49,7 @@ const bgpSessionFlapping = defineFault({
   explains: ['BgpSessionDown', 'BgpTransitSessionDown'],
   subject: 'flapping BGP sessions',
   limit: flappingDrops,
+  metrics: ['frr_bgp_peer_dropped_total'],
   check: flappingCheck({
     part: 'routing',
     metric: 'frr_bgp_peer_dropped_total',
@@ -82,10 +69,9 @@ const bgpSessionFlapping = defineFault({
     file: 'frr',
     component: 'frr',
     severity: 'warning',
-    comment: ['Maintenance of either side drops the session fewer than three times in half an hour.'],
-    expr: promql`${bgpPeerDroppedIncrease30m} >= ${flappingDrops}`,
     for: ['1m', 'the range of the query already delays the alert'],
     thingLabels: ['router', 'vrf', 'peer'],
+    otherLabels: ['local_as', 'peer_as'],
     reports: findingsOfChecks('BgpSessionDown', 'BgpTransitSessionDown'),
     summary: 'The session of {{ $labels.router }} with {{ $labels.peer }} flaps',
     description: template`
@@ -117,7 +103,6 @@ const bgpPolicyMissing = defineFault({
     file: 'frr',
     component: 'frr',
     severity: 'warning',
-    expr: fromFindings,
     for: ['10m', 'an operator may still be configuring the session'],
     labels: mutedWithMember,
     summary: '{{ $labels.name }}: the session has no routing policy, so it exchanges no routes',
@@ -132,6 +117,7 @@ const bgpPolicyMissing = defineFault({
 const bgpPrefixLimitHit = defineFault({
   name: 'BgpPrefixLimitHit',
   action: 'Check the prefixes, then clear the session of NAME',
+  metrics: ['frr_bgp_peer_prefix_limit_hit'],
   check: {
     part: 'routing',
     find: forEachTarget(frrFacts, ({ peers = [] }, { target: router }) =>
@@ -149,9 +135,9 @@ const bgpPrefixLimitHit = defineFault({
     file: 'frr',
     component: 'frr',
     severity: 'warning',
-    expr: promql`${held('frr_bgp_peer_prefix_limit_hit')} == 1`,
     for: ['2m', 'the session stays down unless a restart timer is configured'],
     thingLabels: ['router', 'vrf', 'peer'],
+    otherLabels: ['local_as', 'peer_as'],
     summary: '{{ $labels.router }} closed the session with {{ $labels.peer }} because of too many prefixes',
     description: template`
       {{ $labels.router }} closed the session with {{ $labels.peer }} (AS {{ $labels.peer_as }}), which sent more

@@ -1,50 +1,64 @@
 import { thingOf } from '../../model/things.ts';
 import { frrFacts } from '../../sources/frr/facts.ts';
 import { forEachTarget } from '../check.ts';
+import { type Counter, countsOf, totalOf } from '../counts.ts';
 import { defineFault, type FaultDefinition } from '../definition.ts';
+import type { Fault } from '../finding.ts';
 import { amountLimit, inWords } from '../limit.ts';
 import { held, heldMerged } from '../recordings.ts';
 import { cluster, delay, promql, template } from '../template.ts';
 
-const daemonCrashes = amountLimit(
-  3,
-  'Number of restarts of another routing daemon within half an hour. Only the alert counts them.',
-);
+const daemonCrashes = amountLimit(3, 'Number of restarts of another routing daemon within half an hour.');
 
-const daemonRestarts30m = heldMerged(
-  'frr_daemon_restarts30m',
-  'max without (instance, replica, job, proto, vrid, interface, subinterface) (resets(frr_daemon_up{daemon!="bgpd"}[30m]) and frr_daemon_up or label_replace(resets(frr_vrrp_advertisements_sent_total[30m]) and frr_vrrp_advertisements_sent_total, "daemon", "vrrpd", "", ""))',
-);
+/** watchfrr restarts a daemon that crashes, so only some reads find it down. BgpdCrashing covers bgpd. */
+const crashes: Counter = {
+  counts: 'resets',
+  windowMinutes: 30,
+  read({ samples }, visit) {
+    samples('frr_daemon_up', ['router', 'daemon'], (keys, value) =>
+      visit(keys, keys[1] === 'bgpd' ? undefined : value),
+    );
+    samples(
+      'frr_vrrp_advertisements_sent_total',
+      ['router', 'subinterface', 'vrid', 'proto'],
+      ([router = '', ...rest], value) => visit([router, 'vrrpd', ...rest], value),
+    );
+  },
+};
+
+const findFailedDaemons = forEachTarget(frrFacts, ({ daemons = [] }, { counts, limits, target: router }) => {
+  const frequent = countsOf(counts, crashes).filter(
+    (one) => one.keys[0] === router && totalOf(one) >= limits.of(daemonCrashes),
+  );
+  return daemons.flatMap(({ name: daemon, up }): Fault | [] => {
+    const name = `${daemon} of ${router}`;
+    const fault = {
+      state: 'degraded',
+      thing: thingOf('daemon', router, daemon),
+      name,
+      labels: { router, daemon },
+    } as const;
+    if (!up) return { ...fault, value: 0, text: `${name} is down`, isOutOfService: true };
+    const count = frequent.find(({ keys }) => keys[1] === daemon);
+    return count ? { ...fault, value: totalOf(count), text: `${name} crashes repeatedly`, isEarlyWarning: true } : [];
+  });
+});
 
 const frrDaemonDown = defineFault({
   name: 'FrrDaemonDown',
   action: 'Start NAME',
   limit: daemonCrashes,
+  metrics: ['frr_daemon_up'],
   check: {
     part: 'routing',
     needs: { source: frrFacts, collectors: ['daemons'], subject: 'the state of the routing daemons' },
-    find: forEachTarget(frrFacts, ({ daemons = [] }, { target: router }) =>
-      daemons
-        .filter(({ up }) => !up)
-        .map(({ name }) => ({
-          state: 'degraded',
-          thing: thingOf('daemon', router, name),
-          name: `${name} of ${router}`,
-          labels: { router, daemon: name },
-          text: `${name} of ${router} is down`,
-          isOutOfService: true,
-        })),
-    ),
+    counter: crashes,
+    find: findFailedDaemons,
   },
   alert: {
     file: 'frr',
     component: 'frr',
     severity: 'warning',
-    comment: [
-      'watchfrr restarts a daemon that crashes repeatedly, so only some scrapes find it down. BgpdCrashing covers',
-      'bgpd.',
-    ],
-    expr: promql`${held('frr_daemon_up')} == 0 or ${daemonRestarts30m} >= ${daemonCrashes}`,
     for: ['2m', 'watchfrr restarts a stopped daemon within a minute'],
     thingLabels: ['router', 'daemon'],
     summary: '{{ $labels.daemon }} on {{ $labels.router }} {{ if $value }}crashes repeatedly{{ else }}is down{{ end }}',

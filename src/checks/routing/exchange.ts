@@ -18,7 +18,6 @@ import { defaultRoutes, directions, frrFacts } from '../../sources/frr/facts.ts'
 import { allOf, type CheckInput, forEachTarget } from '../check.ts';
 import { defineFault, type FaultDefinition } from '../definition.ts';
 import type { Fault } from '../finding.ts';
-import { fromFindings } from '../recordings.ts';
 import { ifItLasts } from '../settling.ts';
 import { template } from '../template.ts';
 import { titleOf } from './sessions.ts';
@@ -89,7 +88,6 @@ const bgpRoutesGone = defineFault({
     file: 'frr',
     component: 'frr',
     severity: 'warning',
-    expr: fromFindings,
     for: ['10m', 'an operator may be draining the router'],
     summary: 'There are no more {{ $labels.name }}',
     description: template`
@@ -163,7 +161,6 @@ const bgpTransitWithoutRoutes = defineFault({
     file: 'frr',
     component: 'frr',
     severity: 'critical',
-    expr: fromFindings,
     for: ['3m', 'a new session gets its routes within a minute'],
     summary: 'Sessions with providers are up, but no {{ $labels.name }}',
     description: template`
@@ -204,7 +201,6 @@ const bgpRoutesNotInstalled = defineFault({
     file: 'frr',
     component: 'frr',
     severity: 'critical',
-    expr: fromFindings,
     for: ['3m', "the kernel's table is read once a minute"],
     summary: 'The {{ $labels.name }} are not installed',
     description: template`
@@ -238,7 +234,6 @@ const routerNotForwarding = defineFault({
     file: 'frr',
     component: 'frr',
     severity: 'critical',
-    expr: fromFindings,
     for: ['2m', 'a router that starts may enable forwarding after its sessions'],
     summary: 'Forwarding is off for {{ $labels.name }}',
     description: template`

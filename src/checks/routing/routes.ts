@@ -6,22 +6,22 @@ import { thingId, thingOf } from '../../model/things.ts';
 import type { CheckInput } from '../check.ts';
 import { defineFault, type FaultDefinition } from '../definition.ts';
 import { enumerate } from '../finding.ts';
-import { held } from '../recordings.ts';
 import { afterAChange } from '../settling.ts';
-import { promql, template } from '../template.ts';
+import { template } from '../template.ts';
 
 const routeMissing = defineFault({
   name: 'RouteMissing',
   action: 'Check the BGP session that announces the route',
   settles: [afterAChange],
+  metrics: ['rackwatch_route_missing'],
   check: {
     part: 'routing',
     find: ({ facts, missingRoutes }) =>
-      missingRoutes.map(({ prefix, router }) => ({
+      missingRoutes.map(({ nexthop, prefix, router }) => ({
         state: 'degraded',
         thing: thingOf('route', router, prefix),
         name: `${prefix} of ${router}`,
-        labels: { prefix },
+        labels: { prefix, nexthop },
         text: `${router} lacks the route ${prefix}`,
         plural: 'routes are missing',
         dependsOn: [
@@ -35,12 +35,9 @@ const routeMissing = defineFault({
     file: 'insights',
     component: 'routes',
     severity: 'warning',
-    comment: [
-      'Aggregated over routers, because a route that all of them lack is one fault, at the peer that announces it.',
-    ],
-    expr: promql`max without (router) (${held('rackwatch_route_missing')}) == 1`,
     for: ['5m', 'a router learns its routes within a minute after its start'],
     thingLabels: ['prefix'],
+    otherLabels: ['nexthop'],
     summary: 'The route to {{ $labels.prefix }} via {{ $labels.nexthop }} is missing',
     description: template`
       {{ $labels.prefix }} via {{ $labels.nexthop }} should be announced, but a router lacks it. Other next hops may
@@ -56,7 +53,7 @@ const prefixUnreachable = defineFault({
   name: 'PrefixUnreachable',
   action: 'Check the origin of the route to NAME',
   settles: [afterAChange],
-  mutes: [{ faults: ['RouteMissing'], equal: ['prefix'] }],
+  metrics: ['rackwatch_route_received'],
   check: {
     part: 'routing',
     find: ({ facts, missingRoutes, unreachablePrefixes = [] }) =>
@@ -75,10 +72,7 @@ const prefixUnreachable = defineFault({
     file: 'insights',
     component: 'routes',
     severity: 'critical',
-    comment: ['Aggregated over routers and next hops, because one route is sufficient.'],
-    expr: promql`max without (router, nexthop) (${held('rackwatch_route_received')}) == 0`,
     for: ['3m', 'after a failure, graceful restart keeps routes for two minutes'],
-    keepFiringFor: ['7m', 'longer than RouteMissing, which it mutes'],
     thingLabels: ['prefix'],
     summary: 'No router has a route to {{ $labels.prefix }}',
     description: template`
@@ -116,6 +110,7 @@ const routeUnexpected = defineFault({
   name: 'RouteUnexpected',
   action: 'Remove the route, or declare it as expected',
   settles: [afterAChange],
+  metrics: ['rackwatch_route_unexpected'],
   check: {
     part: 'routing',
     find: ({ strayRoutes = [] }) =>
@@ -132,10 +127,6 @@ const routeUnexpected = defineFault({
     file: 'insights',
     component: 'routes',
     severity: 'warning',
-    comment: [
-      'Aggregated over routers, because a route that all of them have is one fault, at the peer that announces it.',
-    ],
-    expr: promql`max without (router) (${held('rackwatch_route_unexpected')}) == 1`,
     for: ['15m', 'both members may announce a moved instance until graceful restart ends'],
     thingLabels: ['prefix', 'nexthop'],
     summary: '{{ $labels.prefix }} is unexpectedly announced via {{ $labels.nexthop }}',

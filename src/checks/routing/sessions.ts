@@ -5,9 +5,7 @@ import { thingId } from '../../model/things.ts';
 import { instanceThing, sessionThing } from '../../model/things-of-facts.ts';
 import { type FrrPeer, frrFacts } from '../../sources/frr/facts.ts';
 import { type Find, forEachTarget } from '../check.ts';
-import { dependingOn, enumerate, type Fault, ofMember } from '../finding.ts';
-import { heldAs } from '../recordings.ts';
-import { cluster, promql } from '../template.ts';
+import { dependingOn, enumerate, type Fault, type Labels, ofMember } from '../finding.ts';
 
 /** Reports BGP sessions that are down or lack an expected address family, unless an administrator shut them down. */
 export const findFailedSessions = (isChecked: (peer: FrrPeer) => boolean): Find =>
@@ -59,20 +57,22 @@ export const identifySession = (peer: FrrPeer, router: string) => ({
   labels: { router, vrf: peer.vrf, peer: peer.name },
 });
 
+/** The alert has a series for each address family. A peer that lists none still gets one. */
+function labelsOfFamilies(peer: FrrPeer, labels: Labels): readonly Labels[] {
+  const families = inactiveFamilies(peer).map((family) => family.split('/'));
+  return families.length > 0 ? families.map(([afi, safi]) => ({ ...labels, afi, safi })) : [labels];
+}
+
 function describeSession(peer: FrrPeer, router: string, member?: string): Fault {
   const problem = peer.established ? `no longer exchanges ${enumerate(inactiveFamilies(peer))}` : 'has no session';
   const session = identifySession(peer, router);
   return {
     ...session,
     state: 'degraded',
+    labels: labelsOfFamilies(peer, session.labels),
     plural: 'BGP sessions are down',
     text: `${router} ${problem} with ${titleOf(peer)}`,
     // Includes the session itself, so that BgpPrefixLimitHit or BgpPolicyMissing can be the cause.
     dependsOn: [thingId('daemon', router, 'bgpd'), ...(ofMember(member).dependsOn ?? []), session.thing.id],
   };
 }
-
-export const absentPeer = heldAs(
-  'frr_absent',
-  promql`topk by (${cluster}, router, vrf, peer) (1, rackwatch_absence_info{peer!=""} or on (${cluster}, router, vrf, peer) last_over_time(rackwatch_absence_info{peer!=""}[1h]))`,
-);

@@ -1,51 +1,63 @@
 import { completeFacts } from '../../engine/insight.ts';
+import { familyTitle } from '../../engine/units.ts';
+import { sessionRoutes } from '../../model/inventories/connectivity-things.ts';
+import { completeList, currentList } from '../../model/known-list.ts';
+import { families } from '../../model/routes/announcements.ts';
+import { allAddressesOf } from '../../model/routes/prefix.ts';
 import { thingId, thingOf } from '../../model/things.ts';
 import { missingThing } from '../../model/things-of-facts.ts';
 import { type FrrFacts, frrFacts } from '../../sources/frr/facts.ts';
 import type { CheckInput } from '../check.ts';
-import { defineFault, type FaultDefinition, findingsOfChecks } from '../definition.ts';
+import { allOf } from '../check.ts';
+import { defineFault, type FaultDefinition, findingsOfChecks, type SelectFindings, withLabels } from '../definition.ts';
 import type { Fault } from '../finding.ts';
-import { held, heldAs, readTwice, recorded } from '../recordings.ts';
+import { type DatedFinding, type Labels, labelSetsOf } from '../finding.ts';
 import { belowMinimum } from '../redundancy/missing-units.ts';
-import { cluster, delay, promql, template } from '../template.ts';
+import { delay, template } from '../template.ts';
 import { findFailedSessions } from './sessions.ts';
 
-const routerUp = heldAs(
-  'frr_router_up',
-  'label_replace(max without (source) (rackwatch_target_up{source="frr"}), "router", "$1", "target", "(.*)")',
-);
+/** The failed sessions with providers whose address family no other session carries. @param scope of the other sessions */
+function listUnreplaced(findings: readonly DatedFinding[], { facts }: CheckInput, scope: 'any peer' | 'same peer') {
+  const failed = findings.filter(({ check }) => check === 'BgpTransitSessionDown');
+  if (failed.length === 0) return [];
+  const keyOf = ({ afi, peer, vrf }: Labels) => `${vrf} ${afi} ${scope === 'same peer' ? peer : ''}`;
+  const carried = new Set<string>();
+  for (const { established, families: own, name: peer, role, vrf } of currentList(facts, frrFacts, 'peers'))
+    for (const [afi, isUp] of Object.entries(own))
+      if (role === 'transit' && established && isUp) carried.add(keyOf({ afi, peer, vrf }));
+  return withLabels(failed, (labels) =>
+    labels['safi'] === 'unicast' && !carried.has(keyOf(labels)) ? labels : undefined,
+  );
+}
 
-const bgpPeerState = held('frr_bgp_peer_state');
-
-const transitUp = recorded(
-  'rackwatch_scrapes:frr_transit_up',
-  promql`
-    (${bgpPeerState}{safi="unicast"} == bool 1)
-    and on (${cluster}, router, vrf, local_as, peer, peer_as) ${held('frr_bgp_peer_info')}{role="transit"}
-    unless on (${cluster}, router) ${routerUp} == 0
-  `,
-);
-
-const transitLost = recorded(
-  'rackwatch_scrapes:frr_transit_lost',
-  promql`max by (${cluster}, vrf, afi) (${transitUp}) == 0`,
-  ['Aggregated over routers and peers, because one session with one provider is sufficient.'],
-);
+/** The finding about the redundancy decides, if there is one. Only the sessions know the VRF. */
+const lostTransit: SelectFindings = (findings, input) => {
+  const sessions = listUnreplaced(findings, input, 'any peer');
+  const vrfOf = (afi?: string) =>
+    sessions.flatMap(labelSetsOf).find((labels) => labels['afi'] === afi)?.['vrf'] ?? 'default';
+  const lost = belowMinimum(({ name: afi, part }) => (part === 'bgp_transit' ? { vrf: vrfOf(afi), afi } : undefined))(
+    findings,
+    input,
+  );
+  const isCounted = ({ afi, vrf }: Labels) =>
+    lost.flatMap(labelSetsOf).some((one) => one['afi'] === afi && one['vrf'] === vrf);
+  return [...lost, ...withLabels(sessions, (labels) => (isCounted(labels) ? undefined : labels))];
+};
 
 const bgpTransitLost = defineFault({
   name: 'BgpTransitLost',
   judgedAs: 'RedundancyBelowMinimum',
   inputs: ['transit-role'],
-  mutes: [{ faults: ['BgpTransitPeerDown', 'BgpTransitSessionDown'], equal: ['vrf', 'afi'] }],
+  metrics: ['frr_bgp_peer_state', 'frr_bgp_peer_info'],
   alert: {
     file: 'frr',
     component: 'frr',
     severity: 'critical',
-    expr: readTwice(transitLost),
     for: ['1m', 'longer than a reset of a session'],
-    keepFiringFor: ['11m', 'longer than BgpTransitPeerDown, which it mutes'],
     thingLabels: [],
+    otherLabels: ['vrf', 'afi'],
     reports: belowMinimum(({ part }) => (part === 'bgp_transit' ? {} : undefined)),
+    firesFor: lostTransit,
     summary: 'No session with any provider ({{ $labels.afi }})',
     description: template`
       No router has an established session with any provider for {{ $labels.afi }}. The cluster has no internet access
@@ -69,11 +81,17 @@ function findNoProviders({ facts, hasSeen, missing }: CheckInput): readonly Faul
   const isGone = ({ target }: { readonly target: string }) =>
     routers.some((router) => router.target === target && hasNoProvider(completeFacts(router)));
   if (hadProviders.length === 0 || !hadProviders.every(isGone) || !routers.every(isGone)) return [];
+  const known = families.filter((afi) =>
+    hadProviders.some(({ target }) =>
+      hasSeen({ source: 'frr', target, kind: 'bgp_family', name: `default ${afi}/unicast` }),
+    ),
+  );
   return [
     {
       state: 'broken',
       thing: thingOf('redundancy', 'providers'),
       name: 'providers',
+      labels: (known.length > 0 ? known : ['ipv4']).map((afi) => ({ vrf: 'default', afi })),
       text: 'no router has a session with a provider any more',
       brief: 'the cluster has no internet access',
       affectsAll: true,
@@ -88,29 +106,47 @@ function findNoProviders({ facts, hasSeen, missing }: CheckInput): readonly Faul
   ];
 }
 
+/** Sessions with providers remain, but all that have received the routes of one address family are no longer configured. */
+function findLostFamilies({ facts, hasSeen, missing }: CheckInput): readonly Fault[] {
+  const providers = completeList(facts, frrFacts, 'peers')?.filter(({ role }) => role === 'transit') ?? [];
+  if (providers.every(({ adminDown }) => adminDown)) return [];
+  return families.flatMap((afi): Fault | [] => {
+    const removed = missing.filter(({ kind, name, target }) => {
+      const session = `${name.split(' ', 2).join(' ')} ${afi}`;
+      return (
+        kind.startsWith('bgp_peer') && hasSeen({ source: 'frr', target, kind: sessionRoutes.received, name: session })
+      );
+    });
+    if (removed.length === 0 || providers.some((peer) => afi in peer.families)) return [];
+    return {
+      state: 'broken',
+      thing: thingOf('redundancy', 'providers', afi),
+      name: `providers for ${afi}`,
+      labels: { vrf: removed[0]?.name.split(' ')[0], afi },
+      text: `no router has an ${familyTitle(afi)} session with a provider any more`,
+      affectsAll: true,
+      cuts: 'providers',
+      cutsOnly: [allAddressesOf(afi)],
+      possibleCauses: removed.map((one) => missingThing(one).id),
+    };
+  });
+}
+
 const bgpTransitGone = defineFault({
   name: 'BgpTransitGone',
   action: 'Restore bgpd and its configuration on the routers',
-  check: { part: 'routing', find: findNoProviders },
+  metrics: ['frr_bgp_peer_state', 'frr_bgp_peer_info'],
+  check: { part: 'routing', find: allOf(findNoProviders, findLostFamilies) },
   alert: {
     file: 'frr',
     component: 'frr',
     severity: 'critical',
-    comment: [
-      'If bgpd is disabled or has lost its configuration, no session is reported as down. Aggregated over routers',
-      'and peers, because one configured session is sufficient, whether it is up or down. The rule uses the roles',
-      'of the last day, because rackwatch reads the role of a peer later than its state.',
-    ],
-    expr: promql`
-      max by (${cluster}, vrf, afi) (max_over_time(frr_bgp_peer_state{safi="unicast"}[1d]) and on (${cluster}, router, vrf, local_as, peer, peer_as) max_over_time(frr_bgp_peer_info{role="transit"}[1d])) == 1
-      unless max by (${cluster}, vrf, afi) (${bgpPeerState}{safi="unicast"} and on (${cluster}, router, vrf, local_as, peer, peer_as) max_over_time(frr_bgp_peer_info{role="transit"}[1d]))
-      and on (${cluster}) ${routerUp} == 1
-    `,
     for: ['2m', 'a restarted bgpd lists its sessions immediately'],
     thingLabels: [],
+    otherLabels: ['vrf', 'afi'],
     summary: 'No router has a configured session with a provider any more ({{ $labels.afi }})',
     description: template`
-      There were sessions with providers for {{ $labels.afi }} within the last day, and now no router lists any, up or
+      There were sessions with providers for {{ $labels.afi }}, and now no router lists any, up or
       down. bgpd does not run, or has lost its configuration. Run vtysh -c 'show bgp summary' and systemctl status frr
       on each router, then check /etc/frr/daemons and frr.conf.
     `,
@@ -121,23 +157,16 @@ const bgpTransitGone = defineFault({
 const bgpTransitPeerDown = defineFault({
   name: 'BgpTransitPeerDown',
   judgedAs: 'BgpTransitSessionDown',
-  mutes: [{ faults: ['BgpTransitSessionDown'], equal: ['vrf', 'afi', 'peer'] }],
+  metrics: ['frr_bgp_peer_state', 'frr_bgp_peer_info'],
   alert: {
     file: 'frr',
     component: 'frr',
     severity: 'warning',
-    comment: [
-      'Aggregated over our routers, because one session is sufficient. BgpShutDownForgotten reports a peer that is',
-      'shut down on all routers.',
-    ],
-    expr: promql`
-      max by (${cluster}, vrf, afi, peer, peer_as) (${transitUp}) == 0
-      and on (${cluster}, vrf, afi, peer) ${bgpPeerState}{safi="unicast"} == 0
-    `,
     for: ['3m', 'ignores a reset, and a restart of the only router with a session'],
-    keepFiringFor: ['9m', 'longer than BgpTransitSessionDown, which it mutes'],
     thingLabels: ['vrf', 'peer'],
+    otherLabels: ['afi', 'peer_as'],
     reports: findingsOfChecks('BgpTransitSessionDown'),
+    firesFor: (findings, input) => listUnreplaced(findings, input, 'same peer'),
     summary: "No router has a session with the provider's router {{ $labels.peer }} ({{ $labels.afi }})",
     description: template`
       None of our routers has a session with {{ $labels.peer }} (AS {{ $labels.peer_as }}) for {{ $labels.afi }}. The
@@ -151,8 +180,7 @@ const bgpTransitPeerDown = defineFault({
 const bgpTransitSessionDown = defineFault({
   name: 'BgpTransitSessionDown',
   action: 'Check the WAN links, then call the provider',
-  // BFD fails together with the BGP session that it monitors.
-  mutes: [{ faults: ['BfdSessionDown'], equal: ['router', 'vrf', 'peer'] }],
+  metrics: ['frr_bgp_peer_state', 'frr_bgp_peer_info'],
   check: {
     // Only this BGP check has `needs`, so that a failed collector is reported once.
     part: 'routing',
@@ -163,10 +191,9 @@ const bgpTransitSessionDown = defineFault({
     file: 'frr',
     component: 'frr',
     severity: 'warning',
-    expr: promql`max without (safi) (${bgpPeerState}{safi="unicast"} and on (${cluster}, router, vrf, local_as, peer, peer_as) ${held('frr_bgp_peer_info')}{role="transit"}) == 0`,
     for: ['3m', 'a router opens its sessions within a minute after its start'],
-    keepFiringFor: ['7m', 'longer than BfdSessionDown, which it mutes'],
     thingLabels: ['router', 'vrf', 'peer'],
+    otherLabels: ['afi', 'local_as', 'peer_as'],
     summary: '{{ $labels.router }} has no session with provider {{ $labels.peer }} ({{ $labels.afi }})',
     description: template`
       {{ $labels.router }} has had no {{ $labels.afi }} session with {{ $labels.peer }} (AS {{ $labels.peer_as }}) for

@@ -4,30 +4,25 @@ import { frrFacts } from '../../sources/frr/facts.ts';
 import { withVrrp } from '../applies.ts';
 import { defineFault, type FaultDefinition } from '../definition.ts';
 import { flappingCheck } from '../flapping.ts';
-import { amountLimit, inWords } from '../limit.ts';
-import { held, heldAs, readTwice, recorded } from '../recordings.ts';
-import { promql, template } from '../template.ts';
-
-const vrrpMastersWrong = recorded(
-  'rackwatch_scrapes:frr_vrrp_masters_wrong',
-  promql`${held('frr_vrrp_masters')} != 1`,
-  ['One alert for both faults: without a master there is no gateway, and with two there is an address conflict.'],
-);
+import { amountLimit } from '../limit.ts';
+import { template } from '../template.ts';
 
 const vrrpMasterCount = defineFault({
   name: 'VrrpMasterCount',
   action: 'Check VRRP and the uplink VLAN of the routers',
+  metrics: ['frr_vrrp_state'],
   check: {
     part: 'routing',
     needs: { source: frrFacts, collectors: ['vrrp'], subject: 'the state of the virtual addresses' },
     find: ({ facts }) =>
       countMasters(facts)
         .filter(({ count }) => count !== 1)
-        .map(({ address, count, vrid }) => ({
+        .map(({ address, afi, count, vrid }) => ({
           state: 'broken',
           thing: thingOf('vrrp', String(vrid), address),
           name: `${vrid} (${address})`,
-          labels: { vrid: String(vrid), address },
+          labels: { vrid: String(vrid), address, afi },
+          value: count,
           text: `virtual router ${vrid} (${address}) has ${count === 0 ? 'no master' : `${count} masters`}`,
           plural: `virtual routers have ${count === 0 ? 'no master' : 'several masters'}`,
           title: address,
@@ -38,10 +33,9 @@ const vrrpMasterCount = defineFault({
     file: 'frr',
     component: 'frr',
     severity: 'critical',
-    expr: readTwice(vrrpMastersWrong),
     for: ['1m', 'an election takes three to four advertisement intervals, which are seconds'],
-    keepFiringFor: ['6m', 'includes the minute for a second reading after an outage of rackwatch'],
     thingLabels: ['vrid', 'address'],
+    otherLabels: ['afi'],
     summary: 'Virtual router {{ $labels.vrid }} at {{ $labels.address }} has {{ $value }} masters',
     description: template`
       Virtual router {{ $labels.vrid }} with the address {{ $labels.address }} has {{ $value }} masters instead of one.
@@ -54,17 +48,13 @@ const vrrpMasterCount = defineFault({
 
 const maxTransitions = amountLimit(6, 'Maximum number of state changes of a virtual router within half an hour.');
 
-const vrrpStateTransitionsIncrease30m = heldAs(
-  'frr_vrrp_state_transitions_increase30m',
-  'increase(frr_vrrp_state_transitions_total[30m]) and frr_vrrp_state_transitions_total',
-);
-
 const vrrpFlapping = defineFault({
   name: 'VrrpFlapping',
   action: 'Check VRRP and the uplink VLAN of the routers',
   stableText: 'virtual router NAME changes its state repeatedly',
   applies: withVrrp,
   limit: maxTransitions,
+  metrics: ['frr_vrrp_state_transitions_total'],
   check: flappingCheck({
     part: 'routing',
     metric: 'frr_vrrp_state_transitions_total',
@@ -83,16 +73,12 @@ const vrrpFlapping = defineFault({
     file: 'frr',
     component: 'frr',
     severity: 'warning',
-    comment: [
-      'VrrpMasterCount misses an address that moves between two scrapes, because each scrape finds one master.',
-    ],
-    expr: promql`${vrrpStateTransitionsIncrease30m} > ${maxTransitions}`,
     for: ['1m', 'the range of the query already delays the alert'],
     thingLabels: ['router', 'vrid'],
+    otherLabels: ['proto', 'interface', 'subinterface'],
     summary: 'Virtual router {{ $labels.vrid }} moves repeatedly between routers',
     description: template`
-      Virtual router {{ $labels.vrid }} on {{ $labels.interface }} of {{ $labels.router }} has changed its state more
-      than ${inWords(maxTransitions, 'time')} within half an hour. Each time, connections through its address are interrupted. Advertisements are
+      Virtual router {{ $labels.vrid }} on {{ $labels.interface }} of {{ $labels.router }} has changed its state {{ $value }} times within half an hour. Each time, connections through its address are interrupted. Advertisements are
       lost: check the switch and the load of the routers.
     `,
     dashboard: ['rackwatch-routing', 'Flaps and restarts', 56961],

@@ -3,7 +3,6 @@ import { type CertificateInUse, listServedCertificates, validityOf } from '../..
 import { defineFault, type FaultDefinition } from '../definition.ts';
 import { enumerate, type Fault, plural } from '../finding.ts';
 import { amountLimit, ratioLimit } from '../limit.ts';
-import { fromFindings } from '../recordings.ts';
 import { template } from '../template.ts';
 
 const maxWarningDays = amountLimit(30, 'Earliest warning before a certificate of a service expires, in days.');
@@ -34,7 +33,6 @@ const commonOfAlerts = {
   file: 'insights',
   component: 'services',
   sources: ['haproxy', 'probes'],
-  expr: fromFindings,
   dashboard: ['rackwatch-overview', 'Faults'],
 } as const;
 

@@ -4,34 +4,20 @@ import { thingId } from '../../model/things.ts';
 import { dnsThing } from '../../model/things-of-facts.ts';
 import { dnsFacts } from '../../sources/dns/facts.ts';
 import { allOf, type CheckContext, forEachTarget } from '../check.ts';
-import { defineFault, type FaultDefinition, findingsOfChecks, mutedWithMember } from '../definition.ts';
+import { type Counter, countsOf, totalOf } from '../counts.ts';
+import { defineFault, type FaultDefinition, mutedWithMember, withLabels } from '../definition.ts';
 import { dependingOn, type Fault, rankOf } from '../finding.ts';
-import { fromFindings, held, heldAs, heldFindings, readTwice, recorded } from '../recordings.ts';
+import { awaitedIf } from '../missing-input.ts';
 import { ifItRepeats } from '../settling.ts';
-import { cluster, promql, template } from '../template.ts';
+import { template } from '../template.ts';
 import { findUnmatchedRules, memberAndDependenciesOf } from './programs.ts';
-
-const dnsUp = held('dns_up');
-
-const serviceDown = recorded(
-  'rackwatch_scrapes:dns_service_down',
-  promql`
-    max by (${cluster}, role, name) (${dnsUp}{role="anycast"}) == 0
-    or max by (${cluster}, role) (${dnsUp}{role!="anycast"}) == 0
-    or max by (${cluster}, role) (label_replace(${heldFindings}{check="DnsServiceDown", thing=~"dns[.](authoritative|resolver)[.].+"}, "role", "$1", "thing", "dns[.]([a-z]+)[.].+")) - 1
-  `,
-  [
-    'Aggregated over servers, because one working server is sufficient. Each anycast address counts separately.',
-    'Only the findings know the groups of servers, if there are several.',
-  ],
-);
 
 const dnsServiceDown = defineFault({
   name: 'DnsServiceDown',
   action: 'Restore the DNS service of NAME',
   settles: [ifItRepeats],
   explains: 'DnsOriginDown',
-  mutes: [{ faults: ['RedundancyBelowMinimum'], labels: { part: 'anycast_origin' } }],
+  metrics: ['dns_up'],
   check: {
     part: 'services',
     needs: { source: dnsFacts, collectors: ['answers', 'instances'], subject: 'the state of the DNS servers' },
@@ -41,10 +27,14 @@ const dnsServiceDown = defineFault({
     file: 'dns',
     component: 'services',
     severity: 'critical',
-    expr: readTwice(serviceDown),
     for: ['1m', 'a route moves to the next server within seconds'],
-    keepFiringFor: ['7m', 'the alerts that it mutes end later, because their data is read once a minute'],
     thingLabels: ['role', 'name'],
+    isAboutReach: true,
+    firesFor: (findings) =>
+      withLabels(
+        findings.filter(({ check }) => check === 'DnsServiceDown'),
+        ({ name, role }) => (role === 'anycast' ? { role, name } : { role }),
+      ),
     summary: 'No DNS server answers ({{ $labels.role }}{{ with $labels.name }} {{ . }}{{ end }})',
     description: template`
       No server with the role {{ $labels.role }} responds to any query{{ with $labels.name }} at the address
@@ -110,7 +100,7 @@ function describeUnresponsive(server: Server, all: readonly DnsServerFacts[]): F
   const text = `the ${role} DNS server ${name} does not answer`;
   const fault = { ...fields, text, plural: `${role} DNS servers do not answer` };
   return isGroupDown(server, all, ({ hasAnswered }) => hasAnswered)
-    ? { ...fault, state: 'broken', labels: [fields.labels, { role }] }
+    ? { ...fault, state: 'broken' }
     : { ...fault, state: 'degraded', formerId: { check: 'DnsServiceDown', thing: fields.thing.id } };
 }
 
@@ -126,7 +116,7 @@ const dnsOriginDown = defineFault({
   name: 'DnsOriginDown',
   action: 'Start the DNS server(s) NAME',
   settles: [ifItRepeats],
-  mutes: [{ faults: ['UnboundDown', 'NsdDown'], equal: ['project', 'name'] }],
+  metrics: ['dns_up'],
   check: {
     part: 'services',
     find: allOf(
@@ -140,12 +130,16 @@ const dnsOriginDown = defineFault({
     file: 'dns',
     component: 'services',
     severity: 'warning',
-    expr: promql`${dnsUp}{role!="anycast"} == 0`,
     for: ['2m', 'longer than a restart, or the start of a container that was moved'],
-    keepFiringFor: ['7m', 'NsdDown and UnboundDown, which it mutes, end later: their data is read once a minute'],
     labels: mutedWithMember,
     thingLabels: ['role', 'project', 'name'],
-    reports: findingsOfChecks('DnsServiceDown'),
+    otherLabels: ['member'],
+    isAboutReach: true,
+    firesFor: (findings) =>
+      withLabels(
+        findings.filter(({ check }) => check === 'DnsOriginDown' || check === 'DnsServiceDown'),
+        (labels) => (labels['name'] && labels['role'] !== 'anycast' ? labels : undefined),
+      ),
     summary: 'DNS server {{ $labels.name }} does not answer ({{ $labels.role }})',
     description: template`
       {{ $labels.name }}{{ with $labels.member }} on {{ . }} runs, but{{ end }} does not respond at its own address.
@@ -156,9 +150,17 @@ const dnsOriginDown = defineFault({
   },
 });
 
-const anycastServerKnownMin10m = heldAs(
-  'dns_anycast_server_known_min10m',
-  'min_over_time(dns_anycast_server_known[10m])',
+const unknownAnswers: Counter = {
+  counts: 'resets',
+  windowMinutes: 10,
+  read({ facts }, visit) {
+    for (const { isKnown, server } of anycastAnswers(facts)) visit([server.name], Number(isKnown));
+  },
+};
+
+/** Queries reach different servers, so one that keeps coming back is not gone after the answer of another. */
+const whileItReturns = awaitedIf(({ name }, { counts }) =>
+  countsOf(counts, unknownAnswers).some((count) => count.keys[0] === name && totalOf(count) > 1),
 );
 
 const dnsOriginMismatch = defineFault({
@@ -167,6 +169,8 @@ const dnsOriginMismatch = defineFault({
   stableText: 'an unknown DNS server answers at an anycast address',
   check: {
     part: 'services',
+    counter: unknownAnswers,
+    lacksInput: whileItReturns,
     find: ({ facts }) =>
       anycastAnswers(facts)
         .filter(({ isKnown }) => !isKnown)
@@ -182,14 +186,7 @@ const dnsOriginMismatch = defineFault({
     file: 'dns',
     component: 'services',
     severity: 'warning',
-    comment: [
-      'Queries to the anycast address reach different servers, so an unknown server answers only some of them.',
-    ],
-    expr: promql`${anycastServerKnownMin10m} == 0`,
-    for: [
-      '15m',
-      'a new server is unknown for a minute after its route appears, and the 10m minimum stays 0 for ten more',
-    ],
+    for: ['15m', 'a new server is unknown for a minute after its route appears, and the finding can last ten more'],
     thingLabels: ['name'],
     summary: 'An unknown server answers at the anycast address {{ $labels.name }}',
     description: template`
@@ -218,7 +215,6 @@ const dnsTcpFailing = defineFault({
     file: 'dns',
     component: 'services',
     severity: 'warning',
-    expr: fromFindings,
     for: ['10m', 'a restart, and a few lost packets'],
     labels: mutedWithMember,
     summary: '{{ $labels.name }} does not answer DNS by TCP',
@@ -252,7 +248,6 @@ const dnsRecursionFailing = defineFault({
     file: 'dns',
     component: 'services',
     severity: 'warning',
-    expr: fromFindings,
     for: ['5m', 'a route change or a restart of the uplink'],
     labels: mutedWithMember,
     summary: '{{ $labels.name }} resolves only names from its cache',

@@ -13,8 +13,7 @@ import { dnsFacts } from '../../sources/dns/facts.ts';
 import { defineFault, type FaultDefinition, mutedWithMember } from '../definition.ts';
 import { enumerate, type Fault } from '../finding.ts';
 import { untilWatched } from '../missing-input.ts';
-import { fromFindings, held } from '../recordings.ts';
-import { cluster, delay, promql, template } from '../template.ts';
+import { delay, template } from '../template.ts';
 import { serverFields } from './dns-servers.ts';
 import { nsdZoneThing } from './nsd.ts';
 import { memberAndDependenciesOf } from './programs.ts';
@@ -22,6 +21,7 @@ import { memberAndDependenciesOf } from './programs.ts';
 const dnsAnswerWrong = defineFault({
   name: 'DnsAnswerWrong',
   action: 'Check the zones of NAME',
+  metrics: ['dns_answer_correct'],
   check: {
     part: 'services',
     find: ({ facts }) => dnsServers(facts).flatMap(findWrongAnswers),
@@ -30,12 +30,9 @@ const dnsAnswerWrong = defineFault({
     file: 'dns',
     component: 'services',
     severity: 'warning',
-    expr: promql`
-      ${held('dns_answer_correct')}{role!="anycast"} == 0
-      and on (${cluster}, project, name, role) ${held('dns_up')} == 1
-    `,
     for: ['5m', 'ignores a resolver whose default route has just changed, and a zone that is loading'],
     thingLabels: ['role', 'project', 'name'],
+    otherLabels: ['member', 'zone', 'domain'],
     summary: '{{ $labels.name }} answers {{ $labels.zone }}{{ $labels.domain }} incorrectly',
     description: template`
       {{ $labels.name }} responds, but the response for {{ $labels.zone }}{{ $labels.domain }} is wrong. rackwatch
@@ -66,19 +63,27 @@ function findWrongAnswers(
     ...(server.resolvesUncached === false ? [dnsThing(server).id] : []),
   ];
   const text = `${server.name} answers ${enumerate(wrongDomains)} incorrectly`;
-  return [{ ...serverFields(server), state, items: wrongDomains, possibleCauses, text }];
+  const fields = serverFields(server);
+  const labels = wrongDomains.map((name) => ({
+    ...fields.labels,
+    zone: '',
+    domain: '',
+    [server.role === 'authoritative' ? 'zone' : 'domain']: name,
+  }));
+  return [{ ...fields, labels, state, items: wrongDomains, possibleCauses, text }];
 }
 
 const zoneFields = ({ server, zone }: ServedSerial) => ({
   thing: partOf(dnsThing(server), zone),
   name: `${zone} on ${server.name}`,
-  labels: { project: server.project, name: server.name, zone },
+  labels: { project: server.project, name: server.name, zone, role: server.role },
   ...memberAndDependenciesOf(server),
 });
 
 const dnsSerialLag = defineFault({
   name: 'DnsSerialLag',
   action: 'Transfer the zone(s) NAME',
+  metrics: ['dns_zone_serial'],
   check: {
     part: 'services',
     lacksInput: untilWatched(dnsFacts, MAX_TRANSFER_MS, ({ thing }, { facts }) =>
@@ -98,14 +103,9 @@ const dnsSerialLag = defineFault({
     file: 'dns',
     component: 'services',
     severity: 'warning',
-    comment: [
-      'Ignores a server whose lag has decreased within ten minutes, because it still transfers the zone. Some zones',
-      'never have the same serial on all servers: LXD and Incus use the current time as the serial of a network',
-      'zone.',
-    ],
-    expr: promql`${held('dns_zone_serial_lag')} > 0 unless resets(${held('dns_zone_serial_lag')}[10m]) > 0`,
     for: ['15m', 'a server that missed the notification checks for changes after the refresh time of the zone'],
     thingLabels: ['project', 'name', 'zone'],
+    otherLabels: ['member', 'role'],
     summary: '{{ $labels.name }} has an old version of {{ $labels.zone }}',
     description: template`
       {{ $labels.name }} has returned an old version of {{ $labels.zone }} for ${delay}, so clients get different data
@@ -135,7 +135,6 @@ const dnsSerialWentBack = defineFault({
     file: 'dns',
     component: 'services',
     severity: 'warning',
-    expr: fromFindings,
     for: ['15m', 'a server that starts with an old file fetches the newest version'],
     labels: mutedWithMember,
     summary: 'A zone has a lower serial than before: {{ $labels.name }}',

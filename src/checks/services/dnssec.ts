@@ -6,7 +6,6 @@ import type { CheckInput } from '../check.ts';
 import { defineFault, type FaultDefinition, mutedWithMember } from '../definition.ts';
 import { enumerate, type Fault, plural } from '../finding.ts';
 import { amountLimit } from '../limit.ts';
-import { fromFindings } from '../recordings.ts';
 import { template } from '../template.ts';
 
 const minSignatureDays = amountLimit(
@@ -27,7 +26,6 @@ const dnsSignatureExpiring = defineFault({
     file: 'dns',
     component: 'services',
     severity: 'warning',
-    expr: fromFindings,
     for: ['30m', 'time to sign the zone and to transfer it to all servers'],
     labels: mutedWithMember,
     summary: 'The DNSSEC signatures of {{ $labels.name }} expire soon, or have expired',
@@ -96,7 +94,6 @@ const dnsDelegationBroken = defineFault({
     file: 'dns',
     component: 'services',
     severity: 'warning',
-    expr: fromFindings,
     for: ['10m', 'time for a server to fetch the new keys'],
     labels: mutedWithMember,
     summary: 'The DS records of {{ $labels.name }} match none of its keys',

@@ -1,9 +1,12 @@
+import { groupBy } from '../../engine/list-at.ts';
 import { type Backend, backendsOf } from '../../model/backends.ts';
-import { thingOf } from '../../model/things.ts';
+import { partOf, thingOf } from '../../model/things.ts';
+import { programThing } from '../../model/things-of-facts.ts';
 import { servedBy } from '../affected-instances.ts';
 import {
   defineFault,
   type FaultDefinition,
+  findingsOfCheck,
   findingsOfChecks,
   mutedInMaintenance,
   mutedWithMember,
@@ -11,20 +14,15 @@ import {
 } from '../definition.ts';
 import { enumerate, type Fault } from '../finding.ts';
 import { countLimit, inPercent, ratioLimit } from '../limit.ts';
-import { fromFindings, held, heldAs } from '../recordings.ts';
-import { cluster, promql, template } from '../template.ts';
+import { held, heldAs, heldForeign } from '../recordings.ts';
+import { promql, template } from '../template.ts';
 import { type Balancer, balancersOf, createFault, forEachBalancer } from './haproxy.ts';
 import { dependenciesOf, memberAndDependenciesOf } from './programs.ts';
 
-const backendLost = heldAs(
-  'haproxy_backend_lost',
-  'max without (part, state) (rackwatch_finding{check="HaproxyNoServers", state="broken"})',
-);
-
 const haproxyNoServers = defineFault({
   name: 'HaproxyNoServers',
+  isRequiredBecause: 'it mutes other alerts',
   action: 'Start or enable a server of the backend(s) NAME',
-  mutes: [{ faults: ['HaproxyServerDown', 'HaproxyErrors'], equal: ['project', 'proxy'] }],
   check: {
     part: 'services',
     find: (input) => {
@@ -41,16 +39,12 @@ const haproxyNoServers = defineFault({
     severity: 'critical',
     comment: [
       'A backend without configured servers is not down. Aggregated over load balancers, because one that reaches a',
-      'server is sufficient. Backends with the same name are independent if their load balancers have no common',
-      'server. Only rackwatch can determine this, so the rule also uses its finding.',
+      'server is sufficient.',
     ],
-    expr: promql`
-      min without (name, member, state) (${held('haproxy_backend_status')}{state="DOWN"}) == 1
-      or max without (check, member, thing, name) (label_replace(label_replace(${backendLost}, "proxy", "$1", "name", "(?:.+/)?([^ /]+)(?: of .+)?"), "project", "$1", "name", "(.+)/.+")) == 1
-    `,
+    expr: promql`min without (name, member, state) (${heldForeign('haproxy_backend_status')}{state="DOWN"}) == 1`,
     for: ['2m', 'ignores a restart of the only server, or its move to another member'],
-    keepFiringFor: ['12m', 'longer than the alerts that it mutes, which would otherwise be sent after the repair'],
     thingLabels: ['project', 'proxy'],
+    firesFor: findingsOfCheck('HaproxyNoServers', ({ subject }) => subject.kind === 'backend'),
     summary: template`No server of {{ $labels.proxy }} is available${projectSuffix}`,
     description: template`
       No load balancer reaches any server of the backend {{ $labels.proxy }}, so its users get errors. Check the servers
@@ -99,48 +93,43 @@ function findUnreachableBackends({ servers = [], service }: Balancer, backends: 
     );
 }
 
+/** Servers that are in maintenance or drained are not failing. */
+function findFailingServers({ balancers, name: backend, project, proxy, servers }: Backend): readonly Fault[] {
+  const failing = servers.filter(({ isFailing }) => isFailing);
+  const byMember = groupBy(failing, ({ homeMember = '' }) => homeMember);
+  return failing.map(({ homeMember: member = '', instance, isUp, name }) => ({
+    state: 'degraded',
+    thing: thingOf('backend', backend, name),
+    name: `${name} of ${backend}`,
+    // Names may contain dots, so servers of different backends can have the same id.
+    items: [backend],
+    labels: { project, proxy, member, absent: member },
+    value: byMember.get(member)?.length,
+    text: `the server ${name} of the backend ${backend} is down${isUp ? ' for some load balancers' : ''}`,
+    plural: 'servers of backends are down',
+    affects: servedBy([instance]),
+    possibleCauses: isUp ? balancers.map((service) => partOf(programThing('HAProxy', service), proxy).id) : [],
+    ...(instance && memberAndDependenciesOf(instance)),
+  }));
+}
+
 const haproxyServerDown = defineFault({
   name: 'HaproxyServerDown',
   action: 'Start the server(s) NAME',
   check: {
     part: 'services',
-    find: ({ facts }) =>
-      backendsOf(facts)
-        .filter(hasServerUp)
-        .flatMap(({ name: backend, project, proxy, servers }) =>
-          servers
-            // Servers that are in maintenance or drained (`isAdminDown`) are not faulty.
-            .filter(({ isAdminDown, isUp }) => !isUp && !isAdminDown)
-            .map(({ instance, name }) => ({
-              state: 'degraded',
-              thing: thingOf('backend', backend, name),
-              name: `${name} of ${backend}`,
-              // Names may contain dots, so servers of different backends can have the same id.
-              items: [backend],
-              labels: { project, proxy },
-              text: `the server ${name} of the backend ${backend} is down`,
-              plural: 'servers of backends are down',
-              affects: servedBy([instance]),
-              ...(instance && memberAndDependenciesOf(instance)),
-            })),
-        ),
+    find: ({ facts }) => backendsOf(facts).filter(hasServerUp).flatMap(findFailingServers),
   },
   alert: {
     file: 'haproxy',
     component: 'services',
     severity: 'warning',
-    comment: [
-      "Ignores servers that an operator has drained or set to maintenance. HAProxy's own count is used if the",
-      'insights are disabled. Aggregated over load balancers: the one that reports the most servers as down counts.',
-    ],
-    expr: promql`
-      label_replace(${held('rackwatch_backend_servers_down')} > 0, "absent", "$1", "member", "(.*)")
-      or max without (name, member, state) (${held('haproxy_backend_agg_server_status')}{state="DOWN"}) > 0
-      unless on (${cluster}, project, proxy) ${held('rackwatch_backend_servers_down')}
-    `,
+    comment: ['Aggregated over load balancers: the one that reports the most servers as down counts.'],
+    expr: promql`max without (name, member, state) (${heldForeign('haproxy_backend_agg_server_status')}{state="DOWN"}) > 0`,
     for: ['5m', 'ignores a restart, and an instance that moves'],
     labels: mutedInMaintenance,
     thingLabels: ['project', 'proxy'],
+    otherLabels: ['member', 'absent'],
     reports: findingsOfChecks('HaproxyNoServers'),
     summary: template`{{ $value }} of the servers of {{ $labels.proxy }} down{{ with $labels.member }} on {{ . }}{{ end }}${projectSuffix}`,
     description: template`
@@ -170,7 +159,6 @@ const haproxyAgentSilent = defineFault({
     file: 'haproxy',
     component: 'services',
     severity: 'warning',
-    expr: fromFindings,
     for: ['10m', 'a restart of the agent'],
     labels: mutedWithMember,
     summary: 'HAProxy cannot reach agents of its servers: {{ $labels.name }}',

@@ -2,27 +2,30 @@ import { partOf } from '../../model/things.ts';
 import { programThing } from '../../model/things-of-facts.ts';
 import { type Frontend, type HaproxyFacts, haproxyFacts } from '../../sources/haproxy/facts.ts';
 import type { CheckInput, Find } from '../check.ts';
-import { defineFault, type FaultDefinition, mutedWithMember } from '../definition.ts';
+import { defineFault, type FaultDefinition, findingsOfCheck, mutedWithMember } from '../definition.ts';
 import { type Fault, plural } from '../finding.ts';
 import { countLimit, ratioLimit } from '../limit.ts';
-import { fromFindings, held } from '../recordings.ts';
+import { heldForeign } from '../recordings.ts';
 import { ifItRepeats } from '../settling.ts';
 import { type Limits, promql, template } from '../template.ts';
-import { checkControlChannel, memberAndDependenciesOf } from './programs.ts';
+import { checkControlChannel, isOfOneProgram, memberAndDependenciesOf } from './programs.ts';
 
 const haproxyDown = defineFault({
   name: 'HaproxyDown',
   action: 'Start NAME',
   settles: [ifItRepeats],
+  metrics: ['haproxy_up'],
   check: checkControlChannel('HAProxy', haproxyFacts),
   alert: {
     file: 'haproxy',
     component: 'services',
     severity: 'warning',
-    expr: promql`${held('haproxy_up')} == 0`,
     for: ['2m', 'longer than a restart, or the start of a container that was moved'],
     labels: mutedWithMember,
     thingLabels: ['project', 'name'],
+    otherLabels: ['member'],
+    isAboutReach: true,
+    firesFor: findingsOfCheck('HaproxyDown', isOfOneProgram),
     summary: 'HAProxy in {{ $labels.name }} does not answer',
     description: template`
       {{ $labels.name }}{{ with $labels.member }} on {{ . }}{{ end }} runs, but HAProxy in it does not respond at its
@@ -57,7 +60,6 @@ const haproxyFrontendStopped = defineFault({
     file: 'haproxy',
     component: 'services',
     severity: 'warning',
-    expr: fromFindings,
     for: ['10m', 'an operator may stop a frontend briefly to move its clients'],
     labels: mutedWithMember,
     summary: 'A frontend is stopped: {{ $labels.name }}',
@@ -120,6 +122,7 @@ const haproxySessionsNearLimit = defineFault({
           const subject = name === '' ? 'HAProxy' : `the frontend ${name}`;
           return createFault(service, name, {
             text: `${subject} on ${service.name} has ${sessions} of ${limit} connections`,
+            value: sessions / limit,
           });
         }),
     ),
@@ -129,11 +132,12 @@ const haproxySessionsNearLimit = defineFault({
     component: 'services',
     severity: 'warning',
     expr: promql`
-      ${held('haproxy_frontend_current_sessions')} / (${held('haproxy_frontend_limit_sessions')} > 0) > ${maxSessionsUsed}
-      or ${held('haproxy_process_current_connections')} / (${held('haproxy_process_max_connections')} > 0) > ${maxSessionsUsed}
+      ${heldForeign('haproxy_frontend_current_sessions')} / (${heldForeign('haproxy_frontend_limit_sessions')} > 0) > ${maxSessionsUsed}
+      or ${heldForeign('haproxy_process_current_connections')} / (${heldForeign('haproxy_process_max_connections')} > 0) > ${maxSessionsUsed}
     `,
     for: ['5m', 'ignores a short peak of requests'],
     thingLabels: ['project', 'name', 'proxy'],
+    otherLabels: ['member'],
     summary:
       '{{ with $labels.proxy }}{{ . }}{{ else }}HAProxy{{ end }}{{ with $labels.name }} in {{ . }}{{ end }} uses {{ $value | humanizePercentage }} of its allowed sessions',
     description: template`
@@ -147,6 +151,7 @@ const haproxySessionsNearLimit = defineFault({
 const haproxyReloadFailed = defineFault({
   name: 'HaproxyReloadFailed',
   action: 'Correct the configuration of HAProxy, and reload it',
+  metrics: ['haproxy_failed_reloads'],
   check: {
     part: 'services',
     find: forEachBalancer(({ failedReloads = 0, service }) => {
@@ -158,9 +163,9 @@ const haproxyReloadFailed = defineFault({
     file: 'haproxy',
     component: 'services',
     severity: 'warning',
-    expr: promql`${held('haproxy_failed_reloads')} > 0`,
     for: ['2m', 'ignores a mistake that is corrected immediately'],
     thingLabels: ['project', 'name'],
+    otherLabels: ['member'],
     summary: 'HAProxy in {{ $labels.name }} rejects its new configuration',
     description: template`
       The last reload of HAProxy in {{ $labels.name }} has failed. It keeps its previous configuration, and would not
@@ -189,7 +194,6 @@ const haproxyOldWorkers = defineFault({
     file: 'haproxy',
     component: 'services',
     severity: 'info',
-    expr: fromFindings,
     for: ['60m', 'old workers exit when their clients disconnect'],
     labels: mutedWithMember,
     summary: 'HAProxy has many old workers: {{ $labels.name }}',

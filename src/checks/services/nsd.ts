@@ -4,26 +4,35 @@ import { partOf } from '../../model/things.ts';
 import { programThing } from '../../model/things-of-facts.ts';
 import { nsdFacts } from '../../sources/nsd/facts.ts';
 import { forEachTarget } from '../check.ts';
-import { defineFault, type FaultDefinition, findingsOfChecks, mutedWithMember } from '../definition.ts';
-import { fromFindings, held } from '../recordings.ts';
+import {
+  defineFault,
+  type FaultDefinition,
+  findingsOfCheck,
+  findingsOfChecks,
+  mutedWithMember,
+} from '../definition.ts';
+import { held } from '../recordings.ts';
 import { ifItRepeats } from '../settling.ts';
 import { delay, promql, template } from '../template.ts';
 import { dnsIdsOf } from './dns-servers.ts';
-import { checkControlChannel, memberAndDependenciesOf } from './programs.ts';
+import { checkControlChannel, isOfOneProgram, memberAndDependenciesOf } from './programs.ts';
 
 const nsdDown = defineFault({
   name: 'NsdDown',
   action: 'Restart NAME',
   settles: [ifItRepeats],
+  metrics: ['nsd_up'],
   check: checkControlChannel('NSD', nsdFacts, dnsIdsOf),
   alert: {
     file: 'nsd',
     component: 'services',
     severity: 'warning',
-    expr: promql`${held('nsd_up')} == 0`,
     for: ['2m', 'longer than a restart, or the start of a container that was moved'],
     labels: mutedWithMember,
     thingLabels: ['project', 'name'],
+    otherLabels: ['member'],
+    isAboutReach: true,
+    firesFor: findingsOfCheck('NsdDown', isOfOneProgram),
     summary: 'NSD in {{ $labels.name }} does not answer its control channel',
     description: template`
       {{ $labels.name }}{{ with $labels.member }} on {{ . }}{{ end }} runs, but NSD in it has stopped, or its process
@@ -63,7 +72,6 @@ const nsdCatalogInvalid = defineFault({
     file: 'nsd',
     component: 'services',
     severity: 'warning',
-    expr: fromFindings,
     for: ['10m', 'the next version of the catalog may be valid'],
     labels: mutedWithMember,
     summary: 'NSD rejects a catalog zone: {{ $labels.name }}',
@@ -78,12 +86,13 @@ const nsdCatalogInvalid = defineFault({
 const nsdZoneExpired = defineFault({
   name: 'NsdZoneExpired',
   action: 'Restore the transfer of the zone(s) NAME',
-  mutes: [{ faults: ['DnsAnswerWrong'], equal: ['project', 'name', 'zone'] }],
+  metrics: ['nsd_zone_state'],
   check: {
     part: 'services',
     find: forEachTarget(nsdFacts, ({ answers, expired = [], service = noService }) =>
       (answers ? expired : []).map((zone) => ({
         ...nsdZoneFields(service, zone),
+        labels: { ...nsdZoneFields(service, zone).labels, state: 'expired' },
         state: 'degraded',
         plural: 'zones have expired',
         text: `${zone} has expired in ${service.name}`,
@@ -94,10 +103,9 @@ const nsdZoneExpired = defineFault({
     file: 'nsd',
     component: 'services',
     severity: 'warning',
-    expr: promql`${held('nsd_zone_state')}{state="expired"} == 1`,
     for: ['2m', 'short, because NSD has already failed to refresh the zone for days'],
-    keepFiringFor: ['7m', 'longer than DnsAnswerWrong, which it mutes'],
     thingLabels: ['project', 'name', 'zone'],
+    otherLabels: ['member', 'state'],
     summary: 'Zone {{ $labels.zone }} has expired in {{ $labels.name }}',
     description: template`
       NSD in {{ $labels.name }} answers {{ $labels.zone }} with SERVFAIL, because it has not reached the primary server

@@ -8,11 +8,11 @@ import { thingOf } from '../../model/things.ts';
 import type { InstanceFacts } from '../../sources/lxd/facts.ts';
 import { type BackendFacts, type OvnFacts, ovnFacts, type VirtualServiceFacts } from '../../sources/ovn/facts.ts';
 import { servedBy } from '../affected-instances.ts';
-import { forEachTarget } from '../check.ts';
+import { allOf, forEachTarget } from '../check.ts';
 import { defineFault, type FaultDefinition, mutedInMaintenance, networkName } from '../definition.ts';
-import { held, heldAs, heldLxd } from '../recordings.ts';
 import { afterAChange } from '../settling.ts';
-import { cluster, delay, promql, template } from '../template.ts';
+import { delay, template } from '../template.ts';
+import { findListedBackends, findListedOutages } from './listed-backends.ts';
 import { dependenciesOf } from './programs.ts';
 
 const hasNoOnlineBackend = ({ online }: VirtualServiceFacts): boolean => online === 0;
@@ -44,40 +44,39 @@ const ovnLoadBalancerDown = defineFault({
   name: 'OvnLoadBalancerDown',
   action: 'Start a backend of NAME',
   settles: [afterAChange],
+  metrics: ['ovn_load_balancer_backends_online', 'lxd_load_balancer_backends_online'],
   check: {
     part: 'services',
     needs: { source: ovnFacts, collectors: ['load-balancers'], subject: 'the state of the load balancers' },
-    find: forEachTarget(ovnFacts, (ovn, { facts }) =>
-      (ovn.virtualServices ?? []).filter(hasNoOnlineBackend).map((virtualService) => {
-        const { backends, network, protocol, vip } = virtualService;
-        const instances = backends.map((backend) => findInstance(ovn, facts, { backend, network }));
-        const stopped = instances.flatMap((instance) => (instance && !isRunning(instance) ? [instance] : []));
-        return {
-          state: 'broken',
-          thing: virtualServiceThing(virtualService),
-          name: `${vip}/${protocol}`,
-          labels: { vip, protocol },
-          text: `no backend of ${vip}/${protocol} answers its health check`,
-          affects: servedBy(instances),
-          // Stopped instances explain the outage only if the instances of all backends are stopped.
-          dependsOn: stopped.length < backends.length ? [] : stopped.flatMap(dependenciesOf),
-          possibleCauses: listenersWithStaleTarget(facts, network, backends),
-        };
-      }),
+    find: allOf(
+      findListedOutages,
+      forEachTarget(ovnFacts, (ovn, { facts }) =>
+        (ovn.virtualServices ?? []).filter(hasNoOnlineBackend).map((virtualService) => {
+          const { backends, network, protocol, vip } = virtualService;
+          const instances = backends.map((backend) => findInstance(ovn, facts, { backend, network }));
+          const stopped = instances.flatMap((instance) => (instance && !isRunning(instance) ? [instance] : []));
+          return {
+            state: 'broken',
+            thing: virtualServiceThing(virtualService),
+            name: `${vip}/${protocol}`,
+            labels: { vip, protocol, network, project: '' },
+            text: `no backend of ${vip}/${protocol} answers its health check`,
+            affects: servedBy(instances),
+            // Stopped instances explain the outage only if the instances of all backends are stopped.
+            dependsOn: stopped.length < backends.length ? [] : stopped.flatMap(dependenciesOf),
+            possibleCauses: listenersWithStaleTarget(facts, network, backends),
+          };
+        }),
+      ),
     ),
   },
   alert: {
     file: 'ovn',
     component: 'ovn',
     severity: 'critical',
-    comment: ['Without access to OVN, this uses the states that LXD or Incus report.'],
-    expr: promql`
-      ${held('ovn_load_balancer_backends_online')} == 0
-      or ${heldLxd('load_balancer_backends_online')} == 0
-      unless on (${cluster}) ${held('ovn_load_balancer_backends_online')}
-    `,
     for: ['3m', 'backends that are moved one after the other may all be down for a minute or two'],
     thingLabels: ['vip', 'protocol'],
+    otherLabels: ['network', 'project'],
     summary: 'No backend of {{ $labels.vip }} responds',
     description: template`
       The health checks of all backends of the load balancer at {{ $labels.vip }}/{{ $labels.protocol }} on
@@ -97,58 +96,49 @@ function findInstance(
   return found && instancesByUuid(facts).get(found.instanceUuid);
 }
 
-const absentBackend = heldAs(
-  'ovn_absent_backend',
-  promql`topk by (${cluster}, network, backend) (1, rackwatch_absence_info{backend!=""} or on (${cluster}, network, backend) last_over_time(rackwatch_absence_info{backend!=""}[1h]))`,
-);
-
-const serviceMonitorState = held('ovn_service_monitor_state');
-
 const ovnBackendDown = defineFault({
   name: 'OvnBackendDown',
   action: 'Start the service of the backend(s) NAME',
   settles: [afterAChange],
+  metrics: ['ovn_service_monitor_state', 'lxd_load_balancer_backend_state'],
   check: {
     part: 'network',
-    find: forEachTarget(ovnFacts, (ovn, { facts }) =>
-      (ovn.failedBackends ?? []).map(({ backend, network, protocol, state }) => {
-        const instance = findInstance(ovn, facts, { backend, network });
-        const title = instance ? `${backend} of ${instanceName(instance)}` : backend;
-        const usesBackend = (service: VirtualServiceFacts) =>
-          service.network === network && service.protocol === protocol && service.backends.includes(backend);
-        return {
-          state: 'degraded',
-          thing: thingOf('backend', network, backend, protocol),
-          name: backend,
-          title,
-          affects: servedBy([instance]),
-          labels: { network, backend, protocol },
-          text: `the backend ${title} on ${networkTitle(facts, network)} is ${state}`,
-          plural: 'backends of load balancers are down',
-          dependsOn: dependenciesOf(instance),
-          possibleCauses: (ovn.virtualServices ?? [])
-            .filter(hasNoOnlineBackend)
-            .filter(usesBackend)
-            .map((service) => virtualServiceThing(service).id)
-            .concat(listenersWithStaleTarget(facts, network, [backend])),
-        };
-      }),
+    find: allOf(
+      findListedBackends,
+      forEachTarget(ovnFacts, (ovn, { facts }) =>
+        (ovn.failedBackends ?? []).map(({ backend, network, protocol, state }) => {
+          const instance = findInstance(ovn, facts, { backend, network });
+          const title = instance ? `${backend} of ${instanceName(instance)}` : backend;
+          const usesBackend = (service: VirtualServiceFacts) =>
+            service.network === network && service.protocol === protocol && service.backends.includes(backend);
+          return {
+            state: 'degraded',
+            thing: thingOf('backend', network, backend, protocol),
+            name: backend,
+            title,
+            affects: servedBy([instance]),
+            labels: { network, backend, protocol, state, project: '', vip: '' },
+            text: `the backend ${title} on ${networkTitle(facts, network)} is ${state}`,
+            plural: 'backends of load balancers are down',
+            dependsOn: dependenciesOf(instance),
+            possibleCauses: (ovn.virtualServices ?? [])
+              .filter(hasNoOnlineBackend)
+              .filter(usesBackend)
+              .map((service) => virtualServiceThing(service).id)
+              .concat(listenersWithStaleTarget(facts, network, [backend])),
+          };
+        }),
+      ),
     ),
   },
   alert: {
     file: 'ovn',
     component: 'ovn',
     severity: 'warning',
-    comment: ['Without access to OVN, this uses the states that LXD or Incus report.'],
-    expr: promql`
-      (${serviceMonitorState}{state=~"offline|error"} == 1) * on (${cluster}, network, backend) group_left (absent) ${absentBackend}
-      or ignoring (absent) ${serviceMonitorState}{state=~"offline|error"} == 1
-      or ${heldLxd('load_balancer_backend_state')}{state=~"offline|error"} == 1
-      unless on (${cluster}) ${serviceMonitorState}
-    `,
     for: ['5m', 'ignores the restart of a backend'],
     labels: mutedInMaintenance,
     thingLabels: ['network', 'backend', 'protocol'],
+    otherLabels: ['state', 'absent', 'project', 'vip'],
     summary: template`Backend {{ $labels.backend }} on ${networkName} is {{ $labels.state }}`,
     description: template`
       The health check of the load balancer has reported {{ $labels.backend }}/{{ $labels.protocol }} on ${networkName}

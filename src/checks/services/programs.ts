@@ -3,7 +3,7 @@ import type { FactsOf } from '../../engine/insight.ts';
 import { thingId, thingOf } from '../../model/things.ts';
 import { programThing } from '../../model/things-of-facts.ts';
 import { allOf, type Check, forEachTarget } from '../check.ts';
-import { dependingOn, type Fault, ofMember } from '../finding.ts';
+import { dependingOn, type Fault, labelSetsOf, ofMember } from '../finding.ts';
 import { findUnreachableTargets } from '../watching/unreachable.ts';
 
 /** Returns the member of a service, and the ids of the instance and the server that host it. */
@@ -69,3 +69,6 @@ export function checkControlChannel(
   });
   return { part: 'services', needs, find: allOf(findUnreachableTargets, find) };
 }
+
+/** TargetSilent and ExpectedMissing notify of a discovery that fails, or no longer finds an instance. */
+export const isOfOneProgram = (fault: Pick<Fault, 'labels'>): boolean => labelSetsOf(fault).some(({ name }) => name);

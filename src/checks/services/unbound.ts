@@ -1,25 +1,34 @@
 import { unboundFacts } from '../../sources/unbound/facts.ts';
-import { defineFault, type FaultDefinition, mutedWithMember } from '../definition.ts';
+import {
+  defineFault,
+  type FaultDefinition,
+  findingsOfCheck,
+  findingsOfChecks,
+  mutedWithMember,
+} from '../definition.ts';
 import { countLimit, ratioLimit } from '../limit.ts';
 import { held, heldAs, recorded } from '../recordings.ts';
 import { ifItRepeats } from '../settling.ts';
 import { cluster, promql, template } from '../template.ts';
 import { dnsIdsOf } from './dns-servers.ts';
-import { checkControlChannel } from './programs.ts';
+import { checkControlChannel, isOfOneProgram } from './programs.ts';
 
 const unboundDown = defineFault({
   name: 'UnboundDown',
   action: 'Restart NAME',
   settles: [ifItRepeats],
+  metrics: ['unbound_up'],
   check: checkControlChannel('unbound', unboundFacts, dnsIdsOf),
   alert: {
     file: 'unbound',
     component: 'services',
     severity: 'warning',
-    expr: promql`${held('unbound_up')} == 0`,
     for: ['2m', 'longer than a restart, or the start of a container that was moved'],
     labels: mutedWithMember,
     thingLabels: ['project', 'name'],
+    otherLabels: ['member'],
+    isAboutReach: true,
+    firesFor: findingsOfCheck('UnboundDown', isOfOneProgram),
     summary: 'unbound in {{ $labels.name }} does not answer its control channel',
     description: template`
       {{ $labels.name }}{{ with $labels.member }} on {{ . }}{{ end }} runs, but unbound in it has stopped or hangs. If
@@ -56,6 +65,8 @@ const unboundQueriesDropped = defineFault({
       max without (thread) (${unboundDropped}) > 0 and on (${cluster}, project, name) ${held('unbound_up')} == 1
     `,
     for: ['5m', 'ignores the peak after a restart with an empty cache'],
+    thingLabels: ['project', 'name'],
+    reports: findingsOfChecks('DnsRecursionFailing'),
     summary: 'unbound in {{ $labels.name }} drops queries',
     description: template`
       Its request list is full, or queries exceed a limit, so some clients of {{ $labels.name }} get no response.
@@ -89,6 +100,8 @@ const unboundServfail = defineFault({
       / (sum without (rcode) (${answerRates}) > ${minQueries}) > ${maxFailures}
     `,
     for: ['10m', 'clients may repeat queries for one broken domain'],
+    thingLabels: ['project', 'name'],
+    reports: findingsOfChecks('DnsRecursionFailing'),
     summary: '{{ $value | humanizePercentage }} of the responses of unbound in {{ $labels.name }} are failures',
     description: template`
       {{ $labels.name }} answers with SERVFAIL, because other servers do not respond, or signatures are invalid.

@@ -4,38 +4,18 @@ import { majorityOf } from '../../model/services/service.ts';
 import { thingId, thingOf } from '../../model/things.ts';
 import { type CephFacts, cephFacts } from '../../sources/ceph/facts.ts';
 import type { TargetInput } from '../check.ts';
-import { defineFault, type FaultDefinition, mutedWithMember, mutesByLabels } from '../definition.ts';
+import { defineFault, type FaultDefinition, mutedWithMember } from '../definition.ts';
 import { dependingOn, enumerate, type Fault, ofMember } from '../finding.ts';
 import { awaitedIf } from '../missing-input.ts';
-import { fromFindings, held, heldAs, readTwice, recorded } from '../recordings.ts';
 import { ifItRepeats } from '../settling.ts';
-import { cluster, delay, promql, template } from '../template.ts';
+import { delay, template } from '../template.ts';
 import { duringAnOutage, evenIfStale, ifFresh } from './freshness.ts';
-
-export const monitorsReachable = heldAs('ceph_monitors_reachable', 'rackwatch_ceph_mons_reachable');
-
-const dataFresh = held('rackwatch_ceph_data_fresh');
-
-const quorumLost = recorded(
-  'rackwatch_scrapes:ceph_quorum_lost',
-  promql`
-    max without (state) (${held('rackwatch_ceph_quorum_state')}{state="no"}) == 1
-    unless on (${cluster}) ${dataFresh} == 1
-    or (${monitorsReachable} < ${held('rackwatch_ceph_mons_majority')}) > 0
-    unless on (${cluster}) (${held('rackwatch_ceph_quorum_state')} or ${dataFresh} == 1)
-  `,
-  [
-    'A rackwatch replica without access to the storage network also reports no quorum, so a replica with current',
-    'data takes precedence. rackwatch before 0.2 has no rackwatch_ceph_quorum_state. For these releases, the alert',
-    'fires if some monitors respond, but too few for a quorum, and no manager has current data.',
-  ],
-);
 
 const cephQuorumLost = defineFault({
   name: 'CephQuorumLost',
-  mutes: mutesByLabels,
   action: 'Start the monitors of Ceph, or repair their network',
   settles: [ifItRepeats],
+  metrics: ['rackwatch_ceph_quorum_state'],
   check: {
     part: 'storage',
     lacksInput: awaitedIf(
@@ -48,10 +28,9 @@ const cephQuorumLost = defineFault({
     file: 'ceph',
     component: 'ceph',
     severity: 'critical',
-    expr: readTwice(quorumLost),
     for: ['1m', 'monitors elect a new quorum within seconds'],
-    keepFiringFor: ['12m', 'the warnings that it mutes end later, because managers return after the monitors'],
     thingLabels: [],
+    isAboutReach: true,
     summary: 'Ceph has no quorum',
     description: template`
       No majority of the monitors responds, or they do not agree. Clients hang as soon as they need a monitor, and with
@@ -100,6 +79,7 @@ const cephDataStale = defineFault({
   name: 'CephDataStale',
   action: 'Check the managers of Ceph',
   settles: [ifItRepeats],
+  metrics: ['rackwatch_ceph_data_fresh'],
   check: {
     part: 'storage',
     needs: { source: cephFacts, collectors: ['freshness'], subject: 'the freshness of the Ceph data' },
@@ -109,9 +89,9 @@ const cephDataStale = defineFault({
     file: 'ceph',
     component: 'ceph',
     severity: 'warning',
-    expr: promql`${dataFresh} == 0`,
     for: ['5m', 'a failover of the manager takes half a minute to a minute'],
     thingLabels: [],
+    isAboutReach: true,
     summary: 'The managers of Ceph report no current state',
     description: template`
       The data about Ceph has been out of date for ${delay}, so other alerts about Ceph may be missing. Inactive
@@ -155,7 +135,7 @@ const cephMonitorDown = defineFault({
   name: 'CephMonitorDown',
   action: 'Start or repair the Ceph monitor(s) NAME',
   settles: [ifItRepeats],
-  mutes: [{ faults: ['CephHealthWarning'], labels: { maintenance: 'expected' } }],
+  metrics: ['rackwatch_ceph_mon_in_quorum', 'rackwatch_ceph_mon_reachable'],
   check: {
     // Monitors answer rackwatch directly, even while the data from the managers is stale.
     part: 'storage',
@@ -166,17 +146,11 @@ const cephMonitorDown = defineFault({
     file: 'ceph',
     component: 'ceph',
     severity: 'warning',
-    comment: [
-      "The cluster's own list decides: it also has monitors that are not configured, and those that answer but",
-      'cannot join the quorum. Whether rackwatch reaches a monitor only counts while the quorum is unknown.',
-    ],
-    expr: promql`
-      ${held('rackwatch_ceph_mon_in_quorum')} == 0
-      or ${held('rackwatch_ceph_mon_reachable')} == 0 unless on (${cluster}) ${held('rackwatch_ceph_mon_in_quorum')}
-    `,
     for: ['5m', 'a monitor that restarts is back within seconds'],
     labels: mutedWithMember,
     thingLabels: ['mon'],
+    otherLabels: ['member'],
+    isAboutReach: true,
     summary: 'Monitor {{ $labels.mon }} is down',
     description: template`
       The monitor {{ $labels.mon }} has been out of the quorum or unreachable for ${delay}. With three monitors, the
@@ -208,7 +182,7 @@ function findDownMonitors(ceph: Partial<CephFacts>, { ageSeconds, target }: Targ
 const cephFilesystemDown = defineFault({
   name: 'CephFilesystemDown',
   action: 'Start an MDS for NAME',
-  mutes: [{ faults: ['CephHealthError'] }, { faults: ['RedundancyBelowMinimum'], labels: { part: 'ceph_mds' } }],
+  metrics: ['rackwatch_ceph_filesystem_ranks'],
   check: {
     part: 'storage',
     needs: { source: cephFacts, collectors: ['daemons'], subject: 'the state of the file systems' },
@@ -219,9 +193,7 @@ const cephFilesystemDown = defineFault({
     file: 'ceph',
     component: 'ceph',
     severity: 'critical',
-    expr: promql`${held('rackwatch_ceph_filesystem_ranks')} == 0`,
     for: ['3m', 'a standby takes over after 15 seconds and replays its journal'],
-    keepFiringFor: ['7m', 'longer than CephHealthError, which it mutes'],
     thingLabels: ['filesystem'],
     summary: 'No MDS serves the file system {{ $labels.filesystem }}',
     description: template`
@@ -270,7 +242,6 @@ const cephManagersConflict = defineFault({
     file: 'ceph',
     component: 'ceph',
     severity: 'warning',
-    expr: fromFindings,
     for: ['10m', 'a failover takes less time'],
     labels: mutedWithMember,
     summary: '{{ $labels.name }}: managers and monitors report different states',

@@ -11,7 +11,6 @@ import type { CheckContext } from '../check.ts';
 import { defineFault, mutedWithMember } from '../definition.ts';
 import type { Fault } from '../finding.ts';
 import { ofMember } from '../finding.ts';
-import { fromFindings } from '../recordings.ts';
 import { template } from '../template.ts';
 
 /** An MDS evicts a client after five minutes of silence (`session_autoclose`). */
@@ -69,7 +68,6 @@ export const cephClientEvicted = defineFault({
     file: 'ceph',
     component: 'ceph',
     severity: 'warning',
-    expr: fromFindings,
     for: ['2m', 'a server that has failed is reported first'],
     labels: mutedWithMember,
     summary: 'Ceph has evicted a CephFS client on {{ $labels.name }}',

@@ -6,8 +6,8 @@ import { defineFault, type FaultDefinition, mutedInMaintenance } from '../defini
 import type { Fault } from '../finding.ts';
 import { serversInMaintenance } from '../members/worst-fault.ts';
 import { oneOf } from '../pattern.ts';
-import { held, recorded } from '../recordings.ts';
-import { cluster, delay, promql, template } from '../template.ts';
+import { held } from '../recordings.ts';
+import { delay, promql, template } from '../template.ts';
 import { duringAnOutage, ifFresh } from './freshness.ts';
 import { cephWrites } from './stalled.ts';
 
@@ -55,16 +55,12 @@ function inferPause(
   return [{ state: 'broken', thing, name: 'pause', text, brief, affectsAll: true, cuts: 'cephPool' }];
 }
 
-const cephOperations = recorded(
-  'rackwatch_scrapes:ceph_operations',
-  promql`sum by (${cluster}) (increase(rackwatch_ceph_pool_operations_total[5m]))`,
-);
-
 const flagSet = held('rackwatch_ceph_flag_set');
 
 const cephPaused = defineFault({
   name: 'CephPaused',
   action: 'Unpause Ceph',
+  metrics: ['rackwatch_ceph_flag_set'],
   check: {
     part: 'storage',
     lacksInput: duringAnOutage,
@@ -74,20 +70,6 @@ const cephPaused = defineFault({
     file: 'ceph',
     component: 'ceph',
     severity: 'critical',
-    comment: [
-      'After `ceph osd pause`, all clients hang, and Ceph reports a warning. Managers omit the pause flags. Without',
-      'a key for the monitors, the rule assumes a pause if Ceph raises OSDMAP_FLAGS, no reported flag explains it,',
-      'and the clients of a normally busy cluster are idle. The last condition excludes other unreported flags,',
-      'such as nosnaptrim, which stop no client. Aggregated over the flags, because a pause sets two, and over the',
-      'pools.',
-    ],
-    expr: promql`
-      max by (${cluster}) (${flagSet}{flag=~"${pausingFlags}"}) == 1
-      or max by (${cluster}) (${held('rackwatch_ceph_health_check_active')}{check="OSDMAP_FLAGS"}) == 1
-      unless on (${cluster}) (${flagSet} == 1 or ${flagSet}{flag="pauserd"})
-      and on (${cluster}) ${cephOperations} == 0
-      and on (${cluster}) quantile_over_time(0.5, sum by (${cluster}) (rate(rackwatch_ceph_pool_operations_total[5m]))[1d:5m]) > 0
-    `,
     for: ['2m', 'time to correct a mistake'],
     thingLabels: [],
     summary: 'Ceph is paused',
@@ -121,6 +103,7 @@ const findOtherFlags = ({ health }: Partial<CephFacts>, { facts, target }: Targe
 const cephFlagLeftSet = defineFault({
   name: 'CephFlagLeftSet',
   action: 'Unset the Ceph flag(s) NAME',
+  metrics: ['rackwatch_ceph_flag_set'],
   check: {
     part: 'storage',
     lacksInput: duringAnOutage,
@@ -130,11 +113,6 @@ const cephFlagLeftSet = defineFault({
     file: 'ceph',
     component: 'ceph',
     severity: 'warning',
-    comment: [
-      'CephScrubDisabled and CephPaused cover the flags that disable scrubs or pause the cluster. nosnaptrim,',
-      'notieragent and noautoscale do not prevent recovery; CephHealthWarning reports them.',
-    ],
-    expr: promql`${flagSet}{flag!~"${harmlessFlags}|${pausingFlags}"} == 1`,
     for: ['1h', 'work on an OSD takes less time'],
     labels: mutedInMaintenance,
     thingLabels: ['flag'],

@@ -126,10 +126,13 @@ function stateOfCheck(alert: HealthAlert, name: string): Fault['state'] {
   return errorsWithoutOutage.matches(name) ? 'degraded' : 'broken';
 }
 
+/** An operator raises these during a maintenance. Old managers report each warning as HEALTH_WARN. */
+export const causedByWork = oneOf('OSD(MAP)?_FLAGS', 'UPGRADE_.*', 'HEALTH_WARN');
+
 const describeHealthFault = (alert: HealthAlert, name: string) => ({
   state: stateOfCheck(alert, name),
   name,
-  labels: { check: name },
+  labels: { check: name, maintenance: causedByAbsence.matches(name) || causedByWork.matches(name) ? 'expected' : '' },
   ...(alert === 'CephWritesRefused'
     ? { text: `Ceph refuses writes (${name})`, affectsAll: true }
     : { text: `Ceph reports ${name}`, plural: 'Ceph health checks are failing' }),

@@ -1,17 +1,13 @@
 import { cephFacts } from '../../sources/ceph/facts.ts';
 import { defineFault, type FaultDefinition } from '../definition.ts';
-import { oneOf } from '../pattern.ts';
-import { held, rackwatchScrapes, readTwice, recorded, scrapedSeries } from '../recordings.ts';
-import { cluster, delay, promql, template } from '../template.ts';
+import { cluster, delay, template } from '../template.ts';
 import { duringAnOutage, ifFresh } from './freshness.ts';
-import { alwaysRefusingChecks, causedByAbsence, findHealthFaults, oldKeyChecks } from './health-checks.ts';
-import { poolQuotaBytesUsed, poolQuotaObjectsUsed } from './pools.ts';
-
-const healthCheckActive = held('rackwatch_ceph_health_check_active');
+import { findHealthFaults } from './health-checks.ts';
 
 const cephHealthError = defineFault({
   name: 'CephHealthError',
   action: 'Look up NAME with ceph health detail',
+  metrics: ['rackwatch_ceph_health_check_active', 'rackwatch_ceph_health_state'],
   check: {
     part: 'storage',
     needs: { source: cephFacts, collectors: ['health'], subject: 'the health of Ceph' },
@@ -22,15 +18,6 @@ const cephHealthError = defineFault({
     file: 'ceph',
     component: 'ceph',
     severity: 'critical',
-    comment: [
-      'One alert per health check, so that a permanent error does not hide others. Since 19.2.6 and 20.2.4, Ceph',
-      'reports old keys of clients and daemons as errors; CephHealthWarning covers them. Aggregated over `level`,',
-      'which has only one value here.',
-    ],
-    expr: promql`
-      max without (level) (${healthCheckActive}{level="error", check!~"${oldKeyChecks}"}) == 1
-      or label_replace(max without (state) (${held('rackwatch_ceph_health_state')}{state="error"}) unless on (${cluster}) ${healthCheckActive}{level="error"}, "check", "HEALTH_ERR", "", "") == 1
-    `,
     for: ['5m', 'health checks appear and disappear while daemons start'],
     thingLabels: ['check'],
     summary: 'Ceph reports the error {{ $labels.check }}',
@@ -42,34 +29,10 @@ const cephHealthError = defineFault({
   },
 });
 
-const healthWarning = recorded(
-  'rackwatch_scrapes:ceph_health_warning',
-  promql`
-    max without (level) (${healthCheckActive}{level="warn", check!~"POOL_FULL|${alwaysRefusingChecks}"})
-    or max without (level) (${healthCheckActive}{level="error", check=~"${oldKeyChecks}"})
-    or label_replace(max without (state) (${held('rackwatch_ceph_health_state')}{state="warn"}) unless on (${cluster}) ${healthCheckActive}, "check", "HEALTH_WARN", "", "")
-  `,
-);
-
-const healthWarningBefore = recorded(
-  'rackwatch_scrapes:ceph_health_warning_before',
-  promql`
-    max without (alertname, alertstate, component, explained, instance, job, maintenance, replica, severity) (ALERTS{alertname="CephHealthWarning", alertstate="firing"})
-    and on (${cluster}) (${rackwatchScrapes}) == 0
-    unless on (${cluster}) ${scrapedSeries}
-  `,
-  [
-    'Keeps CephHealthWarning firing until the next successful scrape, because its `keep_firing_for` is too short to',
-    'bridge an outage of rackwatch.',
-  ],
-);
-
-/** An operator raises these during a maintenance. Old managers report each warning as HEALTH_WARN. */
-const causedByWork = oneOf('OSD(MAP)?_FLAGS', 'UPGRADE_.*', 'HEALTH_WARN');
-
 const cephHealthWarning = defineFault({
   name: 'CephHealthWarning',
   action: 'Look up NAME with ceph health detail',
+  metrics: ['rackwatch_ceph_health_check_active', 'rackwatch_ceph_health_state'],
   check: {
     part: 'storage',
     lacksInput: duringAnOutage,
@@ -79,14 +42,9 @@ const cephHealthWarning = defineFault({
     file: 'ceph',
     component: 'ceph',
     severity: 'warning',
-    comment: [
-      'The table in the runbook describes each check, and shows whether the absence of a member explains it.',
-      'Managers before 16.2.8 only report that there is a warning, without its name.',
-    ],
-    expr: promql`label_replace(${healthWarning} or ${healthWarningBefore}, "maintenance", "expected", "check", "${causedByAbsence}|${causedByWork}") == 1`,
     for: ['15m', 'many checks end by themselves, such as a late scrub, and a daemon restarts in less time'],
-    keepFiringFor: ['1m', 'shorter than CephOsdDown and CephMonitorDown, which mute it'],
     thingLabels: ['check'],
+    otherLabels: ['maintenance'],
     summary: template`
       Ceph:
       {{- if eq $labels.check "MON_DOWN" }} a monitor is not in the quorum
@@ -159,25 +117,11 @@ const cephHealthWarning = defineFault({
   },
 });
 
-const writesRefused = recorded(
-  'rackwatch_scrapes:ceph_writes_refused',
-  promql`
-    max without (level) (${healthCheckActive}{check=~"${alwaysRefusingChecks}"}) == 1
-    or max without (level) (${healthCheckActive}{check="POOL_FULL"}) == 1
-    unless on (${cluster}) (${healthCheckActive}{check="OSD_FULL"} unless on (${cluster}) (${poolQuotaBytesUsed} >= 1 or ${poolQuotaObjectsUsed} >= 1))
-  `,
-  [
-    'Ceph reports most of these as warnings, but clients that write hang or get an error. A full OSD also raises',
-    'POOL_FULL for its pools. While an OSD is full, POOL_FULL therefore only counts if a pool has reached its',
-    'quota. Aggregated over `level`, because these checks stop writes whether they are warnings or errors.',
-  ],
-);
-
 const cephWritesRefused = defineFault({
   name: 'CephWritesRefused',
   action: 'Find out with ceph health detail what is full or read-only',
   explains: 'CephHealthError',
-  mutes: [{ faults: ['CephHealthError'] }],
+  metrics: ['rackwatch_ceph_health_check_active'],
   check: {
     part: 'storage',
     lacksInput: duringAnOutage,
@@ -187,15 +131,13 @@ const cephWritesRefused = defineFault({
     file: 'ceph',
     component: 'ceph',
     severity: 'critical',
-    expr: readTwice(writesRefused),
     for: ['1m', 'none of these faults ends by itself'],
-    keepFiringFor: ['7m', 'longer than CephHealthError, which it mutes'],
     thingLabels: ['check'],
     summary: template`
       Ceph refuses writes:
       {{ if eq $labels.check "OSD_FULL" }}an OSD is full
       {{- else if eq $labels.check "MDS_READ_ONLY" }}a file system is read-only
-      {{- else if printf "${poolQuotaBytesUsed}{${cluster}=%q} >= 0.9 or ${poolQuotaObjectsUsed}{${cluster}=%q} >= 0.9" $labels.${cluster} $labels.${cluster} | query }}a
+      {{- else if printf "rackwatch_alert{alert='CephPoolNearQuota', ${cluster}=%q}" $labels.${cluster} | query }}a
       pool has reached its quota
       {{- else }}a pool is full{{ end }}
     `,

@@ -6,7 +6,7 @@ import type { TargetInput } from '../check.ts';
 import { defineFault, type FaultDefinition } from '../definition.ts';
 import { type Fault, plural } from '../finding.ts';
 import { amountLimit, inWords } from '../limit.ts';
-import { held, heldAs, recorded } from '../recordings.ts';
+import { heldAs, recorded } from '../recordings.ts';
 import { cluster, delay, promql, template } from '../template.ts';
 import { listAffectedPools } from './affected-clients.ts';
 import { duringAnOutage, ifFresh } from './freshness.ts';
@@ -17,7 +17,7 @@ const cephSlowOps = defineFault({
   name: 'CephSlowOps',
   action: 'Check the disk and the network of NAME',
   stableText: 'NAME has slow operations',
-  mutes: [{ faults: ['CephHealthWarning'], labels: { check: 'SLOW_OPS' } }],
+  metrics: ['rackwatch_ceph_daemon_slow_ops'],
   check: {
     part: 'storage',
     lacksInput: duringAnOutage,
@@ -27,10 +27,9 @@ const cephSlowOps = defineFault({
     file: 'ceph',
     component: 'ceph',
     severity: 'warning',
-    comment: ['A daemon reports an operation as slow after 30 s. With a failing disk, slow operations persist.'],
-    expr: promql`${held('rackwatch_ceph_daemon_slow_ops')} > 0`,
     for: ['5m', 'peering after a reboot slows some operations down for a minute'],
     thingLabels: ['daemon'],
+    otherLabels: ['member'],
     summary: '{{ $labels.daemon }} on {{ $labels.member }} has {{ $value }} slow operations',
     description: template`
       {{ $labels.daemon }} has reported slow operations for ${delay} ({{ $value }} now), which take over 30 s. Disks of
@@ -59,6 +58,7 @@ function findSlowOps({ health, osds = [], pools = [] }: Partial<CephFacts>, { fa
       return {
         ...identity,
         labels: { daemon },
+        value: count,
         state: 'degraded',
         possibleCauses: [thingId('ceph', target, 'writes')],
         plural: 'Ceph daemons have slow operations',

@@ -1,9 +1,16 @@
 import { isOsdUp } from '../../model/ceph-layout.ts';
 import { drivesOfDaemon, nameWithBay } from '../../model/drives/drives.ts';
+import { currentList } from '../../model/known-list.ts';
 import { thingId } from '../../model/things.ts';
 import { type CephFacts, type CephOsdFacts, cephFacts } from '../../sources/ceph/facts.ts';
 import type { Find, TargetInput } from '../check.ts';
-import { defineFault, type FaultDefinition, findingsOfChecks, mutedWithMember } from '../definition.ts';
+import {
+  defineFault,
+  type FaultDefinition,
+  findingsOfChecks,
+  mutedWithMember,
+  type SelectFindings,
+} from '../definition.ts';
 import type { Fault } from '../finding.ts';
 import { flappingCheck } from '../flapping.ts';
 import { eachDrive, serialAndBay } from '../hardware/drive-texts.ts';
@@ -11,13 +18,12 @@ import { driveCausesOf } from '../hardware/drives.ts';
 import { amountLimit, ratioLimit } from '../limit.ts';
 import { previousCauseOf } from '../members/earlier-faults.ts';
 import { serversInMaintenance } from '../members/worst-fault.ts';
-import { held, heldAs } from '../recordings.ts';
-import { cluster, delay, type Limits, promql, template } from '../template.ts';
+import { delay, type Limits, template } from '../template.ts';
 import { duringAnOutage, ifFresh } from './freshness.ts';
 import { findPlannedOsds, identifyOsd } from './osd-work.ts';
 
 /** `text` is the part of the message after the name of the OSD. */
-type OsdFault = Pick<Fault, 'state' | 'text' | 'plural' | 'isOutOfService' | 'dependsOn' | 'possibleCauses'>;
+type OsdFault = Pick<Fault, 'state' | 'text' | 'value' | 'plural' | 'isOutOfService' | 'dependsOn' | 'possibleCauses'>;
 
 const forEachOsd = (
   findFault: (osd: CephOsdFacts, ceph: Partial<CephFacts>, input: TargetInput) => OsdFault | undefined,
@@ -31,10 +37,17 @@ const forEachOsd = (
     }),
   );
 
+/** The check also reports the steps of a replacement in which the OSD runs, or does not exist. */
+const downOsds: SelectFindings = (findings, { facts }) => {
+  const isDown = (thing: string) =>
+    currentList(facts, cephFacts, 'osds').some(({ id, up }) => up === false && thingId('osd', id) === thing);
+  return findings.filter(({ check, planned, thing }) => check === 'CephOsdDown' && (!planned || isDown(thing)));
+};
+
 const cephOsdDown = defineFault({
   name: 'CephOsdDown',
   action: 'Start or replace NAME',
-  mutes: [{ faults: ['CephHealthWarning'], labels: { maintenance: 'expected' } }],
+  metrics: ['rackwatch_ceph_osd_up'],
   check: {
     part: 'storage',
     needs: { source: cephFacts, collectors: ['osds'], subject: 'the state of the OSDs' },
@@ -49,11 +62,11 @@ const cephOsdDown = defineFault({
     file: 'ceph',
     component: 'ceph',
     severity: 'warning',
-    comment: ['An OSD that was destroyed or has never started has no member and device class.'],
-    expr: promql`${held('rackwatch_ceph_osd_up')} == 0`,
     for: ['5m', 'an OSD restarts within one or two minutes'],
     labels: mutedWithMember,
     thingLabels: ['osd'],
+    otherLabels: ['member', 'device_class'],
+    firesFor: downOsds,
     summary: template`OSD {{ $labels.osd }}{{ with $labels.device_class }} ({{ . }}){{ end }}{{ with $labels.member }} on {{ . }}{{ end }} is down${eachDrive("daemons=~'(.*,)?osd[.]%s(,.*)?'", '$labels.osd', { count: 3 })}, drive ${serialAndBay()}{{ end }}`,
     description: template`
       OSD {{ $labels.osd }}{{ with $labels.member }} on {{ . }}{{ end }} has been down for ${delay}. After ten minutes,
@@ -87,11 +100,6 @@ function hasFailedAlone({ id, member }: CephOsdFacts, { osds = [] }: Partial<Cep
 
 const flappingChanges = amountLimit(4, 'Number of times that an OSD goes down or returns within half an hour.');
 
-const osdUpChanges30m = heldAs(
-  'ceph_osd_up_changes30m',
-  'changes(rackwatch_ceph_osd_up[30m]) and rackwatch_ceph_osd_up',
-);
-
 const cephOsdFlapping = defineFault({
   name: 'CephOsdFlapping',
   action: 'Check the disk and the log of NAME',
@@ -99,6 +107,7 @@ const cephOsdFlapping = defineFault({
   explains: 'CephOsdDown',
   subject: 'flapping OSDs',
   limit: flappingChanges,
+  metrics: ['rackwatch_ceph_osd_up'],
   check: flappingCheck({
     part: 'storage',
     metric: 'rackwatch_ceph_osd_up',
@@ -120,14 +129,9 @@ const cephOsdFlapping = defineFault({
     file: 'ceph',
     component: 'ceph',
     severity: 'warning',
-    comment: [
-      'A reboot or an upgrade stops an OSD once, not twice in half an hour. Each time that the OSD stops, Ceph',
-      'starts to move its data.',
-    ],
-    expr: promql`${osdUpChanges30m} >= ${flappingChanges}`,
     for: ['1m', 'the range of the query already delays the alert'],
-    keepFiringFor: ['15m', 'an OSD that has been up for a while may still be unstable'],
     thingLabels: ['osd'],
+    otherLabels: ['member', 'device_class'],
     reports: findingsOfChecks('CephOsdDown'),
     summary: 'OSD {{ $labels.osd }} on {{ $labels.member }} repeatedly goes down and returns',
     description: template`
@@ -159,15 +163,13 @@ export const osdLimits = ({ fullRatios: { full = 1, nearfull = 1 } = {} }: Parti
   full: Math.min(limits.of(osdFull), full - FULL_MARGIN),
 });
 
-const osdUsedRatio = held('rackwatch_ceph_osd_used_ratio');
-
 const cephOsdFull = defineFault({
   name: 'CephOsdFull',
   action: 'Make room on NAME',
   stableText: 'NAME is full',
   explains: 'CephOsdNearlyFull',
-  mutes: [{ faults: ['CephOsdNearlyFull'], equal: ['osd'] }],
   limit: osdFull,
+  metrics: ['rackwatch_ceph_osd_used_ratio'],
   check: {
     part: 'storage',
     lacksInput: duringAnOutage,
@@ -177,14 +179,9 @@ const cephOsdFull = defineFault({
     file: 'ceph',
     component: 'ceph',
     severity: 'critical',
-    comment: ['Aggregated like in CephOsdNearlyFull.'],
-    expr: promql`
-      ${osdUsedRatio} > ${osdFull}
-      or ${osdUsedRatio} > on (${cluster}) group_left () (max by (${cluster}) (${held('rackwatch_ceph_full_ratio')}{threshold="full"}) - ${FULL_MARGIN})
-    `,
     for: ['5m', 'short, because the remaining space can run out within minutes'],
-    keepFiringFor: ['7m', 'longer than CephOsdNearlyFull, which it mutes'],
     thingLabels: ['osd'],
+    otherLabels: ['member', 'device_class'],
     summary: 'OSD {{ $labels.osd }} on {{ $labels.member }} is {{ $value | humanizePercentage }} full',
     description: template`
       OSD {{ $labels.osd }} ({{ $labels.device_class }}) on {{ $labels.member }} is {{ $value | humanizePercentage }}
@@ -203,7 +200,7 @@ function describeOsdUsage(osd: CephOsdFacts, limit: number, plural: string): Osd
   const ratio = usedRatio(osd);
   if (ratio <= limit) return undefined;
   const text = `is ${Math.floor(ratio * 100)} % full`;
-  return { state: 'degraded', text, plural };
+  return { state: 'degraded', text, plural, value: ratio };
 }
 
 const cephOsdNearlyFull = defineFault({
@@ -211,6 +208,7 @@ const cephOsdNearlyFull = defineFault({
   action: 'Make room on NAME',
   stableText: 'NAME is nearly full',
   limit: osdNearlyFull,
+  metrics: ['rackwatch_ceph_osd_used_ratio'],
   check: {
     part: 'storage',
     lacksInput: duringAnOutage,
@@ -222,17 +220,9 @@ const cephOsdNearlyFull = defineFault({
     file: 'ceph',
     component: 'ceph',
     severity: 'warning',
-    comment: [
-      'Ceph does not move data to an OSD above 0.9 (backfillfull), and stops all writes at 0.95 (full). One full',
-      'OSD stops its pools. If Ceph reports lower ratios, the rule uses them. Aggregated over all labels of the',
-      'ratios, because they apply to the whole cluster, and two rackwatch replicas may label them differently.',
-    ],
-    expr: promql`
-      ${osdUsedRatio} > ${osdNearlyFull}
-      or ${osdUsedRatio} > on (${cluster}) group_left () max by (${cluster}) (${held('rackwatch_ceph_full_ratio')}{threshold="nearfull"})
-    `,
     for: ['15m', 'recovery temporarily fills OSDs'],
     thingLabels: ['osd'],
+    otherLabels: ['member', 'device_class'],
     summary: 'OSD {{ $labels.osd }} on {{ $labels.member }} is {{ $value | humanizePercentage }} full',
     description: template`
       OSD {{ $labels.osd }} ({{ $labels.device_class }}) on {{ $labels.member }} is {{ $value | humanizePercentage }}

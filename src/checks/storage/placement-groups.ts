@@ -8,11 +8,9 @@ import { type CephFacts, cephFacts } from '../../sources/ceph/facts.ts';
 import type { TargetInput } from '../check.ts';
 import { defineFault, type FaultDefinition } from '../definition.ts';
 import { type Fault, plural } from '../finding.ts';
-import { held, heldAs, heldFindings, recorded } from '../recordings.ts';
 import { afterAChange, ifItIsStuck } from '../settling.ts';
-import { cluster, delay, promql, template } from '../template.ts';
+import { cluster, delay, template } from '../template.ts';
 import { listAffectedClients, listAffectedPools } from './affected-clients.ts';
-import { monitorsReachable } from './daemons.ts';
 import { duringAnOutage, ifFresh } from './freshness.ts';
 import { forEachPool, namesOf } from './pools.ts';
 
@@ -20,7 +18,7 @@ const cephObjectsUnfound = defineFault({
   name: 'CephObjectsUnfound',
   action: 'Start all OSDs that have run recently',
   stableText: 'Ceph cannot find some objects',
-  mutes: [{ faults: ['CephHealthError'] }],
+  metrics: ['rackwatch_ceph_objects_unfound'],
   check: {
     part: 'storage',
     lacksInput: duringAnOutage,
@@ -30,6 +28,7 @@ const cephObjectsUnfound = defineFault({
             {
               state: 'broken',
               thing: thingOf('ceph', target, 'unfound'),
+              value: health.unfoundObjects,
               name: 'Ceph',
               text: `Ceph cannot find ${plural(health.unfoundObjects, 'object')}`,
             },
@@ -41,9 +40,7 @@ const cephObjectsUnfound = defineFault({
     file: 'ceph',
     component: 'ceph',
     severity: 'critical',
-    expr: promql`${held('rackwatch_ceph_objects_unfound')} > 0`,
     for: ['5m', 'Ceph searches for copies while an OSD starts'],
-    keepFiringFor: ['7m', 'longer than CephHealthError, which it mutes'],
     thingLabels: [],
     summary: 'Ceph cannot find {{ $value }} objects',
     description: template`
@@ -53,26 +50,6 @@ const cephObjectsUnfound = defineFault({
     dashboard: ['rackwatch-storage', 'Objects'],
   },
 });
-
-const pgsInactive = heldAs(
-  'ceph_pgs_inactive',
-  'rackwatch_ceph_pgs - ignoring (state) rackwatch_ceph_pgs_state{state="active"} or rackwatch_ceph_pgs unless ignoring (state) rackwatch_ceph_pgs_state{state="active"}',
-  [
-    'Inactive placement groups of all pools, as counted by the monitors. A state without placement groups has no',
-    'series.',
-  ],
-);
-
-const poolPgsState = held('rackwatch_ceph_pool_pgs_state');
-
-const pgsInactiveBefore = recorded(
-  'rackwatch_scrapes:ceph_pgs_inactive_before',
-  promql`
-    max by (${cluster}, pool) (ALERTS{alertname="CephPgsInactive"})
-    and on (${cluster}) ${monitorsReachable}
-    unless on (${cluster}) (${poolPgsState}{state="active"} or ${held('rackwatch_ceph_data_fresh')} == 1 unless on (${cluster}) ${pgsInactive} > 0)
-  `,
-);
 
 /** Ceph itself calls a placement group stuck after this time (`mon_pg_stuck_threshold`). */
 const PEERING_SECONDS = 60;
@@ -97,7 +74,7 @@ const cephPgsInactive = defineFault({
   action: 'Start the OSDs that are down',
   stableText: 'NAME does not serve all data',
   settles: [ifItIsStuck(PEERING_SECONDS), afterAChange],
-  mutes: [{ faults: ['CephHealthError'] }],
+  metrics: ['rackwatch_ceph_pool_pgs', 'rackwatch_ceph_pgs'],
   check: {
     part: 'storage',
     needs: { source: cephFacts, collectors: ['pools'], subject: 'the state of the pools' },
@@ -108,22 +85,7 @@ const cephPgsInactive = defineFault({
     file: 'ceph',
     component: 'ceph',
     severity: 'critical',
-    comment: [
-      'Inactive placement groups can block the managers, and with them these metrics: since Ceph 20.2, a manager',
-      'waits for the list of images of each RBD pool. The alert therefore keeps the last known state of a pool',
-      'until a manager or the monitors report a newer one. The state from the monitors is in the finding',
-      'CephPgsInactive, whose label `thing` names the pool. Aggregated over the other labels of the finding. A',
-      'placement group without any remaining OSD keeps its last state and is stale.',
-    ],
-    expr: promql`
-      max without (check, member, thing, name) (label_replace(${heldFindings}{check="CephPgsInactive"}, "pool", "$1", "thing", "cephpool[.](.+)"))
-      or ${held('rackwatch_ceph_pool_pgs')} - max without (state) (${poolPgsState}{state="active"}) > 0
-      or max without (state) (${poolPgsState}{state="stale"}) > 0
-      or on (${cluster}, pool) ${pgsInactiveBefore}
-      or on (${cluster}) ${pgsInactive} > 0
-    `,
     for: ['5m', 'placement groups peer for seconds when an OSD stops or starts; a new pool takes a minute'],
-    keepFiringFor: ['7m', 'longer than CephHealthError, which it mutes'],
     thingLabels: ['pool'],
     summary:
       '{{ if $labels.pool }}Pool {{ $labels.pool }}{{ else }}Ceph{{ end }} has placement groups that serve no data',
@@ -199,6 +161,7 @@ const cephPgsInconsistent = defineFault({
   name: 'CephPgsInconsistent',
   action: 'Repair the placement groups of NAME',
   stableText: 'copies differ in NAME',
+  metrics: ['rackwatch_ceph_pool_pgs_state'],
   check: {
     part: 'storage',
     lacksInput: duringAnOutage,
@@ -207,6 +170,7 @@ const cephPgsInconsistent = defineFault({
         ? {
             state: 'degraded',
             plural: 'pools have inconsistent copies',
+            value: inconsistentPgs,
             text: `copies differ in ${plural(inconsistentPgs, 'placement group')} of ${name}`,
           }
         : undefined,
@@ -216,7 +180,6 @@ const cephPgsInconsistent = defineFault({
     file: 'ceph',
     component: 'ceph',
     severity: 'warning',
-    expr: promql`max without (state) (${poolPgsState}{state="inconsistent"}) > 0`,
     for: ['15m', 'a repair may already be running'],
     thingLabels: ['pool'],
     summary: 'Pool {{ $labels.pool }}: copies differ in {{ $value }} placement groups',

@@ -4,10 +4,11 @@ import type { Find, TargetInput } from '../check.ts';
 import { defineFault, type FaultDefinition } from '../definition.ts';
 import type { Fault } from '../finding.ts';
 import { amountLimit, inPercent, inWords, ratioLimit } from '../limit.ts';
-import { held, heldAs } from '../recordings.ts';
+import { fromHistory, held } from '../recordings.ts';
 import { promql, template } from '../template.ts';
 import { duringAnOutage, ifFresh } from './freshness.ts';
 
+/** Ceph itself does not warn before the quota, because `mon_pool_quota_warn_threshold` is 0. */
 const nearQuota = ratioLimit(0.9, 'Used part of the quota of a Ceph pool, as a ratio.');
 
 type PoolFault = Omit<Fault, 'thing' | 'name'>;
@@ -22,21 +23,12 @@ export const forEachPool = (findFault: (pool: CephPoolFacts, input: TargetInput)
     }),
   );
 
-export const poolQuotaBytesUsed = heldAs(
-  'ceph_pool_quota_bytes_used',
-  'rackwatch_ceph_pool_stored_bytes / rackwatch_ceph_pool_quota_bytes',
-);
-
-export const poolQuotaObjectsUsed = heldAs(
-  'ceph_pool_quota_objects_used',
-  'rackwatch_ceph_pool_objects / rackwatch_ceph_pool_quota_objects',
-);
-
 const cephPoolNearQuota = defineFault({
   name: 'CephPoolNearQuota',
   action: 'Raise the quota of the pool(s) NAME, or delete data',
   stableText: 'the pool NAME is near its quota',
   limit: nearQuota,
+  metrics: ['rackwatch_ceph_pool_stored_bytes'],
   check: {
     part: 'storage',
     lacksInput: duringAnOutage,
@@ -45,6 +37,7 @@ const cephPoolNearQuota = defineFault({
         ? {
             state: 'degraded',
             plural: 'pools are close to their quotas',
+            value: usedQuota,
             text: `the pool ${name} has used ${Math.floor(usedQuota * 100)} % of its quota`,
             possibleCauses: usedQuota >= 1 ? [thingId('ceph', target, 'POOL_FULL')] : [],
           }
@@ -55,11 +48,6 @@ const cephPoolNearQuota = defineFault({
     file: 'ceph',
     component: 'ceph',
     severity: 'warning',
-    comment: [
-      'Ceph does not warn before a quota is reached, because mon_pool_quota_warn_threshold is 0. At the quota,',
-      'clients that write hang.',
-    ],
-    expr: promql`${poolQuotaBytesUsed} >= ${nearQuota} or ${poolQuotaObjectsUsed} >= ${nearQuota}`,
     for: ['5m', 'ignores a large file that is soon deleted'],
     thingLabels: ['pool'],
     summary: 'Pool {{ $labels.pool }} has used {{ $value | humanizePercentage }} of its quota',
@@ -80,6 +68,16 @@ const minUsed = ratioLimit(0.5, 'Used space of a Ceph pool below which its growt
 
 const poolUsedRatio = held('rackwatch_ceph_pool_used_ratio');
 
+const predictedRatio = fromHistory(
+  'pool:rackwatch_ceph_pool_used_ratio:predicted',
+  promql`predict_linear(max without (instance, replica, job) (rackwatch_ceph_pool_used_ratio)[3d:10m], ${predictedDays} * 86400)`,
+);
+
+const lowestRatio = fromHistory(
+  'pool:rackwatch_ceph_pool_used_ratio:min26h',
+  'min without (instance, replica, job) (min_over_time(rackwatch_ceph_pool_used_ratio[26h]))',
+);
+
 const cephPoolFillingUp = defineFault({
   name: 'CephPoolFillingUp',
   subject: 'Ceph pools that fill up',
@@ -97,8 +95,8 @@ const cephPoolFillingUp = defineFault({
     ],
     expr: promql`
       ${poolUsedRatio} > ${minUsed}
-      and predict_linear(max without (instance, replica, job) (rackwatch_ceph_pool_used_ratio)[3d:10m], ${predictedDays} * 86400) > ${maxPredicted}
-      and ${poolUsedRatio} + ${predictedDays} * (${poolUsedRatio} - min without (instance, replica, job) (min_over_time(rackwatch_ceph_pool_used_ratio[26h]))) > ${maxPredicted}
+      and ${predictedRatio} > ${maxPredicted}
+      and ${poolUsedRatio} + ${predictedDays} * (${poolUsedRatio} - ${lowestRatio}) > ${maxPredicted}
     `,
     for: ['2d', 'a single import meets the condition while it runs and for 26 more hours'],
     summary: template`Pool {{ $labels.pool }} will be full within ${inWords(predictedDays, 'day')}`,

@@ -7,7 +7,6 @@ import { type Counter, countsOf } from '../counts.ts';
 import { defineFault, type FaultDefinition } from '../definition.ts';
 import { type Fault, plural } from '../finding.ts';
 import { amountLimit } from '../limit.ts';
-import { fromFindings } from '../recordings.ts';
 import { ifItLasts } from '../settling.ts';
 import { template } from '../template.ts';
 import { evenIfStale } from './freshness.ts';
@@ -35,7 +34,6 @@ const cephWritesStalled = defineFault({
     file: 'ceph',
     component: 'ceph',
     severity: 'critical',
-    expr: fromFindings,
     for: ['3m', 'peering after a reboot blocks some operations for a minute'],
     summary: 'Ceph does not complete writes',
     description: template`

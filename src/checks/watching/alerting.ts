@@ -1,6 +1,6 @@
 import { withPrometheus } from '../applies.ts';
 import { defineFault, type FaultDefinition } from '../definition.ts';
-import { heldPerInstance } from '../recordings.ts';
+import { recorded } from '../recordings.ts';
 import { cluster, delay, promql, template } from '../template.ts';
 import { alertmanagerNotificationsFailing, watchdog } from './delivery.ts';
 import { alertingInterrupted } from './interruptions.ts';
@@ -49,9 +49,9 @@ const prometheusAlertsDropped = defineFault({
   },
 });
 
-const alertingConfigLastReloadSuccessful = heldPerInstance(
+const alertingConfigLastReloadSuccessful = recorded(
   'instance:alerting_config_last_reload_successful:newest',
-  'prometheus_config_last_reload_successful or alertmanager_config_last_reload_successful',
+  'last_over_time(prometheus_config_last_reload_successful[4m]) or last_over_time(alertmanager_config_last_reload_successful[4m])',
 );
 
 const alertingReloadFailed = defineFault({
@@ -74,9 +74,9 @@ const alertingReloadFailed = defineFault({
   },
 });
 
-const alertmanagerClusterMembers = heldPerInstance(
+const alertmanagerClusterMembers = recorded(
   'instance:alertmanager_cluster_members:newest',
-  'alertmanager_cluster_members',
+  'last_over_time(alertmanager_cluster_members[4m])',
 );
 
 const alertmanagerMeshBroken = defineFault({

@@ -1,16 +1,5 @@
-import type { FaultName } from '../../engine/fault-names.ts';
 import type { SelectFindings } from '../definition.ts';
 import { cluster, template } from '../template.ts';
-
-/**
- * Critical alerts that would fire before the alert of a total outage can mute them, each with the check that finds its
- * fault. They do not fire while the outage explains that finding.
- */
-export const fasterAlerts = new Map<FaultName, FaultName>([
-  ['CephQuorumLost', 'CephQuorumLost'],
-  ['DnsServiceDown', 'DnsServiceDown'],
-  ['OvnDatabaseNoQuorum', 'OvnSilent'],
-]);
 
 /** Only rackwatch's diagnosis has the names of the servers. */
 export const namingServers = (otherwise: string) =>

@@ -1,18 +1,25 @@
-import { thingOf } from '../../model/things.ts';
+import type { FactsView } from '../../engine/insight.ts';
+import { currentList } from '../../model/known-list.ts';
+import { thingId, thingOf } from '../../model/things.ts';
 import { bmcFacts } from '../../sources/bmc/facts.ts';
+import { lxdFacts } from '../../sources/lxd/facts.ts';
+import { ovnFacts } from '../../sources/ovn/facts.ts';
 import { systemOf, type WatchedTarget } from '../check.ts';
 import { defineFault, type FaultDefinition, mutedInMaintenance } from '../definition.ts';
 import type { Fault } from '../finding.ts';
 import { ratioLimit } from '../limit.ts';
+import { poolFields } from '../members/pools.ts';
+import { listServersWithoutQuorum } from '../network/ovn-databases.ts';
 import { held, heldAs } from '../recordings.ts';
 import { afterAChange, ifItIsStuck, ifItRepeats, onlyFor } from '../settling.ts';
-import { cluster, delay, promql, template } from '../template.ts';
+import { delay, promql, template } from '../template.ts';
 import { overloadOf } from './overload.ts';
 
 /** A check that needs a failed collector reports `unknown` itself. */
 const describeFailedCollectors = (
   { ageSeconds, denied, failed, keptAgesMs, partial, profile, refused, source, target, timedOut }: WatchedTarget,
   possibleCauses: readonly string[],
+  facts: FactsView,
 ): readonly Fault[] =>
   [...failed, ...partial].map((collector) => ({
     // A check that needs a refused collector reports `unknown` itself. A BMC that refuses a part must not look healthy.
@@ -25,10 +32,25 @@ const describeFailedCollectors = (
     title: `${collector} of ${systemOf({ profile, source, target })}`,
     text: `${systemOf({ profile, source, target })}: the collector "${collector}" failed`,
     plural: 'collectors failed',
+    dependsOn: listReadThings({ source, target, collector }, facts),
     ...describeKept(keptAgesMs?.get(collector)),
     ...(timedOut.includes(collector) && { timeout: { ageSeconds } }),
     ...(possibleCauses.length > 0 && !refused.includes(collector) && { possibleCauses }),
   }));
+
+/** The things without which a collector cannot read. */
+function listReadThings(
+  { collector, source, target }: Record<'source' | 'target' | 'collector', string>,
+  facts: FactsView,
+): readonly string[] {
+  if (source === 'frr')
+    return [
+      thingId('daemon', target, ['neighbors', 'prefixes', 'rpki'].includes(collector) ? 'bgpd' : `${collector}d`),
+    ];
+  if (source === 'ovn' && target === 'ovn') return listServersWithoutQuorum(currentList(facts, ovnFacts, 'databases'));
+  const pools = collector.endsWith('-storage') ? currentList(facts, lxdFacts, 'failedPools') : [];
+  return pools.filter(({ member = 'cluster' }) => member === target).map((pool) => poolFields(pool).thing.id);
+}
 
 const describeKept = (ageMs: number | undefined): Pick<Fault, 'details'> =>
   ageMs === undefined
@@ -46,20 +68,17 @@ const rackwatchCollectorFailing = defineFault({
   ],
   check: {
     part: 'watching',
-    find: ({ targets }) =>
-      targets.filter(({ up }) => up).flatMap((target) => describeFailedCollectors(target, overloadOf(target))),
+    find: ({ facts, targets }) =>
+      targets.filter(({ up }) => up).flatMap((target) => describeFailedCollectors(target, overloadOf(target), facts)),
   },
   alert: {
     file: 'rackwatch',
     component: 'rackwatch',
     severity: 'warning',
-    expr: promql`
-      ${held('rackwatch_collector_success')} == 0
-      and on (${cluster}, source, target) ${held('rackwatch_target_up')} == 1
-    `,
     for: ['10m', 'LXD and Ceph are "busy" for minutes while a member leaves or returns'],
     labels: mutedInMaintenance,
     thingLabels: ['source', 'target', 'collector'],
+    isAboutReach: true,
     summary:
       'Collector {{ $labels.source }}/{{ $labels.collector }} fails{{ if ne $labels.target "cluster" }} on {{ $labels.target }}{{ end }}',
     description: template`

@@ -1,16 +1,16 @@
 import { withPrometheus } from '../applies.ts';
 import { defineFault } from '../definition.ts';
 import { countLimit, ratioLimit } from '../limit.ts';
-import { heldPerInstance, recorded } from '../recordings.ts';
+import { recorded } from '../recordings.ts';
 import { cluster, promql, type Text, template } from '../template.ts';
 
 const maxFailedRatio = ratioLimit(0.5, 'Failed notifications of a receiver within 15 minutes, as a ratio.');
 
 const maxFailedCount = countLimit(1.5, 'Number of these failures up to which they are ignored.');
 
-const alertmanagerNotificationsFailedIncrease15m = heldPerInstance(
+const alertmanagerNotificationsFailedIncrease15m = recorded(
   'instance:alertmanager_notifications_failed:increase15m',
-  'increase(alertmanager_notifications_failed_total[15m]) and alertmanager_notifications_failed_total',
+  'increase(alertmanager_notifications_failed_total[15m]) and last_over_time(alertmanager_notifications_failed_total[4m])',
 );
 
 const perReceiver = (series: Text) => promql`sum by (${cluster}, integration, receiver_name) (${series})`;
@@ -96,6 +96,7 @@ export function whileAnyWorks(receivers: readonly string[]): string {
 
 export const watchdog = defineFault({
   name: 'Watchdog',
+  isRequiredBecause: 'it proves that alerts arrive',
   applies: withPrometheus,
   alert: {
     file: 'rackwatch',

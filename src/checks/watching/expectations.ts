@@ -14,9 +14,8 @@ import { defineFault, type FaultDefinition, mutedWithMember } from '../definitio
 import { type Fault, ofMember } from '../finding.ts';
 import { driveInFull, eachDrive } from '../hardware/drive-texts.ts';
 import { describeStackMember } from '../network/stacks.ts';
-import { held } from '../recordings.ts';
 import { afterAChange, onlyFor } from '../settling.ts';
-import { delay, promql, template } from '../template.ts';
+import { delay, template } from '../template.ts';
 import { partsOfSource } from './targets.ts';
 import type { Causes } from './unreachable.ts';
 
@@ -44,14 +43,10 @@ const expectedMissing = defineFault({
     file: 'rackwatch',
     component: 'rackwatch',
     severity: 'warning',
-    comment: [
-      'Things that depend on a missing thing get no alert of their own. Discovered targets, such as DNS servers,',
-      'are missing while an evacuation has stopped their instances, so they get the label `maintenance: expected`.',
-    ],
-    expr: promql`label_replace(${held('rackwatch_expected_missing')}, "maintenance", "expected", "kind", "target") == 1`,
     for: ['15m', 'longer than any restart'],
     labels: mutedWithMember,
     thingLabels: ['source', 'target', 'kind', 'name'],
+    otherLabels: ['member', 'maintenance'],
     summary: template`${eachDrive('target=%q, name=%q', '$labels.target $labels.name', { metric: 'rackwatch_expected_missing_drive_info' })}Drive ${driveInFull('$labels.name')}{{ else }}{{ $labels.source }}{{ with $labels.target }}{{ if ne . "cluster" }} {{ . }}{{ end }}{{ end }}: the {{ $labels.kind }} {{ $labels.name }}{{ end }} is missing`,
     description: template`
       The {{ $labels.kind }} {{ $labels.name }} existed before, or is expected by the configuration, but
@@ -76,7 +71,8 @@ function describeMissing(missing: KnownThing, part: ClusterPart | undefined): Fa
   return {
     state: 'degraded',
     thing: missingThing(missing),
-    labels: { source: missing.source, target, kind, name },
+    // Discovered targets, such as DNS servers, are missing while an evacuation has stopped their instances.
+    labels: { source: missing.source, target, kind, name, maintenance: kind === 'target' ? 'expected' : '' },
     name: fullName,
     title,
     text: `the ${noun} ${network ? 'of ' : ''}${title} is gone`,

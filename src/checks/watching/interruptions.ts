@@ -4,7 +4,6 @@ import type { CheckContext } from '../check.ts';
 import { defineFault } from '../definition.ts';
 import type { Fault } from '../finding.ts';
 import { awaitedIf } from '../missing-input.ts';
-import { fromFindings } from '../recordings.ts';
 import { delay, template } from '../template.ts';
 
 const faultOf = (name: string, problem: string, hint: string): Fault => ({
@@ -73,7 +72,6 @@ export const alertingInterrupted = defineFault({
     comment: [
       'Arrives after the repair, or through a second Alertmanager. If the scrapes stop, rackwatch posts it itself.',
     ],
-    expr: fromFindings,
     for: ['10m', 'longer than an upgrade of Prometheus or Alertmanager'],
     summary: 'Alerts may be lost at {{ $labels.name }}',
     description: template`

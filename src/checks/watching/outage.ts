@@ -1,15 +1,12 @@
-import { defineFault, mutesByLabels } from '../definition.ts';
-import { perFile, recorded } from '../recordings.ts';
+import { defineFault } from '../definition.ts';
+import { onProcess, perFile, RANK, recorded } from '../recordings.ts';
 import { cluster, promql, type Text, template } from '../template.ts';
 
 /* The rules that carry the outages of src/verdict/outages to Alertmanager. They judge nothing. */
 
-const RANK = 'rackwatch_replica_rank';
 const SPEAKER = 'instance:rackwatch_replica_rank:speaker';
 const ANNOUNCED = 'outage:rackwatch_outage_info:announced';
 const TEXTS = 'check, title, action, hint, affected, since, until';
-
-const onProcess = promql`on (${cluster}, job, instance)`;
 
 const best = recorded(
   'instance:rackwatch_replica_rank:best',
@@ -32,13 +29,15 @@ const speaker = recorded(
 const ofSpeaker = (name: string, expr: Text, source: Text, comment: readonly string[]) =>
   recorded(name, promql`(${expr}\nor ${name} unless ${onProcess} ${RANK} > 0) and ${onProcess} ${source}`, comment);
 
-/** Only rackwatch.yml records the speaker. Without that file there is no `Outage`, and no alert is explained. */
+/** Only rackwatch.yml records the speaker. Without that file there is no `Outage`, which then explains no alert. */
+export const speakers = perFile((file) => promql`${file === 'rackwatch' ? speaker : SPEAKER}`);
+
 export const explainedAlerts = perFile((file) =>
   ofSpeaker(
     `${file}:rackwatch_alert_explained_info:speaker`,
     `rackwatch_alert_explained_info{rule_file="${file}"}`,
-    file === 'rackwatch' ? speaker : SPEAKER,
-    ['The alerts whose findings an outage reports. They get the label `explained`, unless they have fired without it.'],
+    speakers,
+    ['The alerts with PromQL that need no message. They get the label `explained`, unless they have fired without it.'],
   ),
 );
 
@@ -69,7 +68,7 @@ export const ofOutage = (text: Text) =>
 
 export const outage = defineFault({
   name: 'Outage',
-  mutes: mutesByLabels,
+  isRequiredBecause: 'it replaces the messages of other alerts',
   alert: {
     file: 'rackwatch',
     component: 'rackwatch',

@@ -3,7 +3,6 @@ import type { CheckInput, WatchedTarget } from '../check.ts';
 import { defineFault } from '../definition.ts';
 import { enumerate, type Fault } from '../finding.ts';
 import { awaitedIf } from '../missing-input.ts';
-import { fromFindings } from '../recordings.ts';
 import { ifItRepeats } from '../settling.ts';
 import { delay, template } from '../template.ts';
 
@@ -51,7 +50,6 @@ export const rackwatchOverloaded = defineFault({
     file: 'rackwatch',
     component: 'rackwatch',
     severity: 'warning',
-    expr: fromFindings,
     for: ['5m', 'a host is busy while it boots, or takes the instances of another'],
     summary: 'rackwatch is short of CPU time',
     description: template`

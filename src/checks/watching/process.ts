@@ -1,6 +1,6 @@
 import { thingOf } from '../../model/things.ts';
 import { defineFault, type FaultDefinition } from '../definition.ts';
-import { fromFindings, heldPerInstance } from '../recordings.ts';
+import { heldPerInstance } from '../recordings.ts';
 import { promql, template } from '../template.ts';
 import { rackwatchOverloaded } from './overload.ts';
 
@@ -63,11 +63,6 @@ const rackwatchLogLost = defineFault({
   },
 });
 
-const expectationsSaved = heldPerInstance(
-  'instance:rackwatch_expectations_saved:newest',
-  'rackwatch_expectations_saved',
-);
-
 const rackwatchStateNotSaved = defineFault({
   name: 'RackwatchStateNotSaved',
   action: 'Check the state folder of rackwatch',
@@ -85,10 +80,9 @@ const rackwatchStateNotSaved = defineFault({
     file: 'rackwatch',
     component: 'rackwatch',
     severity: 'warning',
-    comment: ['Per replica, because each has its own state file.'],
-    expr: promql`${expectationsSaved} == 0`,
     for: ['10m', 'rackwatch tries again at each change'],
     thingLabels: [],
+    isPerReplica: true,
     summary: 'rackwatch cannot write its state file',
     description: template`
       rackwatch at {{ $labels.instance }} cannot write its state file (expectations.state_file). After its next restart,
@@ -115,7 +109,6 @@ const rackwatchReportNotSent = defineFault({
     file: 'rackwatch',
     component: 'rackwatch',
     severity: 'info',
-    expr: fromFindings,
     for: ['60m', 'rackwatch tries again every minute, and a late report does no harm'],
     summary: 'rackwatch cannot send the weekly report',
     description: template`

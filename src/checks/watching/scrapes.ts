@@ -1,37 +1,38 @@
 import { withPrometheus } from '../applies.ts';
 import { defineFault, type FaultDefinition, mutedInMaintenance } from '../definition.ts';
 import { inPercent, ratioLimit } from '../limit.ts';
-import { recorded } from '../recordings.ts';
-import { cluster, delay, promql, template } from '../template.ts';
+import { fromHistory, onProcess, recorded, SUCCESS_RATIO } from '../recordings.ts';
+import { cluster, delay, promql, type Text, template } from '../template.ts';
 
 const minSuccess = ratioLimit(
   0.25,
   'Successful scrapes within three minutes that at least one replica needs, as a ratio.',
 );
 
+const formerTargets = fromHistory(
+  'instance:rackwatch_build_info:seen1d',
+  promql`group by (${cluster}, job, instance) (last_over_time(rackwatch_build_info[1d]))`,
+);
+
+const successRatio = (window: string, others: Text) => promql`
+  avg_over_time(up{exporter="rackwatch"}[${window}]) or avg_over_time(up{job="rackwatch"}[${window}])
+  or avg_over_time(up[${window}]) and ${onProcess} ${others}
+`;
+
 const successRatio2m = recorded(
-  'instance:rackwatch_scrapes:success_ratio2m',
-  promql`
-    avg_over_time(up{exporter="rackwatch"}[3m]) or avg_over_time(up{job="rackwatch"}[3m])
-    or avg_over_time(up[3m]) and on (${cluster}, job) last_over_time(rackwatch_build_info[1d])
-    unless on (${cluster}, job, instance) (max_over_time(up[1d]) == 1 unless on (${cluster}, job, instance) last_over_time(rackwatch_build_info[1d]))
-  `,
+  SUCCESS_RATIO,
+  successRatio('3m', promql`(last_over_time(rackwatch_build_info[10m]) or ${formerTargets})`),
   [
     'A scrape target counts as rackwatch if it has the label `exporter: rackwatch` from prometheus.yml, if its job',
-    'is called rackwatch, or if a rackwatch has responded in its job within the last day. The last case excludes',
-    'targets that responded as another program, and includes targets that have never responded. The window is three',
-    'minutes, but the name keeps its released suffix `2m`.',
+    'is called rackwatch, or if it has responded as one within the last day. The window is three minutes, but the',
+    'name keeps its released suffix `2m`.',
   ],
 );
 
 const rackwatchDown = defineFault({
   name: 'RackwatchDown',
+  isRequiredBecause: 'it mutes other alerts',
   subject: 'a failure of rackwatch itself',
-  // No alerts about the cluster, or the end of a fault that was repaired before the outage would never be sent.
-  mutes: [
-    { faults: ['RackwatchReplicaDown', 'RackwatchScrapesFailing'] },
-    { faults: ['AlertingInterrupted'], labels: { name: 'Prometheus' } },
-  ],
   limit: minSuccess,
   alert: {
     file: 'rackwatch',
@@ -60,14 +61,7 @@ const outageSuccess = ratioLimit(
   'Successful scrapes below which the replica counts as down instead, as a ratio.',
 );
 
-const successRatio15m = recorded(
-  'instance:rackwatch_scrapes:success_ratio15m',
-  promql`
-    avg_over_time(up{exporter="rackwatch"}[15m]) or avg_over_time(up{job="rackwatch"}[15m])
-    or avg_over_time(up[15m]) and on (${cluster}, job) last_over_time(rackwatch_build_info[1d])
-    unless on (${cluster}, job, instance) (max_over_time(up[1d]) == 1 unless on (${cluster}, job, instance) last_over_time(rackwatch_build_info[1d]))
-  `,
-);
+const successRatio15m = recorded('instance:rackwatch_scrapes:success_ratio15m', successRatio('15m', successRatio2m));
 
 const rackwatchScrapesFailing = defineFault({
   name: 'RackwatchScrapesFailing',

@@ -1,5 +1,5 @@
 import { defineFault, type FaultDefinition } from '../definition.ts';
-import { held } from '../recordings.ts';
+import { heldForeign } from '../recordings.ts';
 import { ifItRepeats } from '../settling.ts';
 import { delay, promql, template } from '../template.ts';
 import { findUnreachableTargets } from './unreachable.ts';
@@ -20,9 +20,10 @@ const bmcSilent = defineFault({
       'A BMC has standby power, so a reboot of its server does not explain this alert. Aggregated over the',
       'protocols with which rackwatch reads the BMC.',
     ],
-    expr: promql`max without (protocol) (${held('bmc_up')}) == 0`,
+    expr: promql`max without (protocol) (${heldForeign('bmc_up')}) == 0`,
     for: ['15m', 'BMCs sometimes hang and recover, and take minutes to restart'],
     thingLabels: ['member'],
+    isAboutReach: true,
     summary: 'The BMC of {{ $labels.member }} does not respond',
     description: template`
       The state of power supplies, fans and temperatures of {{ $labels.member }} is unknown, and the server cannot be
@@ -37,6 +38,7 @@ const switchDown = defineFault({
   name: 'SwitchDown',
   action: 'Check the power and the management address of NAME',
   settles: [ifItRepeats],
+  metrics: ['switch_up'],
   check: {
     part: 'network',
     find: findUnreachableTargets,
@@ -45,9 +47,9 @@ const switchDown = defineFault({
     file: 'switch',
     component: 'switch',
     severity: 'critical',
-    expr: promql`${held('switch_up')} == 0`,
     for: ['2m', 'a busy switch gives SNMP the lowest priority'],
     thingLabels: ['switch'],
+    isAboutReach: true,
     summary: 'Switch {{ $labels.switch }} does not respond',
     description: template`
       {{ $labels.switch }} has not responded for ${delay}. If nothing behind it responds, the switch has failed.

@@ -37,12 +37,8 @@ export function findSilentServers(input: CheckInput): SilentServers | undefined 
     ({ isPending, source, target }) =>
       ['ceph', 'ovn', 'frr'].includes(source) || (source === 'node' && !isPending && names.includes(target)),
   );
-  // Ceph counts as up for a while with the last page of its manager.
-  const isCephSilent = facts
-    .of(cephFacts)
-    .some(({ facts: { mons } }) => mons?.mons.every(({ reachable }) => !reachable));
   const answers = ({ hasAnswered, source, up }: WatchedTarget) =>
-    hasAnswered || (up && !(source === 'ceph' && isCephSilent));
+    hasAnswered || (up && !(source === 'ceph' && areMonitorsSilent(input)));
   // A silent API alone proves nothing about the servers.
   const isAllSilent = lostProbes.length + daemons.length > 0 && !daemons.some(answers);
   const isTotal = areOff || (isAllSilent && !isServing && !isCutOff);
@@ -59,6 +55,10 @@ export function findSilentServers(input: CheckInput): SilentServers | undefined 
     lostProbes,
   };
 }
+
+/** Ceph counts as up for a while with the last page of its manager. */
+export const areMonitorsSilent = ({ facts }: CheckInput): boolean =>
+  facts.of(cephFacts).some(({ facts: { mons } }) => mons?.mons.every(({ reachable }) => !reachable));
 
 const isAlive = ({ denied, tlsError, up }: WatchedTarget): boolean => up || tlsError !== undefined || denied.length > 0;
 

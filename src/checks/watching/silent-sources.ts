@@ -3,65 +3,54 @@ import { allOf } from '../check.ts';
 import {
   defineFault,
   type FaultDefinition,
+  findingsOfCheck,
   findingsOfChecks,
   mutedInMaintenance,
   mutedWithMember,
-  mutesByLabels,
   type SelectFindings,
 } from '../definition.ts';
+import { labelSetsOf } from '../finding.ts';
 import { releasedConstant } from '../limit.ts';
 import { findMemberFaults } from '../members/worst-fault.ts';
-import { held, heldAs } from '../recordings.ts';
 import { ifItRepeats } from '../settling.ts';
-import { cluster, delay, promql, template } from '../template.ts';
-import { fasterAlerts, lostServices, namingServers } from './blackout-alerts.ts';
+import { delay, template } from '../template.ts';
+import { lostServices, namingServers } from './blackout-alerts.ts';
 import { silentOvnFaults } from './silent-ovn.ts';
+import { areMonitorsSilent } from './silent-servers.ts';
 import { findUnreachableTargets, untilDiscovered } from './unreachable.ts';
 
 const oneSource = releasedConstant(1);
 
-const targetUp = held('rackwatch_target_up');
+const silentTargets = findingsOfChecks(
+  'ClusterSilent',
+  'CephSilent',
+  'OvnSilent',
+  'OvnVswitchSilent',
+  'FrrRouterSilent',
+);
 
-const reachableMonitors = heldAs('monitors_reachable', 'rackwatch_ceph_mons_reachable');
+/** Ignores BMCs and switches, which work without the servers, and services, which are read less often. */
+const ifAllAreSilent: SelectFindings = (findings, input) => {
+  const targets = input.targets.filter(({ source }) => ['lxd', 'incus', 'ceph', 'ovn', 'frr'].includes(source));
+  const mayAnswer = targets.some(
+    ({ isPending, source, up }) => isPending || (up && !(source === 'ceph' && areMonitorsSilent(input))),
+  );
+  return mayAnswer || new Set(targets.map(({ source }) => source)).size < 2 ? [] : silentTargets(findings, input);
+};
 
 const allSourcesSilent = defineFault({
   name: 'AllSourcesSilent',
   judgedAs: 'ClusterSilent',
-  // If the whole cluster or the connection to it is down, the pager is notified only once.
-  mutes: [
-    {
-      faults: [
-        'ClusterSilent',
-        'MemberSilent',
-        'CephSilent',
-        'OvnSilent',
-        'OvnVswitchSilent',
-        'FrrAllRoutersSilent',
-        'FrrRouterSilent',
-        'TargetSilent',
-      ],
-    },
-    { faults: ['ProbeFailing', 'ProbesCutOff', ...fasterAlerts.keys()] },
-  ],
   limit: oneSource,
   alert: {
     file: 'rackwatch',
     component: 'rackwatch',
     severity: 'critical',
-    comment: [
-      'Each target is covered by one of the following *Silent alerts, which test/alerts/targets.test.ts checks.',
-      'This alert fires before those about single sources, and mutes them. It ignores BMCs and switches, which work',
-      'without the servers, and services, which are read less often. Aggregated over all sources, because there is',
-      'one cause. Ceph counts as up for a while with the last page of its manager, so its monitors decide.',
-    ],
-    expr: promql`
-      max by (${cluster}) (${targetUp}{source=~"lxd|incus|ovn|frr"} or ${targetUp}{source="ceph"} unless on (${cluster}) ${reachableMonitors} == 0) == 0
-      and count by (${cluster}) (count by (${cluster}, source) (${targetUp}{source=~"lxd|incus|ceph|ovn|frr"})) > ${oneSource}
-    `,
     for: ['2m', 'same as FrrAllRoutersSilent, the fastest alert about a single source'],
-    keepFiringFor: ['14m', 'longer than the alerts of single sources, which it mutes'],
     thingLabels: [],
-    reports: findingsOfChecks('ClusterSilent', 'CephSilent', 'OvnSilent', 'OvnVswitchSilent', 'FrrRouterSilent'),
+    isAboutReach: true,
+    reports: silentTargets,
+    firesFor: ifAllAreSilent,
     summary: namingServers('No monitored system responds'),
     description: template`
       No source has responded to rackwatch for ${delay}. Ping a server from another host. If it does not answer,
@@ -70,6 +59,9 @@ const allSourcesSilent = defineFault({
     dashboard: ['rackwatch-self', 'Targets'],
   },
 });
+
+const lacksOwnAlert = ({ keys: [source = '', target] }: Thing): boolean =>
+  ['lxd', 'incus'].includes(source) ? target === 'instances' : !['ceph', 'ovn', 'frr', 'bmc'].includes(source);
 
 const targetSilent = defineFault({
   name: 'TargetSilent',
@@ -84,16 +76,11 @@ const targetSilent = defineFault({
     file: 'rackwatch',
     component: 'rackwatch',
     severity: 'warning',
-    comment: [
-      'Targets of all sources that none of the following alerts covers. An absent member mutes its node_exporter.',
-    ],
-    expr: promql`
-      ${targetUp}{source!~"lxd|incus|ceph|ovn|frr|bmc|node"} == 0
-      or label_replace(${targetUp}{source="node"}, "absent", "$1", "target", "(.*)") == 0
-      or ${targetUp}{source=~"lxd|incus", target="instances"} == 0
-    `,
     for: ['5m', 'longer than a restart'],
     thingLabels: ['source', 'target'],
+    otherLabels: ['absent'],
+    isAboutReach: true,
+    firesFor: findingsOfCheck('TargetSilent', ({ subject }) => lacksOwnAlert(subject)),
     summary: '{{ $labels.target }} ({{ $labels.source }}) does not respond',
     description: template`
       {{ $labels.target }} of the source {{ $labels.source }} has not responded to rackwatch for ${delay}. Its metrics
@@ -108,11 +95,6 @@ const clusterSilent = defineFault({
   name: 'ClusterSilent',
   action: 'Check the power and the network, then LXD or Incus',
   settles: [ifItRepeats],
-  mutes: [
-    { faults: ['TargetSilent'], equal: ['source'] },
-    { faults: ['TargetSilent'], labels: { source: 'node' } },
-    { faults: ['ProbesCutOff'] },
-  ],
   check: {
     part: 'members',
     find: findUnreachableTargets,
@@ -121,11 +103,13 @@ const clusterSilent = defineFault({
     file: 'rackwatch',
     component: 'lxd',
     severity: 'critical',
-    expr: promql`max without (target) (${targetUp}{source=~"lxd|incus", target="cluster"}) == 0`,
     for: ['3m', 'rackwatch uses any member; three minutes are longer than an election of the leader'],
-    keepFiringFor: ['7m', 'longer than TargetSilent, which it mutes'],
     thingLabels: [],
+    otherLabels: ['source'],
+    // The list of instances can fail while the servers respond, which is TargetSilent.
+    firesFor: findingsOfCheck('ClusterSilent', (finding) => labelSetsOf(finding)[0]?.['target'] === 'cluster'),
     reports: lostServices,
+    isAboutReach: true,
     summary: namingServers('LXD or Incus responds on no server'),
     description: template`
       LXD or Incus has responded on no server for ${delay}. Ping the server from another host. If it does not answer,
@@ -154,12 +138,14 @@ const memberSilent = defineFault({
     file: 'rackwatch',
     component: 'lxd',
     severity: 'warning',
-    comment: ['Aggregated over source and target, because the label `member` has the name of the target.'],
-    expr: promql`max without (source, target) (label_replace(${targetUp}{source=~"lxd|incus", target!~"cluster|instances"}, "member", "$1", "target", "(.*)")) == 0`,
     for: ['5m', 'an upgrade stops the LXD daemon for one or two minutes'],
     labels: mutedWithMember,
     thingLabels: ['member'],
-    reports: silentMembers,
+    isAboutReach: true,
+    firesFor: (findings, input) => [
+      ...findings.filter(({ check }) => check === 'MemberSilent'),
+      ...silentMembers(findings, input),
+    ],
     summary: 'LXD or Incus on {{ $labels.member }} does not respond',
     description: template`
       LXD or Incus on {{ $labels.member }} has not responded to rackwatch for ${delay}. Metrics of its links, local
@@ -171,7 +157,6 @@ const memberSilent = defineFault({
 
 const cephSilent = defineFault({
   name: 'CephSilent',
-  mutes: mutesByLabels,
   action: 'Check the monitors and managers of Ceph',
   settles: [ifItRepeats],
   check: {
@@ -182,16 +167,10 @@ const cephSilent = defineFault({
     file: 'rackwatch',
     component: 'ceph',
     severity: 'critical',
-    comment: [
-      'If managers do not respond but a monitor does, CephDataStale fires instead. Aggregated over the Ceph',
-      'clusters of one configuration.',
-    ],
-    expr: promql`
-      max without (target) (${targetUp}{source="ceph"}) == 0 unless on (${cluster}) ${reachableMonitors} > 0
-    `,
     for: ['3m', 'a failover of the manager takes half a minute, and the monitors respond meanwhile'],
-    keepFiringFor: ['12m', 'the warnings that it mutes end later, because managers return after the monitors'],
     thingLabels: [],
+    otherLabels: ['source'],
+    isAboutReach: true,
     summary: 'Ceph does not respond',
     description: template`
       No manager and no monitor has responded for ${delay}. The storage is down, or rackwatch has no connection to it.
@@ -204,17 +183,19 @@ const cephSilent = defineFault({
 const frrAllRoutersSilent = defineFault({
   name: 'FrrAllRoutersSilent',
   judgedAs: 'FrrRouterSilent',
-  mutes: [{ faults: ['FrrRouterSilent'] }],
   alert: {
     file: 'rackwatch',
     component: 'frr',
     severity: 'critical',
-    comment: ['Aggregated over the routers, because the alert fires only if all of them are silent.'],
-    expr: promql`max without (target) (${targetUp}{source="frr"}) == 0`,
     for: ['2m', 'routers restart one after the other, never all together'],
-    keepFiringFor: ['10m', 'the routers do not return together'],
     thingLabels: [],
+    otherLabels: ['source'],
     reports: findingsOfChecks('FrrRouterSilent'),
+    isAboutReach: true,
+    firesFor: (findings, { targets }) =>
+      targets.some(({ isPending, source, up }) => source === 'frr' && (up || isPending))
+        ? []
+        : findings.filter(({ check }) => check === 'FrrRouterSilent'),
     summary: 'No router responds',
     description: template`
       None of the FRR routers has responded for ${delay}. If they are down, the cluster has no internet access. Run lxc
@@ -223,11 +204,6 @@ const frrAllRoutersSilent = defineFault({
     dashboard: ['rackwatch-self', 'Targets'],
   },
 });
-
-const absentRouter = heldAs(
-  'target_absent',
-  promql`topk by (${cluster}, target) (1, rackwatch_absence_info{target!=""} or on (${cluster}, target) last_over_time(rackwatch_absence_info{target!=""}[1h]))`,
-);
 
 const frrRouterSilent = defineFault({
   name: 'FrrRouterSilent',
@@ -241,13 +217,11 @@ const frrRouterSilent = defineFault({
     file: 'rackwatch',
     component: 'frr',
     severity: 'warning',
-    expr: promql`
-      (max without (source) (${targetUp}{source="frr"}) == 0) * on (${cluster}, target) group_left (absent) ${absentRouter}
-      or ignoring (absent) max without (source) (${targetUp}{source="frr"}) == 0
-    `,
     for: ['5m', 'time for the instance to restart and for its daemons to load their routes'],
     labels: mutedInMaintenance,
     thingLabels: ['target'],
+    otherLabels: ['absent'],
+    isAboutReach: true,
     summary: 'Router {{ $labels.target }} does not respond',
     description: template`
       {{ $labels.target }} has not responded to rackwatch for ${delay}. The other routers carry its traffic. Run lxc (or

@@ -80,6 +80,7 @@ function describeUnreachable(
     {
       ...common,
       check: 'TargetSilent',
+      labels: { ...labels, absent: source === 'node' ? target : '' },
       part: 'watching',
       state: isPending && !isOutdated ? 'unknown' : 'degraded',
       thing,

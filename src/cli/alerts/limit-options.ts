@@ -1,7 +1,8 @@
-import { faults, faultsWithoutPromql } from '../../checks/index.ts';
+import { faults } from '../../checks/index.ts';
 import { delayKey, type LimitSettings, limitsByKey } from '../../checks/limits.ts';
 import { alertDelay } from '../../config/limits.ts';
 import { suggest } from '../../config/messages.ts';
+import { readFrozenExpressions } from './frozen.ts';
 
 /** Parses the `NAME=VALUE` arguments of `rules --set`. */
 export const parseLimitOptions = (options: readonly string[]): LimitSettings =>
@@ -20,7 +21,7 @@ function parseOption(option: string): readonly [key: string, value: number | str
     const hint = suggest(key, [...thresholds, ...delayKeys]) || `: alerts with a limit: ${thresholds.join(', ')}`;
     throw invalid(`unknown limit or duration${hint}`);
   }
-  if (faultsWithoutPromql.some(({ name }) => name === key))
+  if (faults.some(({ alert, name }) => name === key && !alert.expr) && !readFrozenExpressions().has(key))
     throw invalid('rackwatch applies this threshold itself: set it under limits: in its configuration');
   if (!/^\d+(\.\d+)?$/.test(value)) throw invalid('not a number, such as 0.8');
   return [key, Number(value)];

@@ -16,9 +16,9 @@ export const readShippedAlerts = (): readonly ShippedAlert[] =>
     .toSorted((a, b) => a.alert.file.localeCompare(b.alert.file, 'en'))
     .map((fault) => {
       const expressions = expressionsOf(fault);
-      return { name: fault.name, metrics: metricNamesIn(expressions.join('\n')), roles: expressions.flatMap(rolesIn) };
+      return {
+        name: fault.name,
+        metrics: metricNamesIn(expressions.join('\n')),
+        roles: fault.metrics?.includes('frr_bgp_peer_info') ? ['transit'] : [],
+      };
     });
-
-/** Ignores selectors after `unless`: they only exclude BGP peers, so the alert does not need peers of these roles. */
-const rolesIn = (expr: string): readonly string[] =>
-  [...(expr.split(/\bunless\b/)[0] ?? '').matchAll(/\brole="(\w+)"/g)].map(([, role = '']) => role);

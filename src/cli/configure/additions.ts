@@ -1,6 +1,7 @@
 import { type AlertmanagerConfig, renderAlertmanager } from './alertmanager.ts';
 import type { Receiver } from './receivers.ts';
 import type { Route } from './routes.ts';
+import { NOBODY } from './routes.ts';
 import { toYamlFile } from './shipped.ts';
 import type { Site } from './site.ts';
 import type { GeneratedFile } from './written-files.ts';
@@ -40,16 +41,22 @@ export function renderAdditions(receivers: readonly Receiver[], site: Site): Gen
   const clusters = `${site.cluster.replaceAll(/[\\^$.*+?()[\]{}|]/g, '\\$&')}|${REHEARSAL_CLUSTER}`;
   const matchers = [ownMatcher, `cluster=~${JSON.stringify(clusters)}`];
   // Without receivers of ours, the operator's own routes get all alerts that are meant for people.
-  if (receivers.length === 0) matchers.push('severity="none"');
+  const routes =
+    receivers.length > 0
+      ? [{ matchers, ...renameRoute(config.route) }]
+      : [
+          { matchers: [...matchers, 'severity="none"'], ...renameRoute(config.route) },
+          { matchers: [...matchers, 'explained="true"'], receiver: prefix(NOBODY) },
+        ];
   const additions = {
     templates: config.templates.map((pattern) => `${ADDITIONS_FOLDER}/${pattern}`),
-    route: { routes: [{ matchers, ...renameRoute(config.route) }] },
+    route: { routes },
     time_intervals: config.time_intervals?.map(rename),
     inhibit_rules: config.inhibit_rules.map(restrictInhibition),
     receivers: config.receivers.map(rename),
   };
   const lines = [
-    '# Add these entries to the lists of your own alertmanager.yml, the route as the first one.',
+    '# Add these entries to the lists of your own alertmanager.yml, the routes before your own.',
     '# They need the rules that `rackwatch configure --for existing` writes.',
     toYamlFile(additions),
   ];

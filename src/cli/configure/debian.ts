@@ -11,6 +11,7 @@ import { listReceivers } from './receivers.ts';
 import { renderRules } from './rules.ts';
 import { generatedNotice } from './shipped.ts';
 import { describeSite } from './site.ts';
+import { describeUpgrade } from './upgrade-notes.ts';
 import { type Destination, type GeneratedFile, writeFiles } from './written-files.ts';
 
 /** Nothing depends on ca-certificates, but Alertmanager needs it for receivers with TLS. */
@@ -31,7 +32,8 @@ export const packages = { prometheus: 'prometheus', alertmanager: 'prometheus-al
 export function configureDebian(config: Config, root = '/') {
   const { destination, files, notes } = planDebian(config, root);
   rejectForeignConfiguration(destination);
-  return { folder: destination.folder, outcomes: writeFiles(files, destination), notes };
+  const ofUpgrade = describeUpgrade(join(destination.folder, 'prometheus'), config);
+  return { folder: destination.folder, outcomes: writeFiles(files, destination), notes: [...ofUpgrade, ...notes] };
 }
 
 export const isConfigured = (root: string): boolean => existsSync(join(root, 'etc', CHECKSUM_FILE));
@@ -56,11 +58,12 @@ export function planDebian(config: Config, root: string) {
   const site = describeSite(config);
   const target = { folder: join(folder, 'prometheus'), minorVersion, hasTestRoutes: true };
   const alertmanager = renderAlertmanager(listReceivers(config.notify), site, target);
+  const rules = renderRules(config, site, target.folder);
   const files = [
     ...[
-      renderPrometheus('prometheus.yml', config, site),
+      renderPrometheus('prometheus.yml', config, site, { rules }),
       ...renderLogin(config),
-      ...renderRules(config, site),
+      ...rules,
       ...alertmanager.files,
     ].map((file) => ({ ...file, path: `prometheus/${file.path}` })),
     ...Object.entries(packages).map(([service, name]) => renderArguments(service, name, config, minorVersion)),

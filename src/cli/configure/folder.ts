@@ -40,10 +40,12 @@ export function configureFolder(configFile: string, config: Config, isShared = f
   const site = describeSite(config);
   const group = chooseGroup(folder);
   const receivers = listReceivers(config.notify);
+  const isGuest = isShared || hasOwnLabel(folder);
+  const rules = renderRules(config, site, join(folder, 'alerts'), isGuest);
   const alertFiles = [
-    ...['prometheus.yml', 'prometheus-ha.yml'].map((name) => renderPrometheus(name, config, site)),
+    ...['prometheus.yml', 'prometheus-ha.yml'].map((name) => renderPrometheus(name, config, site, { rules, isGuest })),
     ...renderLogin(config),
-    ...renderRules(config, site, isShared || hasOwnLabel(folder)),
+    ...rules,
     ...renderAlertmanager(receivers, site, { folder: ALERTMANAGER_FOLDER }).files,
     renderAdditions(receivers, site),
   ];

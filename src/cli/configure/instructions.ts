@@ -1,4 +1,4 @@
-import { dirname, join, resolve } from 'node:path';
+import { basename, dirname, join, resolve } from 'node:path';
 import type { Config } from '../../config/schema.ts';
 import { shellWord } from '../../verdict/acceptances/command.ts';
 import { SERVICE_FOLDER } from '../default-config.ts';
@@ -49,6 +49,9 @@ export function describeAdditions(file: string, config: Config, outcomes: Outcom
   const hasSecrets = config.notify.some(({ mail }) => !mail || mail.password_file);
   const hasAnonymousMail = config.notify.some(({ mail }) => mail && !mail.user);
   const password = [...outcomes].find(([path, outcome]) => path.includes(PASSWORD_COPY) && outcome !== 'removed')?.[0];
+  const unused = [...outcomes]
+    .filter(([path, outcome]) => path.includes('rules/') && outcome === 'removed')
+    .map(([path]) => basename(path));
   const inFolder = (path: string) => shellWord(join(dirname(file), path));
   const install = (options: string, folder: string, pattern = '*') => {
     const command = `install -D ${options} ${inFolder(folder)}/${pattern}`;
@@ -57,11 +60,17 @@ export function describeAdditions(file: string, config: Config, outcomes: Outcom
   };
   return [
     'Prometheus: copy the rules, add these lines to prometheus.yml, and reload it.',
-    'hosts.yml applies to every node_exporter. Its alerts take your own routes, unless the target has the label cluster below.',
+    `The rules only read series with the label cluster=${JSON.stringify(site.cluster)}. For the alerts of hosts.yml, give it to the node_exporter of your servers.`,
+    ...(config.sources['ceph']
+      ? [
+          "The job drops the series ceph_*, whose copies would break your own rules about Ceph. Keep them if no other job scrapes Ceph's managers.",
+        ]
+      : []),
+    ...(unused.length > 0 ? [`  ${sudo}rm -f ${unused.map((name) => `${RULES_FOLDER}/${name}`).join(' ')}`] : []),
     `  ${sudo}cp -rT ${inFolder('alerts/rules')} ${RULES_FOLDER}`,
     ...(password ? [`  ${sudo}install -m 640 -g prometheus ${inFolder(password)} ${PASSWORD_FILE}`] : []),
     '',
-    ...yamlBlock(prometheusAdditions(RULES_FOLDER, site, password && PASSWORD_FILE)),
+    ...yamlBlock(prometheusAdditions(RULES_FOLDER, config, site, password && PASSWORD_FILE)),
     '',
     `Alertmanager: copy templates and secrets, add the entries of ${inFolder(`alerts/${ADDITIONS_FILE}`)}, and reload it.`,
     'It needs version 0.28 for ntfy and Discord, and 0.26 for Telegram, Pushover, webhooks and heartbeats.',

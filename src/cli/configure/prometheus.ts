@@ -9,6 +9,7 @@ interface Job {
   readonly job_name: string;
   readonly http_sd_configs?: readonly { readonly url: string }[];
   readonly relabel_configs?: readonly object[];
+  readonly metric_relabel_configs?: readonly object[];
 }
 
 interface PrometheusConfig {
@@ -75,16 +76,19 @@ export function renderPrometheus(
   name: string,
   { links, sources, web_config_file: webConfig }: Config,
   { address, cluster }: Site,
+  { isGuest, rules }: { readonly rules: readonly GeneratedFile[]; readonly isGuest?: boolean },
 ): GeneratedFile {
   const shipped = readPrometheusConfig(name, address);
-  // With `links.cluster`, the pages select series by this label, and queries do not see external labels.
-  const needsLabel = ({ job_name }: Job) => links.cluster !== undefined && clusterJobs.includes(job_name);
+  // With `links.cluster`, the pages select series by this label, and queries do not see external labels. The rules of a
+  // guest select by it too.
+  const needsLabel = ({ job_name }: Job) => (links.cluster !== undefined || isGuest) && clusterJobs.includes(job_name);
   const config = {
     ...shipped,
     global: {
       ...shipped.global,
       external_labels: { ...shipped.global.external_labels, cluster: escapeDollars(cluster) },
     },
+    rule_files: rules.map(({ path }) => path),
     scrape_configs: shipped.scrape_configs
       .flatMap((job) => forSources(job, sources))
       .map((job) => withLogin(job, findOwnPassword(webConfig) && PASSWORD_COPY))
@@ -93,8 +97,22 @@ export function renderPrometheus(
   return { path: name, text: toYamlFile(config) };
 }
 
+/** A second copy of the managers' series breaks the joins of the site's own rules. The pattern spares `ceph_certificate_*`. */
+const withoutNativeCeph = (job: Job): Job => ({
+  ...job,
+  metric_relabel_configs: [
+    ...(job.metric_relabel_configs ?? []),
+    { source_labels: ['__name__'], regex: 'ceph_([^c]|c[^e]).*', action: 'drop' },
+  ],
+});
+
 /** The entries for a Prometheus that also serves others, and may already scrape node_exporter. */
-export function prometheusAdditions(rulesFolder: string, { address, cluster }: Site, passwordFile?: string): object {
+export function prometheusAdditions(
+  rulesFolder: string,
+  { sources }: Config,
+  { address, cluster }: Site,
+  passwordFile?: string,
+): object {
   const { global, scrape_configs: jobs } = readPrometheusConfig('prometheus.yml', address);
   const { scrape_interval, scrape_timeout } = global;
   return {
@@ -102,6 +120,7 @@ export function prometheusAdditions(rulesFolder: string, { address, cluster }: S
     scrape_configs: jobs
       .filter(({ job_name }) => job_name === 'rackwatch')
       .map((job) => withLogin(job, passwordFile))
+      .map((job) => (sources['ceph'] ? withoutNativeCeph(job) : job))
       .map(({ job_name, ...keys }) =>
         withClusterLabel({ job_name, ...{ scrape_interval, scrape_timeout }, ...keys }, cluster),
       ),

@@ -1,8 +1,14 @@
-import { createLimits } from '../../checks/limits.ts';
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { SUCCESS_RATIO } from '../../checks/recordings.ts';
 import { whileAnyWorks } from '../../checks/watching/delivery.ts';
 import type { Config } from '../../config/schema.ts';
+import { alertFiles } from '../../rules/files.ts';
 import { renderRuleFiles } from '../../rules/render.ts';
 import { groupsOf, type Rule } from '../../rules/rule.ts';
+import { withMatcher } from '../../rules/scope.ts';
+import { withFrozenRecordings } from '../alerts/frozen.ts';
+import { ruleSettingsOf } from '../alerts/rule-settings.ts';
 import { ownLabel } from './additions.ts';
 import { integrationOf, listReceivers } from './receivers.ts';
 import { toYamlFile } from './shipped.ts';
@@ -10,10 +16,13 @@ import type { Site } from './site.ts';
 import type { GeneratedFile } from './written-files.ts';
 
 /**
- * The rules with the limits of the configuration. Their links are complete, because a webhook gets them as they are.
+ * The rules for the sources of the configuration, with its limits. Their links are complete, because a webhook gets them
+ * as they are.
+ * @param folder the one that gets `rules/`. It keeps its frozen recording rules for as long as it has their file.
  * @param isShared whether Prometheus and Alertmanager also serve others
  */
-export function renderRules({ limits, notify }: Config, site: Site, isShared = false): readonly GeneratedFile[] {
+export function renderRules(config: Config, site: Site, folder: string, isShared = false): readonly GeneratedFile[] {
+  const { notify } = config;
   const { cluster, grafanaUrl, url } = site;
   // An Alertmanager that only counts per integration has no `receiver_name`.
   const criticalReceivers = listReceivers(notify)
@@ -25,10 +34,33 @@ export function renderRules({ limits, notify }: Config, site: Site, isShared = f
     ...(rule.alert && isShared && markAsOwn(rule, cluster, notify.length > 0)),
     ...(rule.annotations && !grafanaUrl && { annotations: { ...rule.annotations, dashboard_url: `${url}/` } }),
   });
-  return renderRuleFiles({ limits: createLimits(limits), runbooks: url, dashboards: grafanaUrl }).map((file) => ({
+  const settings = { ...ruleSettingsOf(config), runbooks: url, dashboards: grafanaUrl };
+  const files = renderRuleFiles(settings);
+  const finish = (rule: Rule) => adapt(isShared ? limitToCluster(rule, cluster) : rule);
+  return (existsSync(join(folder, FROZEN_FILE)) ? withFrozenRecordings(files, settings) : files).map((file) => ({
     path: `rules/${file.name}.yml`,
-    text: toYamlFile({ groups: groupsOf(file).map((group) => ({ ...group, rules: group.rules.map(adapt) })) }),
+    text: toYamlFile({ groups: groupsOf(file).map((group) => ({ ...group, rules: group.rules.map(finish) })) }),
   }));
+}
+
+const FROZEN_FILE = 'rules/recording.yml';
+
+const ownGroups = Object.keys(alertFiles)
+  .map((name) => `${name}.yml;${name}`)
+  .join('|');
+
+/** The series about Prometheus and Alertmanager belong to no cluster. */
+function limitToCluster(rule: Rule, cluster: string): Rule {
+  const ofCluster = `cluster=${JSON.stringify(cluster)}`;
+  const expr = withMatcher(rule.expr, (metric) => {
+    if (metric === 'prometheus_rule_evaluation_failures_total') return `rule_group=~".*(${ownGroups})"`;
+    return /(^|:)(prometheus|alertmanager|alerting)_/.test(metric) ? undefined : ofCluster;
+  });
+  // A job without this label would otherwise end all alerts unnoticed.
+  return {
+    ...rule,
+    expr: rule.alert === 'RackwatchDown' ? `${expr} or 0 * absent(${SUCCESS_RATIO}{${ofCluster}})` : expr,
+  };
 }
 
 /** The alerts about delivery must take our route, but read no series of our job, which sets the label `cluster`. */

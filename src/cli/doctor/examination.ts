@@ -21,7 +21,8 @@ import { listDeliveryFaults } from './delivery.ts';
 import type { DoctorInput } from './input.ts';
 import { reportProbes } from './probes.ts';
 import { type HealthCheck, isOk, type Missing, type Report, type TargetReport } from './report.ts';
-import { compareLimits } from './rule-limits.ts';
+import { compareLimits, readLoadedRules } from './rule-limits.ts';
+import { listRuleProblems } from './rule-problems.ts';
 import { countAllSeries } from './series.ts';
 import { alertsOnDroppedFamilies } from './unmatched/families.ts';
 import { listUnmatched } from './unmatched/index.ts';
@@ -54,6 +55,7 @@ export async function examine(
     alerts: alertsUsing(metrics, alerts),
   }));
   const listedAlerts = new Set([...alertsThatCannotFire, ...unreported].flatMap((entry) => entry.alerts));
+  const loadedRules = await readLoadedRules(config);
   const report = {
     version,
     verdict: { state, sentence },
@@ -61,7 +63,8 @@ export async function examine(
     missing: [...listFailedCollectors(views, sources), ...listFailedInsights(insightResults, insights)],
     idle_alerts: alertsThatCannotFire,
     unmatched: listUnmatched(input),
-    limits: await compareLimits(config),
+    limits: compareLimits(config, loadedRules),
+    rules: listRuleProblems(config, loadedRules),
     without_input: listWithoutInput(input, insightResults, panels, listedAlerts),
     probes: config.sources['probes'] ? reportProbes({ facts, hasSeen }) : [],
     health_checks: listHealthChecks(facts),

@@ -39,6 +39,8 @@ export interface Report {
   readonly unmatched: readonly UnmatchedLine[];
   /** Configured alert thresholds that differ from the rules loaded in Prometheus; informational. */
   readonly limits: readonly LimitDifference[];
+  /** Why the rules in Prometheus miss faults. */
+  readonly rules: Report['notifications'];
   /** Alerts and panels whose metrics have no series in this cluster; informational. */
   readonly without_input: WithoutInput;
   /** Sources that are not configured; informational. */

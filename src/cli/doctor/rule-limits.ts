@@ -8,6 +8,7 @@ import type { Config } from '../../config/schema.ts';
 import { durationMsOf } from '../../engine/units.ts';
 import { JsonApi } from '../../protocols/prometheus/api.ts';
 import { renderExpression } from '../../rules/render.ts';
+import { fillInLimits, readFrozenExpressions } from '../alerts/frozen.ts';
 
 /** A value of `limits` that differs from the rule in Prometheus. Delays are in seconds. */
 export interface LimitDifference {
@@ -19,14 +20,19 @@ export interface LimitDifference {
 
 const TIMEOUT_MS = 10_000;
 
-const loadedRule = z.object({ name: z.string(), query: z.string(), duration: z.number().optional() });
-type LoadedRule = z.output<typeof loadedRule>;
+const texts = z.record(z.string(), z.string());
+
+const loadedRule = z.object({
+  name: z.string(),
+  query: z.string(),
+  duration: z.number().optional(),
+  alerts: z.array(z.object({ labels: texts, annotations: texts })).optional(),
+});
+export type LoadedRule = z.output<typeof loadedRule>;
 
 const rulesResponse = z.object({ data: z.object({ groups: z.array(z.object({ rules: z.array(loadedRule) })) }) });
 
-/** Returns an empty list if no Prometheus is configured or it does not answer. */
-export async function compareLimits(config: Config): Promise<readonly LimitDifference[]> {
-  const loadedRules = await readLoadedRules(config);
+export function compareLimits(config: Config, loadedRules: readonly LoadedRule[]): readonly LimitDifference[] {
   const limits = createLimits(config.limits);
   return faults.flatMap((fault) =>
     loadedRules
@@ -35,7 +41,8 @@ export async function compareLimits(config: Config): Promise<readonly LimitDiffe
   );
 }
 
-async function readLoadedRules({ links }: Config): Promise<readonly LoadedRule[]> {
+/** Returns an empty list if no Prometheus is configured or it does not answer. */
+export async function readLoadedRules({ links }: Config): Promise<readonly LoadedRule[]> {
   if (links.prometheus === undefined) return [];
   const api = new JsonApi({ url: links.prometheus, ...loadHttpOptions(links) });
   try {
@@ -58,10 +65,14 @@ const numbersIn = (expr: string): readonly number[] =>
 const MARKER = 987_654.321;
 
 function compareThresholds(fault: FaultDefinition, limits: Limits, query: string): readonly LimitDifference[] {
+  if (/^\w+:rackwatch_alert:/.test(query)) return [];
+  // Rules of an older release, or of `rules --set`, have a threshold that today's rule lacks.
+  const frozen = fault.limit && readFrozenExpressions().get(fault.name);
+  const isFrozen = frozen && !query.includes(':rackwatch_alert:');
   const loadedNumbers = numbersIn(query.replace(/group_left ?\(explained\).*/s, ''));
   return keyedLimitsOf(fault).flatMap(([key, limit]) => {
     const marked: Limits = { ...limits, of: (other) => (other === limit ? MARKER : limits.of(other)) };
-    const numbers = numbersIn(renderExpression(fault, marked));
+    const numbers = numbersIn(isFrozen ? fillInLimits(frozen, marked) : renderExpression(fault, marked));
     if (limit.kind === 'constant' || !numbers.includes(MARKER)) return [];
     const candidates = new Set(loadedNumbers.filter((_, index) => numbers[index] === MARKER));
     // A rule of another release, or one that was edited, may have its numbers in other positions.

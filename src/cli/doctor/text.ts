@@ -39,7 +39,10 @@ export function renderReport(full: Report, { colour: hasColour, isSingleServer =
     describeTargets(report.targets),
     section(
       'Notifications',
-      report.notifications.flatMap(({ problem, remedy }) => [red(`  ${problem}`), `    ${remedy}.`]),
+      [...report.notifications, ...report.rules].flatMap(({ problem, remedy }) => [
+        red(`  ${problem}`),
+        `    ${remedy}.`,
+      ]),
     ),
     section('Probes', describeProbes(report.probes)),
     section('Layers in use that rackwatch does not read', report.layers.flatMap(describeLayer)),

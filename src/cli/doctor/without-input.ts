@@ -35,7 +35,8 @@ export function listWithoutInput(
   const present = listFamiliesWithSeries(input, insightResults);
   const hasNoData = ({ metrics }: { readonly metrics: MetricNames }) => {
     const families = declared.filter((family) => readsFamily(metrics, family));
-    return families.length > 0 && !families.some((name) => present.has(name) || faultOnlyMetrics.has(name));
+    if (families.length === 0 || families.some((name) => faultOnlyMetrics.has(name))) return false;
+    return ![...present].some((family) => readsFamily(metrics, family));
   };
   const alerts = input.alerts.filter((alert) => hasNoData(alert) && !listedAlerts.has(alert.name));
   const panelTitles = new Map<string, string[]>();

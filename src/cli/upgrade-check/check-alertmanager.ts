@@ -66,10 +66,11 @@ function checkAbsentLabel(rules: readonly InhibitRule[]): readonly Change[] {
   return [
     {
       location: 'alertmanager.yml: inhibit_rules',
-      reason: 'no rule uses the label absent, so the failure of a member sends a notification for each consequence',
+      reason:
+        'no rule uses the label absent, so the failure of a member sends a notification for consequences without a finding',
       suggestedLines: [
         '- source_matchers: [alertname=~"MemberInMaintenance|MemberOffline|MemberHealedAway"]',
-        '  target_matchers: [severity=~"warning|info"]',
+        '  target_matchers: [alertname=~"BmcPoweredOff|OvnGatewayNotPreferred"]',
         '  equal: [cluster, absent]',
       ],
     },

@@ -84,9 +84,11 @@ function locate(shipped: RuleFile, pathsByRule: ReadonlyMap<string, string>): Lo
   const path = paths.find((file) => basename(file) === name) ?? paths[0];
   const missing = rules.filter(({ rule }) => !pathsByRule.has(rule));
   const usedComponents = new Set(rules.filter(({ rule }) => pathOf(rule)).map(({ component }) => component));
-  // `rackwatch rules --config` omits unused components. It may also omit single alerts that name their sources.
+  // `rackwatch rules --config` omits unused components. It may also omit single alerts that name their sources,
+  // with their recording rules.
   const required = missing.filter(
-    ({ component, rule }) => usedComponents.has(component) && !alertsWithSources.has(rule),
+    ({ component, rule }) =>
+      usedComponents.has(component) && (component ? !alertsWithSources.has(rule) : rule.includes(':rackwatch_alert:')),
   );
   return { name, path, missing: missing.map(({ rule }) => rule), missingRequired: required.map(({ rule }) => rule) };
 }

@@ -22,6 +22,13 @@ const ext4Errors: MissingValue = {
   remedy: 'upgrade to node_exporter 1.12 and Linux 6.15 or later',
 };
 
+/** Releases 1.9 to 1.11 miss the options of the superblock (prometheus/node_exporter#3157, #3659). */
+const btrfsErrors: MissingValue = {
+  ...ext4Errors,
+  subject: 'a system disk with btrfs that turns read-only after an error',
+  remedy: 'upgrade to node_exporter 1.12 or later',
+};
+
 const MAX_NAMES = 5;
 
 /** The values of node_exporter that a member lacks. */
@@ -46,8 +53,10 @@ export function listMissingHostValues(facts: FactsView): readonly MissingValue[]
   // Only the server knows whether it should have a ZFS pool.
   if (facts.of(lxdFacts).some(({ up }) => up) && hosts.some(({ zpools }) => !zpools?.length))
     missing.add(lacking('zfs'));
-  for (const { hostFilesystems = [], missesExt4Errors } of hosts)
-    if (missesExt4Errors && hostFilesystems.some((disk) => isSystemDisk(disk) && disk.fstype === 'ext4'))
-      missing.add(ext4Errors);
+  for (const { hostFilesystems = [], missesBtrfsErrors, missesExt4Errors } of hosts) {
+    const types = hostFilesystems.filter(isSystemDisk).map(({ fstype }) => fstype);
+    if (missesExt4Errors && types.includes('ext4')) missing.add(ext4Errors);
+    if (missesBtrfsErrors && types.includes('btrfs')) missing.add(btrfsErrors);
+  }
   return [...missing];
 }

@@ -14,7 +14,7 @@ export function decodeHost(page: Buffer): Partial<NodeFacts> {
     arrays: ifCollected(page, 'mdadm', readArrays(page)),
     carriers: carriers.size > 0 ? new Map([...carriers].map(([device, value]) => [device, value === 1])) : undefined,
     packagesNeedReboot: readValue(page, 'node_reboot_required') === 1,
-    missesExt4Errors: missesExt4Errors(page),
+    ...readMissedErrors(page),
   };
   return Object.fromEntries(Object.entries(facts).filter(([, value]) => value !== undefined));
 }
@@ -112,10 +112,14 @@ function readArrays(page: Buffer): NodeFacts['arrays'] {
  * Linux 6.12, and older releases with that patch, keep the option `rw` after an error. Linux 6.15 adds `emergency_ro`,
  * which node_exporter reads from 1.12 (prometheus/node_exporter#3717).
  */
-function missesExt4Errors(page: Buffer): boolean {
+function readMissedErrors(page: Buffer) {
   const isOlder = (family: string, label: string, minimum: string) =>
     [...readBy(page, family, label).keys()].some(
       (release) => release !== '' && release.localeCompare(minimum, 'en', { numeric: true }) < 0,
     );
-  return isOlder('node_uname_info', 'release', '6.15') || isOlder('node_exporter_build_info', 'version', '1.12');
+  const isOldExporter = isOlder('node_exporter_build_info', 'version', '1.12');
+  return {
+    missesExt4Errors: isOldExporter || isOlder('node_uname_info', 'release', '6.15'),
+    missesBtrfsErrors: isOldExporter && !isOlder('node_exporter_build_info', 'version', '1.9'),
+  };
 }

@@ -25,6 +25,8 @@ export interface NodeFacts {
   readonly packagesNeedReboot: boolean;
   /** An ext4 that refuses writes after an error may still be reported as writable. */
   readonly missesExt4Errors: boolean;
+  /** The same for btrfs. */
+  readonly missesBtrfsErrors: boolean;
 }
 
 export interface FilesystemFacts {

@@ -102,6 +102,10 @@ export interface LxdFacts extends LimitFacts, HostDriveFacts, HostNetworkFacts, 
   readonly lastChangeAtMs: number;
   /** Peerings between OVN networks, in the state created, pending or errored. */
   readonly networkPeers: readonly NetworkPeerFacts[];
+  /** The health of the backends of load balancers. */
+  readonly backends: readonly Readonly<
+    Record<'project' | 'network' | 'vip' | 'protocol' | 'backend' | 'status', string>
+  >[];
   /** Only on member targets. */
   readonly host: HostFacts;
   /** Only on member targets. In lower case. */

@@ -178,6 +178,7 @@ export interface DatabaseServerFacts {
   readonly model?: string;
   /** The first four digits of its server id in a cluster. */
   readonly id?: string | undefined;
+  readonly clusterId?: string | undefined;
   /** Index of the newest RAFT log entry that it has applied. */
   readonly index?: number | undefined;
 }

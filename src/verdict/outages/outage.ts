@@ -63,3 +63,6 @@ export function shiftOutage(outage: Outage, stepMs: number): void {
   outage.endedAtMs &&= outage.endedAtMs + stepMs;
   for (const [key, endedAtMs] of outage.signs) outage.signs.set(key, endedAtMs && endedAtMs + stepMs);
 }
+
+/** The severity of the outage that reports a finding. `expected`: an outage will, if the finding lasts. */
+export type Cover = 'critical' | 'warning' | 'expected';

@@ -7,7 +7,7 @@ import { faultKey } from '../clauses.ts';
 import type { Evaluation } from '../records.ts';
 import { findingsOf, type Verdict } from '../verdict.ts';
 import { type Claim, isSameEvent, listClaims } from './claims.ts';
-import type { Cover } from './explained-alerts.ts';
+import type { Cover } from './outage.ts';
 import {
   CONFIRM_MS,
   GROWTH_MS,

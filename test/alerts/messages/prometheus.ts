@@ -1,8 +1,8 @@
 import { createLimits, type LimitSettings } from '../../../src/checks/limits.ts';
 import { renderRules } from '../../../src/rules/render.ts';
-import { query } from '../agreement/promtool.ts';
-import { familiesOfAlerts, inputsOf, rulesOf, rulesThatRead } from '../agreement/rule-inputs.ts';
-import { hasChanged, type Series } from '../agreement/series.ts';
+import { query } from '../replay/promtool.ts';
+import { familiesOfAlerts, inputsOf, rulesOf, rulesThatRead } from '../replay/rule-inputs.ts';
+import { hasChanged, type Series } from '../replay/series.ts';
 import { type LabelSet, readLabels, secondsOf } from '../shipped.ts';
 import { type Recording, STEP_SECONDS } from './recording.ts';
 

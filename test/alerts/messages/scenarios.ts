@@ -6,7 +6,7 @@ import { describeLab } from '../../support/labs/lab.ts';
 import { expectations } from '../../support/scenarios/expectations.ts';
 import { cheapLxd, type Setup, setupOf } from '../../support/scenarios/setups.ts';
 import { seed } from '../../support/seed.ts';
-import { stepsOfFault } from '../agreement/recording.ts';
+import { stepsOfFault } from '../replay/recording.ts';
 import { listViolations } from './law.ts';
 import { describeMessage, describePage, messagesOf, sentTo } from './play.ts';
 import { evaluate } from './prometheus.ts';

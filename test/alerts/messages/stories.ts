@@ -43,6 +43,21 @@ const stories: readonly Story[] = [
     mails: [[0, `critical ${LANGARA}`], [195, `warning ${REGISTRY}`], [150, `resolved ${LANGARA}`]],
   },
   {
+    name: 'a lost OSD is one message, and its alert ends soon after the repair', setup: ceph, aftermath: 600,
+    events: during(0, 1020, 'osd-fails'),
+    mails: [[300, 'warning CephOsdDown'], [1020, 'resolved CephOsdDown']],
+  },
+  {
+    name: 'a lost link is one message', setup: { ...lxd, switch: {} },
+    events: [[0, cause('link-lost')]],
+    mails: [[120, 'warning MeshBondLegLost']],
+  },
+  {
+    name: 'a fault right after a maintenance of its server is not muted', setup: { ...lxd, ...ceph },
+    events: [[0, (state) => state.evacuate('langara')], [200, (state) => state.restore('langara')], [400, (state) => state.faults.downOsds.add(5)]],
+    mails: [[700, 'warning CephOsdDown']],
+  },
+  {
     name: 'a short crash is no outage', setup: lxd,
     events: [[0, crash('ci/registry')], [30, start('ci/registry')]],
     mails: [],

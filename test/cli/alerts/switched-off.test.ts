@@ -17,12 +17,14 @@ test('reads all shipped alerts and their metrics', () => {
   expect(alerts.map(({ name }) => name).toSorted()).toEqual(shipped.map(({ alert }) => alert).toSorted());
   const findAlert = (name: string) => alerts.find((alert) => alert.name === name);
   expect(findAlert('BgpTransitLost')?.roles).toEqual(['transit']);
-  for (const name of ['frr_bgp_peer_state', 'frr_bgp_peer_info', 'rackwatch_target_up'])
+  for (const name of ['frr_bgp_peer_state', 'frr_bgp_peer_info'])
     expect(findAlert('BgpTransitLost')?.metrics.has(name), name).toBe(true);
 });
 
 test('resolves recording rules in alerts', () => {
-  const onRecordings = shipped.filter(({ expr }) => /\w:\w/.test(expr.replaceAll(/"[^"]*"/g, '')));
+  const onRecordings = shipped.filter(
+    ({ expr }) => !expr.includes(':rackwatch_alert:') && /\w:\w/.test(expr.replaceAll(/"[^"]*"/g, '')),
+  );
   expect(onRecordings.length).toBeGreaterThan(0);
   const collected = [...buildCatalogue().keys()].filter((name) => !name.includes(':'));
   const reads = (name: string) => {

@@ -31,8 +31,8 @@ test('no written file has a placeholder, and only the files of secrets have a se
 test('links lead to rackwatch, and to Grafana only if its address is known', async () => {
   const { change, file, read } = createFolder({ notify });
   await configure(file);
-  expect(read('alerts/rules/lxd.yml')).toContain('runbook_url: http://10.0.0.5:9947/runbooks/InstanceDown.md\n');
-  expect(read('alerts/rules/lxd.yml')).not.toContain('/d/rackwatch');
+  expect(read('alerts/rules/ceph.yml')).toContain('runbook_url: http://10.0.0.5:9947/runbooks/CephOsdDown.md\n');
+  expect(read('alerts/rules/ceph.yml')).not.toContain('/d/rackwatch');
   expect(read('dashboards/overview.json')).toContain('"query": "http://10.0.0.5:9947"');
   expect(read('dashboards/overview.json')).toContain('"url": "http://10.0.0.5:9947/"');
   change({
@@ -40,15 +40,15 @@ test('links lead to rackwatch, and to Grafana only if its address is known', asy
     links: { rackwatch: `https://me:${SECRET}@mon.example.org/{{x}}/`, grafana: 'https://g.example.org' },
   });
   await configure(file);
-  expect(read('alerts/rules/lxd.yml')).toContain('runbook_url: https://mon.example.org/%7B%7Bx%7D%7D/runbooks/');
-  expect(read('alerts/rules/lxd.yml')).toContain('https://g.example.org/d/rackwatch');
+  expect(read('alerts/rules/ceph.yml')).toContain('runbook_url: https://mon.example.org/%7B%7Bx%7D%7D/runbooks/');
+  expect(read('alerts/rules/ceph.yml')).toContain('https://g.example.org/d/rackwatch');
 });
 
 test('Prometheus gets the listen address, the name of the cluster and the limits', async () => {
   const { file, read } = createFolder({
     listen: '[::]:9000',
     links: { cluster: 'no' },
-    limits: { CephOsdNearlyFull: 0.6543 },
+    limits: { CephOsdSlow: 0.6543 },
   });
   await configure(file);
   const { global, scrape_configs: jobs } = parse(read('alerts/prometheus.yml'), { version: '1.1' });

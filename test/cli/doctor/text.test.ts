@@ -29,6 +29,7 @@ const dead: TargetReport = {
 const healthy: Report = {
   probes: [],
   notifications: [],
+  rules: [],
   version: '1.2.3',
   ok: true,
   verdict: { state: 'ok', sentence: 'All is well.' },

@@ -62,9 +62,9 @@ test('the files of an earlier run are its own, until one is edited', async () =>
   await initOn(host, { start: true });
   expect((await initOn(host, { start: true })).output).not.toContain('Updated in');
   expect(host.changes).toEqual([...ALL_RESTARTS, ...ALL_RESTARTS]);
-  host.write('etc/prometheus/rules/ceph.yml', '# mine');
+  host.write('etc/prometheus/rules/lxd.yml', '# mine');
   const { hasWritten, output } = await initOn(host, { start: true });
-  expect([hasWritten, output]).toEqual([false, expect.stringMatching(/edited \S+ceph\.yml.*configure --for debian/s)]);
+  expect([hasWritten, output]).toEqual([false, expect.stringMatching(/edited \S+lxd\.yml.*configure --for debian/s)]);
 });
 
 test.each([

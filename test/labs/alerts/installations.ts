@@ -10,14 +10,6 @@ const hosts = {
   'node_filesystem_avail_bytes{instance="b:9100",device="sda",fstype="ext4",mountpoint="/"}': 60,
 };
 
-/** A disk device that uses twice its size, because data and snapshots are equally large. */
-const snapshots = {
-  'lxd_instance_disk_usage_bytes{project="p",name="i",device="root"}': 200,
-  'lxd_instance_disk_size_bytes{project="p",name="i",device="root"}': 100,
-};
-
-const fileSystem = 'project="p",name="i",device="/dev/sda2",fstype="ext4",mountpoint="/",member="a"';
-
 /** Series of two rackwatch processes with different labels of their targets. */
 const fromTwo = (name: string, labels: string, value: number | string) =>
   Object.fromEntries(['a', 'b'].map((host) => [`${name}{instance="${host}",host="${host}",${labels}}`, value]));
@@ -49,36 +41,6 @@ const cases: readonly Case[] = [
     alertname: 'RackwatchReplicaDown',
     count: 0,
   },
-  ...[0, 2].flatMap((overdue) =>
-    ['OvnNorthdStuck', 'OvnChassisBehind'].map((alertname) => ({
-      name: `Incus leaves nb_cfg at 0, and ${overdue} changes are overdue, ${alertname}`,
-      series: {
-        ovn_nb_cfg: 0,
-        ovn_sb_cfg: 0,
-        'ovn_chassis_nb_cfg_lag{chassis="c",member="a"}': 0,
-        ovn_northd_overdue_changes: overdue,
-        'ovn_controller_overdue_ports{member="a"}': overdue,
-      },
-      alertname,
-      count: Math.sign(overdue),
-    })),
-  ),
-  ...['CephOsdNearlyFull', 'CephOsdFull'].map((alertname) => ({
-    name: `two rackwatch processes have different labels, ${alertname}`,
-    series: {
-      ...fromTwo('rackwatch_ceph_osd_used_ratio', 'osd="1"', 0.7),
-      ...fromTwo('rackwatch_ceph_full_ratio', 'threshold="nearfull"', 0.6),
-      ...fromTwo('rackwatch_ceph_full_ratio', 'threshold="full"', 0.7),
-    },
-    alertname,
-    count: 2,
-  })),
-  {
-    name: 'two rackwatch processes have different labels, OvnChassisBehind',
-    series: { ...fromTwo('ovn_chassis_nb_cfg_lag', 'chassis="c"', 4), ...fromTwo('ovn_sb_cfg', 'db="sb"', 9) },
-    alertname: 'OvnChassisBehind',
-    count: 2,
-  },
   {
     // promtool also fails if a rule cannot be evaluated.
     name: 'two rackwatch processes have different labels, MemberVersionsDiffer',
@@ -89,65 +51,7 @@ const cases: readonly Case[] = [
     alertname: 'MemberVersionsDiffer',
     count: 0,
   },
-  {
-    name: 'only the southbound database of a busy OVN is read, and one of two chassis is stuck',
-    series: {
-      'ovn_chassis_nb_cfg_lag{chassis="c",member="a"}': 2,
-      'ovn_chassis_nb_cfg_timestamp_seconds{chassis="c",member="a"}': '100+60x40',
-      'ovn_chassis_nb_cfg_lag{chassis="d",member="b"}': 9,
-      'ovn_chassis_nb_cfg_timestamp_seconds{chassis="d",member="b"}': 100,
-    },
-    alertname: 'OvnChassisBehind',
-    count: 1,
-  },
   { name: 'hosts have no label member', series: hosts, alertname: 'HostDiskNearlyFull', count: 1 },
-  {
-    name: 'a virtual machine without an agent has snapshots',
-    series: { ...snapshots, 'lxd_instance_info{project="p",name="i",member="a",kind="virtual-machine"}': 1 },
-    alertname: 'InstanceDiskNearlyFull',
-    count: 0,
-  },
-  {
-    name: 'the file system of an instance with snapshots has free space',
-    series: {
-      ...snapshots,
-      [`lxd_filesystem_size_bytes{${fileSystem}}`]: 100,
-      [`lxd_filesystem_avail_bytes{${fileSystem}}`]: 50,
-    },
-    alertname: 'InstanceDiskNearlyFull',
-    count: 0,
-  },
-  {
-    name: 'LXD reports the file system of the whole pool for a container on btrfs that is at its quota',
-    series: {
-      ...snapshots,
-      'lxd_filesystem_size_bytes{project="p",name="i",device="",fstype="btrfs",mountpoint="/",member="a"}': 1000,
-      'lxd_filesystem_avail_bytes{project="p",name="i",device="",fstype="btrfs",mountpoint="/",member="a"}': 500,
-    },
-    alertname: 'InstanceDiskNearlyFull',
-    count: 1,
-  },
-  {
-    name: 'one of two rackwatch processes cannot reach the storage network',
-    series: {
-      'rackwatch_ceph_quorum_state{instance="a",state="no"}': 1,
-      'rackwatch_ceph_data_fresh{instance="a"}': 0,
-      'rackwatch_ceph_quorum_state{instance="b",state="no"}': 0,
-      'rackwatch_ceph_data_fresh{instance="b"}': 1,
-    },
-    alertname: 'CephQuorumLost',
-    count: 0,
-  },
-  {
-    name: 'one of two clusters with a warning has a manager before 16.2.8, which names no check',
-    series: {
-      'rackwatch_ceph_health_state{cluster="old",state="warn"}': 1,
-      'rackwatch_ceph_health_state{cluster="new",state="warn"}': 1,
-      'rackwatch_ceph_health_check_active{cluster="new",check="MON_DOWN",level="warn"}': 1,
-    },
-    alertname: 'CephHealthWarning',
-    count: 2,
-  },
   {
     name: 'Incus has replaced LXD, and an agent has been missing since',
     series: {
@@ -164,8 +68,7 @@ const cases: readonly Case[] = [
 ];
 
 /** Tests for promtool with other setups than the shipped files. */
-export const installations = (): string =>
-  ruleTestsOf(cases, ['rackwatch', 'lxd', 'ceph', 'ovn', 'hosts', 'recording']);
+export const installations = (): string => ruleTestsOf(cases, ['rackwatch', 'lxd', 'hosts']);
 
 /** Series during an hour, and the number of alerts that match `alerts` and fire at any time of it. */
 interface History {
@@ -217,21 +120,6 @@ const clock = (name: string, maxErrorSeconds: number, count: number): History =>
   count,
 });
 
-/** The alert must name the current member, although `topk` returns the oldest series among equal values. */
-const movedRouter = (from: string, to: string): History[] =>
-  [from, to].map((member) => ({
-    name: `a router moves from ${from} to ${to} and fails later, alerts with absent=${member}`,
-    scrapeSeconds: 60,
-    series: {
-      [`rackwatch_absence_info{absent="${from}",target="frr1"}`]: '1x10 stale',
-      [`rackwatch_absence_info{absent="${to}",target="frr1"}`]: '_x11 1x49',
-      'rackwatch_target_up{source="frr",target="frr1"}': '1x25 0x34',
-      'rackwatch_target_up{source="frr",target="frr2"}': '1x60',
-    },
-    alerts: `alertname="FrrRouterSilent", absent="${member}"`,
-    count: member === to ? 1 : 0,
-  }));
-
 /** A cluster whose scrapes succeed while it is a target of Prometheus. */
 const scraped = (cluster: string, values: string) => ({
   [upOf('a', cluster)]: values,
@@ -251,7 +139,7 @@ const histories: readonly History[] = [
   ...failedScrapes,
   clock('chrony synchronises the clock without rtcsync', 0.012, 0),
   clock('nothing synchronises the clock', 16, 1),
-  ...movedRouter('langara', 'abydos'),
+
   endedCluster('a cluster is renamed', scraped('berlin', '_x21 1x39')),
   endedCluster('one of two clusters is removed', scraped('berlin', '1x60')),
   endedCluster('the only cluster is removed', {}),

@@ -1,27 +1,13 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { rulesOf } from '../../alerts/agreement/rule-inputs.ts';
-import type { Series } from '../../alerts/agreement/series.ts';
 import { cause, describeMessage, messagesOf, play, sentTo } from '../../alerts/messages/play.ts';
 import { toTimeline } from '../../alerts/messages/prometheus.ts';
 import { testModelOfAlertmanager } from '../../alerts/messages/real-alertmanager.ts';
+import { rulesOf } from '../../alerts/replay/rule-inputs.ts';
 import type { LabelSet } from '../../alerts/shipped.ts';
 import { describeLab } from '../../support/labs/lab.ts';
-
-/** One character per minute: a digit, or `_` without a sample. */
-const seriesOf = (name: string, labels: LabelSet, minutes: string): Series => ({
-  name,
-  labels: { job: 'rackwatch', ...labels },
-  values: [...minutes].flatMap((digit) => Array(4).fill(digit === '_' ? undefined : Number(digit))),
-});
-
-/** @param ranks `_` while its scrapes fail, and `o` for an old release */
-const replica = (instance: string, ranks: string, sources = 'lxd') => [
-  seriesOf('up', { instance }, ranks.replaceAll(/[^_]/g, '1').replaceAll('_', '0')),
-  seriesOf('rackwatch_build_info', { instance }, ranks.replaceAll(/[^_]/g, '1')),
-  seriesOf('rackwatch_replica_rank', { instance, sources }, ranks.replaceAll('o', '_')),
-];
+import { replica, seriesOf } from './minutes.ts';
 
 /** @param ids its own id, and its aliases */
 const outage = (instance: string, minutes: string, ids: readonly string[], more: LabelSet = {}) => [

@@ -99,12 +99,9 @@ function pagesOf({ input_series }: RuleTest): readonly Series[] {
 
 /** Labels that describe a thing but do not identify it, or that rules compare. */
 const describing: Readonly<Record<string, readonly string[]>> = {
-  BgpSessionDown: ['local_as', 'peer_as'],
-  CephOsdDown: ['member'],
   CephOsdSlow: ['osd', 'member', 'device_class'],
   BmcFirmwareDiffers: ['manufacturer', 'product'],
   SwitchNeighborChanged: ['neighbor', 'neighbor_port'],
-  MemberClockOff: ['member'],
   MemberLossNotSurvivable: ['member'],
 };
 

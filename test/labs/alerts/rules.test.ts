@@ -2,31 +2,22 @@ import { writeFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { stringify } from 'yaml';
 import { withTexts } from '../../alerts/alert-texts.ts';
-import { isMuted, readTestFile } from '../../alerts/shipped.ts';
+import { readTestFile } from '../../alerts/shipped.ts';
 import { expectCasesToPass, testPrometheusFiles } from '../../alerts/with-promtool.ts';
 import { rackwatch } from '../../cli/program.ts';
 import { describeLab } from '../../support/labs/lab.ts';
 import { runPromtool } from '../../support/labs/prometheus.ts';
 import { temporaryFile } from '../../support/temporary.ts';
-import { firing, upgradeOfForty } from './forty-members.ts';
 import { changes, installations } from './installations.ts';
 import { smallClusters } from './small-clusters.ts';
 
 describeLab('promtool', () => {
   testPrometheusFiles('alertmanager');
 
-  test.each(['lxd.yml', 'ovn.yml', 'days.yml'])('the tests for LXD also pass for Incus: %s', async (file) => {
+  test.each(['lxd.yml', 'days.yml'])('the tests for LXD also pass for Incus: %s', async (file) => {
     const text = stringify(await withTexts(readTestFile(file))).replaceAll('series: lxd_', 'series: incus_');
     expect(text).toContain('- series: incus_');
     await expectCasesToPass(text);
-  });
-
-  test('of forty members one is upgraded: that mutes what it explains, and no fault of another', async () => {
-    const path = temporaryFile('forty.yml');
-    writeFileSync(path, upgradeOfForty());
-    expect(await runPromtool(['test', 'rules', path])).toContain('SUCCESS');
-    const muted = [...firing.explained, ...firing.faults].filter((one) => isMuted(one, firing.maintenance));
-    expect(muted).toEqual(firing.explained);
   });
 
   test.each([

@@ -12,22 +12,6 @@ export interface Case {
   readonly hours?: number;
 }
 
-/** A cluster in which the first `evacuated` members are in maintenance. */
-const maintenance = (members: number, evacuated: number): Readonly<Record<string, number>> =>
-  Object.fromEntries(
-    Array.from({ length: members }, (_, index) => [
-      `rackwatch_member_maintenance{member="m${index}"}`,
-      index < evacuated ? 1 : 0,
-    ]),
-  );
-
-/** Two of five monitors are down because their members are. */
-const monitors = (tolerated: number): Readonly<Record<string, number>> => ({
-  'rackwatch_redundancy_expected{component="ceph_mon"}': 5,
-  'rackwatch_redundancy_current{component="ceph_mon"}': 3,
-  'rackwatch_redundancy_faults_tolerated{component="ceph_mon"}': tolerated,
-});
-
 /** Clusters that tolerate no loss of a member, permanently or temporarily. */
 const losses = (members: number, resource: string, value: number | string = 0) =>
   Object.fromEntries(
@@ -41,38 +25,10 @@ const NO_LONGER = '1x2 0x37';
 const latency = (osd: number): string =>
   `rackwatch_ceph_osd_commit_latency_seconds{osd="${osd}",member="m${osd}",device_class="hdd"}`;
 
-const [severalInMaintenance, notSurvivable, osdSlow] = [
-  'SeveralMembersInMaintenance',
-  'MemberLossNotSurvivable',
-  'CephOsdSlow',
-];
+const notSurvivable = 'MemberLossNotSurvivable';
+const osdSlow = 'CephOsdSlow';
 
 const cases: readonly Case[] = [
-  { name: 'the only member is in maintenance', series: maintenance(1, 1), alertname: severalInMaintenance, count: 0 },
-  {
-    name: 'one of two members is in maintenance',
-    series: maintenance(2, 1),
-    alertname: severalInMaintenance,
-    count: 0,
-  },
-  {
-    name: 'two of three members are in maintenance',
-    series: maintenance(3, 2),
-    alertname: severalInMaintenance,
-    count: 1,
-  },
-  {
-    name: 'two of five members are in maintenance, and another loss is tolerated',
-    series: { ...maintenance(5, 2), ...monitors(1) },
-    alertname: severalInMaintenance,
-    count: 0,
-  },
-  {
-    name: 'two of five members are in maintenance, and no other loss is tolerated',
-    series: { ...maintenance(5, 2), ...monitors(0) },
-    alertname: severalInMaintenance,
-    count: 1,
-  },
   { name: 'the only member cannot be replaced', series: losses(1, 'memory'), alertname: notSurvivable, count: 0 },
   {
     name: 'two members have no majority without one',
@@ -186,7 +142,4 @@ export const ruleTestsOf = (cases: readonly Case[], ruleFiles: readonly string[]
 
 /** Clusters of one to five members, in which "several" and "the others" mean different numbers, and their histories. */
 export const smallClusters = (): string =>
-  ruleTestsOf(
-    [...cases, ...pools, ...eventLogs, firstMemoryEvent, renamedManufacturer],
-    ['lxd', 'insights', 'ceph', 'bmc'],
-  );
+  ruleTestsOf([...cases, ...pools, ...eventLogs, firstMemoryEvent, renamedManufacturer], ['insights', 'ceph', 'bmc']);

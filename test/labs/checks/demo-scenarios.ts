@@ -3,8 +3,8 @@ import type { Scenario } from '../../../src/demo/scenario.ts';
 import { findScenario, scenarioGroups, scenarios } from '../../../src/demo/scenarios/index.ts';
 import { allItems } from '../../../src/ui/rack/item.ts';
 import { isFine } from '../../../src/verdict/states/looks.ts';
-import { expectAgreement, expectNoFault } from '../../alerts/agreement/laws.ts';
-import { play } from '../../alerts/agreement/outcomes.ts';
+import { expectAlerts, expectNoFault } from '../../alerts/replay/laws.ts';
+import { play } from '../../alerts/replay/outcomes.ts';
 import { describeLab } from '../../support/labs/lab.ts';
 import { sample } from '../../support/labs/sample.ts';
 import { expectations, type PartStates } from '../../support/scenarios/expectations.ts';
@@ -65,7 +65,7 @@ async function expectLaws({ name, steps }: Scenario): Promise<void> {
   const [, expected] = expectations[name] ?? [];
   let states: PartStates = {};
   let isReached = false;
-  const outcomes = await play(demo, steps, async () => {
+  const outcome = await play(demo, steps, async () => {
     if (isReached) return true;
     states = readStates(demo);
     isReached = hasStates(states, expected);
@@ -73,7 +73,7 @@ async function expectLaws({ name, steps }: Scenario): Promise<void> {
     return isReached;
   });
   expect(states).toEqual(expected ? expect.objectContaining(expected) : {});
-  expectAgreement(name, outcomes);
+  expectAlerts(name, outcome);
   await expectRecovery(demo);
 }
 

@@ -1,5 +1,5 @@
 import { stringify } from 'yaml';
-import { alertsFolder } from '../../alerts/shipped.ts';
+import { writeDashboardRules } from '../../support/dashboard-rules.ts';
 
 export interface Case {
   /** Values at each minute, by series. */
@@ -19,5 +19,5 @@ export function toTestFile(...cases: readonly Case[]): string {
       exp_samples: Object.entries(values).map(([labels, value]) => ({ labels, value })),
     })),
   }));
-  return stringify({ rule_files: [`${alertsFolder}rules/recording.yml`], tests }, { lineWidth: 0 });
+  return stringify({ rule_files: [writeDashboardRules()], tests }, { lineWidth: 0 });
 }

@@ -8,7 +8,7 @@ cd "$(dirname "$0")"
 
 packages=(
   lxd lxd-client lxcfs squashfs-tools busybox-static nftables dnsmasq-base attr rsync jq curl openssl
-  ceph-mon ceph-mgr ceph-osd ceph-mds ceph-common ceph-mgr-modules-core
+  ceph-mon ceph-mgr ceph-osd ceph-mds ceph-common ceph-mgr-modules-core ceph-prometheus-alerts
   ovn-central ovn-host openvswitch-switch
   frr frr-pythontools gobgpd iproute2 ethtool openssh-client prometheus-frr-exporter
   openipmi socat ipmitool freeipmi-tools
@@ -17,7 +17,7 @@ packages=(
 )
 system_packages=(
   mmdebstrap gpg gpgv debian-archive-keyring
-  ceph-mgr-dashboard ceph-prometheus-alerts libfaketime
+  ceph-mgr-dashboard libfaketime
   python3-pyghmi victoria-metrics
   unbound nsd haproxy dnsperf bind9-dnsutils gcc libc6-dev
   snmp snmpd snmpsim

@@ -63,7 +63,7 @@ export const expectations: Readonly<Record<string, Expectation>> = {
   'database-split': ['OvnDatabaseSplit', { network: 'broken' }],
   'database-rejoined': ['OvnDatabaseMemberDead', { network: 'degraded' }],
   'northd-stuck': ['OvnNorthdStuck', { network: 'broken' }],
-  'northd-crashes': ['OvnNorthdCrashing'],
+  'northd-crashes': ['OvnNorthdCrashing', { network: 'degraded' }],
   'gateway-lost': ['OvnGatewayUnbound', { network: 'broken' }],
   'controller-stuck': ['OvnChassisBehind', { network: 'degraded' }],
   'tunnel-cut': ['OvnTunnelDown', { network: 'degraded', instances: 'broken' }],

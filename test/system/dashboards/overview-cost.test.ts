@@ -7,9 +7,9 @@ import { buildServer } from '../../../src/http/server.ts';
 import { insights } from '../../../src/insights/index.ts';
 import { sources } from '../../../src/sources/index.ts';
 import { createLogger } from '../../../src/telemetry/logger.ts';
-import { alertsFolder } from '../../alerts/shipped.ts';
 import { dashboardOf, openPanels, substitute } from '../../dashboards/built.ts';
 import { startRackProcess } from '../../demo/rack-process.ts';
+import { writeDashboardRules } from '../../support/dashboard-rules.ts';
 import { describeLab, until } from '../../support/labs/lab.ts';
 import { type Prometheus, startPrometheus } from '../../support/labs/prometheus.ts';
 
@@ -60,7 +60,7 @@ describeLab('prometheus', () => {
   beforeAll(async () => {
     prometheus = await startPrometheus({
       global: { scrape_interval: '15s', scrape_timeout: '15s', evaluation_interval: '15s' },
-      rule_files: [`${alertsFolder}rules/recording.yml`],
+      rule_files: [writeDashboardRules()],
       scrape_configs: [{ job_name: 'rackwatch', static_configs: await Promise.all(SIZES.map(startTarget)) }],
     });
     cleanups.push(() => prometheus.stop());

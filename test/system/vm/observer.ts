@@ -1,6 +1,6 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
+
 import type { EventsResponse } from '../../../src/http/responses/events.ts';
 import { until } from '../../support/labs/lab.ts';
 import { startPrometheus } from '../../support/labs/prometheus.ts';
@@ -19,18 +19,19 @@ export const INSTANCE_PAGE = '/instances/default/vm1';
 /** About the window of the pages. */
 export const RATE_WINDOW_SECONDS = 60;
 
-const rulesOf = (name: string) => fileURLToPath(new URL(`../../../alerts/rules/${name}.yml`, import.meta.url));
+const RULE_FILE = new URL('../../../alerts/rules/lxd.yml', import.meta.url);
 
-/** Writes the recording rules with a shorter window, which saves four minutes of load. @returns the file */
+/** Writes the rules with a shorter window for counters, which saves four minutes of load. @returns the file */
 function shortenRates(folder: string): string {
-  const file = join(folder, 'recording.yml');
-  writeFileSync(file, readFileSync(rulesOf('recording'), 'utf8').replaceAll('[5m]', `[${RATE_WINDOW_SECONDS}s]`));
+  const file = join(folder, 'lxd.yml');
+  const rules = readFileSync(RULE_FILE, 'utf8');
+  writeFileSync(file, rules.replaceAll(/(?<=_total(\{[^}]*\})?)\[5m\]/g, `[${RATE_WINDOW_SECONDS}s]`));
   return file;
 }
 
 const prometheusConfig = (url: string, folder: string) => ({
   global: { scrape_interval: '15s', scrape_timeout: '15s', evaluation_interval: '5s' },
-  rule_files: [shortenRates(folder), rulesOf('lxd')],
+  rule_files: [shortenRates(folder)],
   scrape_configs: [
     {
       job_name: 'rackwatch',

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, onTestFinished, test } from 'vitest';
 import type { Scenario } from '../../../src/demo/scenario.ts';
 import { findScenario, scenarios } from '../../../src/demo/scenarios/index.ts';
-import { stepsOfFault } from '../../alerts/agreement/recording.ts';
+import { stepsOfFault } from '../../alerts/replay/recording.ts';
 import { choose } from '../../support/labs/sample.ts';
 import { type Setup, setupOf } from '../../support/scenarios/setups.ts';
 import { passTimeTo } from '../../support/scenarios/simulated-time.ts';

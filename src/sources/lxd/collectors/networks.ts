@@ -35,7 +35,11 @@ export const networks: ClusterCollector = {
   help: 'Managed networks of all projects with their forwards, load balancers, backends and peers.',
   scope: 'cluster',
   metrics: [networkInfo, up, forwardCount, loadBalancerCount, ...backendMetrics, peerState, integrationInfo],
-  entryKeys: { networks: ['project', 'name'], networkPeers: ['project', 'network', 'name'] },
+  entryKeys: {
+    backends: ['project', 'network', 'vip', 'protocol', 'backend'],
+    networks: ['project', 'name'],
+    networkPeers: ['project', 'network', 'name'],
+  },
   async collect({ client, config, emit, reportItemError, signal }) {
     const facts: NetworkFacts[] = [];
     const timeoutMs = itemTimeoutMs(config);
@@ -65,7 +69,10 @@ export const networks: ClusterCollector = {
     const networkPeers = listedNetworks.flatMap(({ network, peers, project }) =>
       (peers ?? []).map(({ name, status }) => ({ project, network: network.name, name, state: status.toLowerCase() })),
     );
-    return { networks: facts, networkPeers };
+    const backends = listedNetworks.flatMap((listed) =>
+      listed.backends.map((health) => ({ ...health, project: listed.project, network: listed.network.name })),
+    );
+    return { networks: facts, networkPeers, backends };
   },
 };
 

@@ -123,9 +123,9 @@ function toFacts({ answer, failure, server }: ServerView, isKnownRelay: boolean)
       ...(failure?.code === 'timeout' && { hasTimedOut: true }),
       ...(isKnownRelay && { model: RELAY }),
     };
-  const { connected, leader, model, sid } = answer.state;
+  const { cid, connected, leader, model, sid } = answer.state;
   const facts = { server, up: true, connected, model, index: answer.index };
-  return model === RELAY ? facts : { ...facts, leader, id: sid?.slice(0, 4) };
+  return model === RELAY ? facts : { ...facts, leader, id: sid?.slice(0, 4), clusterId: cid };
 }
 
 /** An unreachable server cannot report its model, so its last one counts. */

@@ -10,6 +10,7 @@ export const rackwatchFaults: FaultTable = {
     HostDiskReadOnly: 'test/labs/hosts/node-exporter.test.ts causes it with the real node_exporter',
     ServedCertificateInvalid: 'rests on the date in a certificate',
     RackwatchDown: aboutMonitoring,
+    RackwatchTooOld: aboutMonitoring,
     AlertmanagerNotificationsFailing: aboutMonitoring,
     AllSourcesSilent: noAnswer,
     ClusterSilent: noAnswer,

@@ -23,7 +23,16 @@ test('the facts of a database contain all servers, including those that do not r
     {
       db: 'northbound',
       servers: [
-        { server: '10.0.0.11:6641', up: true, connected: true, leader: true, model: 'clustered', index: 7, id: 's' },
+        {
+          server: '10.0.0.11:6641',
+          up: true,
+          connected: true,
+          leader: true,
+          model: 'clustered',
+          index: 7,
+          id: 's',
+          clusterId: 'c',
+        },
         { server: '10.0.0.12:6641', up: false },
       ],
     },

@@ -1,7 +1,8 @@
 import { once } from 'node:events';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { faultsWithoutPromql } from '../../../../src/checks/index.ts';
+import { faults } from '../../../../src/checks/index.ts';
+import { proofs } from '../../../alerts/triggers.ts';
 
 export interface HostExporter {
   readonly port: number;
@@ -10,18 +11,24 @@ export interface HostExporter {
   close(): void;
 }
 
-/** A finding for each check with a generated alert. */
-const findings = faultsWithoutPromql.map(
-  ({ check, name }) =>
-    `rackwatch_finding{check="${name}",part="${check?.part}",thing="proof",name="proof",state="broken"} 1`,
-);
+/** The alerts of checks that no scenario triggers, and an old release on a target with the label `member`. */
+const findings = [
+  ...faults
+    .filter(
+      ({ alert, check, name }) =>
+        check &&
+        !(alert.expr && alert.file === 'hosts') &&
+        proofs.some((one) => one.alert === name && one.fault === 'host-suffers'),
+    )
+    .map(
+      ({ alert, name }) => `rackwatch_alert{alert="${name}",rule_file="${alert.file}",thing="proof",name="proof"} 1`,
+    ),
+  'rackwatch_build_info{cluster="old"} 1',
+];
 
 /** Counters and start times that increase continuously during a fault. */
 const increasingSeries = [
   'frr_bgp_start_time_seconds{router="frr1"}',
-  'frr_vrrp_state_transitions_total{router="frr1",proto="v4",vrid="10",interface="uplink",subinterface="vrrp4-10"}',
-  'frr_bfd_peer_session_down_total{router="frr1",local="192.0.2.2",peer="192.0.2.1",vrf="default",interface="uplink",multihop="false"}',
-  'ovn_tunnel_flaps_total{member="langara",peer="abydos",interface="ovn-8f1c2a-0"}',
   'ovn_gateway_moves_total{network="lxd-net4"}',
   'ovn_controller_flow_computations_total{member="langara",kind="full"}',
   'ovn_vswitch_datapath_lookups_total{member="langara",datapath="system@ovs-system",result="lost"}',
@@ -49,7 +56,6 @@ node_timex_sync_status ${isFaulty ? 0 : 1}
 node_nf_conntrack_stat_insert_failed ${7 + 40 * (faultSeconds ?? 0)}
 ${increasingSeries.map((series) => `${series} ${1000 + 10 * (faultSeconds ?? 0)}\n`).join('')}\
 frr_rpki_cache_state{router="frr1",vrf="default",mode="tcp",host="192.0.2.50",port="3323"} ${isFaulty ? 0 : 1}
-rackwatch_expectations_saved ${isFaulty ? 0 : 1}
 ${isFaulty ? findings.map((line) => `${line}\n`).join('') : ''}`;
 };
 

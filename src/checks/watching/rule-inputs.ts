@@ -1,0 +1,78 @@
+import { withPrometheus } from '../applies.ts';
+import { defineFault, type FaultDefinition } from '../definition.ts';
+import { heldMerged, onProcess, RANK } from '../recordings.ts';
+import { cluster, promql, template } from '../template.ts';
+
+/* Alerts for the cases in which the rules do not get the series of rackwatch as they expect them. */
+
+const withoutAlerts = heldMerged(
+  'without_alerts',
+  promql`
+    group by (${cluster}) (rackwatch_build_info unless on (${cluster}) ${RANK}
+    or rackwatch_target_up and ${onProcess} rackwatch_build_info unless on (${cluster}, source) (rackwatch_target_up and ${onProcess} ${RANK}))
+  `,
+);
+
+export const rackwatchTooOld = defineFault({
+  name: 'RackwatchTooOld',
+  applies: withPrometheus,
+  alert: {
+    file: 'rackwatch',
+    component: 'rackwatch',
+    severity: 'critical',
+    comment: ['One new replica for each source is sufficient.'],
+    expr: withoutAlerts,
+    for: ['5m', 'an upgrade may replace the rules first'],
+    summary: 'rackwatch is older than its alert rules',
+    description: template`
+      These rules need rackwatch 0.7 or later, so most faults raise no alert now. Upgrade rackwatch. After a
+      rollback, restore the rules and alertmanager.yml of the older release.
+    `,
+    dashboard: ['rackwatch-self', 'Successful scrapes'],
+  },
+});
+
+/** The rules select by these too. */
+const labelsOfRules = ['alert', 'away', 'explained', 'explained_by', 'outage', 'rule_file', 'sources', 'urgency'];
+
+/** Common on targets, and harmless: `type` only describes an instance, and `zone` is checked where it occurs. */
+const tolerated = ['type', 'zone'];
+
+/** @param faults those whose labels a target must not have */
+export function defineLabelConflict(faults: readonly FaultDefinition[]): FaultDefinition {
+  const ofAlerts = faults.flatMap(({ alert }) => [...(alert.thingLabels ?? []), ...(alert.otherLabels ?? [])]);
+  const names = [...new Set([...ofAlerts, ...labelsOfRules])].filter((name) => !tolerated.includes(name)).toSorted();
+  const conflicts = heldMerged(
+    'label_conflict',
+    promql`
+      group without (instance, replica, job, version, revision, node_version, demo) (
+      rackwatch_build_info unless group without (${names.join(', ')}) (rackwatch_build_info)
+      or rackwatch_build_info and ${onProcess} {__name__=~"dns_answer_correct|nsd_zone_state", exported_zone!=""})
+      or on (${cluster}) max by (${cluster}) (count by (${cluster}, sources) (group without (instance, replica, job) (${RANK}))) > 1
+    `,
+    ['1 with the labels of a target that has one of ours. Otherwise the number of replicas whose labels differ.'],
+  );
+  const found = (pattern: string) =>
+    `{{ range $name, $_ := $labels }}{{ if match "^(${pattern})$" $name }} {{ $name }}{{ $isNamed = true }}{{ end }}{{ end }}`;
+  return defineFault({
+    name: 'RackwatchLabelConflict',
+    applies: withPrometheus,
+    alert: {
+      file: 'rackwatch',
+      component: 'rackwatch',
+      severity: 'warning',
+      expr: conflicts,
+      for: ['10m', 'the series of a changed target remain for five minutes'],
+      summary: template`
+        {{ if gt $value 1.0 }}The replicas of rackwatch have different labels in Prometheus{{ else -}}
+        The target of rackwatch has a label that its alerts need:{{ $isNamed := false }}${found(names.join('|'))}{{ if not $isNamed }} zone{{ end }}{{ end }}
+      `,
+      description: template`
+        {{ if gt $value 1.0 }}Each replica raises alerts of its own. Only instance, replica and job may differ.{{ else -}}
+        Prometheus replaces the label of rackwatch by that of the target, so alerts name the wrong thing or are missing.{{ end }}
+        Remove the label from this job with labeldrop in relabel_configs.
+      `,
+      dashboard: ['rackwatch-self', 'Successful scrapes'],
+    },
+  });
+}

@@ -1,0 +1,43 @@
+import { existsSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expressionsOf } from '../../checks/alert-inputs.ts';
+import { faults } from '../../checks/index.ts';
+import { RANK } from '../../checks/recordings.ts';
+import type { Config } from '../../config/schema.ts';
+import { renderRules } from '../../rules/render.ts';
+import { ruleSettingsOf } from '../alerts/rule-settings.ts';
+
+/** The metrics of other exporters that have the names of ours, or that a rule reads on purpose. */
+const exporters: Readonly<Record<string, RegExp>> = {
+  node_exporter: /\bnode_/,
+  'an exporter of HAProxy': /\bhaproxy_(up|backend|frontend|process)/,
+  frr_exporter: /\bfrr_(bgp_peer_(state|message)|bfd_peer_state|vrrp_(state_tr|adv)|rpki)/,
+  unbound_exporter: /\bunbound_/,
+  nsd_exporter: /\bnsd_up/,
+  snmp_exporter: /\b(ifOperStatus|ifOutDiscards|dot3|cisco|csw|cErr)/,
+  'the metrics of LXD or Incus': /\blxd_(memory|filesystem|warnings)/,
+};
+
+/**
+ * What the rules in a folder do, and the new ones will not. Empty unless they are of release 0.6 or older.
+ * @param folder the one with `rules/`, before it is written
+ */
+export function describeUpgrade(folder: string, config: Config, isShared = false): readonly string[] {
+  const file = join(folder, 'rules/rackwatch.yml');
+  if (!existsSync(file) || readFileSync(file, 'utf8').includes(RANK)) return [];
+  const written = new Set(renderRules(ruleSettingsOf(config)).map(({ alert }) => alert));
+  const lines = [
+    '! These alerts no longer fire for the series of your other exporters. If you rely on that, see "From 0.6 to 0.7" in docs/upgrading.md:',
+  ];
+  for (const [exporter, pattern] of Object.entries(exporters)) {
+    const readers = faults.filter((fault) => pattern.test(expressionsOf(fault).join('\n')));
+    const kept = readers.filter(({ alert, name }) => alert.expr && written.has(name)).map(({ name }) => name);
+    const dropped = readers.map(({ name }) => name).filter((name) => !kept.includes(name));
+    if (dropped.length > 0) lines.push(`  ${exporter}: ${dropped.join(', ')}`);
+    if (isShared && kept.length > 0) lines.push(`  ${exporter}, without the label cluster below: ${kept.join(', ')}`);
+  }
+  return [
+    ...lines,
+    'rules/recording.yml keeps older recording rules. If nothing of yours reads them, delete it and run this command again.',
+  ];
+}

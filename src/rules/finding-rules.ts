@@ -1,0 +1,105 @@
+import { hasFindings, identityOf } from '../checks/alert-series.ts';
+import type { FaultDefinition } from '../checks/definition.ts';
+import { faults } from '../checks/index.ts';
+import { mergedAlerts, onProcess, perFile, RANK, recorded } from '../checks/recordings.ts';
+import { cluster, promql, type Recording, type Template } from '../checks/template.ts';
+import { speakers } from '../checks/watching/outage.ts';
+
+/* The rules that carry `rackwatch_alert` to the alerts. They judge nothing. See "How an alert is decided" in alerts/README.md. */
+
+/** Without its own file, the others find no such series, and alerts notify as if there were no such rule. */
+const recordedIn = (home: string, recording: Recording): Template =>
+  perFile((file) => promql`${file === home ? recording : recording.name}`);
+
+const ANSWERS = `{__name__=~"${[
+  ...['rackwatch_target_up', 'rackwatch_collector_success', 'rackwatch_ceph_mon_reachable', 'ovn_db_up'],
+  ...['dns_up', 'unbound_up', 'nsd_up', 'haproxy_up'],
+].join('|')}"}`;
+
+const missedAnswers = recorded(
+  'instance:rackwatch_answers:missed',
+  promql`
+    group by (${cluster}, instance, sources) (${RANK}) * on (${cluster}, instance) group_left ()
+    count by (${cluster}, instance) (${ANSWERS} == 0 and ignoring (instance, replica, job) ${ANSWERS} == 1)
+    or 0 * group by (${cluster}, instance, sources) (${RANK} > 0)
+  `,
+  ['The number of answers that a replica lacks, and another one gets.'],
+);
+
+const cutOff = recordedIn(
+  'rackwatch',
+  recorded(
+    'instance:rackwatch_answers:cut_off',
+    promql`${missedAnswers} > on (${cluster}, sources) group_left () min by (${cluster}, sources) (${missedAnswers})`,
+  ),
+);
+
+const ABSENCES = 'ALERTS{alertname=~"MemberInMaintenance|MemberOffline|MemberHealedAway", alertstate="firing"}';
+
+const absentMembers = recordedIn(
+  'lxd',
+  recorded(
+    'member:rackwatch_alert:away',
+    promql`group by (${cluster}, away) (label_replace(${ABSENCES}, "away", "$1", "member", "(.*)") or label_replace(${ABSENCES}, "away", "*", "", ""))`,
+    ['For the alerts of a second process, which reads neither LXD nor Incus.'],
+  ),
+);
+
+const faultsOf = (file: string) => faults.filter((fault) => fault.alert.file === file && hasFindings(fault));
+
+const onAlert = perFile((file) => {
+  const labels = new Set(faultsOf(file).flatMap((fault) => identityOf(fault) ?? []));
+  return promql`on (${cluster}, alertname, ${[...labels].toSorted().join(', ')})`;
+});
+
+const held = perFile((file) => {
+  const name = `${file}:rackwatch_alert:held`;
+  const aboutReach = faultsOf(file)
+    .filter(({ alert }) => alert.isAboutReach)
+    .map((fault) => fault.name);
+  const matcher = `alert${aboutReach.length > 1 ? '=~' : '='}"${aboutReach.join('|')}"`;
+  const all = `rackwatch_alert{rule_file="${file}"}`;
+  const current =
+    aboutReach.length === 0
+      ? all
+      : promql`${all} unless (rackwatch_alert{${matcher}} and on (${cluster}, instance) ${cutOff})`;
+  return recorded(
+    name,
+    promql`
+      label_replace(${current}, "alertname", "$1", "alert", "(.*)")
+      or (${name} and ${onProcess} last_over_time(${RANK}[5m]) or ${name} and ${onAlert} ALERTS{alertstate="firing"})
+      and ${onProcess} (up == 0 or ${RANK} == 0) unless on (${cluster}, sources) ${RANK} > 0
+    `,
+    [
+      'What each process of rackwatch finds. While it is absent or starts, and no replica takes over, its series stay',
+      'for five minutes, and those of firing alerts until it is back.',
+    ],
+  );
+});
+
+const CARRIER_LABELS = 'alert, rule_file, sources, explained_by, away';
+
+const merged: Template = {
+  render(context) {
+    const ofAll = promql`max without (instance, replica, job, ${CARRIER_LABELS}) (${held})`;
+    const expr = promql`
+      label_replace(${ofAll} and ${onAlert} (
+      ${held}{explained_by="maintenance"}
+      or ${held}{explained_by="cause"} unless on (${cluster}, instance) ${cutOff}
+      or ${held}{explained_by!=""} and ${onProcess} (${speakers} or rackwatch_outage_info and on (${cluster}, outage) ALERTS{alertname="Outage"})
+      or ${held} and on (${cluster}, away) ${absentMembers}
+      ) unless ${onAlert} ALERTS{alertstate="firing", explained=""}, "explained", "true", "", "")
+      or ignoring (explained) ${ofAll}
+    `;
+    return recorded(mergedAlerts.render(context), expr, [
+      'The same for all replicas, with the label `explained` if another message covers the fault. A new label would',
+      'end an alert, so one that has fired stays as it is.',
+    ]).render(context);
+  },
+};
+
+/** The expression of an alert that has findings. */
+export const selectFindings = ({ alert, name }: FaultDefinition): Template =>
+  alert.isPerReplica
+    ? promql`max without (${CARRIER_LABELS}) (${held}{alertname="${name}"})`
+    : promql`${merged}{alertname="${name}"}`;

@@ -1,0 +1,66 @@
+import { sourcesOfAlert } from '../../checks/alert-inputs.ts';
+import { listAlertSeries } from '../../checks/alert-series.ts';
+import { findingKey } from '../../checks/finding.ts';
+import { AcceptedAlerts } from '../accepted-alerts.ts';
+import { AlertPeriods } from '../alert-periods.ts';
+import { listDiagnoses } from '../diagnoses.ts';
+import type { Outages } from '../outages/outages.ts';
+import type { Evaluation } from '../records.ts';
+import { allFindingsOf, findingsOf } from '../verdict.ts';
+import { ExplainedAlerts } from './explained-alerts.ts';
+import { type FindingAlert, FindingAlerts } from './finding-alerts.ts';
+
+export type AlertReport = NonNullable<ReturnType<Alerts['report']>>;
+
+/** All that the rules read about the verdict. */
+export class Alerts {
+  readonly #accepted = new AcceptedAlerts();
+  readonly #periods = new AlertPeriods();
+  readonly #explained = new ExplainedAlerts();
+  readonly #ofFindings = new FindingAlerts();
+  #latest: (Evaluation & { readonly outages: Outages }) | undefined;
+
+  followClock(stepMs: number): void {
+    for (const tracker of [this.#accepted, this.#explained, this.#ofFindings]) tracker.followClock(stepMs);
+  }
+
+  /** Also updates the outages. */
+  update({ input, verdict }: Evaluation, outages: Outages): void {
+    const series = listAlertSeries(findingsOf(verdict), input);
+    const explain = this.#ofFindings.update(allFindingsOf(verdict), outages.update(verdict, series, input), input);
+    this.#explained.update(series, explain, input.nowMs);
+    this.#accepted.update(allFindingsOf(verdict), input);
+    this.#periods.update(findingsOf(verdict), input);
+    this.#latest = { input, verdict, outages };
+  }
+
+  /** Undefined before the first update. @param scraped the sources of a scrape that selects some */
+  report(configured: readonly string[], scraped?: readonly string[]) {
+    if (!this.#latest) return undefined;
+    const { exposed } = this.#ofFindings;
+    return {
+      outages: this.#latest.outages,
+      targets: this.#latest.input.targets,
+      sources: (scraped ?? configured).toSorted().join(),
+      knowsMembers: configured.includes('lxd') || configured.includes('incus'),
+      alerts: scraped ? selectForSources(exposed, scraped, configured) : exposed,
+      explained: this.#explained.series,
+      accepted: this.#accepted.series,
+      periods: this.#periods.all,
+      diagnoses: listDiagnoses(this.#latest),
+    };
+  }
+}
+
+/** The alerts about these sources or about none, and those that notify in their place. */
+function selectForSources(all: readonly FindingAlert[], scraped: readonly string[], configured: readonly string[]) {
+  const isOwn = ({ fault, labels: { source } }: FindingAlert) => {
+    const sources = (source ? [source] : sourcesOfAlert(fault.alert)).filter((name) => configured.includes(name));
+    // Checks in the file of LXD also judge the certificates and networks of other sources.
+    const hasMetrics = (name: string) => fault.metrics?.some((metric) => metric.startsWith(`${name}_`));
+    return sources.length === 0 || scraped.some((name) => sources.includes(name) || hasMetrics(name));
+  };
+  const findings = all.filter(isOwn).flatMap((alert) => alert.findings);
+  const keys = new Set(findings.flatMap(({ cause, key }) => (cause ? [key, findingKey(cause)] : key)));
+  return all.filter((alert) => alert.findings.some(({ key }) => keys.has(key)));
+}

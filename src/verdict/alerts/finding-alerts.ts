@@ -1,0 +1,98 @@
+import type { CheckInput } from '../../checks/check.ts';
+import type { DatedFinding } from '../../checks/finding.ts';
+import { durationMsOf, MINUTE_MS } from '../../engine/units.ts';
+import { type Cover, HOLD_MS } from '../outages/outage.ts';
+import { type Explain, type Explanation, prepareExplanations } from './explanations.ts';
+import { type FindingSeries, selectSeries } from './select.ts';
+
+export interface FindingAlert extends FindingSeries {
+  readonly explanation: Explanation | undefined;
+}
+
+interface Tracked extends FindingAlert {
+  readonly isExposed: boolean;
+  /** Effects end a little later than their causes. */
+  readonly explainedUntilMs: number;
+  readonly hasCause: boolean;
+  /** How often a cause has ended before it. */
+  readonly outlivedCauses: number;
+}
+
+/** In addition to `for`, because a backup or a move stops a container for a minute or two. */
+const REQUESTED_STOP_MS = 4 * MINUTE_MS;
+
+/** Time for the read that confirms a finding, and for its scrape. */
+const CONFIRMATION_MS = 30_000;
+
+/** Tracks the series of `rackwatch_alert`. Prometheus adds the delay of each alert, and nothing else. */
+export class FindingAlerts {
+  #series = new Map<string, Tracked>();
+  #updatedAtMs: number | undefined;
+
+  get exposed(): readonly FindingAlert[] {
+    return [...this.#series.values()].filter(({ isExposed }) => isExposed);
+  }
+
+  followClock(stepMs: number): void {
+    this.#updatedAtMs &&= this.#updatedAtMs + stepMs;
+    for (const [key, one] of this.#series)
+      this.#series.set(key, { ...one, explainedUntilMs: one.explainedUntilMs + stepMs });
+  }
+
+  /** @returns a function that decides in the same way for the alerts with PromQL */
+  update(findings: readonly DatedFinding[], covers: ReadonlyMap<string, Cover>, input: CheckInput): Explain {
+    const { nowMs } = input;
+    const pauseMs = nowMs - (this.#updatedAtMs ?? nowMs);
+    const current = new Map([...this.#listUnrefuted(findings, input), ...selectSeries(findings, input)]);
+    const explain = prepareExplanations([...current.values()], covers);
+    const tracked = new Map<string, Tracked>();
+    for (const [key, series] of current) {
+      const last = this.#series.get(key);
+      const isExposed = last?.isExposed || isDue(series, input, last ? 0 : pauseMs);
+      tracked.set(key, { ...series, isExposed, ...followExplanation(explain(series), last, nowMs) });
+    }
+    this.#series = tracked;
+    this.#updatedAtMs = nowMs;
+    return explain;
+  }
+
+  /** The series whose targets a reload reads anew, or that were selected by facts which a failed read lacks. */
+  #listUnrefuted(findings: readonly DatedFinding[], { limits }: CheckInput): ReadonlyMap<string, FindingSeries> {
+    const isOld = ({ isPending, oldEvidence }: DatedFinding) => isPending || oldEvidence?.isExpired === false;
+    const old = new Map(findings.filter((one) => isOld(one) && !one.acceptedUntilMs).map((one) => [one.key, one]));
+    const kept = new Map<string, FindingSeries>();
+    for (const [key, series] of this.#series) {
+      const own = series.findings.flatMap((finding) => old.get(finding.key) ?? []);
+      if (own.length === series.findings.length && !limits.isOff(series.fault.name))
+        kept.set(key, { ...series, findings: own });
+    }
+    return kept;
+  }
+}
+
+/** A cause that comes and goes may never last for its own delay, and would restart that of its effect each time. */
+const MAX_OUTLIVED_CAUSES = 2;
+
+function followExplanation(found: Explanation | undefined, last: Tracked | undefined, nowMs: number) {
+  const hasCause = found === 'cause';
+  const outlivedCauses = (last?.outlivedCauses ?? 0) + Number(last?.hasCause === true && !found);
+  const current = hasCause && outlivedCauses > MAX_OUTLIVED_CAUSES ? undefined : found;
+  const explainedUntilMs = current && current !== 'expected' ? nowMs + HOLD_MS : (last?.explainedUntilMs ?? 0);
+  const explanation = current ?? (nowMs < explainedUntilMs ? last?.explanation : undefined);
+  return { explanation, explainedUntilMs, hasCause, outlivedCauses };
+}
+
+/**
+ * Whether the delay of the alert may begin. It runs while a finding waits for its confirmation, and must not end first.
+ * @param pauseMs for a new series, the time between two reads. A single one must not outlast the delay.
+ */
+function isDue({ fault, findings }: FindingSeries, { limits, nowMs }: CheckInput, pauseMs: number): boolean {
+  const ownDelay = limits.delayOf(fault.name);
+  const delayMs = durationMsOf(ownDelay ?? fault.alert.for?.[0] ?? '0s');
+  if (delayMs > 0 && delayMs < 2 * MINUTE_MS && pauseMs > 1.25 * Math.max(delayMs, MINUTE_MS)) return false;
+  return findings.some(({ check, mayBeRequested, sinceMs, wait }) => {
+    const ageMs = nowMs - sinceMs;
+    if (mayBeRequested && check === fault.name && !ownDelay) return ageMs >= REQUESTED_STOP_MS;
+    return !wait || ageMs + delayMs >= wait.afterMs + CONFIRMATION_MS;
+  });
+}

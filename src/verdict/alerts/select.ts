@@ -1,0 +1,52 @@
+import { type AlertSeries, hasFindings, labelNamesOf } from '../../checks/alert-series.ts';
+import type { CheckInput } from '../../checks/check.ts';
+import type { FaultDefinition } from '../../checks/definition.ts';
+import { type DatedFinding, type Labels, labelSetsOf } from '../../checks/finding.ts';
+import { faults } from '../../checks/index.ts';
+import { groupBy } from '../../engine/list-at.ts';
+
+/** A series of an alert with all its labels, and the findings for which it fires. */
+export interface FindingSeries extends Pick<AlertSeries, 'labels' | 'findings'> {
+  readonly fault: FaultDefinition;
+  readonly value: number;
+}
+
+/** Missing information raises no alert, except for the silence of a target, which is its reason. */
+function isFault({ ifConfirmed, isPending, oldEvidence, state, subject }: DatedFinding): boolean {
+  if (isPending || oldEvidence?.isExpired) return false;
+  return (ifConfirmed?.state ?? state) !== 'unknown' || subject.kind === 'target';
+}
+
+/** The series of all alerts that have findings, by a key that is the same in each verdict. */
+export function selectSeries(all: readonly DatedFinding[], input: CheckInput): Map<string, FindingSeries> {
+  const series = new Map<string, FindingSeries & { readonly findings: DatedFinding[] }>();
+  const findings = all.filter(isFault);
+  if (findings.length === 0) return series;
+  const byCheck = groupBy(findings, ({ check }) => check);
+  for (const fault of faults.filter((one) => hasFindings(one) && !input.limits.isOff(one.name))) {
+    const selected = fault.alert.firesFor?.(findings, input) ?? byCheck.get(fault.name) ?? [];
+    for (const finding of selected.filter(({ acceptedUntilMs }) => acceptedUntilMs === undefined))
+      for (const [index, labels] of listLabels(fault, finding).entries()) {
+        const key = JSON.stringify([fault.name, labels]);
+        const entry = series.get(key) ?? { fault, labels, value: valueAt(finding, index), findings: [] };
+        entry.findings.push(finding);
+        series.set(key, entry);
+      }
+  }
+  return series;
+}
+
+const valueAt = ({ value = 1 }: DatedFinding, index: number): number =>
+  typeof value === 'number' ? value : (value[index] ?? 1);
+
+function listLabels(fault: FaultDefinition, finding: DatedFinding): readonly FindingSeries['labels'][] {
+  const { check, member, name, state, thing } = finding;
+  const names = labelNamesOf(fault);
+  const isByThing = names.includes('thing');
+  // Such a finding only makes a further part unknown.
+  if (isByThing && state === 'unknown') return [];
+  return labelSetsOf(finding).map((own) => {
+    const values: Labels = isByThing ? { ...own, check, member, name, thing } : { member, ...own };
+    return Object.fromEntries(names.map((label) => [label, values[label] ?? '']));
+  });
+}
