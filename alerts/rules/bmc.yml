@@ -41,9 +41,11 @@ groups:
       - record: bmc:rackwatch_utc_offset_seconds:last
         expr: topk by (cluster) (1, max by (cluster, utc_offset) (rackwatch_utc_offset_seconds)) or on (cluster) bmc:rackwatch_utc_offset_seconds:last and on (cluster) up
       # The local time of the next scrape. Prometheus keeps the annotations from the last scrape with a fault, and the
-      # next one finds the repair.
+      # next one finds the repair. While rackwatch is absent, the times stay as long as their alerts.
       - record: rackwatch_scrapes:bmc_period
-        expr: max without (instance, replica, job) ((rackwatch_alert_last_seen_timestamp_seconds{rule_file="bmc"} + clamp_max(idelta(rackwatch_alert_last_seen_timestamp_seconds{rule_file="bmc"}[5m]), 120) or rackwatch_alert_last_seen_timestamp_seconds{rule_file="bmc"}) + on (cluster) group_left (utc_offset) bmc:rackwatch_utc_offset_seconds:last) or rackwatch_scrapes:bmc_period and on (cluster, member) bmc:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:bmc_period[5m]) and on (cluster) bmc:rackwatch_scrapes:down
+        expr: >-
+          max without (instance, replica, job) ((rackwatch_alert_last_seen_timestamp_seconds{rule_file="bmc"} + clamp_max(idelta(rackwatch_alert_last_seen_timestamp_seconds{rule_file="bmc"}[5m]), 120) or rackwatch_alert_last_seen_timestamp_seconds{rule_file="bmc"}) + on (cluster) group_left (utc_offset) bmc:rackwatch_utc_offset_seconds:last)
+          or on (cluster, alert) rackwatch_scrapes:bmc_period and on (cluster, alert) bmc:rackwatch_alert:held
       - record: rackwatch_scrapes:foreign_bmc_psu_failed
         expr: max without (instance, replica, job) ({__name__=~"bmc_psu_(failed|configuration_error)"} unless on (cluster, job, instance) rackwatch_replica_rank) or rackwatch_scrapes:foreign_bmc_psu_failed and on (cluster, member) bmc:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:foreign_bmc_psu_failed[5m]) and on (cluster) bmc:rackwatch_scrapes:down
       - record: rackwatch_scrapes:foreign_bmc_psu_input_lost

@@ -40,9 +40,11 @@ groups:
       - record: hosts:rackwatch_utc_offset_seconds:last
         expr: topk by (cluster) (1, max by (cluster, utc_offset) (rackwatch_utc_offset_seconds)) or on (cluster) hosts:rackwatch_utc_offset_seconds:last and on (cluster) up
       # The local time of the next scrape. Prometheus keeps the annotations from the last scrape with a fault, and the
-      # next one finds the repair.
+      # next one finds the repair. While rackwatch is absent, the times stay as long as their alerts.
       - record: rackwatch_scrapes:hosts_period
-        expr: max without (instance, replica, job) ((rackwatch_alert_last_seen_timestamp_seconds{rule_file="hosts"} + clamp_max(idelta(rackwatch_alert_last_seen_timestamp_seconds{rule_file="hosts"}[5m]), 120) or rackwatch_alert_last_seen_timestamp_seconds{rule_file="hosts"}) + on (cluster) group_left (utc_offset) hosts:rackwatch_utc_offset_seconds:last) or rackwatch_scrapes:hosts_period and on (cluster) hosts:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:hosts_period[5m]) and on (cluster) hosts:rackwatch_scrapes:down
+        expr: >-
+          max without (instance, replica, job) ((rackwatch_alert_last_seen_timestamp_seconds{rule_file="hosts"} + clamp_max(idelta(rackwatch_alert_last_seen_timestamp_seconds{rule_file="hosts"}[5m]), 120) or rackwatch_alert_last_seen_timestamp_seconds{rule_file="hosts"}) + on (cluster) group_left (utc_offset) hosts:rackwatch_utc_offset_seconds:last)
+          or on (cluster, alert) rackwatch_scrapes:hosts_period and on (cluster, alert) hosts:rackwatch_alert:held
       - record: host:node_timex_sync_status:newest
         expr: max without (replica, job) (node_timex_sync_status) or host:node_timex_sync_status:newest and on (cluster, instance) max_over_time(up[5m]) > up
       - record: host:node_timex_maxerror_seconds:newest

@@ -43,9 +43,11 @@ groups:
           ) unless on (cluster, alertname, member, name, nexthop, part, prefix, thing) ALERTS{alertstate="firing", explained=""}, "explained", "true", "", "")
           or ignoring (explained) max without (instance, replica, job, alert, rule_file, sources, explained_by, away) (insights:rackwatch_alert:held)
       # The local time of the next scrape. Prometheus keeps the annotations from the last scrape with a fault, and the
-      # next one finds the repair.
+      # next one finds the repair. While rackwatch is absent, the times stay as long as their alerts.
       - record: rackwatch_scrapes:insights_period
-        expr: max without (instance, replica, job) ((rackwatch_alert_last_seen_timestamp_seconds{rule_file="insights"} + clamp_max(idelta(rackwatch_alert_last_seen_timestamp_seconds{rule_file="insights"}[5m]), 120) or rackwatch_alert_last_seen_timestamp_seconds{rule_file="insights"}) + on (cluster) group_left (utc_offset) insights:rackwatch_utc_offset_seconds:last) or rackwatch_scrapes:insights_period and on (cluster) insights:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:insights_period[5m]) and on (cluster) insights:rackwatch_scrapes:down
+        expr: >-
+          max without (instance, replica, job) ((rackwatch_alert_last_seen_timestamp_seconds{rule_file="insights"} + clamp_max(idelta(rackwatch_alert_last_seen_timestamp_seconds{rule_file="insights"}[5m]), 120) or rackwatch_alert_last_seen_timestamp_seconds{rule_file="insights"}) + on (cluster) group_left (utc_offset) insights:rackwatch_utc_offset_seconds:last)
+          or on (cluster, alert) rackwatch_scrapes:insights_period and on (cluster, alert) insights:rackwatch_alert:held
       - record: rackwatch_scrapes:survives_member_loss
         expr: max without (instance, replica, job) (rackwatch_survives_member_loss unless rackwatch_member_loss_by_design_info) or rackwatch_scrapes:survives_member_loss and on (cluster) insights:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:survives_member_loss[5m]) and on (cluster) insights:rackwatch_scrapes:down
       # Faults that `rackwatch accept` has accepted. The last line of an alert excludes them.

@@ -25,6 +25,12 @@ groups:
       # The time zone of rackwatch, also while it is down. See "Times in messages" in ../README.md.
       - record: nsd:rackwatch_utc_offset_seconds:last
         expr: topk by (cluster) (1, max by (cluster, utc_offset) (rackwatch_utc_offset_seconds)) or on (cluster) nsd:rackwatch_utc_offset_seconds:last and on (cluster) up
+      # The local time of the next scrape. Prometheus keeps the annotations from the last scrape with a fault, and the
+      # next one finds the repair. While rackwatch is absent, the times stay as long as their alerts.
+      - record: rackwatch_scrapes:nsd_period
+        expr: >-
+          max without (instance, replica, job) ((rackwatch_alert_last_seen_timestamp_seconds{rule_file="nsd"} + clamp_max(idelta(rackwatch_alert_last_seen_timestamp_seconds{rule_file="nsd"}[5m]), 120) or rackwatch_alert_last_seen_timestamp_seconds{rule_file="nsd"}) + on (cluster) group_left (utc_offset) nsd:rackwatch_utc_offset_seconds:last)
+          or on (cluster, alert) rackwatch_scrapes:nsd_period and on (cluster, alert) nsd:rackwatch_alert:held
       # Each `rackwatch_scrapes:*` rule records the maximum of all rackwatch replicas. While scrapes fail, it keeps its last
       # values for five minutes (`:lost`). After that, it repeats them for one evaluation every few minutes (`:down`), so that
       # `keep_firing_for` keeps firing alerts active and `for` prevents new ones. See "Failed scrapes" in ../README.md.
@@ -32,10 +38,6 @@ groups:
         expr: group by (cluster) (last_over_time({__name__=~"rackwatch_build_info|rackwatch_target_up"}[5m])) unless on (cluster) {__name__=~"rackwatch_build_info|rackwatch_target_up"}
       - record: nsd:rackwatch_scrapes:down
         expr: max by (cluster) (up{exporter="rackwatch"} or up{job="rackwatch"} or up and on (cluster, job, instance) instance:rackwatch_scrapes:success_ratio2m) == 0 unless on (cluster) (last_over_time(rackwatch_build_info[6m]) or last_over_time(nsd:rackwatch_scrapes:down[2m30s]))
-      # The local time of the next scrape. Prometheus keeps the annotations from the last scrape with a fault, and the
-      # next one finds the repair.
-      - record: rackwatch_scrapes:nsd_period
-        expr: max without (instance, replica, job) ((rackwatch_alert_last_seen_timestamp_seconds{rule_file="nsd"} + clamp_max(idelta(rackwatch_alert_last_seen_timestamp_seconds{rule_file="nsd"}[5m]), 120) or rackwatch_alert_last_seen_timestamp_seconds{rule_file="nsd"}) + on (cluster) group_left (utc_offset) nsd:rackwatch_utc_offset_seconds:last) or rackwatch_scrapes:nsd_period and on (cluster) nsd:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:nsd_period[5m]) and on (cluster) nsd:rackwatch_scrapes:down
       - record: rackwatch_scrapes:nsd_zone_state
         expr: max without (instance, replica, job) (nsd_zone_state) or rackwatch_scrapes:nsd_zone_state and on (cluster) nsd:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:nsd_zone_state[5m]) and on (cluster) nsd:rackwatch_scrapes:down
       # Faults that `rackwatch accept` has accepted. The last line of an alert excludes them.

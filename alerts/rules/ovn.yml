@@ -25,6 +25,12 @@ groups:
       # The time zone of rackwatch, also while it is down. See "Times in messages" in ../README.md.
       - record: ovn:rackwatch_utc_offset_seconds:last
         expr: topk by (cluster) (1, max by (cluster, utc_offset) (rackwatch_utc_offset_seconds)) or on (cluster) ovn:rackwatch_utc_offset_seconds:last and on (cluster) up
+      # The local time of the next scrape. Prometheus keeps the annotations from the last scrape with a fault, and the
+      # next one finds the repair. While rackwatch is absent, the times stay as long as their alerts.
+      - record: rackwatch_scrapes:ovn_period
+        expr: >-
+          max without (instance, replica, job) ((rackwatch_alert_last_seen_timestamp_seconds{rule_file="ovn"} + clamp_max(idelta(rackwatch_alert_last_seen_timestamp_seconds{rule_file="ovn"}[5m]), 120) or rackwatch_alert_last_seen_timestamp_seconds{rule_file="ovn"}) + on (cluster) group_left (utc_offset) ovn:rackwatch_utc_offset_seconds:last)
+          or on (cluster, alert) rackwatch_scrapes:ovn_period and on (cluster, alert) ovn:rackwatch_alert:held
       # Each `rackwatch_scrapes:*` rule records the maximum of all rackwatch replicas. While scrapes fail, it keeps its last
       # values for five minutes (`:lost`). After that, it repeats them for one evaluation every few minutes (`:down`), so that
       # `keep_firing_for` keeps firing alerts active and `for` prevents new ones. See "Failed scrapes" in ../README.md.
@@ -32,10 +38,6 @@ groups:
         expr: group by (cluster) (last_over_time({__name__=~"rackwatch_build_info|rackwatch_target_up"}[5m])) unless on (cluster) {__name__=~"rackwatch_build_info|rackwatch_target_up"}
       - record: ovn:rackwatch_scrapes:down
         expr: max by (cluster) (up{exporter="rackwatch"} or up{job="rackwatch"} or up and on (cluster, job, instance) instance:rackwatch_scrapes:success_ratio2m) == 0 unless on (cluster) (last_over_time(rackwatch_build_info[6m]) or last_over_time(ovn:rackwatch_scrapes:down[2m30s]))
-      # The local time of the next scrape. Prometheus keeps the annotations from the last scrape with a fault, and the
-      # next one finds the repair.
-      - record: rackwatch_scrapes:ovn_period
-        expr: max without (instance, replica, job) ((rackwatch_alert_last_seen_timestamp_seconds{rule_file="ovn"} + clamp_max(idelta(rackwatch_alert_last_seen_timestamp_seconds{rule_file="ovn"}[5m]), 120) or rackwatch_alert_last_seen_timestamp_seconds{rule_file="ovn"}) + on (cluster) group_left (utc_offset) ovn:rackwatch_utc_offset_seconds:last) or rackwatch_scrapes:ovn_period and on (cluster) ovn:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ovn_period[5m]) and on (cluster) ovn:rackwatch_scrapes:down
       - record: rackwatch_scrapes:ovn_gateway_on_preferred_chassis
         expr: max without (instance, replica, job) (ovn_gateway_on_preferred_chassis) or rackwatch_scrapes:ovn_gateway_on_preferred_chassis and on (cluster) ovn:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ovn_gateway_on_preferred_chassis[5m]) and on (cluster) ovn:rackwatch_scrapes:down
       - record: rackwatch_scrapes:ovn_absent_gateway

@@ -111,28 +111,28 @@ groups:
         expr: max by (cluster, pool) (ALERTS{alertname="CephPgsInactive"}) and on (cluster) rackwatch_scrapes:ceph_monitors_reachable unless on (cluster) (rackwatch_scrapes:ceph_pool_pgs_state{state="active"} or rackwatch_scrapes:ceph_data_fresh == 1 unless on (cluster) rackwatch_scrapes:ceph_pgs_inactive > 0)
   - name: dns-frozen
     rules:
-      - record: frozen_dns:rackwatch_scrapes:lost
+      - record: dns:rackwatch_scrapes:lost
         expr: group by (cluster) (last_over_time({__name__=~"rackwatch_(build_info|target_up)"}[5m])) unless on (cluster) {__name__=~"rackwatch_(build_info|target_up)"}
-      - record: frozen_dns:rackwatch_scrapes:down
-        expr: max by (cluster) (up{exporter="rackwatch"} or up{job="rackwatch"} or up and on (cluster, job, instance) instance:rackwatch_scrapes:success_ratio2m) == 0 unless on (cluster) (last_over_time(rackwatch_build_info[6m]) or last_over_time(frozen_dns:rackwatch_scrapes:down[2m30s]))
+      - record: dns:rackwatch_scrapes:down
+        expr: max by (cluster) (up{exporter="rackwatch"} or up{job="rackwatch"} or up and on (cluster, job, instance) instance:rackwatch_scrapes:success_ratio2m) == 0 unless on (cluster) (last_over_time(rackwatch_build_info[6m]) or last_over_time(dns:rackwatch_scrapes:down[2m30s]))
       - record: rackwatch_scrapes:dns_up
-        expr: max without (instance, replica, job) (dns_up) or rackwatch_scrapes:dns_up and on (cluster) frozen_dns:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:dns_up[5m]) and on (cluster) frozen_dns:rackwatch_scrapes:down
+        expr: max without (instance, replica, job) (dns_up) or rackwatch_scrapes:dns_up and on (cluster) dns:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:dns_up[5m]) and on (cluster) dns:rackwatch_scrapes:down
       - record: rackwatch_scrapes:dns_finding
-        expr: max without (instance, replica, job) (max without (part, state) (rackwatch_finding{state!~"unknown|accepted"})) or rackwatch_scrapes:dns_finding and on (cluster) frozen_dns:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:dns_finding[5m]) and on (cluster) frozen_dns:rackwatch_scrapes:down
+        expr: max without (instance, replica, job) (max without (part, state) (rackwatch_finding{state!~"unknown|accepted"})) or rackwatch_scrapes:dns_finding and on (cluster) dns:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:dns_finding[5m]) and on (cluster) dns:rackwatch_scrapes:down
       - record: rackwatch_scrapes:dns_service_down
         expr: max by (cluster, role, name) (rackwatch_scrapes:dns_up{role="anycast"}) == 0 or max by (cluster, role) (rackwatch_scrapes:dns_up{role!="anycast"}) == 0 or max by (cluster, role) (label_replace(rackwatch_scrapes:dns_finding{check="DnsServiceDown", thing=~"dns[.](authoritative|resolver)[.].+"}, "role", "$1", "thing", "dns[.]([a-z]+)[.].+")) - 1
       - record: dns:rackwatch_scrapes:slow
         expr: min by (cluster) (count_over_time(up[5m30s]) and up offset 5m and on (cluster, job, instance) {__name__=~"rackwatch_(build_info|target_up)"}) < 5
       - record: rackwatch_scrapes:dns_outage_effect
-        expr: max without (instance, replica, job) (rackwatch_finding_cause_info{cause_check="ClusterSilent"}) or rackwatch_scrapes:dns_outage_effect and on (cluster) frozen_dns:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:dns_outage_effect[5m]) and on (cluster) frozen_dns:rackwatch_scrapes:down
+        expr: max without (instance, replica, job) (rackwatch_finding_cause_info{cause_check="ClusterSilent"}) or rackwatch_scrapes:dns_outage_effect and on (cluster) dns:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:dns_outage_effect[5m]) and on (cluster) dns:rackwatch_scrapes:down
       - record: rackwatch_scrapes:dns_accepted
-        expr: max without (instance, replica, job) (rackwatch_alert_accepted_info) or rackwatch_scrapes:dns_accepted and on (cluster) frozen_dns:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:dns_accepted[5m]) and on (cluster) frozen_dns:rackwatch_scrapes:down
+        expr: max without (instance, replica, job) (rackwatch_alert_accepted_info) or rackwatch_scrapes:dns_accepted and on (cluster) dns:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:dns_accepted[5m]) and on (cluster) dns:rackwatch_scrapes:down
       - record: rackwatch_scrapes:dns_anycast_server_known_min10m
-        expr: max without (instance, replica, job) (min_over_time(dns_anycast_server_known[10m])) or rackwatch_scrapes:dns_anycast_server_known_min10m and on (cluster) frozen_dns:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:dns_anycast_server_known_min10m[5m]) and on (cluster) frozen_dns:rackwatch_scrapes:down
+        expr: max without (instance, replica, job) (min_over_time(dns_anycast_server_known[10m])) or rackwatch_scrapes:dns_anycast_server_known_min10m and on (cluster) dns:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:dns_anycast_server_known_min10m[5m]) and on (cluster) dns:rackwatch_scrapes:down
       - record: rackwatch_scrapes:dns_answer_correct
-        expr: max without (instance, replica, job) (dns_answer_correct) or rackwatch_scrapes:dns_answer_correct and on (cluster) frozen_dns:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:dns_answer_correct[5m]) and on (cluster) frozen_dns:rackwatch_scrapes:down
+        expr: max without (instance, replica, job) (dns_answer_correct) or rackwatch_scrapes:dns_answer_correct and on (cluster) dns:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:dns_answer_correct[5m]) and on (cluster) dns:rackwatch_scrapes:down
       - record: rackwatch_scrapes:dns_zone_serial_lag
-        expr: max without (instance, replica, job) (dns_zone_serial_lag) or rackwatch_scrapes:dns_zone_serial_lag and on (cluster) frozen_dns:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:dns_zone_serial_lag[5m]) and on (cluster) frozen_dns:rackwatch_scrapes:down
+        expr: max without (instance, replica, job) (dns_zone_serial_lag) or rackwatch_scrapes:dns_zone_serial_lag and on (cluster) dns:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:dns_zone_serial_lag[5m]) and on (cluster) dns:rackwatch_scrapes:down
   - name: frr-frozen
     rules:
       - record: frozen_frr:rackwatch_scrapes:lost

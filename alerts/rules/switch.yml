@@ -26,6 +26,12 @@ groups:
       # The time zone of rackwatch, also while it is down. See "Times in messages" in ../README.md.
       - record: switch:rackwatch_utc_offset_seconds:last
         expr: topk by (cluster) (1, max by (cluster, utc_offset) (rackwatch_utc_offset_seconds)) or on (cluster) switch:rackwatch_utc_offset_seconds:last and on (cluster) up
+      # The local time of the next scrape. Prometheus keeps the annotations from the last scrape with a fault, and the
+      # next one finds the repair. While rackwatch is absent, the times stay as long as their alerts.
+      - record: rackwatch_scrapes:switch_period
+        expr: >-
+          max without (instance, replica, job) ((rackwatch_alert_last_seen_timestamp_seconds{rule_file="switch"} + clamp_max(idelta(rackwatch_alert_last_seen_timestamp_seconds{rule_file="switch"}[5m]), 120) or rackwatch_alert_last_seen_timestamp_seconds{rule_file="switch"}) + on (cluster) group_left (utc_offset) switch:rackwatch_utc_offset_seconds:last)
+          or on (cluster, alert) rackwatch_scrapes:switch_period and on (cluster, alert) switch:rackwatch_alert:held
       # Each `rackwatch_scrapes:*` rule records the maximum of all rackwatch replicas. While scrapes fail, it keeps its last
       # values for five minutes (`:lost`). After that, it repeats them for one evaluation every few minutes (`:down`), so that
       # `keep_firing_for` keeps firing alerts active and `for` prevents new ones. See "Failed scrapes" in ../README.md.
@@ -33,10 +39,6 @@ groups:
         expr: group by (cluster) (last_over_time({__name__=~"rackwatch_build_info|rackwatch_target_up"}[5m])) unless on (cluster) {__name__=~"rackwatch_build_info|rackwatch_target_up"}
       - record: switch:rackwatch_scrapes:down
         expr: max by (cluster) (up{exporter="rackwatch"} or up{job="rackwatch"} or up and on (cluster, job, instance) instance:rackwatch_scrapes:success_ratio2m) == 0 unless on (cluster) (last_over_time(rackwatch_build_info[6m]) or last_over_time(switch:rackwatch_scrapes:down[2m30s]))
-      # The local time of the next scrape. Prometheus keeps the annotations from the last scrape with a fault, and the
-      # next one finds the repair.
-      - record: rackwatch_scrapes:switch_period
-        expr: max without (instance, replica, job) ((rackwatch_alert_last_seen_timestamp_seconds{rule_file="switch"} + clamp_max(idelta(rackwatch_alert_last_seen_timestamp_seconds{rule_file="switch"}[5m]), 120) or rackwatch_alert_last_seen_timestamp_seconds{rule_file="switch"}) + on (cluster) group_left (utc_offset) switch:rackwatch_utc_offset_seconds:last) or rackwatch_scrapes:switch_period and on (cluster) switch:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:switch_period[5m]) and on (cluster) switch:rackwatch_scrapes:down
       - record: rackwatch_scrapes:dot3StatsFCSErrors_rate15m
         expr: max without (instance, replica, job) (rate(dot3StatsFCSErrors[15m]) and dot3StatsFCSErrors) or rackwatch_scrapes:dot3StatsFCSErrors_rate15m and on (cluster) switch:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:dot3StatsFCSErrors_rate15m[5m]) and on (cluster) switch:rackwatch_scrapes:down
       # Faults that `rackwatch accept` has accepted. The last line of an alert excludes them.

@@ -83,7 +83,8 @@ export const heldLxd = (metric: string): Recording => heldAs(metric, lxdOrIncus(
 export const heldPerInstance = (name: string, expr: Text): Recording =>
   recorded(name, promql`${expr} or ${name} and on (${cluster}, instance) max_over_time(up[5m]) > up`);
 
-/** The name of the series that the alerts of findings in this file select (src/rules/finding-rules.ts). */
+/** The names of the series that carry the findings of this file to its alerts (src/rules/finding-rules.ts). */
+export const heldAlertsOf = (file: string): string => `${file}:rackwatch_alert:held`;
 export const mergedAlerts: Template = { render: ({ file }) => `${file}:rackwatch_alert:merged` };
 
 /** The series of alerts whose findings are all accepted, with the label `alert` and its `thingLabels`. */
@@ -106,8 +107,13 @@ export const utcOffset = perFile((file) => {
 export const heldPeriods = perFile((file) => {
   const lastSeen = `rackwatch_alert_last_seen_timestamp_seconds{rule_file="${file}"}`;
   const nextScrape = `${lastSeen} + clamp_max(idelta(${lastSeen}[5m]), 120) or ${lastSeen}`;
-  return heldAs(`${file}_period`, promql`(${nextScrape}) + on (${cluster}) group_left (utc_offset) ${utcOffset}`, [
+  const name = `rackwatch_scrapes:${file}_period`;
+  const expr = promql`
+    max without (instance, replica, job) ((${nextScrape}) + on (${cluster}) group_left (utc_offset) ${utcOffset})
+    or on (${cluster}, alert) ${name} and on (${cluster}, alert) ${heldAlertsOf(file)}
+  `;
+  return recorded(name, expr, [
     'The local time of the next scrape. Prometheus keeps the annotations from the last scrape with a fault, and the',
-    'next one finds the repair.',
+    'next one finds the repair. While rackwatch is absent, the times stay as long as their alerts.',
   ]);
 });

@@ -1,7 +1,7 @@
 import { hasFindings, identityOf } from '../checks/alert-series.ts';
 import type { FaultDefinition } from '../checks/definition.ts';
 import { faults } from '../checks/index.ts';
-import { mergedAlerts, onProcess, perFile, RANK, recorded } from '../checks/recordings.ts';
+import { heldAlertsOf, mergedAlerts, onProcess, perFile, RANK, recorded } from '../checks/recordings.ts';
 import { cluster, promql, type Recording, type Template } from '../checks/template.ts';
 import { speakers } from '../checks/watching/outage.ts';
 
@@ -53,7 +53,7 @@ const onAlert = perFile((file) => {
 });
 
 const held = perFile((file) => {
-  const name = `${file}:rackwatch_alert:held`;
+  const name = heldAlertsOf(file);
   const aboutReach = faultsOf(file)
     .filter(({ alert }) => alert.isAboutReach)
     .map((fault) => fault.name);

@@ -124,12 +124,12 @@ function renderAlert(fault: FaultDefinition, settings: RuleSettings, fileContext
 /** Empty if the alert is switched off, unless rackwatch does that itself, and so can switch it on again. */
 function renderCondition(fault: FaultDefinition, settings: RuleSettings, context: RenderContext): string {
   const { alert, name } = fault;
+  const ofFindings = hasFindings(fault) ? selectFindings(fault).render(context) : '';
   const hasPromql = alert.expr && !(isForProbe(fault) && settings.hasFleet === false);
   // Its recording rules remain in any case, because dashboards and users read them.
   const expr = hasPromql ? render(alert.expr, context) : '';
   const replacement = settings.expressions?.get(name);
   if (replacement) return withVerdict(fault, replacement, context);
-  const ofFindings = hasFindings(fault) ? selectFindings(fault).render(context) : '';
   if (!expr || context.limits.isOff(name)) return ofFindings;
   const own = followsFindings(fault) ? withVerdict(fault, expr, context) : expr;
   return ofFindings ? `${own}\nor on (${listIdentity(fault, context)}) ${ofFindings}` : own;

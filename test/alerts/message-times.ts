@@ -53,7 +53,7 @@ async function record({ isDown, repair, start, zone }: Outage) {
 
 function toInputs(scrapes: readonly string[]) {
   const valuesBySeries = new Map<string, string[]>();
-  const isWanted = (line: string) => /^(up |rackwatch_(alert|utc|build|instance_down))/.test(line);
+  const isWanted = (line: string) => /^(up |rackwatch_(alert|utc|build|replica|instance_down))/.test(line);
   for (const [minute, text] of scrapes.entries())
     for (const sample of new Page(`${text.split('\n').filter(isWanted).join('\n')}\n`).samples) {
       const series = seriesOf({ ...sample, labels: { ...sample.labels, job: 'rackwatch' } });
@@ -136,20 +136,22 @@ export function testMessageTimes(lab: AlertLab): void {
       expect(await render(name, 'resolved', annotations)).toContain(outage.message);
   });
 
-  test('an expression that outlasts its finding does not move the repair', async () => {
+  test('an expression of 0.6 that outlasts its finding does not move the repair', async () => {
     const { scrapes } = await recordEvening();
     const stillDown = scrapes.at(-1)?.replace(/^(rackwatch_instance_down\{.*"mail".*) 0$/m, '$1 1') ?? '';
-    const annotations = await annotate(lab, [...scrapes, stillDown, stillDown]);
+    const annotations = await annotate(lab, [...scrapes, stillDown, stillDown], pathOf('31d271f', 'shipped-rules'));
     expect(annotations['last_seen']).toBe('1970-01-01 00:10');
     expect(annotations['fault_period']).toBe('2026-12-18 23:38 +0100/2026-12-18 23:44 +0100');
   });
 
-  test('without findings, and with an earlier release on one side, a message has the time of its report', async () => {
+  test('without its times, and with an earlier release on one side, a message has the time of its report', async () => {
     const { scrapes } = await recordEvening();
     const without = (lines: RegExp) => scrapes.map((text) => text.replaceAll(lines, ''));
     const page = async (annotations: Promise<LabelSet>) => render('page', 'firing', await annotations);
     expect(await page(annotate(lab, scrapes.slice(0, 7)))).toContain('Since 2026-12-18 23:38 +0100');
-    expect(await page(annotate(lab, without(/^rackwatch_alert.*/gm)))).toContain('Reported at 1970-01-01 01:06 +0100');
+    expect(await page(annotate(lab, without(/^rackwatch_alert_last.*/gm)))).toContain(
+      'Reported at 1970-01-01 01:06 +0100',
+    );
     const inUtc = 'Reported at 1970-01-01 00:06 UTC';
     expect(await page(annotate(lab, without(/^rackwatch_(alert_last|utc).*/gm)))).toContain(inUtc);
     expect(await page(annotate(lab, scrapes, pathOf('7193db1', 'rules')))).toContain(inUtc);

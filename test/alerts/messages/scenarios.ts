@@ -48,8 +48,8 @@ async function expectLaw(played: readonly Scenario[], offset = 0): Promise<void>
   const recording = await record({ setup, events: steps.map(({ event }) => event) });
   const { scrapes } = recording;
   if (!played.some(isOutage) && scrapes.every(({ cards }) => cards.length === 0)) {
-    // The rules then have nothing to report or to hold back.
-    expect(scrapes.flatMap(({ text }) => text?.match(/^rackwatch_(outage|alert_explained)_info.*/m) ?? [])).toEqual([]);
+    // The rules then have no outage to report.
+    expect(scrapes.flatMap(({ text }) => text?.match(/^rackwatch_outage_info.*/m) ?? [])).toEqual([]);
     return;
   }
   const messages = messagesOf(evaluate([recording]));

@@ -115,7 +115,7 @@ const stories: readonly Story[] = [
   {
     name: 'an alert that has notified is not resolved by the outage that it joins', setup: { ...lxd, ...ceph }, aftermath: 700,
     events: [[0, cause('osd-fails')], ...during(400, 1000, 'copies-lost')],
-    mails: [[300, 'warning CephOsdDown'], [400, `critical ${POOL}`], [1000, `resolved ${POOL}`], [1300, 'resolved CephOsdDown']],
+    mails: [[300, 'warning CephOsdDown'], [400, `critical ${POOL}`], [1000, `resolved ${POOL}`], [1180, 'resolved CephOsdDown']],
   },
   {
     name: 'an alert that outlives the outage notifies', setup: { ...lxd, ...ceph },

@@ -14,6 +14,11 @@ import {
 const SCRAPE_SECONDS = 15;
 const MINUTES = 20;
 
+const ofEachScrape = ['rackwatch_build_info{job="rackwatch"}', 'rackwatch_replica_rank{job="rackwatch"}'];
+
+/** Notifications that have failed stay lost, also if Alertmanager is no longer scraped. */
+const rightToFire = new Set(['Watchdog', 'AlertmanagerNotificationsFailing']);
+
 /** Alerts on failed scrapes, which `thenLost` causes. */
 const scrapeAlerts = new Set(['RackwatchDown', 'RackwatchReplicaDown']);
 
@@ -24,12 +29,12 @@ const scrapeAlerts = new Set(['RackwatchDown', 'RackwatchReplicaDown']);
 export function endedSeries(file: string, thenLost: boolean): string {
   return testsOf(file, (alert, test) => {
     const faults = faultsOf(test, (previous, current) => `${previous} ${current} stale`);
-    if (faults.length === 0 || alert.alert === 'Watchdog' || (thenLost && scrapeAlerts.has(alert.alert)))
+    if (faults.length === 0 || rightToFire.has(alert.alert) || (thenLost && scrapeAlerts.has(alert.alert)))
       return undefined;
     const scrapes = testSecondsOf(alert) / SCRAPE_SECONDS;
     const input_series = [
       ...faults,
-      { series: 'rackwatch_build_info{job="rackwatch"}', values: thenLost ? `1x2 stale _x${scrapes}` : `1x${scrapes}` },
+      ...ofEachScrape.map((series) => ({ series, values: thenLost ? `1x2 stale _x${scrapes}` : `1x${scrapes}` })),
       { series: 'up{job="rackwatch"}', values: thenLost ? `1x2 0x${scrapes}` : `1x${scrapes}` },
     ];
     return { interval: `${SCRAPE_SECONDS}s`, input_series };
@@ -41,7 +46,7 @@ export function singleReading(file: string): string {
   return testsOf(file, (alert, test) => {
     const faults = faultsOf(test, (_, current) => `_x4 ${current} stale`);
     if (faults.length === 0 || alert.for === undefined || countsEvents(alert.expr)) return undefined;
-    const always = ['rackwatch_build_info{job="rackwatch"}', 'up{job="rackwatch"}'];
+    const always = [...ofEachScrape, 'up{job="rackwatch"}'];
     const input_series = [...faults, ...always.map((series) => ({ series, values: `1x${MINUTES}` }))];
     return { interval: `${MAX_SCRAPE_SECONDS}s`, input_series };
   });

@@ -14,6 +14,8 @@ const examples: LabelSet = {
   peer: '192.0.2.1',
   afi: 'ipv4',
   db: 'northbound',
+  osd: '5',
+  device_class: 'hdd',
 };
 
 const format = (labels: LabelSet) => `{${Object.entries(labels).map(([name, value]) => `${name}="${value}"`)}}`;

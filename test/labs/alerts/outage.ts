@@ -37,6 +37,9 @@ export function outages(file: string, isRenamed: boolean): string {
         ...seriesOf(inputs, secondsOf(test.interval), minutes, isRenamed ? 0 : outage),
         ...scrapesOf('old', `1x${minutes} stale`, `1x${minutes} ${isRenamed ? 'stale' : `0x${outage}`}`),
         ...(isRenamed ? scrapesOf('new', afterRenaming, afterRenaming) : []),
+        ...(isRenamed
+          ? [{ series: 'rackwatch_replica_rank{job="rackwatch",cluster="new"}', values: afterRenaming }]
+          : []),
       ],
       promql_expr_test: [
         {

@@ -1,7 +1,7 @@
 import { beforeAll, expect, test } from 'vitest';
 import { stringify } from 'yaml';
 import { type RenderedAlert, renderAlerts } from '../../alerts/alert-texts.ts';
-import { alerts, listShipped, readTestFile, type TestFile, withoutDiagnosis } from '../../alerts/shipped.ts';
+import { alerts, listShipped, readTestFile, ruleTests, type TestFile, withoutDiagnosis } from '../../alerts/shipped.ts';
 import { describeLab } from '../../support/labs/lab.ts';
 import { casesOfFindings } from './finding-cases.ts';
 
@@ -23,6 +23,17 @@ function computedTextsOf({ annotations, test: { name }, values }: RenderedAlert)
 }
 
 const testFiles = [...listShipped('tests', '.yml').map((path) => readTestFile(path)), ...casesOfFindings];
+
+/** The annotations of an alert in its first test, with further series. */
+async function renderWith(name: string, more: readonly string[]) {
+  const file = testFiles.find(({ tests }) => tests.some((one) => one.name === name)) as TestFile;
+  const added = more.map((series) => ({ series, values: '1x80' }));
+  const tests = file.tests
+    .filter((one) => one.name === name)
+    .map((one) => ({ ...one, input_series: [...one.input_series, ...added] }));
+  const [first] = await renderAlerts({ ...file, tests });
+  return first?.annotations;
+}
 
 describeLab('promtool', () => {
   const rendered: RenderedAlert[] = [];
@@ -64,6 +75,12 @@ describeLab('promtool', () => {
 
   test.each([
     ['DriveFailing', `rackwatch_drive_info{thing="t.1",${DRIVE}}`, 'Drive K1 in bay 3 of abydos (osd.5) is failing'],
+    ['CephOsdDown', `rackwatch_drive_info{${DRIVE}}`, 'OSD 5 (hdd) on abydos is down, drive K1 in bay 3'],
+    [
+      'OvnGatewayUnbound',
+      'ovn_network_info{network="network",project="web",lxd_network="cdn"}',
+      'Network web/cdn has no gateway',
+    ],
     [
       'ExpectedMissing',
       `rackwatch_expected_missing_drive_info{target="ovn",name="dns1",${DRIVE}}`,
@@ -75,16 +92,20 @@ describeLab('promtool', () => {
       'Clients cannot use 192.0.2.1:80 of p/web',
     ],
   ])('the summary of %s looks its thing up', async (name, series, summary) => {
-    const info = { series, values: '1x80' };
-    const files = testFiles.flatMap((file) =>
-      file.tests
-        .filter((one) => one.name === name)
-        .map((one) => ({ ...file, tests: [{ ...one, input_series: [...one.input_series, info] }] })),
-    );
-    const summaries = (await Promise.all(files.map(renderAlerts)))
-      .flat()
-      .map(({ annotations }) => annotations['summary']);
-    expect(summaries).toContain(summary);
+    expect(await renderWith(name, [series])).toMatchObject({ summary });
+  });
+
+  test('the annotation verdict names the main cause', async () => {
+    const series = [
+      'rackwatch_verdict{part="cluster",state="broken"}',
+      'rackwatch_verdict_instances_down',
+      'rackwatch_finding{check="MemberOffline",thing="server.abydos",name="abydos",state="broken"}',
+      'rackwatch_finding{check="InstanceDown",thing="instance.p.web",state="broken"}',
+      'rackwatch_finding_cause_info{check="InstanceDown",thing="instance.p.web",cause_thing="server.abydos"}',
+    ];
+    expect(await renderWith('MemberOffline', series)).toMatchObject({
+      verdict: 'The overall state is broken, with 1 instance down, mainly because of abydos.',
+    });
   });
 
   test.each([
@@ -103,7 +124,9 @@ describeLab('promtool', () => {
   });
 
   test('texts with branches and values are as reviewed', async () => {
-    const entries = alerts.flatMap(({ alert }) => {
+    // The other cases have no real values. The scenarios of the demo render their texts.
+    const withPromql = alerts.filter(({ alert }) => ruleTests.some(({ name }) => name === alert));
+    const entries = withPromql.flatMap(({ alert }) => {
       const texts = new Set(rendered.filter(({ test: { name } }) => name === alert).flatMap(computedTextsOf));
       return texts.size === 0 ? [] : [[alert, [...texts]] as const];
     });

@@ -5,10 +5,6 @@ AlertmanagerMeshBroken:
 AlertmanagerNotificationsFailing:
   - summary=Notifications by email fail
   - description=Alertmanager's notifications through email keep failing, so you may have missed alerts. Read the log of Alertmanager, then test the receiver with rackwatch rehearse InstanceDown.
-AllSourcesSilent:
-  - summary=No monitored system responds
-BgpSessionFlapping:
-  - value=10
 BmcDriveUnhealthy:
   - summary=Drive K1 in Bay 3 of abydos (mon.a,osd.3) is not healthy
   - summary=Drive Disk 5 of abydos is not healthy
@@ -27,27 +23,6 @@ BmcPartUnhealthy:
   - summary=DIMM A1 of abydos is not healthy
 BmcSystemUnhealthy:
   - summary=System of abydos is not healthy
-BondLegLost:
-  - value=1
-CephHealthWarning:
-  - "summary=Ceph: cephadm has a host in maintenance"
-  - "summary=Ceph: placement groups have not been scrubbed in time"
-  - "summary=Ceph: the check SOMETHING_NEW is raised"
-CephObjectsUnfound:
-  - value=7
-CephOsdDown:
-  - summary=OSD 3 (hdd) on abydos is down, drive K1 in bay 1I:1:3
-  - description=OSD 3 on abydos has been down for five minutes. After ten minutes, Ceph copies its data to other OSDs. journalctl -u ceph-osd@3 and dmesg on abydos show whether the disk or only the process has failed.
-  - summary=OSD 5 is down
-  - description=OSD 5 has been down for five minutes. After ten minutes, Ceph copies its data to other OSDs. journalctl -u ceph-osd@5 and dmesg on its host show whether the disk or only the process has failed.
-CephOsdFlapping:
-  - value=5
-CephOsdFull:
-  - value=78%
-  - value=92%
-CephOsdNearlyFull:
-  - value=75%
-  - value=83%
 CephOsdSlow:
   - "description=OSD 3 (hdd) on langara takes 250ms for an operation, over five times the median of its class. Possibly affected pools: media. The disk may be failing: smartctl -a, and ceph device ls-by-host langara."
   - value=250ms
@@ -55,72 +30,20 @@ CephOsdSlow:
   - value=26ms
   - "description=OSD 4 (ssd) on a takes 30ms for an operation, over five times the median of its class. Possibly affected pools: fast. The disk may be failing: smartctl -a, and ceph device ls-by-host a."
   - value=30ms
-CephPgsInactive:
-  - summary=Pool hdd has placement groups that serve no data
-  - "description=Placement groups of hdd have been inactive for five minutes. Clients that read or write there hang. ceph health detail names the placement groups, and ceph osd tree down the OSDs to start. Possibly affected: db/data, default/www."
-  - summary=Pool vms has placement groups that serve no data
-  - description=Placement groups of vms have been inactive for five minutes. Clients that read or write there hang. ceph health detail names the placement groups, and ceph osd tree down the OSDs to start.
-  - description=Placement groups of hdd have been inactive for five minutes. Clients that read or write there hang. ceph health detail names the placement groups, and ceph osd tree down the OSDs to start.
-CephPgsInconsistent:
-  - value=2
 CephPoolFillingUp:
   - value=85.6%
-CephPoolNearQuota:
-  - value=90%
-  - value=92%
-CephSlowOps:
-  - "description=osd.3 has reported slow operations for five minutes (12 now), which take over 30 s. Disks of instances hang. ceph daemon osd.3 dump_ops_in_flight on langara shows what they wait for. Possibly affected: pool hdd, default/www."
-  - value=12
-CephWritesRefused:
-  - "summary=Ceph refuses writes: a pool has reached its quota"
-  - "summary=Ceph refuses writes: a pool is full"
-CertificateExpiresSoon:
-  - summary=Certificate API (0a1b2c3d4e5f) expires in 6d 23h 10m 0s
-CertificateExpiring:
-  - summary=Certificate client deploy (0a1b2c3d4e5f) expires in 29d 22h 20m 0s
-  - summary=Certificate own sources.ovn.tls (2c3d4e5f6a7b) expires in 13d 22h 20m 0s
-  - summary=Certificate API acme (9f8e7d6c5b4a) expires in 13d 22h 20m 0s
-ClusterSilent:
-  - summary=LXD or Incus responds on no server
 ConnectionsNearlyFull:
   - summary=abydos uses 95% of its connection tracking table
   - description=The connection tracking table of abydos is 95% full. When it is full, new connections of all instances there are dropped, first those with NAT and access rules. conntrack -S on the member counts the drops. Search for an instance that opens connections and closes none.
-DnsOriginDown:
-  - description=dns1 on abydos runs, but does not respond at its own address. Clients whose anycast route leads to it have no DNS. Read the log of the server in the instance, and withdraw its route until it responds.
-  - description=ns.example.net does not respond at its own address. Clients whose anycast route leads to it have no DNS. Read the log of the server in the instance, and withdraw its route until it responds.
-DnsServiceDown:
-  - summary=No DNS server answers (resolver)
-  - description=No server with the role resolver responds to any query. Everything that needs names fails. Run dig @ADDRESS with the unicast address of each server, then check whether the anycast route is announced.
-DriveFailing:
-  - summary=Drive THING is failing
-DriveTooHot:
-  - summary=Drive THING is too hot
-DriveWornOut:
-  - summary=Drive THING is wearing out
-ExpectedMissing:
-  - "summary=ovn ovn: the chassis c1 is missing"
-  - description=The chassis c1 existed before, or is expected by the configuration, but ovn (ovn) has not reported it for 15 minutes. If this is intended, run rackwatch accept --config FILE --name 'c1'. Otherwise check ovn.
-  - "summary=unbound: the target dns1 is missing"
-  - description=The target dns1 existed before, or is expected by the configuration, but unbound has not reported it for 15 minutes. If this is intended, run rackwatch accept --config FILE --name 'dns1'. Otherwise check dns1.
-FrrDaemonDown:
-  - summary=bgpd on frr1 is down
-  - description=watchfrr on frr1 has found bgpd down or hanging for two minutes. Read journalctl -u frr there, then run systemctl restart frr, which ends all its sessions.
-  - summary=bfdd on frr1 crashes repeatedly
-  - description=watchfrr on frr1 has found bfdd down or hanging at least 3 times within half an hour. Read journalctl -u frr there, then run systemctl restart frr, which ends all its sessions.
-  - summary=vrrpd on frr2 crashes repeatedly
-  - description=watchfrr on frr2 has found vrrpd down or hanging at least 3 times within half an hour. Read journalctl -u frr there, then run systemctl restart frr, which ends all its sessions.
-HaproxyDown:
-  - description=haproxy1 on abydos runs, but HAProxy in it does not respond at its socket. Clients of this load balancer get no response. Run systemctl status haproxy in the instance, and withdraw its address until it works.
 HaproxyErrors:
   - summary=25% of the responses of www are errors (web)
 HaproxyNoServers:
   - summary=No server of www is available (web)
-  - summary=No server of blog is available
 HaproxyQueue:
   - summary=Requests to www wait for a server (web)
   - value=40
 HaproxyServerDown:
-  - summary=1 of the servers of www down on abydos (web)
+  - summary=1 of the servers of www down (web)
   - value=1
 HaproxySessionsNearLimit:
   - summary=www in haproxy1 uses 95% of its allowed sessions
@@ -136,63 +59,21 @@ HostDiskNearlyFull:
   - summary=/ of abydos is 95% full
 HostZfsPoolUnhealthy:
   - summary=The ZFS pool local of abydos is not online
-ImagesNotUpdated:
-  - summary=Images have not been updated for 46d 7h 20m 40s
-  - value=46d 7h 20m 40s
 InstanceAgentGone:
   - summary=The agent in vm1 (lab) does not respond any more
   - description=The agent of the virtual machine vm1 in project lab responded within the last day, but not for half an hour. The virtual machine runs, but its memory, file systems and addresses are unknown, and alerts about them cannot fire. Start the agent in it with systemctl start lxd-agent (or incus-agent).
-InstanceDiskNearlyFull:
-  - summary=dns1 (infra) uses 92% of a disk
-  - description=/ of dns1 in project infra is 92% full. When it is full, programs in the instance fail at their next write. Run df there, then lxc (or incus) config device show dns1 --project infra.
-  - summary=files (infra) uses 95% of a disk
-  - description=Disk root of files in project infra is 95% full. When it is full, programs in the instance fail at their next write. Run df there, then lxc (or incus) config device show files --project infra.
-InstanceDisplaced:
-  - summary=dns1 (infra) has not returned to its member
-  - description=dns1 is still on langara, although abydos, from which it was evacuated, returned two hours ago. To move it back, run lxc (or incus) move dns1 --target abydos --project infra.
-InstanceDown:
-  - summary=dns1 (infra) is down
-  - description=dns1 in project infra on abydos should run, but does not. Run lxc (or incus) info --show-log dns1 --project infra.
-InstanceEndedByItself:
-  - summary=minecraft (games) has stopped by itself
-  - "description=minecraft in project games on abydos has stopped without a request: it was shut down from inside, or its first process ended. The server does not start it again. Run lxc (or incus) start minecraft --project games."
-InstanceOutOfMemory:
-  - summary=dns1 (infra) ran out of memory
-  - description=The kernel has killed processes in dns1 in project infra within the last 15 minutes, because the instance reached its memory limit. Check which services are missing there, then lxc (or incus) config get dns1 limits.memory --project infra.
 JoinIncomplete:
   - value=98%
 LinkBusy:
   - value=88%
-MemberClockOff:
-  - value=7.5s
 MemberLossNotSurvivable:
   - "summary=The cluster would not survive the loss of langara: memory"
   - "description=If langara failed now, the other members could not replace it: memory would not be sufficient. rackwatch_member_loss_margin_bytes and _ratio show how much is missing. Free or add capacity, or accept the risk."
-MemberMemoryFull:
-  - value=95.32%
-MemberOffline:
-  - description=abydos has not responded to the other members for over a minute, and was not evacuated. Its instances are down or disconnected, and the cluster has less redundancy. Check ipmitool chassis status first, then the console of the server.
-  - verdict=The overall state is broken, with 1 instance down, mainly because of abydos.
 MemberVersionsDiffer:
   - value=2
-MeshBondLegLost:
-  - value=1
 NatPortsExhausted:
   - summary=NAT on abydos has no free port for some connections
   - description=The kernel on abydos drops 10 packets a second of new connections, because after NAT they would be the same as existing ones. A network whose source NAT has one address has about 64,000 ports for each destination address and port. conntrack -L on the member shows the destination with the most connections.
-NetworkAddressesFew:
-  - summary=lxdbr0 on abydos has 2% of its addresses left
-  - description=2% of the IPv4 addresses of network lxdbr0 are free. When none is left, new instances start without an address and without an error. Check for reserved ranges and for leases of deleted instances, then extend the range or the subnet.
-NetworkPeerDown:
-  - summary=Peer chat of network home (home) is not connected
-  - description=The peer chat of network home in project home has been errored for an hour. The other network lacks the corresponding peer, so instances of the two networks cannot reach each other. Run lxc (or incus) network peer list home --project home.
-NetworkUnavailable:
-  - summary=Network cdn (web) is not started
-  - description=The server has not been able to start network cdn in project web for ten minutes, or its creation is incomplete. Its instances start without a network, or not at all. Run lxc (or incus) network show cdn --project web, and read the log of the server.
-NsdDown:
-  - description=dns1 on abydos runs, but NSD in it has stopped, or its process for zone transfers hangs. In the latter case it still answers with its current zones, but gets no updates. Run nsd-control status in the instance to see which.
-OperationHangs:
-  - value=8h 34m 0s
 OsdLossNotSurvivable:
   - value=1
 Outage:
@@ -200,52 +81,17 @@ Outage:
   - "description=Check the power and the console of orilla. Affected: web/www."
   - runbook_url=/runbooks/MemberOffline.md
   - fault_period=2026-12-18 23:38 +0100/
-OvnBackendDown:
-  - summary=Backend 10.103.0.13:443 on lxd-net7 is offline
-  - description=The health check of the load balancer has reported 10.103.0.13:443/tcp on lxd-net7 as offline for five minutes. The other backends take over its requests. Check the service in this instance.
-  - summary=Backend 10.103.0.13:443 on cdn is offline
-  - description=The health check of the load balancer has reported 10.103.0.13:443/tcp on cdn as offline for five minutes. The other backends take over its requests. Check the service in this instance.
-OvnChassisBehind:
-  - value=4
-  - value=316
-OvnDatabaseSplit:
-  - value=2
 OvnGatewayMoving:
   - summary=The gateway of lxd-net4 moves repeatedly
   - description=The gateway of lxd-net4 has moved to another chassis more than six times within half an hour. Each time, external connections are interrupted. Possible causes are two hosts with the same system-id, or flapping tunnels.
 OvnGatewayNotPreferred:
   - summary=The gateway of lxd-net4 is not on its preferred chassis
   - description=The gateway of lxd-net4 has been on a chassis with a lower priority for an hour. The gateway works, but its preferred chassis does not. Compare ovn-sbctl show with ovn-nbctl list ha_chassis.
-OvnGatewayUnbound:
-  - summary=Network lxd-net4 has no gateway
-  - description=The gateway of lxd-net4 has had no chassis for two minutes. Its instances have no external connection in either direction. Run ovn-sbctl show, then systemctl status ovn-controller on the members that can have the gateway.
-  - summary=Network web/default has no gateway
-  - description=The gateway of web/default has had no chassis for two minutes. Its instances have no external connection in either direction. Run ovn-sbctl show, then systemctl status ovn-controller on the members that can have the gateway.
-OvnLoadBalancerDown:
-  - description=The health checks of all backends of the load balancer at 203.0.113.81:443/tcp on lxd-net7 have failed for three minutes, and clients cannot connect. Check the service in one of its instances, then the health check itself.
-  - description=The health checks of all backends of the load balancer at 203.0.113.81:443/tcp on cdn have failed for three minutes, and clients cannot connect. Check the service in one of its instances, then the health check itself.
-OvnNorthdCrashing:
-  - value=7
-OvnNorthdStuck:
-  - value=3
-OvnPortDown:
-  - summary=dns1 (infra) has no network on eth0
-OvnPortMisplaced:
-  - summary=The port of dns1 (infra) is bound on the wrong member
-PrefixUnreachable:
-  - description=203.0.113.53/32 should be announced, but no responding router has a route to it. Its service is not reachable from the internet. Run vtysh -c 'show bgp ipv4 unicast 203.0.113.53/32' on a router, then check the instance or network of this prefix.
-ProbeFailing:
-  - summary=Clients cannot use THING
-ProbeLosingRequests:
-  - summary=THING keeps losing requests
-ProbePathCut:
-  - summary=Another fault affects THING
-ProjectQuotaNear:
-  - value=97.92%
-RackwatchCollectorFailing:
-  - summary=Collector ceph/pools fails
 RackwatchDown:
   - value=0%
+RackwatchLabelConflict:
+  - "summary=The target of rackwatch has a label that its alerts need: role"
+  - description=Prometheus replaces the label of rackwatch by that of the target, so alerts name the wrong thing or are missing. Remove the label from this job with labeldrop in relabel_configs.
 RackwatchSamplesRefused:
   - value=3
 RackwatchScrapesFailing:
@@ -255,51 +101,9 @@ RackwatchSeriesLeftOut:
 RackwatchSeriesRepeated:
   - summary=Collector bmc/sensors has duplicate series for abydos
   - value=2
-RedundancyBelowMinimum:
-  - summary=There are fewer ceph_osd_host hdd than needed
-  - description=The component ceph_osd_host hdd has fewer working units than needed. Something does not work for users, or cannot be changed. The dashboard about redundancy shows the missing ones.
-RedundancyExhausted:
-  - summary=The next failure of ceph_mon is an outage
-  - description=The component ceph_mon has only the minimum number of working units left. Users notice nothing yet. The dashboard about redundancy shows the missing ones. Repair them before any maintenance.
-RouteMissing:
-  - description=203.0.113.53/32 via 172.17.0.40 should be announced, but a router lacks it. Other next hops may carry the traffic. rackwatch_route_missing names the router. Compare lxc (or incus) network get NETWORK bgp.ipv4.nexthop with vtysh -c 'show bgp ipv4 unicast 203.0.113.53/32'.
-RouteUnexpected:
-  - description=A router has a route to 2001:db8:9::/48 via fd00::40 that is not in the configuration of the cluster. It may lead traffic to a wrong destination. vtysh -c 'show bgp ipv6 unicast 2001:db8:9::/48' shows which peer announces it.
-ServerWarningActive:
-  - value=1
-SeveralMembersInMaintenance:
-  - value=2
-SnapshotOverdue:
-  - summary=Snapshots of pg1 (db) are overdue
-  - description=According to the schedule, instance pg1 in project db has missed two snapshots. Changes since the last snapshot are not protected. The log of the server shows the reason.
-StoragePoolFull:
-  - value=99%
-StoragePoolNearlyFull:
-  - value=90%
-StoragePoolUnavailable:
-  - summary=Storage pool hdd cannot be used
-SwitchCableWrong:
-  - description=The port leads to eno2 of orilla, and its description names another destination. Correct the cable or the description.
 SwitchDiscards:
   - description=More than ten frames a second for abydos eno1 are dropped. The port is busy, or many ports send to it at the same time. Check its traffic and the senders.
-SwitchFanFailed:
-  - summary=Fan Switch#1, Fan#1 of sw01 has failed
 SwitchFcsErrors:
   - description=More than one frame a minute from abydos eno1 has a wrong checksum and must be sent again. The cause is the cable, a connector or a transceiver. Replace the cable first.
-SwitchHalfDuplex:
-  - description=Only one end of the link to abydos eno1 uses autonegotiation, so frames collide under load. Enable it at both ends.
-SwitchLagLegMissing:
-  - description=The port has a link, but the two ends do not agree that it belongs to Po1. The bundle has less bandwidth and no redundancy, which the server may not detect. Compare show lacp neighbor with /proc/net/bonding on the server.
-SwitchPortErrDisabled:
-  - description=The switch has detected a problem at abydos eno1, such as a loop or a flapping link, and has disabled the port until someone enables it. show interfaces status err-disabled shows the reason.
-SwitchSupplyFailed:
-  - summary=Power supply Sw1, PS1 of sw01 has failed
-  - summary=Power supply PowerSupply-2 of sw02 has failed
-SwitchTooWarm:
-  - "description=SW#1, Sensor#1 has exceeded its limit. If the temperature increases further, the switch switches itself off and disconnects all ports. Check the inlet temperatures of the servers: if they are high as well, the room is too warm."
-UnboundDown:
-  - description=dns1 on abydos runs, but unbound in it has stopped or hangs. If its control channel hangs, it does not answer DNS queries either. unbound-control status in the instance shows whether it has stopped or hangs.
 UnboundServfail:
   - value=33.33%
-VrrpMasterCount:
-  - value=2
