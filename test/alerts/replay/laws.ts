@@ -1,4 +1,3 @@
-import { appendFileSync } from 'node:fs';
 import { expect } from 'vitest';
 import { faultsByName } from '../../../src/checks/index.ts';
 import { scenarios } from '../../../src/demo/scenarios/index.ts';
@@ -30,12 +29,8 @@ function expectReleasedAlerts(name: string, { alerts, releasedAlerts }: Outcome)
     ...before.filter((alert) => !now.includes(alert)).map((alert) => `gone ${alert}`),
   ];
   const rows = intendedDifferences.filter(([, names]) => names.includes(name));
-  appendFileSync(
-    '/var/tmp/diff.txt',
-    `${name}: ${differences.filter((text) => !rows.some(([pattern]) => pattern.test(text))).join(' ;; ')}\n`,
-  ); // DEV
-  expect.soft(differences.filter((text) => !rows.some(([pattern]) => pattern.test(text)))).toEqual([]);
-  expect.soft(rows.filter(([pattern]) => !differences.some((text) => pattern.test(text)))).toEqual([]);
+  expect(differences.filter((text) => !rows.some(([pattern]) => pattern.test(text)))).toEqual([]);
+  expect(rows.filter(([pattern]) => !differences.some((text) => pattern.test(text)))).toEqual([]);
 }
 
 /** The names of the alerts that the shipped routes send. */
@@ -50,18 +45,16 @@ export function expectAlerts(name: string, outcome: Outcome): void {
   const [main] = expectations[name] ?? [];
   expectReleasedAlerts(name, outcome);
   const texts = renderTexts(alerts, recording);
-  appendFileSync('/var/tmp/sent.txt', `${name} ${main}: ${listSent(outcome).join(' ')}\n`); // DEV
-  appendFileSync('/var/tmp/texts.txt', [...texts].map((x) => `${x[0]}: ${x[1].summary}\n`).join('')); // DEV
   const hasOutage = alerts.some(({ alertname }) => alertname === 'Outage');
-  expect.soft(listSent(outcome), 'sent').toEqual(otherMessages[name] ?? [hasOutage ? 'Outage' : main]);
-  expect.soft(alerts.map(({ alertname }) => alertname)).toContain(main);
+  expect(listSent(outcome), 'sent').toEqual(otherMessages[name] ?? [hasOutage ? 'Outage' : main]);
+  expect(alerts.map(({ alertname }) => alertname)).toContain(main);
   const triggered = proofs.filter(({ fault }) => fault === name);
-  expect.soft(triggered.filter((proof) => !alerts.some((alert) => isOfProof(proof, alert)))).toEqual([]);
+  expect(triggered.filter((proof) => !alerts.some((alert) => isOfProof(proof, alert)))).toEqual([]);
   const withCheck = despiteAcceptance.filter(
     ({ alertname = '', severity }) => severity !== 'none' && faultsByName.get(alertname)?.check,
   );
-  expect.soft(withCheck.map(describeAlert), 'after the acceptance').toEqual([]);
-  expect.soft(findWrongStarts(outcome)).toEqual([]);
+  expect(withCheck.map(describeAlert), 'after the acceptance').toEqual([]);
+  expect(findWrongStarts(outcome)).toEqual([]);
   // Each other scenario has a fault that explains its failed probes.
   expect(alerts.some(({ alertname }) => alertname === 'ProbeFailing')).toBe(name === 'large-packets-lost');
   expect(JSON.stringify([...texts])).not.toMatch(/<error |<no value>|<empty |\{\{|%!|\bNaN\b/);
