@@ -4,13 +4,13 @@
 groups:
   - name: haproxy
     rules:
-      # What each process of rackwatch finds. While it is absent or starts, and no replica takes over, its series stay
-      # for five minutes, and those of firing alerts until it is back.
+      # What each process of rackwatch finds. While it is absent, starts or is too old, and no replica takes over, its series
+      # stay for five minutes, and those of firing alerts until it is back.
       - record: haproxy:rackwatch_alert:held
         expr: >-
           label_replace(rackwatch_alert{rule_file="haproxy"} unless (rackwatch_alert{alert="HaproxyDown"} and on (cluster, instance) instance:rackwatch_answers:cut_off), "alertname", "$1", "alert", "(.*)")
           or (haproxy:rackwatch_alert:held and on (cluster, job, instance) last_over_time(rackwatch_replica_rank[5m]) or haproxy:rackwatch_alert:held and on (cluster, alertname, name, project, proxy, thing) ALERTS{alertstate="firing"})
-          and on (cluster, job, instance) (up == 0 or rackwatch_replica_rank == 0) unless on (cluster, sources) rackwatch_replica_rank > 0
+          and on (cluster, job, instance) up unless on (cluster, job, instance) rackwatch_replica_rank > 0 unless on (cluster, sources) rackwatch_replica_rank > 0
       # The same for all replicas, with the label `explained` if another message covers the fault. A new label would
       # end an alert, so one that has fired stays as it is.
       - record: haproxy:rackwatch_alert:merged

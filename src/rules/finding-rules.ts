@@ -68,11 +68,11 @@ const held = perFile((file) => {
     promql`
       label_replace(${current}, "alertname", "$1", "alert", "(.*)")
       or (${name} and ${onProcess} last_over_time(${RANK}[5m]) or ${name} and ${onAlert} ALERTS{alertstate="firing"})
-      and ${onProcess} (up == 0 or ${RANK} == 0) unless on (${cluster}, sources) ${RANK} > 0
+      and ${onProcess} up unless ${onProcess} ${RANK} > 0 unless on (${cluster}, sources) ${RANK} > 0
     `,
     [
-      'What each process of rackwatch finds. While it is absent or starts, and no replica takes over, its series stay',
-      'for five minutes, and those of firing alerts until it is back.',
+      'What each process of rackwatch finds. While it is absent, starts or is too old, and no replica takes over, its series',
+      'stay for five minutes, and those of firing alerts until it is back.',
     ],
   );
 });
