@@ -63,6 +63,13 @@ test.each(allBut('recording.yml'))('names the missing file %s', (file) => {
   expect(check(load(inFolder, allBut(file)))).toEqual([['prometheus.yml: rule_files', `- /etc/rules/${file}`]]);
 });
 
+test('names a rackwatch that is older than the rules', () => {
+  const withState = (state: string) =>
+    load(inFolder).map((group) => ({ ...group, rules: group.rules.map((rule) => ({ ...rule, state })) }));
+  expect(check(withState('inactive'))).toEqual([]);
+  expect(check(withState('pending')).map(([location]) => location)).toEqual(['the running rackwatch']);
+});
+
 test('a rule file must be listed or match a pattern', () => {
   const groups = load(inFolder, allBut('dns.yml'));
   expect(check(load(inFolder))).toEqual([]);

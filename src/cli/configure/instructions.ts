@@ -1,5 +1,7 @@
-import { basename, dirname, join, resolve } from 'node:path';
+import { existsSync } from 'node:fs';
+import { dirname, join, resolve } from 'node:path';
 import type { Config } from '../../config/schema.ts';
+import { alertFiles } from '../../rules/files.ts';
 import { shellWord } from '../../verdict/acceptances/command.ts';
 import { SERVICE_FOLDER } from '../default-config.ts';
 import { sudo, suggestCommand } from '../suggest-command.ts';
@@ -48,10 +50,12 @@ export function describeAdditions(file: string, config: Config, outcomes: Outcom
   const site = describeSite(config);
   const hasSecrets = config.notify.some(({ mail }) => !mail || mail.password_file);
   const hasAnonymousMail = config.notify.some(({ mail }) => mail && !mail.user);
-  const password = [...outcomes].find(([path, outcome]) => path.includes(PASSWORD_COPY) && outcome !== 'removed')?.[0];
-  const unused = [...outcomes]
-    .filter(([path, outcome]) => path.includes('rules/') && outcome === 'removed')
-    .map(([path]) => basename(path));
+  const current = [...outcomes].flatMap(([path, outcome]) => (['removed', 'abandoned'].includes(outcome) ? [] : path));
+  const password = current.find((path) => path.includes(PASSWORD_COPY));
+  // An earlier copy may have had them.
+  const unused = [...Object.keys(alertFiles), 'recording']
+    .map((name) => `${name}.yml`)
+    .filter((name) => !existsSync(join(dirname(file), 'alerts/rules', name)));
   const inFolder = (path: string) => shellWord(join(dirname(file), path));
   const install = (options: string, folder: string, pattern = '*') => {
     const command = `install -D ${options} ${inFolder(folder)}/${pattern}`;
@@ -66,8 +70,8 @@ export function describeAdditions(file: string, config: Config, outcomes: Outcom
           "The job drops the series ceph_*, whose copies would break your own rules about Ceph. Keep them if no other job scrapes Ceph's managers.",
         ]
       : []),
-    ...(unused.length > 0 ? [`  ${sudo}rm -f ${unused.map((name) => `${RULES_FOLDER}/${name}`).join(' ')}`] : []),
     `  ${sudo}cp -rT ${inFolder('alerts/rules')} ${RULES_FOLDER}`,
+    ...(unused.length > 0 ? [`  (cd ${RULES_FOLDER} && ${sudo}rm -f ${unused.join(' ')})`] : []),
     ...(password ? [`  ${sudo}install -m 640 -g prometheus ${inFolder(password)} ${PASSWORD_FILE}`] : []),
     '',
     ...yamlBlock(prometheusAdditions(RULES_FOLDER, config, site, password && PASSWORD_FILE)),

@@ -26,11 +26,12 @@ export function describeUpgrade(folder: string, config: Config, isShared = false
   const file = join(folder, 'rules/rackwatch.yml');
   if (!existsSync(file) || readFileSync(file, 'utf8').includes(RANK)) return [];
   const written = new Set(renderRules(ruleSettingsOf(config)).map(({ alert }) => alert));
+  const released = faults.filter(({ name }) => name !== 'RackwatchLabelConflict');
   const lines = [
     '! These alerts no longer fire for the series of your other exporters. If you rely on that, see "From 0.6 to 0.7" in docs/upgrading.md:',
   ];
   for (const [exporter, pattern] of Object.entries(exporters)) {
-    const readers = faults.filter((fault) => pattern.test(expressionsOf(fault).join('\n')));
+    const readers = released.filter((fault) => pattern.test(expressionsOf(fault).join('\n')));
     const kept = readers.filter(({ alert, name }) => alert.expr && written.has(name)).map(({ name }) => name);
     const dropped = readers.map(({ name }) => name).filter((name) => !kept.includes(name));
     if (dropped.length > 0) lines.push(`  ${exporter}: ${dropped.join(', ')}`);
@@ -38,6 +39,7 @@ export function describeUpgrade(folder: string, config: Config, isShared = false
   }
   return [
     ...lines,
+    ...(isShared ? ['! The job and the entries below replace those that you have added for the earlier release.'] : []),
     'rules/recording.yml keeps older recording rules. If nothing of yours reads them, delete it and run this command again.',
   ];
 }

@@ -28,9 +28,17 @@ export interface Destination extends ChecksumLocation {
 
 /**
  * `edited`: the user's version is kept. `conflict`: so it is, and a changed version waits in `PATH.new`. `copied`: this
- * is the copy of a foreign file that was replaced.
+ * is the copy of a foreign file that was replaced. `abandoned`: an edited file is no longer generated.
  */
-export type Outcome = 'written' | 'unchanged' | 'removed' | 'edited' | 'conflict' | 'unreadable' | 'copied';
+export type Outcome =
+  | 'written'
+  | 'unchanged'
+  | 'removed'
+  | 'edited'
+  | 'conflict'
+  | 'unreadable'
+  | 'copied'
+  | 'abandoned';
 export type Outcomes = ReadonlyMap<string, Outcome>;
 
 /**
@@ -57,9 +65,10 @@ export function writeFiles(wanted: readonly GeneratedFile[], destination: Destin
     if (isForeign(file, before[file.path], destination) && destination.isReplaceable?.(file.path))
       outcomes.set(keepCopy(file.path, folder), 'copied');
   for (const file of files) outcomes.set(file.path, updateFile(file, before[file.path], destination));
-  for (const [path, checksum] of Object.entries(before)) {
-    if (outcomes.has(path) || path.includes('..') || checksumOfFile(join(folder, path)) !== checksum) continue;
-    if (isInUse(path)) checksums[path] = checksum;
+  const isLeft = (path: string) => !outcomes.has(path) && !path.includes('..') && existsSync(join(folder, path));
+  for (const [path, checksum] of Object.entries(before).filter(([old]) => isLeft(old))) {
+    if (checksumOfFile(join(folder, path)) !== checksum) outcomes.set(path, 'abandoned');
+    else if (isInUse(path)) checksums[path] = checksum;
     else {
       rmSync(join(folder, path));
       outcomes.set(path, 'removed');
@@ -171,6 +180,10 @@ export function describeOutcomes(outcomes: Outcomes, folder: string): readonly s
         `! The checksums were damaged or from a newer release, and are now in ${path}. Each file that differs counts as edited.`,
     ),
     ...pathsWith('edited').map((path) => `Kept your version of ${path}.`),
+    ...pathsWith('abandoned').map(
+      (path) =>
+        `! ${path} was edited and is kept, but the generated files no longer use it. Load it yourself, or delete it.`,
+    ),
     ...pathsWith('conflict').map(
       (path) => `! ${path} was edited and is kept. Take over the changes of ${path}.new, and then delete that file.`,
     ),

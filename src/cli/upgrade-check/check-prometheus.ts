@@ -10,6 +10,7 @@ export interface LoadedGroup {
   readonly rules: readonly {
     readonly name: string;
     readonly query: string;
+    readonly state?: string;
     readonly labels?: Readonly<Record<string, string>>;
   }[];
 }
@@ -39,6 +40,19 @@ export function checkPrometheus(running: RunningPrometheus, shipped: readonly Ru
     ...(isFromRulesCommand ? checkGeneratedRules(files) : checkCopiedFiles(files, running)),
     ...groups.filter(({ file }) => !ourPaths.has(file)).flatMap(checkUserRules),
     ...targets.filter(isRackwatch).flatMap(checkTarget),
+    ...checkRelease(groups),
+  ];
+}
+
+function checkRelease(groups: readonly LoadedGroup[]): readonly Change[] {
+  const { state } = groups.flatMap(({ rules }) => rules).find(({ name }) => name === 'RackwatchTooOld') ?? {};
+  if (state !== 'pending' && state !== 'firing') return [];
+  return [
+    {
+      location: 'the running rackwatch',
+      reason: 'older than the rules, so most faults raise no alert; upgrade and restart it',
+      suggestedLines: [],
+    },
   ];
 }
 

@@ -1,4 +1,4 @@
-import { cpSync, readdirSync, rmSync } from 'node:fs';
+import { appendFileSync, cpSync, readdirSync, rmSync } from 'node:fs';
 import { parser } from '@prometheus-io/lezer-promql';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
@@ -49,16 +49,17 @@ test('an upgrade names the alerts that it drops, and keeps the old recording rul
   const { change, file, folder, read } = createFolder({});
   cpSync(pathOf('31d271f', 'setup'), folder, { recursive: true });
   change({});
+  appendFileSync(`${folder}/alerts/rules/frr.yml`, '# mine\n');
   const configure = async () => (await runCommand('configure', '--for', 'existing', '--config', file)).stdout;
   const output = await configure();
   expect(output).toMatch(/HAProxy: .*HaproxyNoServers/);
   expect(output).toMatch(/node_exporter, without the label cluster below: .*HostClockFree/);
-  expect(output).toMatch(/rm -f .*\/haproxy\.yml/);
+  expect(output).toContain('! alerts/rules/frr.yml was edited and is kept, but the generated files no longer use it.');
   await configure();
   const recorded = readRules(`${folder}/alerts/rules`).map(({ record }) => record);
   const ofCeph = readRules(pathOf('31d271f', 'shipped-rules')).filter((rule) => rule.file === 'ceph.yml');
   expect(ofCeph.filter(({ record }) => !recorded.includes(record))).toEqual([]);
   rmSync(`${folder}/alerts/rules/recording.yml`);
-  await configure();
+  expect(await configure()).toMatch(/rm -f bmc.yml dns.yml haproxy.yml .* recording.yml/);
   expect(read('alerts/prometheus.yml')).not.toContain('recording.yml');
 });
