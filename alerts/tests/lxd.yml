@@ -75,9 +75,9 @@ tests:
     interval: 1m
     input_series:
       - series: 'rackwatch_alert{alert="MemberOffline",rule_file="lxd",member="abydos"}'
-        values: '_x4 1x5 stale _x80'
+        values: '_x30 1x5 stale _x54'
       - series: 'rackwatch_alert{alert="MemberInMaintenance",rule_file="lxd",member="abydos"}'
-        values: '_x60 1x30'
+        values: '_x10 1x5 stale _x43 1x30'
       - series: 'rackwatch_member_maintenance{member="abydos"}'
         values: '0x59 1x31'
     promql_expr_test:
@@ -86,6 +86,9 @@ tests:
         exp_samples: []
       - expr: *MemberInMaintenance
         eval_time: 14m # fires
+        exp_samples: [{ value: 1, labels: '{absent="abydos", component="lxd", member="abydos", severity="none"}' }]
+      - expr: *MemberInMaintenance
+        eval_time: 40m # takes over when a failed member returns
         exp_samples: [{ value: 1, labels: '{absent="abydos", component="lxd", member="abydos", severity="none"}' }]
       - expr: *MemberInMaintenance
         eval_time: 58m # recovers

@@ -64,11 +64,11 @@ export function testDelivery(lab: AlertLab): void {
     const expectHeadline = (what: string) =>
       until(() => pass(20).then(() => app.verdict().headline === what), { what });
     await fire('Watchdog', 'rackwatch', 'none');
-    await fire('LinkBusy', 'lxd');
+    await fire('LinkBusy', 'network');
     await fire('RackwatchLogLost', 'rackwatch');
     await alertmanager.amtool('silence', 'add', '--author=ops', '--comment=known', 'component=rackwatch');
     await expectHeadline('An alert is firing: LinkBusy.');
-    await fire('MemberOffline', 'lxd', 'critical');
+    await fire('MemberInMaintenance', 'lxd', 'none');
     await expectHeadline('All is well.');
     expect(app.delivery.state?.alertmanager).toBe('works');
   });

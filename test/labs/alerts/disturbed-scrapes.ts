@@ -1,5 +1,5 @@
 import { test } from 'vitest';
-import { listShipped } from '../../alerts/shipped.ts';
+import { alerts, listShipped, ruleTests } from '../../alerts/shipped.ts';
 import { expectCasesToPass } from '../../alerts/with-promtool.ts';
 import { describeLab } from '../../support/labs/lab.ts';
 import type { Selection } from '../../support/labs/sample.ts';
@@ -9,7 +9,10 @@ import { replay } from './replays.ts';
 import { atAllIntervals } from './scrape-intervals.ts';
 
 const testFiles = listShipped('tests', '.yml');
-const ruleFiles = listShipped('rules', '.yml').filter((file) => !/^(compat|recording)/.test(file));
+/** Those with PromQL. finding-rules.test.ts disturbs the scrapes of the other alerts. */
+const ruleFiles = [
+  ...new Set(alerts.filter(({ alert }) => ruleTests.some(({ name }) => name === alert)).map(({ file }) => file)),
+];
 const inBothVariants = ruleFiles.flatMap((file) => [[file, false] as const, [file, true] as const]);
 
 export function testDisturbedScrapes(select: Selection): void {

@@ -76,7 +76,7 @@ function bmcsOf(inputs: Inputs): Inputs {
  */
 const seriesOf = (inputs: Inputs, intervalSeconds: number, minutes: number, hostMinutes: number): Inputs =>
   inputs
-    .filter(({ series }) => !/^(up|rackwatch_build_info)\b/.test(series))
+    .filter(({ series }) => !/^up\b/.test(series))
     .map(({ series, values }) => {
       const sampleAt = (minute: number) => valueAt(values, Math.floor((minute * 60) / intervalSeconds));
       const before = Array.from({ length: minutes + 1 }, (_, minute) => sampleAt(minute));
@@ -84,7 +84,9 @@ const seriesOf = (inputs: Inputs, intervalSeconds: number, minutes: number, host
       const length = series.startsWith('node_') ? hostMinutes : 0;
       const after = Array.from({ length }, (_, step) => last + (last - previous) * (step + 1));
       return {
-        series: series.replace(/\{|$/, (found) => `{cluster="old"${found ? ',' : '}'}`),
+        series: series
+          .replace('rackwatch_alert{', '$&job="rackwatch",')
+          .replace(/\{|$/, (found) => `{cluster="old"${found ? ',' : '}'}`),
         values: [...before, ...after, 'stale'].map((value) => value ?? '_').join(' '),
       };
     });

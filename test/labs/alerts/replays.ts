@@ -94,6 +94,7 @@ function pagesOf({ input_series }: RuleTest): readonly Series[] {
   const scraped = new Set(input_series.flatMap(({ series }) => /(?:job="[^"]+",)?instance="[^"]+"/.exec(series) ?? []));
   const ups = [...scraped].map((labels) => `up{${labels}}`);
   const names = ['up', 'rackwatch_build_info', ...ups, ...(known.has('bmc_up') ? [] : bmcs)];
+  if (known.has('rackwatch_alert')) names.push('rackwatch_replica_rank');
   return names.map((series) => ({ series, values }));
 }
 

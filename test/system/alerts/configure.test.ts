@@ -2,7 +2,7 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { parse, stringify } from 'yaml';
-import type { Rule } from '../../../src/rules/rule.ts';
+import { readRules } from '../../alerts/shipped.ts';
 import { allReceivers, createFolder, receiversOf } from '../../cli/configure/folder.ts';
 import { openSink, post } from '../../cli/configure/installation.ts';
 import { testConfiguredFiles } from '../../cli/configure/with-alertmanager.ts';
@@ -76,7 +76,8 @@ describeLab(lab, () => {
       const [sink, etc] = [await openSink(), temporaryFolder()];
       const [slack, heartbeat] = receiversOf(['slack', 'heartbeat']);
       const notify = [{ ...slack, quiet_hours: { from: '22:00', to: '00:00', time_zone: 'UTC' } }, heartbeat];
-      const { file, read } = createFolder({ notify, links: { cluster } }, sink.url);
+      const sources = { lxd: { endpoints: ['unix:///nonexistent'] }, ceph: { managers: ['http://192.0.2.1:9283'] } };
+      const { file, folder, read } = createFolder({ sources, notify, links: { cluster } }, sink.url);
       const { stdout } = await runCommand('configure', '--config', file, '--for', 'existing');
       mkdirSync(join(etc, 'templates'));
       writeFileSync(join(etc, 'templates/mail.tmpl'), 'mine');
@@ -89,9 +90,7 @@ describeLab(lab, () => {
       const route = { ...own.route, routes: [...added.route.routes, ...routes] };
       const before = await startWith(own, etc);
       const after = await startWith({ ...added, route, receivers: [...own.receivers, ...added.receivers] }, etc);
-      const rules = ['rackwatch', 'lxd', 'ceph'].flatMap(
-        (name): Rule[] => parse(read(`alerts/rules/${name}.yml`)).groups[0].rules,
-      );
+      const rules = readRules(`${folder}/alerts/rules`);
       const ours = (alertname: string, labels: object) => ({
         labels: { ...rules.find(({ alert }) => alert === alertname)?.labels, alertname, job: 'rackwatch', ...labels },
         startsAt: new Date(Date.now() - 60_000).toISOString(),
@@ -99,7 +98,7 @@ describeLab(lab, () => {
       await post(after, [
         ours('Watchdog', {}),
         ours('MemberOffline', { cluster, absent: 'm1', member: 'm1' }),
-        ours('CephMonitorDown', { cluster, absent: 'm1' }),
+        ours('MemberLossNotSurvivable', { cluster }),
         ours('CephOsdDown', { cluster, absent: 'm2' }),
       ]);
       await until(() => sink.bodiesOf('heartbeat')[0] && sink.bodiesOf('slack').join().includes('MemberOffline'), {
@@ -107,7 +106,7 @@ describeLab(lab, () => {
       });
       expect(await after.statesOf('own')).toEqual(await before.statesOf('own'));
       expect(await after.statesOf('rackwatch')).toMatchObject({
-        CephMonitorDown: 'suppressed rackwatch-slack-warning',
+        MemberLossNotSurvivable: 'suppressed rackwatch-slack-warning',
         CephOsdDown: 'active rackwatch-slack-warning',
       });
     },
