@@ -43,7 +43,11 @@ async function startSite(changes: { labels?: object; job?: object }) {
   const { change, file, folder } = createFolder({ sources: { ceph, frr }, links: { cluster: 'home' } });
   const config = loadConfig(file, sources, insights);
   const app = new App({ config, sources, insights, log: createLogger('silent') });
-  const page = Buffer.concat(await app.scrape(app.deadline(60_000)));
+  const scrapeAll = async () => {
+    const text = Buffer.concat(await app.scrape(app.deadline(60_000)));
+    return !/^rackwatch_(target_up|collector_success)\{.* 0$/m.test(text.toString()) && text;
+  };
+  const page = await until(scrapeAll, { what: 'all reads succeed', timeoutMs: 180_000 });
   await app.close();
   const { stdout } = await runCommand('configure', '--for', 'existing', '--config', file);
   const {

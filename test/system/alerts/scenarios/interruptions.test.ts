@@ -20,6 +20,8 @@ const METRICS = `rackwatch_build_info 1
 rackwatch_target_up{source="bmc",target="abydos"} 1
 bmc_up{member="abydos"} 1
 bmc_psu_failed{member="abydos",psu="PS2",id="10.2"} 1
+rackwatch_replica_rank{sources="bmc"} 2
+rackwatch_alert{alert="BmcPsuFailed",rule_file="bmc",sources="bmc",member="abydos",psu="PS2",id="10.2"} 1
 `;
 
 /** The grace period of docker-compose.yml, shortened like `for`. */
