@@ -12,6 +12,7 @@ import { answeringNodes, hasSpace, nodesByMember, systemDisksOf, zpoolOf } from 
 import { instancesByUuid } from './index-of-instances.ts';
 import { membersByName } from './index-of-members.ts';
 import { currentList } from './known-list.ts';
+import { describeMissingBmcs } from './not-verified/servers.ts';
 import { listProbes } from './probes/probes.ts';
 
 /** `11 of 12 OSDs are up`, or nothing without items. The predicate is in the plural and in the singular. */
@@ -85,7 +86,7 @@ export function listVerified(
       'server is online',
     ]),
     ...verifyHosts(facts),
-    ...count(facts.reachability(bmcFacts), ({ up }) => up, ['BMCs answer', 'BMC answers']),
+    ...count(facts.reachability(bmcFacts), ({ up }) => up, ['BMCs answer', 'BMC answers'], describeMissingBmcs(facts)),
     ...count(
       instances,
       isRunning,

@@ -9,6 +9,7 @@ import { instanceName, knownInstances } from '../model/index-of-instances.ts';
 import { currentList } from '../model/known-list.ts';
 import type { NotVerified } from '../model/not-verified/item.ts';
 import { listMissingHostValues } from '../model/not-verified/node-exporter.ts';
+import { listUncoveredServers } from '../model/not-verified/servers.ts';
 import type { Feature } from '../model/not-verified/setup.ts';
 import { listNotVerified } from '../model/not-verified.ts';
 import { listUnreported } from '../model/unreported.ts';
@@ -52,6 +53,7 @@ export function listAllNotVerified(input: CheckInput, index = shippedFaults): re
     ...listUnprovedDelivery(input),
     ...listFaultsSwitchedOff(input),
     ...listExceptions(input),
+    ...listUncoveredServers(facts, input.setup?.fleet ?? []).map((gap) => toItem(gap, [])),
     ...items,
     ...currentList(facts, cephFacts, 'refusedCommands').map((refusal) => ({ source: 'ceph', ...refusal })),
     ...listAbsentSources(input, index),
@@ -152,7 +154,7 @@ const basicSources = [
   {
     source: 'bmc',
     subject: 'the hardware: power supplies, fans and temperatures',
-    remedy: 'configure `sources.bmc`, if there is a BMC',
+    remedy: 'configure `sources.bmc` with `rackwatch init --bmc RANGE`, if there is a BMC',
   },
   {
     source: 'probes',

@@ -1,4 +1,4 @@
-import type { CheckInput, WatchedTarget } from '../checks/check.ts';
+import type { CheckInput } from '../checks/check.ts';
 import type { Evidence } from '../checks/evidence.ts';
 import {
   affectsState,
@@ -14,6 +14,7 @@ import { findFaults } from '../checks/index.ts';
 import { partsOfSource } from '../checks/watching/targets.ts';
 import { type ClusterPart, clusterParts } from '../engine/cluster-part.ts';
 import type { Layer } from '../model/layers.ts';
+import { describeMissingBmcs } from '../model/not-verified/servers.ts';
 import { listVerified } from '../model/verified.ts';
 import type { AcceptanceList } from './acceptances/acceptance.ts';
 import { describeWithoutFaults, listUnjudgedAlerts } from './caveats.ts';
@@ -178,11 +179,11 @@ function stateOfCluster(parts: readonly PartVerdict[]): VerdictState {
 function computePartVerdict(
   part: ClusterPart,
   all: Pick<Verdict, 'incidents'> & { readonly findings: readonly DatedFinding[] },
-  { nowMs, targets }: CheckInput,
+  input: CheckInput,
   previous: PreviousVerdict | undefined,
 ): PartVerdict {
   const findings = all.findings.filter((finding) => finding.part === part).toSorted(causesFirst);
-  const summary = summarizePart(part, findings, targets);
+  const summary = summarizePart(part, findings, input);
   const lost = part === 'instances' ? listLostInstances(all) : [];
   const state = lost.length > 0 ? 'broken' : summary.state;
   const previousPart = previous?.parts.find((candidate) => candidate.part === part);
@@ -191,7 +192,7 @@ function computePartVerdict(
     state,
     isMaintenance: lost.length === 0 && summary.isMaintenance,
     sentence: state === summary.state ? summary.sentence : `${stateWord({ state })}: ${describeLostInstances(lost)}.`,
-    sinceMs: previousPart?.state === state ? previousPart.sinceMs : nowMs,
+    sinceMs: previousPart?.state === state ? previousPart.sinceMs : input.nowMs,
     findings,
   };
 }
@@ -208,11 +209,11 @@ export function countLostInstances(verdict: Verdict): number | undefined {
 }
 
 /** What the findings of a part show by themselves. */
-function summarizePart(part: ClusterPart, findings: readonly DatedFinding[], targets: readonly WatchedTarget[]) {
+function summarizePart(part: ClusterPart, findings: readonly DatedFinding[], input: CheckInput) {
   const summary = { state: stateOf(findings), isMaintenance: isOnlyMaintenance(findings) };
   const sentence =
     summary.state === 'ok'
-      ? describeHealthy(part, targets, findings)
+      ? describeHealthy(part, input, findings)
       : describeFaults(summary, groupIncidents(listIncidents(findings))).sentence;
   return { ...summary, sentence };
 }
@@ -224,14 +225,12 @@ export const causesFirst = (a: DatedFinding, b: DatedFinding): number =>
   rankOf(a.state) - rankOf(b.state) ||
   b.sinceMs - a.sinceMs;
 
-function describeHealthy(
-  part: ClusterPart,
-  targets: readonly WatchedTarget[],
-  findings: readonly DatedFinding[],
-): string {
+function describeHealthy(part: ClusterPart, { facts, targets }: CheckInput, findings: readonly DatedFinding[]): string {
   const accepted = findings.filter(({ acceptedUntilMs }) => acceptedUntilMs !== undefined);
   if (accepted.length > 0) return `No fault except ${plural(accepted.length, 'accepted finding')}.`;
   if (part === 'watching') return 'All targets answer.';
+  const unread = part === 'hardware' ? describeMissingBmcs(facts) : '';
+  if (unread) return `No fault was found${unread}.`;
   const sentences = new Set(targets.flatMap(({ profile }) => profile.healthyTexts[part] ?? []));
   return [...sentences].join(' ');
 }

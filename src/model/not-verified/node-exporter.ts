@@ -6,6 +6,7 @@ import { hostMemories } from '../host-memory.ts';
 import { answeringNodes, currentNodeFacts, hasNodeExporter, isStranger, isSystemDisk, zpoolOf } from '../hosts.ts';
 import { isUnknownList, knownList } from '../known-list.ts';
 import type { NotVerified } from './item.ts';
+import { nameServers } from './servers.ts';
 
 /** Without a subject, the faults that need the input supply it. */
 type MissingValue = Omit<NotVerified, 'subject'> & { readonly subject?: string };
@@ -31,11 +32,6 @@ const btrfsErrors: MissingValue = {
   subject: 'a system disk with btrfs that turns read-only after an error',
   remedy: 'upgrade to node_exporter 1.12 or later',
 };
-
-const MAX_NAMES = 5;
-
-const nameServers = (names: readonly string[]): string =>
-  names.length > MAX_NAMES ? `${names.length} servers` : names.join(', ');
 
 /** The values of node_exporter that a member lacks. */
 export function listMissingHostValues(facts: FactsView): readonly MissingValue[] {

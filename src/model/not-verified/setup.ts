@@ -16,6 +16,8 @@ export interface Setup {
   /** The sources that are not configured. */
   readonly absentSources: readonly string[];
   readonly features: readonly Feature[];
+  /** The servers in `sources.bmc.fleet`. */
+  readonly fleet?: readonly string[];
   isScraped(): boolean;
 }
 
@@ -36,5 +38,7 @@ export function describeSetup(
   }
   for (const { metrics, name } of insights)
     features.push({ source: 'insights', name, metrics, state: config.insights[name] === false ? 'off' : 'on' });
-  return { absentSources, features, isScraped };
+  const bmc = config.sources['bmc'] as { fleet?: { members: readonly { member: string }[] } } | undefined;
+  const fleet = bmc?.fleet?.members.map(({ member }) => member) ?? [];
+  return { absentSources, features, fleet, isScraped };
 }
