@@ -2,9 +2,9 @@ import type { Logger } from 'pino';
 import { createLimits } from './checks/limits.ts';
 import { configuredInsights, configuredSources, settingsDigests } from './config/load.ts';
 import { listOwnCertificates } from './config/own-certificates.ts';
-import { Reloader, type ReloadOptions } from './config/reloader.ts';
+import { keysOfStart, Reloader, type ReloadOptions } from './config/reloader.ts';
 import type { Config } from './config/schema.ts';
-import { DeliveryWatcher } from './delivery/watcher.ts';
+import { type CompareFiles, DeliveryWatcher } from './delivery/watcher.ts';
 import { type Clock, type MonotonicMs, systemClock, type WallMs, wallOffset } from './engine/clock.ts';
 import type { CpuWatch } from './engine/cpu-shortage.ts';
 import { describeError } from './engine/errors.ts';
@@ -37,6 +37,7 @@ export interface AppOptions extends ReloadOptions {
   readonly writesStateFile?: boolean;
   /** Commands that read once have none, because they could not repeat a read that it discards. */
   readonly watchCpu?: CpuWatch | undefined;
+  readonly compareFiles?: CompareFiles | undefined;
   readonly processErrors?: () => ProcessErrors;
   /** Marks the status page as simulated and adds controls to it. */
   readonly demo?: DemoControls;
@@ -105,6 +106,7 @@ export class App {
       this.#clock,
       this.log,
       () => this.#assessment.memoryOf(SELF_SOURCE, ''),
+      options.compareFiles,
     );
     this.#reloader = new Reloader(options, this.#clock, (config) => this.#apply(config));
     const { writesStateFile = false, log } = options;
@@ -273,7 +275,7 @@ export class App {
   #apply(config: Config): Promise<unknown> {
     const oldPool = this.#pool;
     this.#pool = this.#openPool(config, oldPool);
-    for (const key of ['listen', 'web_config_file'] as const)
+    for (const key of keysOfStart)
       if (config[key] !== this.#config[key]) this.log.warn(`the new ${key} takes effect at the next start`);
     this.#config = config;
     this.#assessment.configure(this.#settingsOf(config));

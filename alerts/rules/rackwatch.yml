@@ -167,6 +167,28 @@ groups:
             {{ with printf "rackwatch_scrapes:rackwatch_period{alert='AllSourcesSilent', cluster=%q}" $labels.cluster | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
+      - alert: ClusterCertificateChanged
+        expr: rackwatch:rackwatch_alert:merged{alertname="ClusterCertificateChanged"}
+        for: 2m # same as FrrAllRoutersSilent, the fastest alert that it replaces
+        keep_firing_for: 3m
+        labels: { severity: critical, component: rackwatch }
+        annotations:
+          summary: '{{ reReplaceAll "(^| )default/" "$1" $labels.name }} has a new certificate'
+          description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='ClusterCertificateChanged', cluster=%q, thing=%q})" $labels.cluster $labels.thing | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
+            rackwatch has refused it for two minutes, so it misses faults. Run rackwatch trust on its host, and compare
+            the fingerprint with that of lxc (or incus) info.
+          runbook_url: /runbooks/ClusterCertificateChanged.md
+          dashboard_url: /d/rackwatch-cluster
+          dashboard_panel: "59633" # Faults
+          verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + rackwatch:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: >-
+            {{ with printf "rackwatch_scrapes:rackwatch_period{alert='ClusterCertificateChanged', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
+            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+
       - alert: TargetSilent
         expr: rackwatch:rackwatch_alert:merged{alertname="TargetSilent"}
         for: 5m # longer than a restart
@@ -813,6 +835,28 @@ groups:
           last_seen_local: '{{ range printf "time() + rackwatch:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
           fault_period: >-
             {{ with printf "rackwatch_scrapes:rackwatch_period{alert='AlertingInterrupted', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
+            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+
+      - alert: ConfigurationNotApplied
+        expr: rackwatch:rackwatch_alert:merged{alertname="ConfigurationNotApplied"}
+        for: 1h # time to finish a change or an upgrade
+        keep_firing_for: 3m
+        labels: { severity: warning, component: rackwatch }
+        annotations:
+          summary: Prometheus or Alertmanager runs another configuration than rackwatch
+          description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='ConfigurationNotApplied', cluster=%q, thing=%q})" $labels.cluster $labels.thing | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
+            For an hour, a change of the configuration or an upgrade has not been applied. Alerts can be missing, or go to an
+            old receiver. Run rackwatch configure.
+          runbook_url: /runbooks/ConfigurationNotApplied.md
+          dashboard_url: /d/rackwatch-cluster
+          dashboard_panel: "59633" # Faults
+          verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + rackwatch:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: >-
+            {{ with printf "rackwatch_scrapes:rackwatch_period{alert='ConfigurationNotApplied', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       # Aggregated over the scraped Alertmanagers, each of which should know all others.

@@ -3,7 +3,7 @@ import type { ClusterPart, SourceProfile } from '../engine/cluster-part.ts';
 import type { FaultName } from '../engine/fault-names.ts';
 import type { FactsOf, FactsView, HasSeen, TargetFacts } from '../engine/insight.ts';
 import { merge } from '../engine/merge.ts';
-import type { ActiveAlert, Delivery } from '../model/delivery.ts';
+import type { ActiveAlert, Delivery, RunningFiles } from '../model/delivery.ts';
 import type { KnownThing, Remembered } from '../model/inventories/things.ts';
 import type { Layer } from '../model/layers.ts';
 import type { Setup } from '../model/not-verified/setup.ts';
@@ -93,6 +93,7 @@ export interface CheckInput {
   readonly reportError?: string | undefined;
   /** Undefined if nobody expects notifications. */
   readonly delivery?: Delivery | undefined;
+  readonly runningFiles?: RunningFiles | undefined;
   readonly activeAlerts?: readonly ActiveAlert[] | undefined;
   /** Findings of the previous verdict. To keep one without data, a check uses `lacksInput` instead. */
   readonly previousFindings?: readonly DatedFinding[];

@@ -30,16 +30,17 @@ const definitions = {
   init: {
     help: 'read an LXD or Incus server and write a configuration',
     extraHelp:
-      'It also looks for node_exporter, Ceph, OVN, FRR and BMCs. With a trust token, it creates its own key. It asks who gets notifications, and then runs configure. If the file exists, it uses the access in it and adds what is new. With the Debian package or the service of the tarball, root writes to /etc/rackwatch, unless the working directory has a rackwatch.yaml. At a terminal, it then offers to start the services. With --yes or a pipe, only --start does that.',
+      'It also looks for node_exporter, Ceph, OVN, FRR and BMCs. With a trust token, it creates its own key. It asks who gets notifications, and for the key of Ceph and the login of the BMCs, which it tests. If the file exists, it uses the access in it and adds what is new. With the Debian package or the service of the tarball, root writes to /etc/rackwatch, unless the working directory has a rackwatch.yaml. At a terminal, it then offers to start the services. With --yes or a pipe, only --start does that.',
     failureCondition:
       'the server cannot be read, the file cannot be written, or a requested start or test message fails',
     optionNames: ['config', 'token', 'endpoint', 'certificate', 'key', 'bmc', 'yes', 'start'],
   },
   configure: {
-    help: 'write the files of Prometheus, Alertmanager and Grafana from the configuration',
+    help: 'apply the configuration to rackwatch, Prometheus and Alertmanager',
     extraHelp:
-      'Run it again after a change of notify, links, limits or a secret. It never overwrites a file that was edited, and writes the new version to NAME.new.',
-    failureCondition: 'a file cannot be written, or an edited file lacks a change',
+      'Run it after each change and upgrade. It updates the setup that was written from this configuration, and reloads its services or prints the next command. It never overwrites a file that was edited, and writes the new version to NAME.new.',
+    failureCondition:
+      'the service cannot read a file, a file cannot be written, an edited file lacks a change, or a reload fails',
     optionNames: ['config', 'for'],
     needsConfig: true,
   },

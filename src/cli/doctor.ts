@@ -2,7 +2,8 @@ import { insights } from '../insights/index.ts';
 import { isSingleServer } from '../model/extent.ts';
 import { sources } from '../sources/index.ts';
 import { createLogger } from '../telemetry/logger.ts';
-import { checkConfigFiles } from './check.ts';
+import { checkAsService } from './check-as-service.ts';
+import { compareRunningFiles } from './configure/running-files.ts';
 import { findDeliveryGaps, findReportProblems } from './doctor/delivery.ts';
 import { examine } from './doctor/examination.ts';
 import { showProgress } from './doctor/progress.ts';
@@ -20,8 +21,12 @@ export async function doctor({
   json = false,
   source: sourceNames = [],
 }: CliOptions): Promise<number> {
-  const { config, problems, warnings } = checkConfigFiles(file);
-  const app = openApp(file, { config: pickSources(config, sourceNames, file), log: createLogger('silent') });
+  const { config, problems, warnings } = checkAsService(file);
+  const app = openApp(file, {
+    config: pickSources(config, sourceNames, file),
+    log: createLogger('silent'),
+    compareFiles: compareRunningFiles(file),
+  });
   for (const line of problems) process.stderr.write(`${line}\n`);
   for (const line of warnings) process.stderr.write(`${line} (warning)\n`);
   if (problems.length === 0) for (const line of describeOpenPort(config)) process.stderr.write(`${line}\n`);

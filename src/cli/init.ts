@@ -5,17 +5,25 @@ import type { Config } from '../config/schema.ts';
 import { insights } from '../insights/index.ts';
 import { readText } from '../protocols/text-file.ts';
 import { sources } from '../sources/index.ts';
+import { isConfiguredFrom } from './configure/debian.ts';
 import { configureFolder, hasForeignAlerts } from './configure/folder.ts';
 import { describeReceivers, listReceivers } from './configure/receivers.ts';
 import { describeSite } from './configure/site.ts';
 import { describeUpgrade } from './configure/upgrade-notes.ts';
 import { describeOutcomes } from './configure/written-files.ts';
 import { configOfInit, SERVICE_FOLDER } from './default-config.ts';
+import { type Host, systemHost } from './host.ts';
 import { chooseAccess } from './init/access.ts';
-import { offerAdditions } from './init/additions.ts';
+import { type Addition, listAdditions, listTestedAdditions, offerAdditions } from './init/additions.ts';
+import { findNewBmcs } from './init/ask-bmcs.ts';
+import { askForCephKey } from './init/ask-ceph-key.ts';
 import { askForReceivers, offerWeeklyReport } from './init/ask-notify.ts';
-import { discover, offerOvnKeys, offerRoles, preferAuthority } from './init/discover.ts';
+import { offerRouters } from './init/ask-routers.ts';
+import { logInToBmcs } from './init/bmc-logins.ts';
+import { sourcesIn } from './init/configured-sources.ts';
+import { discover, offerOvnKeys, preferAuthority, type Search } from './init/discover.ts';
 import { expandAddressRange } from './init/discover-bmc.ts';
+import { discoverVswitches } from './init/discover-vswitches.ts';
 import {
   checkWritable,
   copyKeys,
@@ -24,20 +32,19 @@ import {
   saveConfig,
   saveSecret,
 } from './init/files.ts';
-import { type Host, systemHost } from './init/host.ts';
 import { describeOpenListeners } from './init/listeners.ts';
 import { describeLogin, offerLogin } from './init/login.ts';
 import { type Lookups, systemLookups } from './init/lookups.ts';
 import { mergeConfig } from './init/merge.ts';
 import { askForOwnAddress } from './init/own-address.ts';
 import { setPendingKey } from './init/pending-key.ts';
-import { endWith, print } from './init/print.ts';
 import { acceptDefaults, askUser, type Prompt } from './init/prompt.ts';
 import { type Discovery, renderConfig, type Settings } from './init/render.ts';
 import { describeStart, findServiceObstacle, mentionService } from './init/service.ts';
 import { offerStart } from './init/start.ts';
 import { describeDiscovery } from './init/summary.ts';
 import type { CliOptions } from './options.ts';
+import { endWith, print } from './print.ts';
 import { suggestCommand } from './suggest-command.ts';
 
 /** Discovers an LXD or Incus cluster with its Ceph, OVN, routers and BMCs, and writes or extends a configuration. */
@@ -59,7 +66,9 @@ export async function setUp(options: CliOptions, prompt: Prompt, lookups: Lookup
   if (options.config === undefined) mentionService();
   const { config, endpoint, isPortNew } = await createConfig(file, options, prompt, lookups);
   const { url } = describeSite(config);
-  let next = [...describeStart(file, endpoint), `Then open ${url}/`];
+  const isSetUp = isConfiguredFrom(file, host);
+  const start = isSetUp ? [`Next: ${suggestCommand('configure', file, true)}`] : describeStart(file, endpoint);
+  let next = [...start, `Then open ${url}/`];
   const onRunning = () => {
     next = [`Open ${url}/`];
   };
@@ -69,7 +78,9 @@ export async function setUp(options: CliOptions, prompt: Prompt, lookups: Lookup
   };
   return endWith(end, async () => {
     const hasOwnAlerts = finishFolder(file, config);
-    return (await offerStart({ file, config, endpoint, isRequested, hasOwnAlerts, onRunning }, prompt, host)) ? 0 : 1;
+    return (await offerStart({ file, config, endpoint, isRequested, isSetUp, hasOwnAlerts, onRunning }, prompt, host))
+      ? 0
+      : 1;
   });
 }
 
@@ -82,16 +93,22 @@ async function createConfig(file: string, options: CliOptions, prompt: Prompt, l
   const old = existsSync(file) ? loadConfig(file, sources, insights) : undefined;
   const bmcAddresses = options.bmc === undefined ? [] : expandAddressRange(options.bmc);
   const access = await chooseAccess(options, prompt, folder, old);
-  let discovery = await discover({ access, bmcAddresses, folder, lookups });
-  discovery = await preferAuthority(discovery);
+  const search = { access, bmcAddresses, folder, lookups, old: sourcesIn(old) };
+  let discovery = await preferAuthority(await discover(search));
   if (!old?.sources['ovn']) discovery = await offerOvnKeys(discovery, prompt, folder);
-  if (!old?.sources['frr']) discovery = await offerRoles(discovery, prompt);
+  if (!old?.sources['frr']) discovery = { ...discovery, newRouters: await offerRouters(discovery, prompt) };
   const needsStateFile = !old || (access.isNew && old.expectations.state_file === undefined);
-  const settings = {
+  const answered = {
     ...(await askForNotifications(prompt, lookups, folder, old)),
     ...(needsStateFile && { expectations: { state_file: prepareStateFile(folder) } }),
   };
-  const result = await writeConfig(file, copyKeys(discovery, folder), settings, prompt, old);
+  const additions = old ? await offerAdditions(listAdditions(readText(file), discovery), prompt) : [];
+  // Newer questions come later, so that the answers of existing scripts keep their meaning.
+  const wantsProbes = !old?.sources['probes'] && (await offerProbes(prompt));
+  const settings = await withWeeklyReport(answered, prompt, folder, old);
+  discovery = copyKeys(await askForLogins({ ...discovery, wantsProbes }, search, prompt), folder);
+  const tested = [...listTestedAdditions(discovery, search.old), ...(await offerVswitches(discovery, search, prompt))];
+  const result = writeConfig(file, discovery, settings, [...additions, ...tested]);
   setPendingKey(folder, undefined);
   const config = loadConfig(file, sources, insights);
   print(...describeDiscovery(discovery, config, file), '', result);
@@ -133,19 +150,22 @@ async function withWeeklyReport(settings: Settings, prompt: Prompt, folder: stri
   };
 }
 
+async function askForLogins(discovery: Discovery, search: Search, prompt: Prompt): Promise<Discovery> {
+  const { folder, old } = search;
+  const newRouters = old.frr ? await offerRouters(discovery, prompt, old.frr) : discovery.newRouters;
+  const cephKeyring = await askForCephKey(discovery, prompt, folder, old.ceph);
+  const newBmcs = await logInToBmcs(await findNewBmcs(discovery, search, prompt, old.bmc), prompt, folder, old.bmc);
+  return { ...discovery, cephKeyring, newBmcs, newRouters };
+}
+
+async function offerVswitches({ lxd }: Discovery, { lookups, old }: Search, prompt: Prompt) {
+  const entries = await discoverVswitches(lxd, old.ovn, lookups);
+  return offerAdditions([{ path: ['sources', 'ovn', 'vswitches'], entries }], prompt);
+}
+
 /** @returns a sentence about the change */
-async function writeConfig(
-  file: string,
-  found: Discovery,
-  answered: Settings,
-  prompt: Prompt,
-  old: Config | undefined,
-): Promise<string> {
-  const additions = old ? await offerAdditions(readText(file), found, prompt) : [];
-  // The last questions, so that the answers of existing scripts keep their meaning.
-  const discovery = { ...found, wantsProbes: !old?.sources['probes'] && (await offerProbes(prompt)) };
-  const settings = await withWeeklyReport(answered, prompt, dirname(resolve(file)), old);
-  if (!old) {
+function writeConfig(file: string, discovery: Discovery, settings: Settings, additions: readonly Addition[]): string {
+  if (!existsSync(file)) {
     createSecretsFolder(dirname(file));
     saveConfig(file, renderConfig(discovery, settings));
     return `Written: ${file}.`;

@@ -5,7 +5,7 @@ import type { SourceSettings } from '../engine/source.ts';
 import { insights } from '../insights/index.ts';
 import { sources } from '../sources/index.ts';
 import { partialStateFile } from '../verdict/expectations/state-file.ts';
-import { checkConfigFiles } from './check.ts';
+import { checkConfigFiles } from './check-files.ts';
 
 /** Creates the application. @throws ConfigError with key and line of each problem, if the configuration is the cause */
 export function openApp(configFile: string, options: Omit<AppOptions, 'sources' | 'insights'>): App {

@@ -26,7 +26,7 @@ export const options = {
     type: 'string',
     value: 'SETUP',
     choices: ['compose', 'debian', 'existing'],
-    help: 'Docker Compose (default), the packages of Debian in /etc, or programs that you already run',
+    help: 'only write the files for Docker Compose, the packages of Debian, or programs that you already run',
   },
   yes: { type: 'boolean', help: 'accept every proposed answer' },
   start: {

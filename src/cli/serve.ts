@@ -1,13 +1,11 @@
-import { writeFileSync } from 'node:fs';
 import type { AddressInfo } from 'node:net';
-import { join } from 'node:path';
 import type { FastifyInstance } from 'fastify';
-import type { Logger } from 'pino';
 import type { App } from '../app.ts';
 import { disk } from '../archive/disk.ts';
 import { loadConfig } from '../config/load.ts';
 import { wantsWeeklyReport } from '../config/notify.ts';
 import { parseConfig } from '../config/problems.ts';
+import { keysOfStart } from '../config/reloader.ts';
 import { type Config, listenAddress } from '../config/schema.ts';
 import { bracketIPv6 } from '../engine/brackets.ts';
 import { createCpuWatch } from '../engine/cpu-shortage.ts';
@@ -19,10 +17,13 @@ import { weeklyDigest } from '../report/digest.ts';
 import { sources } from '../sources/index.ts';
 import { createLogger, LogDestination } from '../telemetry/logger.ts';
 import { UncaughtErrorHandler } from '../telemetry/uncaught-errors.ts';
+import { version } from '../version.ts';
+import { compareRunningFiles } from './configure/running-files.ts';
 import { splitAddress } from './listen-address.ts';
 import { openApp, pickSourcesAndStateFile } from './open-app.ts';
 import type { CliOptions } from './options.ts';
 import { readOnOwnClock } from './own-clock.ts';
+import { writeReloadResult, writeRuntimeFile } from './runtime-files.ts';
 import { onSighup } from './sighup.ts';
 import { watchDelivery } from './watch-delivery.ts';
 import { ReportSender } from './weekly/sender.ts';
@@ -50,12 +51,15 @@ export async function serve({ config: file = '', listen, source: sourceNames = [
     processErrors,
     watchCpu: createCpuWatch(),
     writesStateFile: true,
+    // The files are written for all sources.
+    compareFiles: sourceNames.length === 0 ? compareRunningFiles(file) : undefined,
   });
   const address = listen === undefined ? config.listen : parseListen(listen);
   const server = await listenOn(app, address, config);
   log.info({ url: serverUrl(server) }, 'listening');
-  writeAddressFile(server, log);
-  onSighup(() => void app.reload().catch(() => undefined));
+  // For the health check.
+  writeRuntimeFile('address', serverUrl(server).replace(/^https?:\/\//, ''), log);
+  reloadOnSighup(app);
   const stopping = new AbortController();
   if (sourceNames.length === 0)
     void new ReportSender(app, (week) => weeklyDigest(app.assessment.records, week)).run(stopping.signal);
@@ -74,15 +78,21 @@ function endIfDiskHangs(): void {
   process.kill(process.pid, 'SIGTERM');
 }
 
-/** Writes the listen address to `$RUNTIME_DIRECTORY/address` for the health check. systemd creates that folder. */
-function writeAddressFile(server: FastifyInstance, log: Logger): void {
-  const folder = process.env['RUNTIME_DIRECTORY'];
-  if (folder === undefined) return;
-  try {
-    writeFileSync(join(folder, 'address'), serverUrl(server).replace(/^https?:\/\//, ''));
-  } catch (error) {
-    log.warn({ reason: describeError(error) }, 'cannot write the address for the health check');
-  }
+function reloadOnSighup(app: App): void {
+  const { config: first, log } = app;
+  let count = 0;
+  const report = (error?: string) => {
+    const needsRestart = keysOfStart.some((key) => app.config[key] !== first[key]);
+    writeReloadResult({ release: version, count: count++, error, needsRestart }, log);
+  };
+  report();
+  onSighup(
+    () =>
+      void app.reload().then(
+        () => report(),
+        (error) => report(describeError(error)),
+      ),
+  );
 }
 
 /** Starts the HTTP server, and reads Alertmanager and the targets that nobody scrapes until the server closes. */

@@ -12,6 +12,7 @@ import { renderEdited } from './init/merge.ts';
 import { askUser, type Prompt } from './init/prompt.ts';
 import type { CliOptions } from './options.ts';
 import { printable } from './printable.ts';
+import { suggestCommand } from './suggest-command.ts';
 import { type Authority, describeAuthority, findAuthority } from './trust/authority.ts';
 import { listPins, type Pin, replacePin } from './trust/pins.ts';
 
@@ -45,7 +46,7 @@ export async function updatePins(file: string, prompt: Prompt): Promise<void> {
     if (replacement === pinned) continue;
     for (const pin of pins) replacePin(pin, replacement);
     saveConfig(file, renderEdited(document, oldText));
-    print(`Updated ${file}. Reload or restart rackwatch to use it.`);
+    print(`Updated ${file}. Next: ${suggestCommand('configure', file)}`);
   }
 }
 

@@ -1,6 +1,6 @@
 import { parse } from 'yaml';
 import { loadConfig } from '../config/load.ts';
-import { LOCAL_ALERTMANAGER, wantsWeeklyReport } from '../config/notify.ts';
+import { LOCAL_ALERTMANAGER, LOCAL_PROMETHEUS, wantsWeeklyReport } from '../config/notify.ts';
 import type { Config } from '../config/schema.ts';
 import { describeError } from '../engine/errors.ts';
 import { insights } from '../insights/index.ts';
@@ -27,7 +27,7 @@ const TIMEOUT_MS = 10_000;
 
 /** Prints the changes that this release needs in Prometheus and Alertmanager; returns 1 if there are any. */
 export async function upgradeCheck(options: CliOptions): Promise<number> {
-  const { alertmanager = LOCAL_ALERTMANAGER, prometheus = 'http://127.0.0.1:9090' } = options;
+  const { alertmanager = LOCAL_ALERTMANAGER, prometheus = LOCAL_PROMETHEUS } = options;
   const [{ groups }, { activeTargets }, { yaml }, status, silences] = await Promise.all([
     readPrometheus<{ groups: readonly LoadedGroup[] }>(prometheus, 'rules'),
     readPrometheus<{ activeTargets: readonly ScrapeTarget[] }>(prometheus, 'targets?state=active'),

@@ -1,5 +1,6 @@
 import { statSync } from 'node:fs';
 import { userInfo } from 'node:os';
+import type * as z from 'zod';
 import { describeError } from '../engine/errors.ts';
 import { FileLimitError, readLimited } from '../engine/limited-file.ts';
 import { decodeText, type FileText, MAX_TEXT_BYTES } from '../protocols/text-file.ts';
@@ -9,6 +10,15 @@ export function tryReadText(file: string): FileText {
     return decodeText(readLimited(file, MAX_TEXT_BYTES));
   } catch (error) {
     return { fault: describeFileError(error) };
+  }
+}
+
+/** Undefined if the file is missing, forbidden or damaged. */
+export function readJsonFile<T>(file: string, schema: z.ZodType<T>): T | undefined {
+  try {
+    return schema.parse(JSON.parse(tryReadText(file).text ?? ''));
+  } catch {
+    return undefined;
   }
 }
 

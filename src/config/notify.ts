@@ -132,4 +132,5 @@ export const notifyConfig = z
   );
 
 /** Where the setups of `configure` listen. */
+export const LOCAL_PROMETHEUS = 'http://127.0.0.1:9090';
 export const LOCAL_ALERTMANAGER = 'http://127.0.0.1:9093';

@@ -19,6 +19,9 @@ export interface ReloadOptions {
 /** Maximum length of the error message for an invalid configuration, which has one line per problem. */
 export const MAX_CONFIG_ERROR_LENGTH = 20_000;
 
+/** A reload does not apply these. */
+export const keysOfStart = ['listen', 'web_config_file'] as const;
+
 /** Reloads the configuration file, one reload at a time, and keeps the result of the last one. */
 export class Reloader {
   readonly state: { successful: boolean; lastSuccessAt: number };

@@ -66,6 +66,11 @@ export class AlertmanagerLink {
     return this.#use((api, signal) => readOwnAlerts(api, name, signal));
   }
 
+  /** Has the loaded configuration, without its secrets. */
+  readStatus(): Promise<string> {
+    return this.#use((api, signal) => api.getText('/api/v2/status', signal));
+  }
+
   post(alert: object): Promise<void> {
     return this.#use((api, signal) => api.post('/api/v2/alerts', [alert], signal));
   }

@@ -3,7 +3,7 @@ import type { Config } from '../config/schema.ts';
 import { cleanTexts } from '../engine/clean-text.ts';
 import type { Clock, MonotonicMs } from '../engine/clock.ts';
 import type { Memory } from '../engine/memory.ts';
-import type { ActiveAlert, Delivery } from '../model/delivery.ts';
+import type { ActiveAlert, Delivery, RunningFiles } from '../model/delivery.ts';
 import { ALERTMANAGER, AlertmanagerLink, type Reading } from './alertmanager.ts';
 
 /** The rules support scrape intervals of up to two minutes. */
@@ -14,12 +14,17 @@ const delaysMs: Partial<Record<Delivery['alertmanager'], number>> = { silent: 30
 
 type Answer = Reading & { readonly link: AlertmanagerLink };
 
+/** Never rejects. @param link our Alertmanager, if it answers */
+export type CompareFiles = (config: Config, link: AlertmanagerLink | undefined) => Promise<RunningFiles>;
+
 /** Follows whether Prometheus scrapes this process, and whether its alerts reach Alertmanager. */
 export class DeliveryWatcher {
   readonly #getConfig: () => Config;
   readonly #clock: Clock;
   readonly #log: Logger;
   readonly #getMemory: () => Memory;
+  readonly #compareFiles: CompareFiles | undefined;
+  #files: RunningFiles | undefined;
   #links: readonly AlertmanagerLink[] = [];
   #settings = '';
   #last: Answer | undefined;
@@ -31,7 +36,14 @@ export class DeliveryWatcher {
   #scrapedAt: MonotonicMs | undefined;
   #scrapesOfService: Delivery['scrapes'] | undefined;
 
-  constructor(getConfig: () => Config, clock: Clock, log: Logger, getMemory: () => Memory) {
+  constructor(
+    getConfig: () => Config,
+    clock: Clock,
+    log: Logger,
+    getMemory: () => Memory,
+    compareFiles?: CompareFiles,
+  ) {
+    this.#compareFiles = compareFiles;
     this.#getMemory = getMemory;
     this.#log = log;
     this.#getConfig = getConfig;
@@ -43,6 +55,11 @@ export class DeliveryWatcher {
     const isExpected = this.#getConfig().notify.length > 0 || this.#links.some((link) => link.hasSeenWatchdog);
     if (!isExpected || this.#startedAt === undefined) return undefined;
     return { scrapes: this.#scrapes, alertmanager: this.#alertmanager, reason: this.#last?.reason };
+  }
+
+  /** Undefined before the first comparison. */
+  get files(): RunningFiles | undefined {
+    return this.#files;
   }
 
   get alerts(): readonly ActiveAlert[] {
@@ -81,7 +98,11 @@ export class DeliveryWatcher {
     this.#startedAt ??= this.#clock.monotonic();
     this.#followConfig();
     const reading = await this.#readBest();
-    if (!reading) return;
+    if (reading) this.#take(reading);
+    this.#files = await this.#compareFiles?.(this.#getConfig(), this.link);
+  }
+
+  #take(reading: Answer): void {
     const now = this.#clock.monotonic();
     const { alertmanager, alerts, link, reason } = reading;
     if (link.isOurs && !alerts && reason !== this.#last?.reason)

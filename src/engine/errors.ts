@@ -85,8 +85,13 @@ function messageOf(thrown: unknown): string {
 
 const MISMATCH = 'is not the pinned one';
 
-export const describePinMismatch = (seen: string | undefined, pin: string | undefined): string =>
-  `the server's certificate (SHA-256 ${seen}) ${MISMATCH} (${pin})`;
+const OF_CLUSTER = 'the certificate of the API';
+
+export const describePinMismatch = (seen: string | undefined, pin: string | undefined, isOfCluster: boolean): string =>
+  `${isOfCluster ? OF_CLUSTER : "the server's certificate"} (SHA-256 ${seen}) ${MISMATCH} (${pin})`;
 
 /** Uses the message, because the error codes are a released set of label values. */
 export const isPinMismatch = (message: string): boolean => message.includes(MISMATCH);
+
+/** Whether it is the pin of LXD or Incus, through which other sources read too. */
+export const isClusterPinMismatch = (message: string): boolean => message.includes(`${OF_CLUSTER} (SHA-256`);

@@ -13,3 +13,16 @@ export interface ActiveAlert {
   readonly annotations: Readonly<Record<string, string>>;
   readonly startedAtMs: number;
 }
+
+/** In the order of a start, so that Prometheus finds the new routes. */
+export const alertingPrograms = ['alertmanager', 'prometheus'] as const;
+export type AlertingProgram = (typeof alertingPrograms)[number];
+
+/** `foreign` files are maintained by hand, or are those of another cluster. */
+export type FileState = 'current' | 'outdated' | 'foreign' | 'unknown';
+
+/** Whether the programs run the files that `configure` would write now. */
+export interface RunningFiles extends Readonly<Record<AlertingProgram, FileState>> {
+  /** Applies the configuration. */
+  readonly command: string;
+}

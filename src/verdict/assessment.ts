@@ -51,7 +51,11 @@ export interface AssessmentSettings {
   readonly limits: Limits;
   readonly notMonitored: readonly LayerName[];
   readonly setup?: CheckInput['setup'];
-  readonly delivery?: { readonly state: CheckInput['delivery']; readonly alerts: CheckInput['activeAlerts'] };
+  readonly delivery?: {
+    readonly state: CheckInput['delivery'];
+    readonly alerts: CheckInput['activeAlerts'];
+    readonly files?: CheckInput['runningFiles'];
+  };
   readonly ownCertificates?: CheckInput['ownCertificates'];
   /**
    * Digest of the settings of each configured source. Targets that disappear when the digest changes were removed
@@ -236,6 +240,7 @@ export class Assessment {
       remembered: this.remembered,
       reportError: this.weeklyReport.error,
       delivery: this.#settings.delivery?.state,
+      runningFiles: this.#settings.delivery?.files,
       activeAlerts: this.#settings.delivery?.alerts,
       stateErrors,
       targets: views.map(toWatchedTarget(this.#settings.profiles)),

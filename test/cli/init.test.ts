@@ -9,8 +9,6 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { chooseAccess, parseEndpoint } from '../../src/cli/init/access.ts';
 import { askUser } from '../../src/cli/init/prompt.ts';
-import { readRoles } from '../../src/cli/init/read-roles.ts';
-import { type Discovery, renderConfig } from '../../src/cli/init/render.ts';
 import { type DemoRack, startDemoRack } from '../../src/demo/index.ts';
 import { shortRunFlags } from '../support/node-flags.ts';
 import { temporaryFile, temporaryFolder } from '../support/temporary.ts';
@@ -24,25 +22,6 @@ interface LxdAccess {
   readonly key_file: string;
   readonly server_certificate: string;
 }
-
-const found: Discovery = {
-  access: { endpoint: 'unix:///lxd.socket' },
-  lxd: {
-    server: 'lxd',
-    clustered: false,
-    version: '5.0.2',
-    members: [{ name: 'm1', url: '' }],
-    northbound: undefined,
-    cephPools: [],
-    routers: [{ project: 'infra', name: 'r1' }],
-  } as never,
-  ceph: { managers: [], monitors: [] } as never,
-  ovn: { northbound: [], southbound: [], answers: false, tls: undefined },
-  bmcs: [],
-  links: [],
-  nodes: [],
-  missed: new Map(),
-};
 
 let rack: DemoRack;
 let lxd: LxdAccess;
@@ -61,7 +40,7 @@ test('discovers the cluster, the OVN databases and the routers from one endpoint
   const { file, output: stdout } = await runInit(access, { databases });
   expect(stdout).toContain('✓ lxd   3 members, LXD 5.21.4\n');
   expect(stdout).toContain('✓ ovn   3 northbound servers, 0 southbound\n');
-  expect(stdout).toContain('! frr   frr1, frr2, frr3; commented out in the file');
+  expect(stdout).toContain('! frr   not read in frr1, frr2 and frr3, so their BGP sessions');
   expect(stdout).toMatch(/^! ceph {2}used by .*, but no manager answers/m);
   expect(stdout).toContain('– bmc   ');
   const text = readFileSync(file, 'utf8');
@@ -86,7 +65,7 @@ test('discovers the cluster, the OVN databases and the routers from one endpoint
       probes: { derived: true },
     },
   });
-  expect(text).toMatch(/^ {2}# {5}- member: orilla$/m);
+  expect(text).not.toMatch(/# (frr|bmc|ovn):/);
   expect(await runCommand('check', '--config', file)).toMatchObject({ code: 0, stdout: `${file}: OK\n` });
   const folder = dirname(file);
   expect(stdout).toContain(`Written: ${file}.\n`);
@@ -119,7 +98,7 @@ test('keeps existing entries and adds new ones', async () => {
     '# Mine.\nlisten: "[::1]:0" # and why\nsources:\n  ovn: { northbound: ["tcp:192.0.2.1:6641"] } # only this\n';
   const file = configFile(existing);
   const first = await runInit({ ...access, config: file });
-  expect(first.output).toContain(`Added to ${file}: lxd, probes, frr (commented out).\n`);
+  expect(first.output).toContain(`Added to ${file}: lxd, probes.\n`);
   const text = readFileSync(file, 'utf8');
   for (const line of existing.trimEnd().split('\n'))
     expect(text.replaceAll(/[ "]/g, '')).toContain(line.replaceAll(/[ "]/g, ''));
@@ -227,25 +206,4 @@ test('asks questions on a terminal, and the certificate can be rejected', async 
   expect(output).toContain('LXD or Incus endpoint [');
   expect(output).toContain(`rackwatch: the certificate of ${lxd.endpoints[0]} was not confirmed\n`);
   expect(existsSync(file)).toBe(false);
-});
-
-test('writes roles of peers that are proposed from the data of the routers', async () => {
-  const { roles: _, ...frr } = rack.sources['frr'] as Readonly<Record<string, unknown>>;
-  const roles = await readRoles(frr);
-  expect(roles).toEqual({
-    proposed: {
-      transit: [{ as: 64500, because: 'announces a default route' }],
-      host: [{ as: 64513, because: 'is a private AS' }],
-    },
-  });
-  const text = renderConfig({ ...found, roles });
-  expect(text).toContain('  # transit: AS 64500 announces a default route\n  # host: AS 64513 is a private AS\n');
-  const on = text.slice(text.indexOf('  # frr:')).split('\n  #\n')[0]?.replaceAll('  # ', '  ') ?? '';
-  expect(parse(on.split('\n\n')[0] ?? '')).toMatchObject({ frr: { roles: { transit: [64500], host: [64513] } } });
-});
-
-test('writes a comment for unread routers', async () => {
-  expect(renderConfig(found)).toContain('  # Alerts on providers need roles: { transit: [AS of a provider] }.\n');
-  const roles = await readRoles({ routers: [{ name: 'r1', sockets: '/nowhere' }] });
-  expect(renderConfig({ ...found, roles })).toMatch(/^ {2}# The peers were not read: .+\/nowhere/m);
 });

@@ -1,4 +1,5 @@
 import { onTestFinished } from 'vitest';
+import { compareRunningFiles } from '../../src/cli/configure/running-files.ts';
 import { openApp } from '../../src/cli/open-app.ts';
 import { ScrapeWarning } from '../../src/cli/watch-delivery.ts';
 import { loadConfig } from '../../src/config/load.ts';
@@ -33,7 +34,14 @@ export async function createInstallation(settings: object) {
 export async function startService({ file, port, time }: Awaited<ReturnType<typeof createInstallation>>) {
   const clock = { now: () => Date.now() + time.aheadMs, monotonic: () => systemClock.monotonic() + time.aheadMs };
   const config = loadConfig(file, sources, insights);
-  const app = openApp(file, { config, configFile: file, clock, log: createLogger('silent'), writesStateFile: true });
+  const app = openApp(file, {
+    config,
+    configFile: file,
+    clock,
+    log: createLogger('silent'),
+    writesStateFile: true,
+    compareFiles: compareRunningFiles(file),
+  });
   const server = buildServer(app);
   await server.listen({ host: '127.0.0.1', port });
   const warning = new ScrapeWarning(app);

@@ -163,6 +163,7 @@ async function examineWithMistakes(build: Build, { insights, sources }: ReturnTy
       ovn: { ...sources['ovn'], unixctl: { northd: '/no-such/ovn-northd.ctl' } },
       nginx: { servers: [{ name: 'closed', url: 'http://127.0.0.1:1/stub_status' }] },
     },
+    limits: { 'MemberMemoryFull.for': '1h' },
     members: { abidos: { ceph_host: 'no-such' } },
     links: { prometheus: `http://127.0.0.1:${(prometheus.address() as AddressInfo).port}` },
   };

@@ -4,6 +4,7 @@ import { recorded } from '../recordings.ts';
 import { cluster, delay, promql, template } from '../template.ts';
 import { alertmanagerNotificationsFailing, watchdog } from './delivery.ts';
 import { alertingInterrupted } from './interruptions.ts';
+import { configurationNotApplied } from './not-applied.ts';
 
 const prometheusRulesFailing = defineFault({
   name: 'PrometheusRulesFailing',
@@ -106,5 +107,6 @@ export const alertingFaults: readonly FaultDefinition[] = [
   prometheusAlertsDropped,
   alertingReloadFailed,
   alertingInterrupted,
+  configurationNotApplied,
   alertmanagerMeshBroken,
 ];

@@ -13,6 +13,7 @@ import { listServersWithoutQuorum } from '../network/ovn-databases.ts';
 import { held, heldAs } from '../recordings.ts';
 import { afterAChange, ifItIsStuck, ifItRepeats, onlyFor } from '../settling.ts';
 import { delay, promql, template } from '../template.ts';
+import { newCertificateOf } from './new-certificate.ts';
 import { overloadOf } from './overload.ts';
 
 /** A check that needs a failed collector reports `unknown` itself. */
@@ -69,7 +70,11 @@ const rackwatchCollectorFailing = defineFault({
   check: {
     part: 'watching',
     find: ({ facts, targets }) =>
-      targets.filter(({ up }) => up).flatMap((target) => describeFailedCollectors(target, overloadOf(target), facts)),
+      targets
+        .filter(({ up }) => up)
+        .flatMap((target) =>
+          describeFailedCollectors(target, [...overloadOf(target), ...newCertificateOf(target)], facts),
+        ),
   },
   alert: {
     file: 'rackwatch',

@@ -15,6 +15,7 @@ import { findMemberFaults } from '../members/worst-fault.ts';
 import { ifItRepeats } from '../settling.ts';
 import { delay, template } from '../template.ts';
 import { lostServices, namingServers } from './blackout-alerts.ts';
+import { clusterCertificateChanged } from './new-certificate.ts';
 import { silentOvnFaults } from './silent-ovn.ts';
 import { areMonitorsSilent } from './silent-servers.ts';
 import { findUnreachableTargets, untilDiscovered } from './unreachable.ts';
@@ -233,6 +234,7 @@ const frrRouterSilent = defineFault({
 
 export const silentSourceFaults: readonly FaultDefinition[] = [
   allSourcesSilent,
+  clusterCertificateChanged,
   targetSilent,
   clusterSilent,
   memberSilent,

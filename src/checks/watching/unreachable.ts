@@ -9,6 +9,7 @@ import { frrFacts } from '../../sources/frr/facts.ts';
 import type { CheckInput, Find, WatchedTarget } from '../check.ts';
 import type { Fault, NamedFault } from '../finding.ts';
 import { awaitedIf } from '../missing-input.ts';
+import { newCertificateOf, refusesCluster } from './new-certificate.ts';
 import { overloadOf } from './overload.ts';
 import { findSilentServers, type SilentServers } from './silent-servers.ts';
 import { partsOf } from './targets.ts';
@@ -30,9 +31,10 @@ function listCauses({ source, target }: WatchedTarget, facts: FactsView): Causes
 }
 
 /** Completes a sentence about a target that answers, but not with an acceptable TLS connection. */
-export function describeTlsError({ source, tlsError }: WatchedTarget): string | undefined {
+export function describeTlsError(watched: WatchedTarget): string | undefined {
+  const { tlsError } = watched;
   if (tlsError?.kind !== 'pin') return tlsError && 'fails the TLS handshake or the check of its certificate';
-  const remedy = ['lxd', 'incus'].includes(source) ? ' (run "rackwatch trust")' : '';
+  const remedy = refusesCluster(watched) ? ' (run "rackwatch trust")' : '';
   return `has another certificate than the pinned one${remedy}`;
 }
 
@@ -62,7 +64,7 @@ function describeUnreachable(
     name,
     text,
     isPending,
-    possibleCauses: [...possibleCauses, ...overloadOf(watched)],
+    possibleCauses: [...possibleCauses, ...overloadOf(watched), ...newCertificateOf(watched)],
     labels,
     ...(timeout && { timeout }),
     ...(tlsError && { details: [tlsError.message] }),

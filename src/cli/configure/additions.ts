@@ -18,7 +18,7 @@ export const ownLabel = { ruleset: 'rackwatch' } as const;
 export const REHEARSAL_CLUSTER = 'rehearsal';
 
 const ownMatcher = `ruleset="${ownLabel.ruleset}"`;
-const prefix = (name: string) => `rackwatch-${name}`;
+const prefix = (name: string) => (name.startsWith('rackwatch-') ? name : `rackwatch-${name}`);
 const rename = <Entry extends { readonly name: string }>(entry: Entry) => ({ ...entry, name: prefix(entry.name) });
 
 const renameRoute = (route: Route): Route => ({

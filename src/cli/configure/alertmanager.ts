@@ -1,5 +1,6 @@
 import { parse } from 'yaml';
 import { describeError } from '../../engine/errors.ts';
+import { formatDigest } from './digest.ts';
 import { type IntegrationContext, listVersionNeeds, renderIntegration } from './integrations.ts';
 import type { Receiver } from './receivers.ts';
 import {
@@ -79,12 +80,13 @@ export function renderAlertmanager(receivers: readonly Receiver[], site: Site, t
   const channels = receivers.flatMap(listChannels);
   const rendered = channels.map((channel) => renderReceiver(channel, shipped, site, target));
   const intervals = receivers.flatMap(renderTimeIntervals);
+  const ofDigest = site.digests ? [{ name: formatDigest(site.digests.alertmanager) }] : [];
   const config: AlertmanagerConfig = {
     ...shipped,
     global: Object.fromEntries(Object.entries(shipped.global).filter(([key]) => !key.startsWith('smtp_'))),
     route: renderRoute(shipped.route, channels, target.hasTestRoutes ? receivers.map(routeTest) : []),
     ...(intervals.length > 0 && { time_intervals: intervals }),
-    receivers: [{ name: NOBODY }, ...rendered.map(({ receiver }) => receiver)],
+    receivers: [{ name: NOBODY }, ...rendered.map(({ receiver }) => receiver), ...ofDigest],
   };
   const hasInlineSecrets = rendered.some(({ hasInlineSecret }) => hasInlineSecret);
   const files: readonly GeneratedFile[] = [

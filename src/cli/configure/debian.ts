@@ -1,7 +1,10 @@
 import { createHash } from 'node:crypto';
-import { existsSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { existsSync, readFileSync, realpathSync } from 'node:fs';
+import { basename, dirname, join } from 'node:path';
+import * as z from 'zod';
+import { readJsonFile } from '../../config/configured-file.ts';
 import type { Config } from '../../config/schema.ts';
+import { type Host, isServiceConfig } from '../host.ts';
 import { sudo } from '../suggest-command.ts';
 import { renderAlertmanager } from './alertmanager.ts';
 import { readChecksums } from './checksums.ts';
@@ -9,6 +12,7 @@ import { shippedService } from './compose.ts';
 import { renderLogin, renderPrometheus } from './prometheus.ts';
 import { listReceivers } from './receivers.ts';
 import { renderRules } from './rules.ts';
+import { prepareSite, recordOutcomes } from './setup-record.ts';
 import { generatedNotice } from './shipped.ts';
 import { describeSite } from './site.ts';
 import { describeUpgrade } from './upgrade-notes.ts';
@@ -28,21 +32,38 @@ const oldestReleases = [
 /** Also the names of their units. */
 export const packages = { prometheus: 'prometheus', alertmanager: 'prometheus-alertmanager' } as const;
 
+const ORIGIN_FILE = 'prometheus/rackwatch-origin.v1.json';
+const originSchema = z.object({ version: z.literal(1), config: z.string() });
+
+/** The file itself may be a link to its current version. */
+const identify = (configFile: string): string => join(realpathSync(dirname(configFile)), basename(configFile));
+
 /** Writes the configuration of Debian's Prometheus and Alertmanager to /etc. @param root `/`, except in tests */
-export function configureDebian(config: Config, root = '/') {
-  const { destination, files, notes } = planDebian(config, root);
+export function configureDebian(config: Config, root: string, configFile?: string) {
+  const { destination, files, notes } = planDebian(config, root, prepareSite(config, configFile));
   rejectForeignConfiguration(destination);
   const ofUpgrade = describeUpgrade(join(destination.folder, 'prometheus'), config);
-  return { folder: destination.folder, outcomes: writeFiles(files, destination), notes: [...ofUpgrade, ...notes] };
+  if (configFile)
+    files.push({ path: ORIGIN_FILE, text: `${JSON.stringify({ version: 1, config: identify(configFile) })}\n` });
+  const outcomes = writeFiles(files, destination);
+  if (configFile) recordOutcomes(config, configFile, outcomes);
+  return { folder: destination.folder, outcomes, notes: [...ofUpgrade, ...notes] };
 }
 
 export const isConfigured = (root: string): boolean => existsSync(join(root, 'etc', CHECKSUM_FILE));
+
+/** Releases before 0.7 have not recorded the origin. Their `init` only set up the packages for the service. */
+export function isConfiguredFrom(configFile: string, host: Host): boolean {
+  if (!isConfigured(host.root) || listMissingPackages(host.root).length > 0) return false;
+  const origin = readJsonFile(join(host.root, 'etc', ORIGIN_FILE), originSchema);
+  return origin ? origin.config === identify(configFile) : isServiceConfig(configFile, host);
+}
 
 export const listMissingPackages = (root: string): readonly string[] =>
   Object.values(packages).filter((name) => readPackage(root, name) === '');
 
 /** Renders the files, and writes nothing. @throws if a package is missing or too old */
-export function planDebian(config: Config, root: string) {
+export function planDebian(config: Config, root: string, site = describeSite(config)) {
   const [missing] = listMissingPackages(root);
   if (missing) throw new Error(`the package ${missing} is not installed: ${installCommand}`);
   rejectOldReleases(root);
@@ -55,7 +76,6 @@ export function planDebian(config: Config, root: string) {
     group: findGroup(root, 'prometheus'),
     isReplaceable: (path) => records.some((record) => record.includes(` /etc/${path} ${md5Of(join(folder, path))}`)),
   };
-  const site = describeSite(config);
   const target = { folder: join(folder, 'prometheus'), minorVersion, hasTestRoutes: true };
   const alertmanager = renderAlertmanager(listReceivers(config.notify), site, target);
   const rules = renderRules(config, site, target.folder);

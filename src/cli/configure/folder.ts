@@ -1,4 +1,4 @@
-import { existsSync, readFileSync, realpathSync, statSync } from 'node:fs';
+import { existsSync, readFileSync, realpathSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import type { Config } from '../../config/schema.ts';
 import { ownLabel, renderAdditions } from './additions.ts';
@@ -8,22 +8,22 @@ import { renderGrafana } from './grafana.ts';
 import { renderLogin, renderPrometheus } from './prometheus.ts';
 import { listReceivers } from './receivers.ts';
 import { renderRules } from './rules.ts';
+import { prepareSite, recordOutcomes } from './setup-record.ts';
 import { packageFolder } from './shipped.ts';
-import { describeSite } from './site.ts';
-import { type Outcomes, writeFiles } from './written-files.ts';
+import { chooseGroup, type Outcomes, writeFiles } from './written-files.ts';
 
 const CHECKSUM_FILE = '.checksums.json';
-const SET_GROUP_ID = 0o2000;
 
 /** Where the containers mount `alerts/`. */
 const ALERTMANAGER_FOLDER = '/etc/alertmanager';
 
+export const isWritten = (folder: string): boolean => existsSync(join(folder, CHECKSUM_FILE));
+
 /** Whether the folder has an `alerts/` that `configure` has not written, such as that of an earlier release. */
-export const hasForeignAlerts = (folder: string): boolean =>
-  existsSync(join(folder, 'alerts')) && !existsSync(join(folder, CHECKSUM_FILE));
+export const hasForeignAlerts = (folder: string): boolean => existsSync(join(folder, 'alerts')) && !isWritten(folder);
 
 /** The label stays after one `--for existing`. Other setups lack it, because a new label restarts all firing alerts. */
-function hasOwnLabel(folder: string): boolean {
+export function hasOwnLabel(folder: string): boolean {
   const file = join(folder, 'alerts/rules/rackwatch.yml');
   return existsSync(file) && readFileSync(file, 'utf8').includes(`ruleset: ${ownLabel.ruleset}`);
 }
@@ -37,7 +37,7 @@ export function configureFolder(configFile: string, config: Config, isShared = f
   const folder = dirname(file);
   if (realpathSync(folder) === realpathSync(packageFolder))
     throw new Error(`${folder} has the shipped alerts/ and dashboards/: move ${configFile} to a folder of its own`);
-  const site = describeSite(config);
+  const site = prepareSite(config, file);
   const group = chooseGroup(folder);
   const receivers = listReceivers(config.notify);
   const isGuest = isShared || hasOwnLabel(folder);
@@ -54,14 +54,7 @@ export function configureFolder(configFile: string, config: Config, isShared = f
     ...renderGrafana(site),
     renderCompose({ file, config, site, group }),
   ];
-  return writeFiles(files, { folder, checksumFile: CHECKSUM_FILE, group });
-}
-
-/** The group of the folder, so that the result is the same with and without sudo, unless this user cannot assign it. */
-function chooseGroup(folder: string): number {
-  const { gid, mode } = statSync(folder);
-  const isInherited = (mode & SET_GROUP_ID) !== 0;
-  return isInherited || process.getuid?.() === 0 || process.getgroups?.().includes(gid)
-    ? gid
-    : (process.getegid?.() ?? gid);
+  const outcomes = writeFiles(files, { folder, checksumFile: CHECKSUM_FILE, group });
+  recordOutcomes(config, file, outcomes);
+  return outcomes;
 }

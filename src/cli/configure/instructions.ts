@@ -23,18 +23,31 @@ export const listDebianCommands = (file: string): readonly string[] => [
   restartCommand,
 ];
 
+function composeCommand(file: string): string {
+  const folder = dirname(resolve(file));
+  const composeFile = folder === resolve() ? '' : ` --file ${shellWord(join(folder, 'compose.yaml'))}`;
+  return `${folder === SERVICE_FOLDER ? sudo : ''}docker compose${composeFile} up --detach --force-recreate`;
+}
+
+const listMountProblems = (file: string): readonly string[] =>
+  runsRackwatch(file) ? listMounts(file).problems.map((problem) => `! ${problem}`) : [];
+
+export const describeComposeUpdate = (file: string): readonly string[] => [
+  ...listMountProblems(resolve(file)),
+  'These files are for Docker; --for debian and --for existing write those of other setups.',
+  `Next: ${composeCommand(file)}`,
+];
+
 /** The ways to run Prometheus and Alertmanager with the written files. */
 export function describeWaysToStart(
   file: string,
   debianCommands: readonly string[] = [installCommand, ...listDebianCommands(file)],
 ): readonly string[] {
-  const folder = dirname(resolve(file));
-  const composeFile = folder === resolve() ? '' : ` --file ${shellWord(join(folder, 'compose.yaml'))}`;
   return [
     `With Docker, start or update ${runsRackwatch(resolve(file)) ? 'rackwatch (instead of serve), ' : ''}Prometheus, Alertmanager and Grafana:`,
-    `  ${folder === SERVICE_FOLDER ? sudo : ''}docker compose${composeFile} up --detach --force-recreate`,
+    `  ${composeCommand(file)}`,
     '  Rootless Docker and the Docker snap cannot read these files. With them, use another way.',
-    ...(runsRackwatch(resolve(file)) ? listMounts(resolve(file)).problems.map((problem) => `  ! ${problem}`) : []),
+    ...indent(listMountProblems(resolve(file))),
     ...(debianCommands.length > 0 ? ['Or use the packages of Debian or Ubuntu:', ...indent(debianCommands)] : []),
     'Or print the lines for a Prometheus and a Grafana that you already have:',
     `  ${suggestCommand('configure --for existing', file)}`,

@@ -10,6 +10,7 @@ import { withMatcher } from '../../rules/scope.ts';
 import { withFrozenRecordings } from '../alerts/frozen.ts';
 import { ruleSettingsOf } from '../alerts/rule-settings.ts';
 import { ownLabel } from './additions.ts';
+import { type Digest, formatDigest } from './digest.ts';
 import { integrationOf, listReceivers } from './receivers.ts';
 import { toYamlFile } from './shipped.ts';
 import type { Site } from './site.ts';
@@ -22,8 +23,13 @@ import type { GeneratedFile } from './written-files.ts';
  * @param isShared whether Prometheus and Alertmanager also serve others
  */
 export function renderRules(config: Config, site: Site, folder: string, isShared = false): readonly GeneratedFile[] {
+  const files = listRuleFiles(config, site, { isShared, hasFrozen: existsSync(join(folder, FROZEN_FILE)) });
+  return files.map(({ groups, name }) => ({ path: `rules/${name}.yml`, text: toYamlFile({ groups }) }));
+}
+
+export function listRuleFiles(config: Config, site: Site, { hasFrozen = false, isShared = false } = {}) {
   const { notify } = config;
-  const { cluster, grafanaUrl, url } = site;
+  const { cluster, digests, grafanaUrl, url } = site;
   // An Alertmanager that only counts per integration has no `receiver_name`.
   const criticalReceivers = listReceivers(notify)
     .filter(({ severities }) => severities.includes('critical'))
@@ -36,12 +42,18 @@ export function renderRules(config: Config, site: Site, folder: string, isShared
   });
   const settings = { ...ruleSettingsOf(config), runbooks: url, dashboards: grafanaUrl };
   const files = renderRuleFiles(settings);
-  const finish = (rule: Rule) => adapt(isShared ? limitToCluster(rule, cluster) : rule);
-  return (existsSync(join(folder, FROZEN_FILE)) ? withFrozenRecordings(files, settings) : files).map((file) => ({
-    path: `rules/${file.name}.yml`,
-    text: toYamlFile({ groups: groupsOf(file).map((group) => ({ ...group, rules: group.rules.map(finish) })) }),
+  const finish = (rule: Rule) =>
+    withDigest(adapt(isShared ? limitToCluster(rule, cluster) : rule), digests?.prometheus);
+  return (hasFrozen ? withFrozenRecordings(files, settings) : files).map((file) => ({
+    name: file.name,
+    groups: groupsOf(file).map((group) => ({ ...group, rules: group.rules.map(finish) })),
   }));
 }
+
+const withDigest = (rule: Rule, digest: Digest | undefined): Rule =>
+  digest && rule.alert === 'Watchdog'
+    ? { ...rule, annotations: { ...rule.annotations, digest: formatDigest(digest) } }
+    : rule;
 
 const FROZEN_FILE = 'rules/recording.yml';
 

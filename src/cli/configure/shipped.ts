@@ -6,6 +6,8 @@ import { stringify } from 'yaml';
 /** Folder of the installed package or the checkout. */
 export const packageFolder = resolve(fileURLToPath(new URL('../../../', import.meta.url)));
 
+export const isInImage = packageFolder === '/app';
+
 export const readShipped = (path: string): string => readFileSync(join(packageFolder, path), 'utf8');
 
 export const listShipped = (folder: string, ending: string): readonly string[] =>

@@ -1,5 +1,7 @@
 import { type Config, clusterLabelOf } from '../../config/schema.ts';
+import type { AlertingProgram } from '../../model/delivery.ts';
 import { localAddressOf } from '../listen-address.ts';
+import type { Digest } from './digest.ts';
 
 /** The addresses and names that the generated files share. */
 export interface Site {
@@ -10,6 +12,8 @@ export interface Site {
   /** Base of links to the pages and runbooks of rackwatch. */
   readonly url: string;
   readonly grafanaUrl: string | undefined;
+  /** Absent while they are computed. */
+  readonly digests?: Readonly<Record<AlertingProgram, Digest>>;
 }
 
 export function describeSite({ links, listen, sources }: Config): Site {

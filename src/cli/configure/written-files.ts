@@ -11,6 +11,7 @@ import {
   pendingFileOf,
   readChecksums,
 } from './checksums.ts';
+import { findDigests, withoutDigests } from './digest.ts';
 
 export interface GeneratedFile {
   /** Relative to the folder of the `Destination`. */
@@ -55,6 +56,8 @@ export function writeFiles(wanted: readonly GeneratedFile[], destination: Destin
     .filter(({ isSecret, path }) => isSecret && basename(dirname(path)) === 'secrets')
     .reduce((list, secret) => rename(list, secret.path, choosePath(secret, { before, folder, isInUse })), wanted);
   const checksums = Object.fromEntries(files.map(({ path, text }) => [path, checksumOf(text)]));
+  for (const { path, text } of files)
+    if (findDigests(text).length > 0) checksums[contentKey(path)] = checksumOf(withoutDigests(text));
   // Secret, because a password could be guessed from its checksum.
   const save = (path: string, value: object) =>
     write({ path, text: `${JSON.stringify(value, null, 2)}\n`, isSecret: true }, destination);
@@ -64,7 +67,7 @@ export function writeFiles(wanted: readonly GeneratedFile[], destination: Destin
   for (const file of files)
     if (isForeign(file, before[file.path], destination) && destination.isReplaceable?.(file.path))
       outcomes.set(keepCopy(file.path, folder), 'copied');
-  for (const file of files) outcomes.set(file.path, updateFile(file, before[file.path], destination));
+  for (const file of files) outcomes.set(file.path, updateFile(file, before, destination));
   const isLeft = (path: string) => !outcomes.has(path) && !path.includes('..') && existsSync(join(folder, path));
   for (const [path, checksum] of Object.entries(before).filter(([old]) => isLeft(old))) {
     if (checksumOfFile(join(folder, path)) !== checksum) outcomes.set(path, 'abandoned');
@@ -132,7 +135,11 @@ function keepCopy(path: string, folder: string): string {
   return copy;
 }
 
-function updateFile(file: GeneratedFile, lastChecksum: string | undefined, destination: Destination): Outcome {
+/** For the checksum without the digest, whose change nobody has to take over. Earlier releases drop this key. */
+const contentKey = (path: string): string => `${path}#content`;
+
+function updateFile(file: GeneratedFile, before: Checksums, destination: Destination): Outcome {
+  const lastChecksum = before[file.path];
   const path = join(destination.folder, file.path);
   const [present, wanted] = [checksumOfFile(path), checksumOf(file.text)];
   if (!isEdited(file, lastChecksum, destination)) {
@@ -141,7 +148,8 @@ function updateFile(file: GeneratedFile, lastChecksum: string | undefined, desti
     write(file, destination);
     return 'written';
   }
-  if (wanted === lastChecksum && !existsSync(`${path}.new`)) return 'edited';
+  const isSame = checksumOf(withoutDigests(file.text)) === (before[contentKey(file.path)] ?? lastChecksum);
+  if (isSame && !existsSync(`${path}.new`)) return 'edited';
   write({ ...file, path: `${file.path}.new` }, destination);
   return 'conflict';
 }
@@ -151,6 +159,17 @@ function write({ isSecret, path, text }: GeneratedFile, { folder, group }: Desti
   const file = join(folder, path);
   createFolder(dirname(file));
   replaceFile(file, text, isSecret ? 0o640 : 0o644, isSecret ? group : undefined);
+}
+
+const SET_GROUP_ID = 0o2000;
+
+/** The group of the folder, so that the result is the same with and without sudo, unless this user cannot assign it. */
+export function chooseGroup(folder: string): number {
+  const { gid, mode } = statSync(folder);
+  const isInherited = (mode & SET_GROUP_ID) !== 0;
+  return isInherited || process.getuid?.() === 0 || process.getgroups?.().includes(gid)
+    ? gid
+    : (process.getegid?.() ?? gid);
 }
 
 function createFolder(folder: string): void {

@@ -2,6 +2,7 @@ import { loadHttpOptions } from '../../config/http-access.ts';
 import { wantsWeeklyReport } from '../../config/notify.ts';
 import type { Config } from '../../config/schema.ts';
 import { describeError } from '../../engine/errors.ts';
+import type { FaultName } from '../../engine/fault-names.ts';
 import { JsonApi } from '../../protocols/prometheus/api.ts';
 import type { Incident } from '../../verdict/incidents.ts';
 import { integrationOf, listReceivers } from '../configure/receivers.ts';
@@ -43,8 +44,8 @@ export async function findReportProblems(config: Config): Promise<readonly strin
   );
 }
 
-export const listDeliveryFaults = (incidents: readonly Incident[]): Report['notifications'] =>
+export const listDeliveryFaults = (incidents: readonly Incident[], name: FaultName): Report['notifications'] =>
   incidents
     .flatMap(({ findings }) => findings)
-    .filter(({ check }) => check === 'AlertingInterrupted')
+    .filter(({ check }) => check === name)
     .map(({ details = [], hint = '', text }) => ({ problem: [text, ...details].join(': '), remedy: hint }));

@@ -21,8 +21,7 @@ import { listDeliveryFaults } from './delivery.ts';
 import type { DoctorInput } from './input.ts';
 import { reportProbes } from './probes.ts';
 import { type HealthCheck, isOk, type Missing, type Report, type TargetReport } from './report.ts';
-import { compareLimits, readLoadedRules } from './rule-limits.ts';
-import { listRuleProblems } from './rule-problems.ts';
+import { compareDelays, listRuleProblems, readLinkedRules } from './rule-problems.ts';
 import { countAllSeries } from './series.ts';
 import { alertsOnDroppedFamilies } from './unmatched/families.ts';
 import { listUnmatched } from './unmatched/index.ts';
@@ -55,7 +54,7 @@ export async function examine(
     alerts: alertsUsing(metrics, alerts),
   }));
   const listedAlerts = new Set([...alertsThatCannotFire, ...unreported].flatMap((entry) => entry.alerts));
-  const loadedRules = await readLoadedRules(config);
+  const loadedRules = await readLinkedRules(config);
   const report = {
     version,
     verdict: { state, sentence },
@@ -63,7 +62,7 @@ export async function examine(
     missing: [...listFailedCollectors(views, sources), ...listFailedInsights(insightResults, insights)],
     idle_alerts: alertsThatCannotFire,
     unmatched: listUnmatched(input),
-    limits: compareLimits(config, loadedRules),
+    limits: compareDelays(config, loadedRules),
     rules: listRuleProblems(config, loadedRules),
     without_input: listWithoutInput(input, insightResults, panels, listedAlerts),
     probes: config.sources['probes'] ? reportProbes({ facts, hasSeen }) : [],
@@ -81,7 +80,8 @@ export async function examine(
     joins: measureJoins(facts).map(({ join, missed, names, total }) => ({ join, total, missed, names })),
     series: countAllSeries(config, views, usedMetrics),
     next_failure: predictNextFailure(app.failureImpact()),
-    notifications: listDeliveryFaults(incidents),
+    notifications: listDeliveryFaults(incidents, 'AlertingInterrupted'),
+    not_applied: app.delivery.files ? listDeliveryFaults(incidents, 'ConfigurationNotApplied') : [],
   };
   return { ...report, ok: isOk(report) };
 }

@@ -5,7 +5,7 @@ import type { Layer } from '../../model/layers.ts';
 import type { NextFailure } from '../../model/next-failure/next-failure.ts';
 import type { UnconfiguredSource } from '../alerts/not-configured.ts';
 import type { ProbeReport } from './probes.ts';
-import type { LimitDifference } from './rule-limits.ts';
+import type { LimitDifference } from './rule-problems.ts';
 import type { SeriesReport } from './series.ts';
 import type { UnmatchedLine } from './unmatched/line.ts';
 import type { WithoutInput } from './without-input.ts';
@@ -22,6 +22,8 @@ export interface Report {
   readonly verdict: { readonly state: VerdictState; readonly sentence: string };
   /** The reasons for which alerts reach nobody. */
   readonly notifications: readonly { readonly problem: string; readonly remedy: string }[];
+  /** Not empty if Prometheus or Alertmanager runs other files than `configure` would write. */
+  readonly not_applied: Report['notifications'];
   readonly targets: readonly TargetReport[];
   readonly missing: readonly Missing[];
   /** Values that a monitored system does not report with its current settings; informational. */
@@ -37,7 +39,7 @@ export interface Report {
   readonly idle_alerts: readonly AlertsThatCannotFire[];
   /** Lines of the configuration that match nothing. */
   readonly unmatched: readonly UnmatchedLine[];
-  /** Configured alert thresholds that differ from the rules loaded in Prometheus; informational. */
+  /** Configured delays that differ from the rules loaded in Prometheus; informational. */
   readonly limits: readonly LimitDifference[];
   /** Why the rules in Prometheus miss faults. */
   readonly rules: Report['notifications'];
@@ -139,10 +141,19 @@ export interface AlertsThatCannotFire {
 /** Images without an instance are informational: the managers of Ceph list a deleted image for five more minutes. */
 export const isMismatch = ({ join, missed }: JoinReport): boolean => missed > 0 && join !== 'image_instance';
 
-export const isOk = ({ idle_alerts, joins, missing, notifications, targets, unmatched }: Omit<Report, 'ok'>): boolean =>
+export const isOk = ({
+  idle_alerts,
+  joins,
+  missing,
+  not_applied,
+  notifications,
+  targets,
+  unmatched,
+}: Omit<Report, 'ok'>): boolean =>
   targets.every(({ reached, unreached_addresses }) => reached && unreached_addresses.length === 0) &&
   missing.length === 0 &&
   notifications.length === 0 &&
+  not_applied.length === 0 &&
   unmatched.length === 0 &&
   idle_alerts.every(({ intended }) => intended) &&
   !joins.some(isMismatch);

@@ -1,8 +1,34 @@
+import { createLimits, delayKey } from '../../checks/limits.ts';
+import { loadHttpOptions } from '../../config/http-access.ts';
 import type { Config } from '../../config/schema.ts';
 import { clusterLabelOf } from '../../config/schema.ts';
+import { durationMsOf } from '../../engine/units.ts';
+import { type LoadedRule, readLoadedRules } from '../../protocols/prometheus/rules.ts';
 import { renderRuleFiles } from '../../rules/render.ts';
 import { ruleSettingsOf } from '../alerts/rule-settings.ts';
-import type { LoadedRule } from './rule-limits.ts';
+
+/** Empty if no Prometheus is configured or it does not answer. */
+export const readLinkedRules = async ({ links }: Config): Promise<readonly LoadedRule[]> =>
+  (links.prometheus && (await readLoadedRules({ url: links.prometheus, ...loadHttpOptions(links) }))) ?? [];
+
+/** A delay of `limits` that differs from the rule in Prometheus, in seconds. */
+export interface LimitDifference {
+  /** The key in `limits`. */
+  readonly alert: string;
+  readonly configured: number;
+  readonly loaded: number;
+}
+
+export function compareDelays(config: Config, rules: readonly LoadedRule[]): readonly LimitDifference[] {
+  const limits = createLimits(config.limits);
+  const differences: LimitDifference[] = [];
+  for (const { duration: loaded = 0, name } of rules) {
+    const delay = limits.delayOf(name);
+    const configured = delay === undefined ? loaded : durationMsOf(delay) / 1000;
+    if (configured !== loaded) differences.push({ alert: delayKey(name), configured, loaded });
+  }
+  return differences;
+}
 
 const alertsAboutRules = ['RackwatchLabelConflict', 'RackwatchTooOld'];
 
@@ -25,7 +51,7 @@ export function listRuleProblems(config: Config, loaded: readonly LoadedRule[]) 
     )
     .map(({ name }) => ({
       problem: `Prometheus lacks the alerts of ${name}.yml`,
-      remedy: 'Run rackwatch configure again, and reload Prometheus',
+      remedy: 'Run rackwatch configure, or add that file to your own rules',
     }));
   return [...problems, ...missing];
 }

@@ -39,7 +39,7 @@ export function renderReport(full: Report, { colour: hasColour, isSingleServer =
     describeTargets(report.targets),
     section(
       'Notifications',
-      [...report.notifications, ...report.rules].flatMap(({ problem, remedy }) => [
+      [...report.notifications, ...report.not_applied, ...report.rules].flatMap(({ problem, remedy }) => [
         red(`  ${problem}`),
         `    ${remedy}.`,
       ]),
@@ -48,10 +48,7 @@ export function renderReport(full: Report, { colour: hasColour, isSingleServer =
     section('Layers in use that rackwatch does not read', report.layers.flatMap(describeLayer)),
     section('Not configured', report.not_configured.map(describeNotConfigured)),
     section('Lines of the configuration that match nothing', report.unmatched.flatMap(describeUnmatchedLine)),
-    section(
-      'Limits that differ from the rules in Prometheus (`rackwatch rules --config` prints new rules)',
-      report.limits.map(describeLimit),
-    ),
+    section('Limits that differ from the rules in Prometheus', report.limits.map(describeLimit)),
     section(
       'Missing data',
       [...report.missing.flatMap(describeMissing), ...report.untold.flatMap(describeUnreported)],
@@ -106,6 +103,7 @@ function summarize(report: Report): Line {
     ...countPhrase(unmatchedNameCount, 'name without a match', 'names without a match'),
   ];
   if (report.notifications.length > 0) problems.push('notifications cannot arrive');
+  if (report.not_applied.length > 0) problems.push('the configuration is not applied');
   return red(`NOT OK: ${problems.join(', ')}.${suffix}`);
 }
 
@@ -268,7 +266,5 @@ const describeNextFailure = (nextFailure: NextFailure): Line[] =>
     ...nextFailure.osd_loss.map(describeOsdLoss),
   ].map((line) => red(`  ${line}`));
 
-function describeLimit({ alert, configured, loaded }: Report['limits'][number]): string {
-  const unit = alert.endsWith('.for') ? ' s' : '';
-  return `  ${alert}: ${configured}${unit} here, ${loaded}${unit} in Prometheus`;
-}
+const describeLimit = ({ alert, configured, loaded }: Report['limits'][number]): string =>
+  `  ${alert}: ${configured} s here, ${loaded} s in Prometheus`;

@@ -1,35 +1,39 @@
 import { isMap, isSeq, parseDocument } from 'yaml';
 import { matchesWildcard } from '../../protocols/wildcard.ts';
 import { printable } from '../printable.ts';
+import type { ConfiguredSources } from './configured-sources.ts';
 import type { Prompt } from './prompt.ts';
-import type { Discovery } from './render.ts';
+import { type Discovery, lxdKeys } from './render.ts';
 
 /** Entries for a list of a source that is already configured. */
 export interface Addition {
   readonly path: readonly string[];
-  readonly entries: readonly (string | { readonly device: string } | { readonly member: string })[];
+  readonly entries: readonly (
+    | string
+    | { readonly device: string }
+    | { readonly member: string }
+    | { readonly name: string }
+  )[];
 }
 
 function nameOf(entry: Addition['entries'][number]): string {
   if (typeof entry === 'string') return entry;
-  return 'device' in entry ? entry.device : entry.member;
+  if ('device' in entry) return entry.device;
+  return 'member' in entry ? entry.member : entry.name;
 }
 
-/** Finds the entries that an earlier run has missed. It asks, because the user may have removed them on purpose. */
-export async function offerAdditions(
-  oldText: string,
-  discovery: Discovery,
-  prompt: Prompt,
-): Promise<readonly Addition[]> {
+/** It asks, because the user may have removed the entries on purpose. */
+export async function offerAdditions(additions: readonly Addition[], prompt: Prompt): Promise<readonly Addition[]> {
   const accepted: Addition[] = [];
-  for (const addition of listAdditions(oldText, discovery)) {
+  for (const addition of additions.filter(({ entries }) => entries.length > 0)) {
     const question = `Add ${printable(addition.entries.map(nameOf).join(', '))} to ${addition.path.join('.')}`;
     if (!/^no?$/i.test(await prompt.ask(question, 'yes'))) accepted.push(addition);
   }
   return accepted;
 }
 
-function listAdditions(oldText: string, { ceph, links, lxd, nodes, ovn }: Discovery): readonly Addition[] {
+/** The entries that an earlier run has missed. */
+export function listAdditions(oldText: string, { ceph, links, lxd, nodes, ovn }: Discovery): readonly Addition[] {
   const document = parseDocument(oldText);
   const compare = (source: string, key: string, found: Addition['entries']) => {
     const path = ['sources', source, key];
@@ -54,5 +58,18 @@ function listAdditions(oldText: string, { ceph, links, lxd, nodes, ovn }: Discov
       'targets',
       nodes.filter(({ url }) => !oldText.includes(url)),
     ),
-  ].filter(({ entries }) => entries.length > 0);
+  ];
+}
+
+/** The routers and BMCs for configured sources. The user has already agreed to them. */
+export function listTestedAdditions(discovery: Discovery, old: ConfiguredSources): readonly Addition[] {
+  const { newBmcs, newRouters } = discovery;
+  const additions: Addition[] = [];
+  if (old.frr && newRouters) {
+    const access = newRouters.needsAccess ? lxdKeys(discovery) : {};
+    const entries = newRouters.routers.map(({ lxd, name }) => ({ name, lxd: { ...lxd, ...access } }));
+    additions.push({ path: ['sources', 'frr', 'routers'], entries });
+  }
+  if (old.bmc && newBmcs) additions.push({ path: ['sources', 'bmc', 'targets'], entries: newBmcs.targets });
+  return additions;
 }

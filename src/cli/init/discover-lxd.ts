@@ -37,11 +37,9 @@ export interface FoundLxd {
   /** Parent devices of the OVN uplink networks. */
   readonly uplinks: readonly string[];
   readonly hosts: readonly Host[];
-  /** Member names by board UUID. Empty without --bmc, because the request takes half a second per member. */
-  readonly membersByBoardUuid: ReadonlyMap<string, string>;
 }
 
-interface Member extends Machine {
+export interface Member extends Machine {
   readonly name: string;
   readonly url: string;
 }
@@ -55,18 +53,17 @@ const MAX_CONCURRENT_FILE_REQUESTS = 4;
 const TOPOLOGY_TIMEOUT_MS = 120_000;
 
 /** Reads members, pools, networks and routers from LXD, with GET requests only. @throws SourceError */
-export async function discoverLxd(access: LxdAccess, progress: Progress, needsBoardUuids = false): Promise<FoundLxd> {
+export async function discoverLxd(access: LxdAccess, progress: Progress): Promise<FoundLxd> {
   const cluster = connectTo(access);
   try {
     const topology = await progress.watch('members', cluster.topology(deadline(TOPOLOGY_TIMEOUT_MS)));
     const { clustered, info } = topology;
     const config = info.config ?? {};
-    const [pools = [], { allNetworks, networks, ...links }, instances, rights, membersByBoardUuid] = await Promise.all([
+    const [pools = [], { allNetworks, networks, ...links }, instances, rights] = await Promise.all([
       progress.step('storage pools', cluster, (read) => read<StoragePool[]>('/1.0/storage-pools', { recursion: 1 })),
       discoverNetworks(cluster, topology, progress),
       discoverInstances(cluster, progress),
       progress.step('rights', cluster, (read) => readRights(read, cluster, info)),
-      needsBoardUuids ? progress.step('boards', cluster, (read) => readBoardUuids(read, topology)) : new Map(),
     ]);
     return {
       server: info.environment?.server === 'incus' ? 'incus' : 'lxd',
@@ -82,7 +79,6 @@ export async function discoverLxd(access: LxdAccess, progress: Progress, needsBo
       cephPools: pools.flatMap(cephPoolsOf),
       ...links,
       ...instances,
-      membersByBoardUuid,
     };
   } finally {
     await cluster.close();
@@ -195,6 +191,17 @@ function findCephInstances(read: Read, instances: readonly Instance[]) {
   return Promise.all(
     instances.filter(({ name, status }) => status === 'Running' && name.startsWith('ceph')).map(describe),
   );
+}
+
+/** Member names by board UUID. The request takes half a second per member. */
+export async function discoverBoards(access: LxdAccess, progress: Progress): Promise<ReadonlyMap<string, string>> {
+  const cluster = connectTo(access);
+  try {
+    const topology = await progress.attempt('boards', (signal) => cluster.topology(signal));
+    return topology ? await progress.step('boards', cluster, (read) => readBoardUuids(read, topology)) : new Map();
+  } finally {
+    await cluster.close();
+  }
 }
 
 /** Members whose UUID cannot be read are left out; their BMCs are listed without a member. */

@@ -2,11 +2,11 @@ import { describeError, isPinMismatch } from '../../engine/errors.ts';
 import { listLayersOf } from '../../model/layers.ts';
 import { serverTitles } from '../../protocols/lxd/api.ts';
 import { shakeHands } from '../../protocols/tls/handshake.ts';
-import { printable } from '../printable.ts';
 import { findAuthority } from '../trust/authority.ts';
-import { discoverBmcs } from './discover-bmc.ts';
+import type { ConfiguredSources } from './configured-sources.ts';
+import { discoverBmcs, type FoundBmc } from './discover-bmc.ts';
 import { discoverCeph } from './discover-ceph.ts';
-import { discoverLxd } from './discover-lxd.ts';
+import { discoverBoards, discoverLxd } from './discover-lxd.ts';
 import { discoverNodes } from './discover-nodes.ts';
 import { discoverOvn, needsKeys } from './discover-ovn.ts';
 import { saveOvnKeys } from './files.ts';
@@ -15,8 +15,7 @@ import type { LxdAccess } from './lxd-access.ts';
 import { deadline, Progress } from './progress.ts';
 import type { Prompt } from './prompt.ts';
 import { proposeLinks } from './propose-links.ts';
-import { readRoles } from './read-roles.ts';
-import { type Discovery, frrSettings } from './render.ts';
+import type { Discovery } from './render.ts';
 
 const TIMEOUT_MS = 120_000;
 
@@ -26,12 +25,14 @@ export interface Search {
   /** Folder of the configuration. */
   readonly folder: string;
   readonly lookups: Lookups;
+  readonly old: ConfiguredSources;
 }
 
-export async function discover({ access, bmcAddresses, folder, lookups }: Search): Promise<Discovery> {
+export async function discover(search: Search): Promise<Discovery> {
+  const { access, folder, lookups } = search;
   process.stdout.write(`Reading ${access.endpoint}.\n`);
   const progress = new Progress();
-  const lxd = await discoverLxd(access, progress, bmcAddresses.length > 0).catch((error: unknown) => {
+  const lxd = await discoverLxd(access, progress).catch((error: unknown) => {
     const reason = describeError(error);
     throw isPinMismatch(reason) ? new Error(`${reason}: run "rackwatch trust"`) : error;
   });
@@ -41,7 +42,7 @@ export async function discover({ access, bmcAddresses, folder, lookups }: Search
   const [ceph, ovn, bmcs, nodes] = await Promise.all([
     progress.watch('Ceph', discoverCeph([...members, ...cephInstances], layers.includes('ceph'), lookups, signal)),
     progress.watch('OVN', discoverOvn({ connection, isInUse: layers.includes('ovn'), members, folder }, lookups)),
-    progress.watch('BMCs', discoverBmcs(bmcAddresses, lxd.membersByBoardUuid, signal)),
+    searchBmcs(search, progress),
     progress.watch('node_exporter', discoverNodes(lxd, access.endpoint, lookups)),
   ]);
   const { missed } = progress;
@@ -49,6 +50,16 @@ export async function discover({ access, bmcAddresses, folder, lookups }: Search
   const hosts = missed.has('networks') || missed.has('links') || missed.has('uplinks') ? [] : lxd.hosts;
   const links = proposeLinks({ ...lxd, hosts, storage: ceph.addresses, bmcs: bmcs.map(({ address }) => address) });
   return { access, lxd, ceph, ovn, bmcs, nodes, links, missed };
+}
+
+export async function searchBmcs(
+  { access, bmcAddresses, old }: Search,
+  progress: Progress,
+): Promise<readonly FoundBmc[]> {
+  if (bmcAddresses.length === 0) return [];
+  const boards = await discoverBoards(access, progress);
+  const port = old.bmc?.defaults.protocol === 'ipmi' ? old.bmc.defaults.port : undefined;
+  return progress.watch('BMCs', discoverBmcs(bmcAddresses, boards, deadline(TIMEOUT_MS), port));
 }
 
 /** Replaces the pin of a cluster with ACME by its CA and name, if they verify the pinned certificate. */
@@ -67,13 +78,4 @@ export async function offerOvnKeys(discovery: Discovery, prompt: Prompt, folder:
   const question = `Copy the client key for OVN from the configuration of ${serverTitles[lxd.server]}? It also allows changes of OVN.`;
   if (!(await prompt.offer(question, 'Yes (--yes).'))) return discovery;
   return { ...discovery, ovn: { ...ovn, tls: saveOvnKeys(lxd.ovnKeys, folder) } };
-}
-
-/** Proposes roles for BGP peers. This runs vtysh in the router containers, so the user is asked first. */
-export async function offerRoles(discovery: Discovery, prompt: Prompt): Promise<Discovery> {
-  if (discovery.lxd.routers.length === 0) return discovery;
-  const names = printable(discovery.lxd.routers.map(({ name }) => name).join(', '));
-  const question = `Run vtysh in ${names} (show commands only) to propose roles for their BGP peers?`;
-  if (!(await prompt.offer(question, 'Yes (--yes).'))) return discovery;
-  return { ...discovery, roles: await new Progress().watch('BGP peers', readRoles(frrSettings(discovery))) };
 }

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { tryReadText } from '../../config/configured-file.ts';
+import type { Host } from '../host.ts';
 import { sudo } from '../suggest-command.ts';
-import type { Host } from './host.ts';
 
 interface Listener {
   readonly port: number;

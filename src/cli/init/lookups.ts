@@ -7,7 +7,7 @@ import { tryReadText } from '../../config/configured-file.ts';
 import { parseMonitor } from '../../protocols/ceph/monitor/address.ts';
 import { MonitorProbe } from '../../protocols/ceph/monitor/probe.ts';
 import { fetchUrl } from '../../protocols/http/fetch.ts';
-import { packageFolder } from '../configure/shipped.ts';
+import { isInImage } from '../configure/shipped.ts';
 
 /** All that `init` tries on its own: default ports on the addresses of the cluster, and files of this host. */
 export interface Lookups {
@@ -30,9 +30,6 @@ export interface Lookups {
 
 /** Bridges of containers, which other hosts do not reach. */
 const localBridges = /^(docker|lxdbr|incusbr|virbr|lxdfan|br-[\da-f]{12}$)/;
-
-/** The health check of the image and the shipped docker-compose.yml expect rackwatch on loopback. */
-const isInImage = packageFolder === '/app';
 
 const TIMEOUT_MS = 3000;
 /** A busy manager needs seconds for its metrics. */
@@ -82,6 +79,7 @@ export const systemLookups: Lookups = {
     }
   },
   exists: existsSync,
+  // The health check of the image and the shipped docker-compose.yml expect rackwatch on loopback.
   listOwnAddresses: () =>
     Object.entries(isInImage ? {} : networkInterfaces())
       .flatMap(([name, addresses = []]) => (localBridges.test(name) ? [] : addresses))

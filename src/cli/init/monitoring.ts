@@ -5,7 +5,7 @@ import { LOCAL_ALERTMANAGER } from '../../config/notify.ts';
 import type { Config } from '../../config/schema.ts';
 import { describeError } from '../../engine/errors.ts';
 import { insights } from '../../insights/index.ts';
-import { fetchUrl } from '../../protocols/http/fetch.ts';
+import { alertingPrograms } from '../../model/delivery.ts';
 import { readText } from '../../protocols/text-file.ts';
 import { sources } from '../../sources/index.ts';
 import {
@@ -20,20 +20,18 @@ import { configureFolder, hasForeignAlerts } from '../configure/folder.ts';
 import { listDebianCommands } from '../configure/instructions.ts';
 import { addresses, reaches } from '../configure/links.ts';
 import { listReceivers } from '../configure/receivers.ts';
+import { restartProgram } from '../configure/reload.ts';
 import { describeOutcomes, listEdited } from '../configure/written-files.ts';
+import type { Host } from '../host.ts';
 import { splitAddress } from '../listen-address.ts';
+import { print } from '../print.ts';
 import { Alertmanager } from '../rehearse/alertmanager.ts';
 import { suggestCommand } from '../suggest-command.ts';
+import { listOverrides, logCommand } from '../units.ts';
 import { saveConfig } from './files.ts';
-import type { Host } from './host.ts';
 import { listListeners } from './listeners.ts';
 import { renderEdited } from './merge.ts';
-import { print } from './print.ts';
 import { testReceivers } from './test-message.ts';
-import { listOverrides, logCommand, restartUnit } from './units.ts';
-
-const programs = ['alertmanager', 'prometheus'] as const;
-const REQUEST_TIMEOUT_MS = 5000;
 
 export interface Monitoring {
   /** Why `init` does not set up Debian's Prometheus and Alertmanager. */
@@ -56,7 +54,7 @@ export function inspectMonitoring(file: string, config: Config, host: Host): Mon
 
 function findOtherSetup({ links }: Config, host: Host): string | undefined {
   const foreign = listListeners(host).filter(({ isOfPackage }) => !isOfPackage);
-  for (const key of programs) {
+  for (const key of alertingPrograms) {
     const link = links[key]?.origin;
     if (link && !reaches(link, addresses[key])) return `links.${key} names an existing setup`;
     const { port } = splitAddress(addresses[key]);
@@ -70,7 +68,7 @@ function findPackageObstacle(config: Config, host: Host): string | undefined {
     const { destination, files } = planDebian(config, host.root);
     const edited = listEdited(files, destination).map(({ path }) => join(destination.folder, path));
     if (edited.length > 0) return `you have edited ${edited.join(', ')}`;
-    const [override] = programs.flatMap((key) => listOverrides(host, packages[key]));
+    const [override] = alertingPrograms.flatMap((key) => listOverrides(host, packages[key]));
     return override && `${override} masks or changes a unit`;
   } catch (error) {
     return describeError(error);
@@ -80,7 +78,7 @@ function findPackageObstacle(config: Config, host: Host): string | undefined {
 /** Writes the files of both programs, and the link by which rackwatch knows that Alertmanager must answer. */
 export function configureMonitoring(file: string, config: Config, host: Host): void {
   const linked = config.links.alertmanager ? config : addLink(file);
-  const { folder, notes, outcomes } = configureDebian(linked, host.root);
+  const { folder, notes, outcomes } = configureDebian(linked, host.root, file);
   print(...describeOutcomes(outcomes, folder), ...notes);
 }
 
@@ -97,16 +95,10 @@ function addLink(file: string): Config {
   return config;
 }
 
-async function expectReady(address: string): Promise<void> {
-  const response = await fetchUrl(`http://${address}/-/ready`, { signal: AbortSignal.timeout(REQUEST_TIMEOUT_MS) });
-  const text = await response.text();
-  if (!response.ok) throw new Error(text);
-}
-
 /** @returns whether both programs run, and each receiver has accepted a test message */
 export async function startMonitoring(file: string, config: Config, host: Host): Promise<boolean> {
   const results: boolean[] = [];
-  for (const key of programs) results.push(await restartUnit(host, packages[key], () => expectReady(addresses[key])));
+  for (const key of alertingPrograms) results.push(await restartProgram(key, host));
   if (results.includes(false)) return false;
   if (await testReceivers(listReceivers(config.notify), new Alertmanager(LOCAL_ALERTMANAGER), host)) return true;
   print(

@@ -4,6 +4,8 @@ import { Writable } from 'node:stream';
 export interface Prompt {
   /** Whether a person answers at a terminal. */
   readonly isInteractive: boolean;
+  /** With `--yes`, a question for an optional secret would wait for an input that no script sends. */
+  readonly acceptsDefaults?: boolean;
   /**
    * An empty answer selects the default.
    * @param option command-line option to suggest if the input has ended; without it, the default applies then
@@ -95,6 +97,7 @@ export function acceptDefaults(input: Input, output: NodeJS.WritableStream): Pro
   };
   return {
     isInteractive: false,
+    acceptsDefaults: true,
     ask: async (_question, defaultAnswer) => defaultAnswer,
     askSecret(question) {
       user ??= askUser(input, output);

@@ -1,9 +1,8 @@
 import { existsSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { stringify } from 'yaml';
-import { requiredCapabilities } from '../../protocols/ceph-monitor/commands.ts';
 import { serverTitles } from '../../protocols/lxd/api.ts';
-import { describeAs } from '../../sources/frr/propose-roles.ts';
+import { describeAs, type ProposedRoles } from '../../sources/frr/propose-roles.ts';
 import { printable } from '../printable.ts';
 import type { FoundBmc } from './discover-bmc.ts';
 import type { FoundCeph } from './discover-ceph.ts';
@@ -11,10 +10,31 @@ import type { FoundLxd } from './discover-lxd.ts';
 import type { FoundNode } from './discover-nodes.ts';
 import { type FoundOvn, needsKeys } from './discover-ovn.ts';
 import type { LxdAccess } from './lxd-access.ts';
-import { ovnKeyNames } from './ovn-keys.ts';
 import type { Subject } from './progress.ts';
 import type { ProposedLink } from './propose-links.ts';
-import type { FoundRoles } from './read-roles.ts';
+
+export interface NewRouters {
+  readonly routers: readonly {
+    readonly name: string;
+    readonly lxd: Readonly<Record<'project' | 'instance', string>>;
+  }[];
+  /** False if the source already has an access to the cluster. */
+  readonly needsAccess: boolean;
+  readonly roles: ProposedRoles;
+}
+
+export interface BmcEntry {
+  readonly member: string;
+  readonly address: string;
+  readonly user?: string;
+  readonly password_file?: string;
+}
+
+export interface NewBmcs {
+  readonly targets: readonly BmcEntry[];
+  /** Some boards only report their consumption to an administrator. */
+  readonly isPowerDenied: boolean;
+}
 
 export interface Discovery {
   readonly access: LxdAccess;
@@ -27,8 +47,10 @@ export interface Discovery {
   readonly bmcs: readonly FoundBmc[];
   /** What could not be read completely, with the reason. */
   readonly missed: ReadonlyMap<Subject, string>;
-  /** Absent if the user did not allow vtysh. */
-  readonly roles?: FoundRoles;
+  /** These three have worked in a test. */
+  readonly newRouters?: NewRouters | undefined;
+  readonly newBmcs?: NewBmcs | undefined;
+  readonly cephKeyring?: string | undefined;
   /** The user has allowed derived probes. */
   readonly wantsProbes?: boolean;
 }
@@ -67,25 +89,27 @@ export function renderConfig(discovery: Discovery, { listen, ...settings }: Sett
 }
 
 const yamlLines = (value: object): string[] => stringify(value, { lineWidth: 0 }).trimEnd().split('\n');
-const commentOut = (lines: readonly string[]): string[] => lines.map((line) => `# ${line}`);
 
-/** YAML omits the undefined ones, which are all of them for a unix socket. */
-const accessKeys = ({ caFile, certificate, fingerprint, keyFile, serverName }: LxdAccess) => ({
-  certificate,
-  key_file: keyFile,
-  server_fingerprint: fingerprint,
-  server_name: serverName,
-  ca_file: caFile,
-});
-
-function renderLxd({ access, links, lxd }: Discovery): string[] {
-  const { endpoint } = access;
+/** The access to the cluster. YAML omits the undefined keys, which are all others for a unix socket. */
+export function lxdKeys({ access, lxd }: Discovery) {
+  const { caFile, certificate, endpoint, fingerprint, keyFile, serverName } = access;
   const memberUrls = endpoint.startsWith('unix:') || !lxd.clustered ? [] : lxd.members.map(({ url }) => url);
-  // The members may talk to each other on a network that this host does not reach.
-  const endpoints = memberUrls.includes(endpoint) ? memberUrls : [endpoint, ...memberUrls];
+  return {
+    // The members may talk to each other on a network that this host does not reach.
+    endpoints: memberUrls.includes(endpoint) ? memberUrls : [endpoint, ...memberUrls],
+    certificate,
+    key_file: keyFile,
+    server_fingerprint: fingerprint,
+    server_name: serverName,
+    ca_file: caFile,
+  };
+}
+
+function renderLxd(discovery: Discovery): string[] {
+  const { links, lxd } = discovery;
   return [
     `# ${serverTitles[lxd.server]} ${printable(`${lxd.version}: ${lxd.members.map(({ name }) => name).join(', ')}`)}.`,
-    ...yamlLines({ [lxd.server]: { endpoints, ...accessKeys(access), ...(links.length > 0 && { links }) } }),
+    ...yamlLines({ [lxd.server]: { ...lxdKeys(discovery), ...(links.length > 0 && { links }) } }),
     ...(lxd.rights?.scope === 'projects'
       ? ['  collectors: { warnings: false } # a restricted certificate cannot read them']
       : []),
@@ -103,17 +127,11 @@ function renderNodes({ nodes: targets }: Discovery): string[] {
   ];
 }
 
-function renderCeph({ ceph: { managers, monitors }, lxd }: Discovery): string[] {
+function renderCeph({ ceph: { managers, monitors }, cephKeyring, lxd }: Discovery): string[] {
   const pools = `# Pools used by ${serverTitles[lxd.server]}: ${printable(lxd.cephPools.join(', '))}.`;
   const comments = lxd.cephPools.length > 0 ? ['', pools] : [''];
-  const keyring = '/etc/rackwatch/ceph.client.rackwatch.keyring';
-  const key = [
-    '# The wear and SMART data of the disks, and other data of the monitors, need a key that can only read:',
-    `#   ceph auth get-or-create client.rackwatch mon '${requiredCapabilities}' -o ${keyring}`,
-    '# Then set monitor_keyring to that file.',
-  ];
-  if (managers.length > 0)
-    return [...comments, ...key, ...yamlLines({ ceph: { managers, ...(monitors.length > 0 && { monitors }) } })];
+  const ceph = { managers, monitors: monitors.length > 0 ? monitors : undefined, monitor_keyring: cephKeyring };
+  if (managers.length > 0) return [...comments, ...yamlLines({ ceph })];
   return lxd.cephPools.length > 0
     ? [...comments, '# No manager of Ceph answered. Running init again prints what to do.']
     : [];
@@ -131,64 +149,39 @@ function renderProbes({ wantsProbes }: Discovery): string[] {
 
 function renderOvn({ ovn }: Discovery): string[] {
   const { northbound, southbound, tls } = ovn;
-  if (northbound.length === 0) return [];
-  const settings = { northbound, ...(southbound.length > 0 && { southbound }) };
-  if (!needsKeys(ovn)) return ['', ...yamlLines({ ovn: { ...settings, ...(tls && { tls }) } })];
-  return [
-    '',
-    '# Needs a client certificate from the CA of the OVN servers. Running init again prints how to get one.',
-    ...commentOut(yamlLines({ ovn: { ...settings, tls: ovnKeyNames } })),
-  ];
+  if (northbound.length === 0 || needsKeys(ovn)) return [];
+  return ['', ...yamlLines({ ovn: { northbound, southbound: southbound.length > 0 ? southbound : undefined, tls } })];
 }
 
-/** Settings of the source `frr` for the discovered routers, with the client certificate that `init` used. */
-export function frrSettings({ access, lxd: { routers } }: Discovery): object {
-  const lxd = { endpoints: [access.endpoint], ...accessKeys(access) };
-  return { lxd, routers: routers.map(({ name, project }) => ({ name, lxd: { project, instance: name } })) };
-}
-
-export function renderFrr(discovery: Discovery): string[] {
-  const { lxd } = discovery;
-  if (lxd.routers.length === 0) return [];
-  const { comments, roles } = renderRoles(discovery.roles);
-  return [
-    '',
-    '# Containers with a folder /etc/frr. rackwatch runs vtysh in them, which needs exec permission. The README of',
-    `# the source frr describes the minimum rights, and access without ${serverTitles[lxd.server]}.`,
-    ...commentOut(comments),
-    ...commentOut(yamlLines({ frr: { ...frrSettings(discovery), ...roles } })),
-  ];
-}
-
-function renderRoles(found: FoundRoles | undefined): { comments: readonly string[]; roles: object } {
-  const hint = 'Alerts on providers need roles: { transit: [AS of a provider] }.';
-  if (!found) return { comments: [hint], roles: {} };
-  if ('reason' in found)
-    return { comments: [hint, `The peers were not read: ${printable(found.reason).slice(0, 200)}`], roles: {} };
-  const { host, transit } = found.proposed;
+function renderFrr(discovery: Discovery): string[] {
+  if (!discovery.newRouters) return [];
+  const {
+    roles: { host, transit },
+    routers,
+  } = discovery.newRouters;
   const proposals = Object.entries({ transit, host }).filter(([, asList]) => asList.length > 0);
   const roles = Object.fromEntries(proposals.map(([role, asList]) => [role, asList.map(({ as }) => as)]));
-  return {
-    comments: [
-      transit.length === 0 ? hint : 'Check the roles: they are a guess.',
-      ...proposals.flatMap(([role, asList]) => asList.map((system) => `${role}: ${describeAs(system)}`)),
-    ],
-    roles: proposals.length === 0 ? {} : { roles },
-  };
-}
-
-export function renderBmc({ bmcs, lxd: { members, server } }: Discovery): string[] {
-  const addressOf = (member: string) => bmcs.find((bmc) => bmc.member === member)?.address ?? 'ADDRESS';
-  const targets = members.map(({ name }) => ({ member: name, address: addressOf(name) }));
-  const defaults = { user: 'monitor', password_file: 'secrets/bmc.password' };
-  const unmatched = bmcs.filter(({ member }) => member === undefined).map(({ address }) => address);
-  const isComplete = targets.every(({ address }) => address !== 'ADDRESS');
   return [
     '',
-    isComplete
-      ? '# Matched by the UUID of the boards. Add a BMC user; the privilege level USER is enough.'
-      : `# ${serverTitles[server]} does not know the BMC addresses. Run ipmitool lan print on each member, or init --bmc RANGE. A BMC user with the privilege level USER is enough.`,
-    ...(unmatched.length === 0 ? [] : [`# BMCs without a matching member: ${unmatched.join(', ')}.`]),
-    ...commentOut(yamlLines({ bmc: { defaults, targets } })),
+    '# rackwatch runs vtysh in these containers. The README of the source frr describes the minimum rights.',
+    transit.length === 0
+      ? '# Alerts on providers need roles: { transit: [AS of a provider] }.'
+      : '# Check the roles: they are a guess.',
+    ...proposals.flatMap(([role, asList]) => asList.map((system) => `# ${role}: ${describeAs(system)}`)),
+    ...yamlLines({ frr: { lxd: lxdKeys(discovery), routers, roles: proposals.length > 0 ? roles : undefined } }),
+  ];
+}
+
+/** The first login is the default, which `init` tries for a further server. */
+function renderBmc({ newBmcs }: Discovery): string[] {
+  if (!newBmcs) return [];
+  const { password_file, user } = newBmcs.targets[0] ?? {};
+  const targets = newBmcs.targets.map((bmc) =>
+    bmc.user === user && bmc.password_file === password_file ? { member: bmc.member, address: bmc.address } : bmc,
+  );
+  return [
+    '',
+    ...yamlLines({ bmc: { defaults: { user, password_file }, targets } }),
+    ...(newBmcs.isPowerDenied ? ['  collectors: { power: false } # the boards deny it to this user'] : []),
   ];
 }

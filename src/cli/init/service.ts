@@ -1,13 +1,13 @@
-import { existsSync, readFileSync, statSync } from 'node:fs';
+import { readFileSync, statSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { shellWord } from '../../verdict/acceptances/command.ts';
 import { packageFolder } from '../configure/shipped.ts';
 import { configOfInit, SERVICE_FOLDER } from '../default-config.ts';
+import { type Host, hasServiceUnit, isServiceConfig, runsSystemd } from '../host.ts';
+import { print } from '../print.ts';
 import { sudo, suggestCommand } from '../suggest-command.ts';
-import type { Host } from './host.ts';
-import { print } from './print.ts';
+import { restartUnit } from '../units.ts';
 import type { Prompt } from './prompt.ts';
-import { restartUnit } from './units.ts';
 
 const socketOf = (endpoint: string) => /^unix:\/\/(.+)/.exec(endpoint)?.[1];
 
@@ -33,12 +33,11 @@ export function describeStart(file: string, endpoint: string): readonly string[]
 }
 
 /** Why `init` cannot start services for this configuration. */
-export function findServiceObstacle(file: string, { isRoot, root, serviceConfig }: Host): string | undefined {
-  if (!isRoot) return 'it needs root: use sudo';
-  if (!existsSync(join(root, 'run/systemd/system'))) return 'systemd does not run on this host';
-  if (resolve(file) !== serviceConfig) return `the service reads ${serviceConfig}, not ${resolve(file)}`;
-  const hasUnit = (folder: string) => existsSync(join(root, folder, 'systemd/system/rackwatch.service'));
-  if (!['etc', 'lib', 'usr/lib', 'usr/local/lib'].some(hasUnit))
+export function findServiceObstacle(file: string, host: Host): string | undefined {
+  if (!host.isRoot) return 'it needs root: use sudo';
+  if (!runsSystemd(host)) return 'systemd does not run on this host';
+  if (!isServiceConfig(file, host)) return `the service reads ${host.serviceConfig}, not ${resolve(file)}`;
+  if (!hasServiceUnit(host))
     return 'there is no rackwatch.service: install the Debian package or the service of the tarball';
   return undefined;
 }

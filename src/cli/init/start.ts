@@ -1,10 +1,10 @@
 import type { Config } from '../../config/schema.ts';
 import { describeError } from '../../engine/errors.ts';
 import { describeWaysToStart } from '../configure/instructions.ts';
+import type { Host } from '../host.ts';
+import { print } from '../print.ts';
 import { suggestCommand } from '../suggest-command.ts';
-import type { Host } from './host.ts';
 import { configureMonitoring, inspectMonitoring, type Monitoring, startMonitoring } from './monitoring.ts';
-import { print } from './print.ts';
 import type { Prompt } from './prompt.ts';
 import { findServiceObstacle, offerSocketGroup, startService } from './service.ts';
 
@@ -14,6 +14,8 @@ interface Setup {
   readonly endpoint: string;
   /** `--start` */
   readonly isRequested: boolean;
+  /** Whether Debian's Prometheus and Alertmanager were set up from this file. */
+  readonly isSetUp: boolean;
   /** Whether the folder has our files for Docker and for an existing Prometheus. */
   readonly hasOwnAlerts: boolean;
   /** Called as soon as the pages answer. */
@@ -27,7 +29,7 @@ export async function offerStart(setup: Setup, prompt: Prompt, host: Host): Prom
   const wants = async (question: string) => isRequested || (prompt.isInteractive && prompt.recommend(question, ''));
   const monitoring = findServiceObstacle(file, host) ? undefined : inspectMonitoring(file, config, host);
   if (!monitoring || !(await wants('Start or restart the service rackwatch?'))) {
-    print(...describeLater(setup, monitoring));
+    if (!setup.isSetUp) print(...describeLater(setup, monitoring));
     return true;
   }
   const hasAccess = await attempt(() => offerSocketGroup(endpoint, prompt, host));
@@ -62,8 +64,13 @@ const attempt = (step: () => Promise<boolean>): Promise<boolean> =>
     return false;
   });
 
-function describeLater({ file, hasOwnAlerts }: Setup, monitoring: Monitoring | undefined): readonly string[] {
+function describeLater({ file, hasOwnAlerts, isSetUp }: Setup, monitoring: Monitoring | undefined): readonly string[] {
   const obstacle = monitoring?.obstacle;
+  if (isSetUp)
+    return [
+      `! Prometheus and Alertmanager are unchanged${obstacle ? `: ${obstacle}` : ''}.`,
+      `Next: ${suggestCommand('configure', file)}`,
+    ];
   return [
     'Notifications need Prometheus and Alertmanager.',
     ...(obstacle ? [`! init has not set them up: ${obstacle}.`] : []),

@@ -9,9 +9,13 @@ import { INSTALL_NODE_EXPORTER } from '../../sources/node/facts.ts';
 import { printable } from '../printable.ts';
 import { suggestCommand } from '../suggest-command.ts';
 import { describeAuthority } from '../trust/authority.ts';
+import { listMembersWithoutBmc } from './ask-bmcs.ts';
+import { listNewRouters } from './ask-routers.ts';
+import { type ConfiguredSources, sourcesIn } from './configured-sources.ts';
 import { MANAGER_PORT } from './discover-ceph.ts';
 import { NODE_PORT } from './discover-nodes.ts';
 import { NORTHBOUND_PORT } from './discover-ovn.ts';
+import { listMembersWithoutVswitch } from './discover-vswitches.ts';
 import { copyOvnKeys, enableCephMetrics } from './remedies.ts';
 import type { Discovery } from './render.ts';
 import { describeRights } from './rights.ts';
@@ -28,6 +32,7 @@ interface Input extends Discovery {
   readonly file: string;
   readonly isConfigured: (source: string) => boolean;
   readonly layers: readonly Layer[];
+  readonly configured: ConfiguredSources;
 }
 
 /** Lists what the written configuration reads, and the commands for what the cluster uses besides. */
@@ -35,7 +40,13 @@ export function describeDiscovery(discovery: Discovery, config: Config, file: st
   const { lxd, missed } = discovery;
   const sources = Object.keys(config.sources).filter((name) => config.sources[name]);
   const layers = listLayersOf(lxd.layerUsers, { notMonitored: config.not_monitored, sources });
-  const input = { ...discovery, file, layers, isConfigured: (source: string) => sources.includes(source) };
+  const input = {
+    ...discovery,
+    file,
+    layers,
+    configured: sourcesIn(config),
+    isConfigured: (source: string) => sources.includes(source),
+  };
   const product = `${serverTitles[lxd.server]} ${lxd.version}${lxd.platform ? ` on ${lxd.platform}` : ''}`;
   const rows: readonly Row[] = [
     {
@@ -45,9 +56,11 @@ export function describeDiscovery(discovery: Discovery, config: Config, file: st
       steps: describeTrust(discovery, config),
     },
     describeNodes(input, config),
-    ...[describeCeph(input), describeOvn(input), describeFrr(input)].filter(
-      ({ mark }) => lxd.clustered || mark !== '–',
-    ),
+    ...[
+      withSteps(describeCeph(input), describeCephKey(input)),
+      withSteps(describeOvn(input), describeVswitches(input)),
+      describeFrr(input),
+    ].filter(({ mark }) => lxd.clustered || mark !== '–'),
     describeBmc(input),
     ...layers.filter(({ coverage, source }) => coverage === 'unread' && !source).map(describeUnsupported),
   ];
@@ -133,6 +146,27 @@ function describeCeph(input: Input): Row {
   return { mark: '✓', name: 'ceph', text, ...(monitors.length === 0 && { steps }) };
 }
 
+const withSteps = (row: Row, steps: readonly string[]): Row => ({ ...row, steps: [...(row.steps ?? []), ...steps] });
+
+function describeCephKey({ configured: { ceph }, file }: Input): readonly string[] {
+  if (!ceph || ceph.monitor_keyring) return [];
+  const { failure_domain: domain, min_size: minSize } = ceph.pool_defaults;
+  const hasMonitors = ceph.monitors.length > 0 || ceph.conf;
+  return [
+    `! Without a key, ${domain && minSize ? '' : '"Reboot now?" and '}the wear and SMART data of the disks stay unknown.`,
+    `  ${hasMonitors ? 'To add it,' : 'It needs a monitor that this host reaches. Then'} run: ${suggestCommand('init', file)}`,
+  ];
+}
+
+function describeVswitches({ configured, file, lxd }: Input): readonly string[] {
+  const names = listMembersWithoutVswitch(lxd, configured.ovn).map(({ name }) => name);
+  if (names.length === 0) return [];
+  return [
+    `! Open vSwitch is not read on ${enumerate(names)}, so its tunnels, errors and dropped packets stay unknown.`,
+    `  Let it listen, as the README of the source ovn describes. Then run: ${suggestCommand('init', file)}`,
+  ];
+}
+
 function describeOvn(input: Input): Row {
   const { file, isConfigured, lxd, ovn } = input;
   const { answers, northbound, southbound } = ovn;
@@ -153,10 +187,13 @@ function describeOvn(input: Input): Row {
 }
 
 function describeFrr(input: Input): Row {
-  if (input.isConfigured('frr')) return alreadyConfigured('frr');
-  const routers = input.lxd.routers.map(({ name }) => name).join(', ');
-  if (routers !== '')
-    return { mark: '!', name: 'frr', text: `${routers}; commented out in the file: read the comments there` };
+  const { frr } = input.configured;
+  const unread = listNewRouters(input, frr).map(({ name }) => name);
+  if (unread.length > 0) {
+    const text = `not read in ${enumerate(unread)}, so their BGP sessions and routes stay unknown, also to "Reboot now?"`;
+    return { mark: '!', name: 'frr', text, steps: [`To add them, run: ${suggestCommand('init', input.file)}`] };
+  }
+  if (frr) return { mark: '✓', name: 'frr', text: enumerate(frr.routers.map(({ name }) => name)) };
   if (input.missed.has('instances') || input.missed.has('routers')) return notKnown('frr');
   const text = 'no readable /etc/frr in any running container';
   const layer = input.layers.find(({ coverage, source }) => source === 'frr' && coverage === 'unread');
@@ -165,16 +202,20 @@ function describeFrr(input: Input): Row {
   return { mark: '!', name: 'frr', text: `BGP is used by ${layer.evidence}, but there is ${text}`, steps };
 }
 
-function describeBmc({ bmcs, isConfigured, lxd }: Input): Row {
-  if (isConfigured('bmc')) return alreadyConfigured('bmc');
-  if (bmcs.length > 0)
-    return {
-      mark: '!',
-      name: 'bmc',
-      text: `${plural(bmcs.length, 'BMC')}; commented out in the file: add a user and a password`,
-    };
-  const text = `${serverTitles[lxd.server]} does not know the BMC addresses: search with --bmc RANGE, or add them to the file`;
-  return { mark: '–', name: 'bmc', text };
+function describeBmc(input: Input): Row {
+  const { bmcs, configured, file, lxd, newBmcs } = input;
+  const missing = listMembersWithoutBmc(input, configured.bmc);
+  const steps = newBmcs?.isPowerDenied
+    ? ['! The power consumption stays unknown: the boards deny it to this user.']
+    : [];
+  if (missing.length === 0)
+    return { mark: '✓', name: 'bmc', text: enumerate(lxd.members.map(({ name }) => name)), steps };
+  return {
+    mark: configured.bmc || bmcs.length > 0 ? '!' : '–',
+    name: 'bmc',
+    text: `no BMC is read for ${enumerate(missing)}, so power supplies, fans and temperatures stay unknown`,
+    steps: [`If there is one, run: ${suggestCommand('init --bmc RANGE', file)}`, ...steps],
+  };
 }
 
 const describeUnsupported = ({ evidence, layer, title }: Layer): Row => ({

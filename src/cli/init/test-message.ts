@@ -5,10 +5,10 @@ import { REHEARSAL_CLUSTER } from '../configure/additions.ts';
 import { packages } from '../configure/debian.ts';
 import type { Receiver } from '../configure/receivers.ts';
 import { TEST_LABEL, TEST_TIMEOUT_SECONDS } from '../configure/routes.ts';
+import type { Host } from '../host.ts';
+import { print } from '../print.ts';
 import type { Alert, Alertmanager } from '../rehearse/alertmanager.ts';
 import { createProofs } from '../rehearse/proof.ts';
-import type { Host } from './host.ts';
-import { print } from './print.ts';
 
 const POLL_MS = 250;
 const TIMEOUT_MS = TEST_TIMEOUT_SECONDS * 1000;

@@ -8,7 +8,7 @@ import { ACTIVE_DAYS, reportLabels } from './alert.ts';
 
 const pagerTypes = ['pagerduty', 'pushover', 'opsgenie', 'victorops', 'incidentio'];
 
-export const ROUTE_REMEDY = 'run rackwatch configure, take over its routes for WeeklyReport, and reload Alertmanager';
+export const ROUTE_REMEDY = 'run rackwatch configure, and take over its routes for WeeklyReport if you have your own';
 
 /**
  * Why the report must not be posted. A route that was not made for it would treat it as a fault.

@@ -72,7 +72,12 @@ export class JsonApi {
 
 const labelsSchema = z.record(z.string(), z.string());
 const alertSchema = z
-  .object({ labels: labelsSchema, annotations: labelsSchema, startsAt: z.string() })
+  .object({
+    labels: labelsSchema,
+    annotations: labelsSchema,
+    startsAt: z.string(),
+    generatorURL: z.string().optional(),
+  })
   .transform(({ startsAt, ...alert }) => ({ ...alert, startedAtMs: Date.parse(startsAt) }));
 
 export type FiringAlert = z.output<typeof alertSchema>;

@@ -10,6 +10,7 @@ import { type TrustOptions, trustFor } from './trust.ts';
 export interface TlsOptions extends TrustOptions {
   /** Name for SNI and for the verification, instead of the host of the endpoint. */
   readonly serverName?: string | undefined;
+  /** Only a cluster of LXD or Incus has one. */
   readonly group?: ConnectionGroup | undefined;
   /** Called for each new connection. */
   readonly onCertificate?: ((certificate: ServerCertificate) => void) | undefined;
@@ -47,7 +48,10 @@ export function createConnector(
       if (fingerprint !== normalizedPin) {
         socket.destroy();
         group?.refuse(endpoint);
-        return callback(new SourceError('tls', describePinMismatch(fingerprint, normalizedPin)), null);
+        return callback(
+          new SourceError('tls', describePinMismatch(fingerprint, normalizedPin, group !== undefined)),
+          null,
+        );
       }
       group?.add(endpoint, socket);
       const certificate = onCertificate && readCertificate(socket);

@@ -159,4 +159,5 @@ export interface UnreportedValue {
   readonly remedy: string;
 }
 
-export const KEYRING_REMEDY = 'set `sources.ceph.monitor_keyring`; `rackwatch doctor` shows how to create the key';
+export const KEYRING_REMEDY =
+  'run `rackwatch init` again, which asks for a key and sets `sources.ceph.monitor_keyring`';

@@ -80,7 +80,7 @@ const missingSetting = (pool: CephPoolFacts, key: string): Outcome =>
     {
       ...idOf(pool),
       text: `the ${key} of the pool ${pool.name} is unknown`,
-      remedy: `in sources.ceph, set monitor_keyring, pool_defaults.${key} or pools.${pool.name}.${key}`,
+      remedy: `give rackwatch init the key of Ceph, or in sources.ceph, set monitor_keyring, pool_defaults.${key} or pools.${pool.name}.${key}`,
     },
     'then',
   );

@@ -18,7 +18,7 @@ export const versionOf = async (lab: AlertLab): Promise<string> =>
 /** Runs `configure --for debian` for the Alertmanager of the lab. @returns the folder of the written files */
 export async function install(lab: AlertLab, configFile: string): Promise<string> {
   const root = createDebianRoot(await versionOf(lab));
-  configureDebian(loadConfig(configFile, sources, insights), root);
+  configureDebian(loadConfig(configFile, sources, insights), root, configFile);
   return join(root, 'etc/prometheus');
 }
 

@@ -100,6 +100,7 @@ test('shows version and clock of a working target', async () => {
     missing: [],
     limits: [],
     notifications: [],
+    not_applied: [],
     rules: [],
     idle_alerts: [],
     unmatched: [],

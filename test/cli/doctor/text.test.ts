@@ -29,6 +29,7 @@ const dead: TargetReport = {
 const healthy: Report = {
   probes: [],
   notifications: [],
+  not_applied: [],
   rules: [],
   version: '1.2.3',
   ok: true,

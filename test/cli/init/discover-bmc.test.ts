@@ -2,7 +2,6 @@ import { createSocket } from 'node:dgram';
 import { once } from 'node:events';
 import { expect, onTestFinished, test } from 'vitest';
 import { discoverBmcs, expandAddressRange } from '../../../src/cli/init/discover-bmc.ts';
-import { renderConfig } from '../../../src/cli/init/render.ts';
 import { RmcpServer } from '../../../src/demo/bmc/rmcp-server.ts';
 import { generousTimeout } from '../../support/eventually.ts';
 
@@ -55,23 +54,4 @@ test('finds BMCs without credentials, and identifies them by the UUID of their b
     { address: '127.0.0.3', member: 'langara' },
     { address: '127.0.0.4', member: undefined },
   ]);
-});
-
-test('writes discovered BMCs without a user', () => {
-  const text = renderConfig({
-    access: { endpoint: 'unix:///lxd.socket' },
-    lxd: { server: 'lxd', members: [{ name: 'abydos', url: '' }], cephPools: [], routers: [] } as never,
-    links: [{ device: 'bond0', role: 'switch' }],
-    ceph: { managers: [], monitors: [], unreachableMonitors: [], addresses: [] },
-    ovn: { northbound: [], southbound: [], answers: false, tls: undefined },
-    nodes: [],
-    missed: new Map(),
-    bmcs: [
-      { address: '192.0.2.11', member: 'abydos' },
-      { address: '192.0.2.19', member: undefined },
-    ],
-  });
-  expect(text).toMatch(/^ {2}# {5}- member: abydos\n {2}# {7}address: 192\.0\.2\.11$/m);
-  expect(text).toContain('# BMCs without a matching member: 192.0.2.19.');
-  expect(text).toMatch(/^ {4}links:\n {6}- device: bond0\n {8}role: switch$/m);
 });

@@ -1,6 +1,6 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import type { Host } from '../../../src/cli/init/host.ts';
+import type { Host } from '../../../src/cli/host.ts';
 import { temporaryFile } from '../../support/temporary.ts';
 import { createDebianRoot } from '../configure/folder.ts';
 
@@ -9,6 +9,8 @@ export const hostWithoutSystemd: Host = {
   isRoot: true,
   serviceConfig: '/nowhere/rackwatch.yaml',
   run: (program) => Promise.reject(new Error(`${program} must not run`)),
+  get: (url) => Promise.reject(new Error(`${url} does not answer`)),
+  asUser: (_name, work) => work(),
 };
 
 const ANY_ADDRESS = '0'.repeat(32);
@@ -36,5 +38,5 @@ export function createHost(root = createDebianRoot('0.25.0-1+b4')) {
     if (command.includes('restart prometheus')) throw new Error('Job failed');
     return outputs[program] ?? '';
   }
-  return { root, isRoot: true, serviceConfig: temporaryFile('rackwatch.yaml'), run, write, changes, outputs };
+  return { ...hostWithoutSystemd, root, serviceConfig: temporaryFile('rackwatch.yaml'), run, write, changes, outputs };
 }

@@ -3,7 +3,7 @@ import { dirname } from 'node:path';
 import { PassThrough, Readable } from 'node:stream';
 import { vi } from 'vitest';
 import { parse } from 'yaml';
-import type { Host } from '../../../src/cli/init/host.ts';
+import type { Host } from '../../../src/cli/host.ts';
 import type { Lookups } from '../../../src/cli/init/lookups.ts';
 import { acceptDefaults, askUser, type Prompt } from '../../../src/cli/init/prompt.ts';
 import { setUp } from '../../../src/cli/init.ts';
@@ -26,6 +26,8 @@ export interface Surroundings {
   /** Addresses by host name. */
   readonly names?: Readonly<Record<string, readonly string[]>>;
   readonly host?: Host;
+  /** Replaces the fakes above. */
+  readonly lookups?: Lookups;
   /** Whether the answers are typed, and not piped. */
   readonly isTerminal?: boolean;
 }
@@ -66,7 +68,7 @@ function tryRead(file: string): string | undefined {
 /** Runs `init` in this process. Without `answers`, it runs as with --yes. */
 export async function runInit(options: CliOptions, surroundings: Surroundings = {}, answers?: readonly string[]) {
   const file = options.config ?? temporaryFile('rackwatch.yaml');
-  const lookups = fakeLookups(surroundings, dirname(file));
+  const lookups = surroundings.lookups ?? fakeLookups(surroundings, dirname(file));
   const { host = hostWithoutSystemd, isTerminal } = surroundings;
   const run = (prompt: Prompt) => setUp({ ...options, config: file }, prompt, lookups, host);
   const { output, result: code } = await converse(answers, run, isTerminal);

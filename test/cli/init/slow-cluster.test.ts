@@ -49,7 +49,7 @@ test.each([
   isBusy = false;
   const second = await runInit({ config: file }, {}, []);
   expect(second.config.sources.lxd.links).toEqual(links);
-  expect(second.text).toContain('\n  # frr:\n');
+  expect(second.output).toContain('Run vtysh in ');
   expect(second.output).not.toContain('not read completely');
   expect((await runInit({ config: file }, {}, [])).text).toBe(second.text);
 });

@@ -1,7 +1,7 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import type { Host } from '../../../src/cli/init/host.ts';
+import type { Host } from '../../../src/cli/host.ts';
 import { describeOpenListeners } from '../../../src/cli/init/listeners.ts';
 import type { CliOptions } from '../../../src/cli/options.ts';
 import { createDebianRoot, listFiles } from '../configure/folder.ts';
@@ -13,8 +13,8 @@ import { runInit } from './run-init.ts';
 const RESTART = 'systemctl restart rackwatch';
 const ALL_RESTARTS = [RESTART, 'systemctl restart prometheus-alertmanager', 'systemctl restart prometheus'];
 
-/** Ends with Enter for the address, the login, probes and the weekly report. */
-const withNtfy = ['ntfy', 'https://192.0.2.1/hunter2', '', '', '', '', '', ''];
+/** Ends with Enter for the address, the login, probes, the weekly report and the BMCs. */
+const withNtfy = ['ntfy', 'https://192.0.2.1/hunter2', '', '', '', '', '', '', ''];
 
 async function initOn(host: Host, options: CliOptions, answers?: readonly string[], isTerminal = false) {
   const readEtc = () =>
@@ -64,7 +64,10 @@ test('the files of an earlier run are its own, until one is edited', async () =>
   expect(host.changes).toEqual([...ALL_RESTARTS, ...ALL_RESTARTS]);
   host.write('etc/prometheus/rules/lxd.yml', '# mine');
   const { hasWritten, output } = await initOn(host, { start: true });
-  expect([hasWritten, output]).toEqual([false, expect.stringMatching(/edited \S+lxd\.yml.*configure --for debian/s)]);
+  expect([hasWritten, output]).toEqual([
+    false,
+    expect.stringMatching(/edited \S+lxd\.yml\.\nNext: .*configure --config/),
+  ]);
 });
 
 test.each([

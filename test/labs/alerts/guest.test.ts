@@ -4,8 +4,7 @@ import type { AddressInfo } from 'node:net';
 import { expect, onTestFinished, test } from 'vitest';
 import { parse } from 'yaml';
 import { App } from '../../../src/app.ts';
-import { readLoadedRules } from '../../../src/cli/doctor/rule-limits.ts';
-import { listRuleProblems } from '../../../src/cli/doctor/rule-problems.ts';
+import { listRuleProblems, readLinkedRules } from '../../../src/cli/doctor/rule-problems.ts';
 import { loadConfig } from '../../../src/config/load.ts';
 import { startDemoRack } from '../../../src/demo/index.ts';
 import { insights } from '../../../src/insights/index.ts';
@@ -81,7 +80,7 @@ async function startSite(changes: { labels?: object; job?: object }) {
   };
   change({ sources: { ceph, frr }, links: { cluster: 'home', prometheus: prometheus.url } });
   const linked = loadConfig(file, sources, insights);
-  return { prometheus, listOurs, askDoctor: async () => listRuleProblems(linked, await readLoadedRules(linked)) };
+  return { prometheus, listOurs, askDoctor: async () => listRuleProblems(linked, await readLinkedRules(linked)) };
 }
 
 describeLab('prometheus', () => {

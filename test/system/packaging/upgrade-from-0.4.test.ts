@@ -54,7 +54,11 @@ test('0.4.0 upgrades, rolls back and upgrades again with its edits, acceptances 
   });
   expectKept(rolledBack, upgraded);
   // The checksums have another order.
-  expect(readFolder(folder)).toEqual({ ...files, '.checksums.json': expect.any(String) });
+  expect(readFolder(folder)).toEqual({
+    ...files,
+    '.checksums.json': expect.any(String),
+    '.setup.v1.json': expect.any(String),
+  });
   expect(readFolder(join(stateFolder, 'state.json.archive'))).toEqual(archive);
 
   const again = await watch(install(main, rack));

@@ -81,7 +81,11 @@ test('0.5.0 upgrades, rolls back and upgrades again with its archive, events, ed
   await changeTo(install(main, rack), (installation) => watchFaults(installation, rack, 'langara'));
   await changeTo(install(released, rack), watch);
   // The checksums have another order.
-  expect(readFolder(folder)).toEqual({ ...files, '.checksums.json': expect.any(String) });
+  expect(readFolder(folder)).toEqual({
+    ...files,
+    '.checksums.json': expect.any(String),
+    '.setup.v1.json': expect.any(String),
+  });
 
   await changeTo(install(main, rack), watch);
   for (const member of ['abydos', 'langara'])

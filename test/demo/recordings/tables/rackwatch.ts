@@ -13,6 +13,7 @@ export const rackwatchFaults: FaultTable = {
     RackwatchTooOld: aboutMonitoring,
     AlertmanagerNotificationsFailing: aboutMonitoring,
     AllSourcesSilent: noAnswer,
+    ClusterCertificateChanged: 'TLS fails before any answer; test/system/cli/second-day.test.ts uses a real LXD',
     ClusterSilent: noAnswer,
     CephSilent: noAnswer,
     OvnSilent: noAnswer,

@@ -1,10 +1,10 @@
 #!/bin/bash
-# up.sh [COUNT=1]: starts simulated BMCs (Debian's ipmi_sim) on 127.0.62.1.., UDP 9623, console TCP 9630.
+# up.sh [COUNT=1]: starts simulated BMCs (Debian's ipmi_sim) on 127.0.62.1.., UDP $IPMI_PORT or 9623, console TCP 9630.
 # With POWERED=1, their servers are on. Restarts running ones. Prints name, address and pid of each.
 . "$(dirname "${BASH_SOURCE[0]}")/../isolation/require.sh" || exit 2
 set -euo pipefail
 here=$(cd "$(dirname "$0")" && pwd)
-count=${1:-1}
+count=${1:-1} port=${IPMI_PORT:-9623}
 run=${TMPDIR:-/tmp}/rackwatch-lab/bmc
 "$here/down.sh" >/dev/null
 mkdir -p "$run"
@@ -17,12 +17,12 @@ start() { # NAME ADDRESS
 }
 
 is_ready() { # ADDRESS: both sockets are bound. The console is never probed by connecting to it.
-  [ "$(ss -Hlnut "src $1" | grep -cE ':(9623|9630) ')" = 2 ]
+  [ "$(ss -Hlnut "src $1" | grep -cE ":($port|9630) ")" = 2 ]
 }
 
 for i in $(seq 1 "$count"); do
   rm -rf "$run/bmc$i"; mkdir -p "$run/bmc$i/state"
-  node "$here/generate.mjs" "$run/bmc$i" "bmc$i" "127.0.62.$i" 9623 9630
+  node "$here/generate.mjs" "$run/bmc$i" "bmc$i" "127.0.62.$i" "$port" 9630
   start "bmc$i" "127.0.62.$i"
 done
 for i in $(seq 1 "$count"); do

@@ -1,7 +1,12 @@
 # shellcheck shell=bash
 # Sourced by up.sh. Configuration of the cluster, with short intervals for fast tests.
 # Ports are below the ephemeral range and that of test/support/free-port.ts.
+# CEPH_USUAL_PORTS=1 gives each monitor its own address instead, at which `init` finds it.
 mon_address() { # index
+  if [ -n "${CEPH_USUAL_PORTS:-}" ]; then
+    echo "[v2:127.0.3.1$1:3300,v1:127.0.3.1$1:6789]"
+    return
+  fi
   echo "[v2:127.0.0.1:$((FIRST_PORT + $1)),v1:127.0.0.1:$((FIRST_PORT + 100 + $1))]"
 }
 

@@ -6,6 +6,6 @@
 export LXD_DIR=$LAB/m1
 lxc -q image import "$LAB/frr.tar.gz" --alias frr
 lxc -q project create infra -c features.images=false -c features.profiles=false -c features.networks=false
-lxc -q --project infra launch frr router --target m1
+lxc -q --project infra launch frr router --target "$(name_of m1)"
 answers() { lxc --project infra exec router -- vtysh -c 'show bgp vrfs json' >/dev/null 2>&1; }
 retry 60 'FRR answers in its container' answers

@@ -29,7 +29,11 @@ describeLab(['incus6', 'monitoring host', 'debian package'], () => {
       async start(host, dialogue) {
         await run('cp', [(await buildPackages()).deb, host.home]);
         return {
-          screen: await host.type(`set -e\n${firstCommands}`, [...dialogue, ...startDialogue]),
+          screen: await host.type(`set -e\n${firstCommands}`, [
+            ...dialogue,
+            ['Addresses of the BMCs', ''],
+            ...startDialogue,
+          ]),
           cwd: '~',
         };
       },

@@ -11,6 +11,9 @@ import { buildPackages } from '../packages.ts';
 import { bootMonitoringHost, type MonitoringHost } from './monitoring-host.ts';
 
 const TITLE = 'Test message from rackwatch [rehearsal]';
+const APPLY = block('sh', /^sudo rackwatch configure\n$/).trim();
+const DOCTOR = 'sudo rackwatch doctor || true';
+const OUTDATED = 'Alertmanager and Prometheus run another configuration';
 const START = 'sudo rackwatch init --yes --start || echo "exit $?"';
 
 const createToken = async () =>
@@ -78,6 +81,52 @@ describeLab(['lxd', 'monitoring host', 'debian package'], () => {
       });
     });
 
+    test('one command applies a new topic and a new delay, which are a fault until then', async () => {
+      const readPids = () => host.asRoot('systemctl show -P MainPID rackwatch prometheus prometheus-alertmanager');
+      const untilStatus = (isApplied: boolean) =>
+        until(
+          async () =>
+            (await host.run('sudo rackwatch status || true')).includes(
+              isApplied ? 'ConfigurationNotApplied' : OUTDATED,
+            ) !== isApplied,
+          {
+            what: `the configuration is ${isApplied ? '' : 'not '}applied`,
+            everyMs: 3000,
+            timeoutMs: 180_000,
+          },
+        );
+      const pids = await readPids();
+      await host.asRoot(`echo ${TOPIC}-new >/etc/rackwatch/secrets/ntfy.url
+        echo 'limits: { InstanceDown.for: 7m }' >>/etc/rackwatch/rackwatch.yaml
+        systemctl reload rackwatch`);
+      await untilStatus(false);
+      expect(await host.run(DOCTOR)).toContain(`Run: ${APPLY}`);
+      const screen = await host.run(APPLY);
+      expect(screen.match(/^✓ \S+ has reloaded$/gm), screen).toHaveLength(3);
+      expect([await readPids(), await host.run(DOCTOR)]).toEqual([
+        pids,
+        expect.not.stringContaining('another configuration'),
+      ]);
+      await untilStatus(true);
+      await host.run('amtool alert add Trial test_receiver=ntfy --alertmanager.url=http://127.0.0.1:9093');
+      await until(async () => (await host.readTopic(`${TOPIC}-new`)).length > 0, {
+        what: 'a message in the new topic',
+      });
+    });
+
+    test('a key that only root can read is refused, and new flags or a new address restart their program', async () => {
+      await host.asRoot('chmod 600 /etc/rackwatch/lxd.key');
+      for (const command of [APPLY, 'sudo rackwatch check'])
+        await expect(host.run(command)).rejects.toThrow('lxd.key cannot be read by the user rackwatch');
+      await host.asRoot(`chmod 640 /etc/rackwatch/lxd.key
+        sed -i -e 's/^listen: .*/listen: 0.0.0.0:9947/' -e 's|^links:|&\\n  prometheus: http://localhost:9090|' /etc/rackwatch/rackwatch.yaml`);
+      expect((await host.run(APPLY)).match(/^[✓✗?].*/gm)).toEqual([
+        '✓ prometheus-alertmanager has reloaded',
+        '✓ prometheus runs',
+        '✓ rackwatch runs',
+      ]);
+    });
+
     test('each receiver gets its own result, and a failure its cause', async () => {
       const sink = await openHttpSink('10.199.0.1');
       onTestFinished(sink.close);
@@ -120,6 +169,17 @@ describeLab(['lxd', 'monitoring host', 'debian package'], () => {
       await until(() => host.run('curl -fs 127.0.0.1:9093/-/ready'), { what: 'Alertmanager' });
       expect(await host.run(START)).toMatch(/✓ rackwatch runs.*edited \/etc\/default.*port 9093 and 9094.*exit 1/s);
       expect(await host.run(`cat ${file}`)).toContain('advertise');
+    });
+
+    test('an upgrade and a purge change no file of Prometheus, and print the next command', async () => {
+      const readFiles = () =>
+        host.asRoot('find /etc/prometheus /etc/default/prometheus* -type f -exec md5sum {} + | sort');
+      const files = await readFiles();
+      expect(await host.run('sudo dpkg -i rackwatch_*.deb')).toContain(`  ${APPLY}\n`);
+      const screen = await host.run('sudo apt-get purge --yes rackwatch');
+      expect([await readFiles(), screen]).toEqual([files, expect.stringContaining('the secrets of your receivers')]);
+      await host.run(/sudo systemctl disable[\w -]+/.exec(screen)?.[0] ?? 'false');
+      expect(await host.run('ss -Hltn')).not.toMatch(/:909[03]\b/);
     });
   });
 });

@@ -2,7 +2,7 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { expect, onTestFinished } from 'vitest';
 import { createIdentity } from '../../../../src/self-signed.ts';
 import { firstDialogue, PASSWORD, readLogin, TOPIC } from '../../../cli/init/first-dialogue.ts';
-import { block, fromDocs } from '../../../docs/recipes.ts';
+import { block } from '../../../docs/recipes.ts';
 import { openHttpSink } from '../../../support/labs/http-sink.ts';
 import { openInbox } from '../../../support/labs/inbox.ts';
 import { until } from '../../../support/labs/lab.ts';
@@ -78,6 +78,6 @@ export async function walkThrough({ network, onCluster, ownAddress, start, stopC
   expect(await fetchText(runbook, login)).toContain('Diagnosis');
   const readChecksums = () => readFileSync(host.hostPath('/etc/prometheus/rackwatch-checksums.json'), 'utf8');
   const checksums = readChecksums();
-  await host.run(fromDocs(/^\| packages of Debian \| `(.+)` \|$/m), cwd);
+  await host.run(block('sh', /^sudo rackwatch configure\n$/), cwd);
   expect(readChecksums()).toBe(checksums);
 }

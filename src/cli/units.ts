@@ -1,10 +1,10 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { describeError } from '../../engine/errors.ts';
-import { sudo } from '../suggest-command.ts';
+import { describeError } from '../engine/errors.ts';
 import type { Host } from './host.ts';
 import { print } from './print.ts';
+import { sudo } from './suggest-command.ts';
 
 const POLL_MS = 300;
 /** Prometheus replays its log before it is ready. */
@@ -24,9 +24,23 @@ export function listOverrides({ root }: Host, unit: string): readonly string[] {
   return files;
 }
 
+export const showUnit = (host: Host, unit: string, property: string): Promise<string> =>
+  host.run('systemctl', 'show', '--value', '--property', property, unit);
+
+/** @returns the first defined result @throws after the timeout */
+export async function poll<T>(timeoutMs: number, read: () => Promise<T | undefined>): Promise<T> {
+  const deadline = performance.now() + timeoutMs;
+  for (;;) {
+    const result = await read();
+    if (result !== undefined) return result;
+    if (performance.now() > deadline) throw new Error(`no answer after ${timeoutMs / 1000} s`);
+    await sleep(POLL_MS);
+  }
+}
+
 /** Restarts a unit, and prints the result. @param ping rejects until the program answers */
 export async function restartUnit(host: Host, unit: string, ping: () => Promise<unknown>): Promise<boolean> {
-  const show = (property: string) => host.run('systemctl', 'show', '--value', '--property', property, unit);
+  const show = (property: string) => showUnit(host, unit, property);
   const answers = () =>
     ping().then(
       () => true,
@@ -34,12 +48,11 @@ export async function restartUnit(host: Host, unit: string, ping: () => Promise<
     );
   try {
     await host.run('systemctl', 'restart', unit);
-    const deadline = performance.now() + START_TIMEOUT_MS;
-    while (!(await answers())) {
+    await poll(START_TIMEOUT_MS, async () => {
+      if (await answers()) return true;
       if ((await show('ActiveState')) !== 'active') throw new Error('it has exited');
-      if (performance.now() > deadline) throw new Error(`no answer after ${START_TIMEOUT_MS / 1000} s`);
-      await sleep(POLL_MS);
-    }
+      return undefined;
+    });
     print(`✓ ${unit} runs`);
     if ((await show('UnitFileState')) === 'disabled')
       print(`! ${unit} does not start at boot: ${sudo}systemctl enable ${unit}`);

@@ -1,0 +1,48 @@
+import { alertingPrograms } from '../../model/delivery.ts';
+import { thingOf } from '../../model/things.ts';
+import type { CheckContext } from '../check.ts';
+import { defineFault } from '../definition.ts';
+import type { Fault } from '../finding.ts';
+import { awaitedIf } from '../missing-input.ts';
+import { delay, template } from '../template.ts';
+
+const titles = { prometheus: 'Prometheus', alertmanager: 'Alertmanager' };
+
+function findOutdatedFiles({ runningFiles: files }: CheckContext): readonly Fault[] {
+  const names = alertingPrograms.filter((program) => files?.[program] === 'outdated').map((program) => titles[program]);
+  if (!files || names.length === 0) return [];
+  return [
+    {
+      state: 'degraded',
+      thing: thingOf('program', 'rackwatch', 'configuration'),
+      name: 'configuration',
+      text: `${names.join(' and ')} ${names.length > 1 ? 'run' : 'runs'} another configuration than rackwatch`,
+      hint: `Alerts can be missing, or go to an old receiver. Run: ${files.command}`,
+    },
+  ];
+}
+
+/** A program that does not answer may return with its old files. */
+const untilCompared = awaitedIf(({ text }, { delivery, runningFiles: files }) => {
+  if (!files) return true;
+  const isUnknown = alertingPrograms.some((program) => files[program] === 'unknown' && text.includes(titles[program]));
+  return isUnknown && delivery !== undefined && delivery.alertmanager !== 'unknown';
+});
+
+export const configurationNotApplied = defineFault({
+  name: 'ConfigurationNotApplied',
+  action: 'Run rackwatch configure',
+  check: { part: 'watching', find: findOutdatedFiles, lacksInput: untilCompared },
+  alert: {
+    file: 'rackwatch',
+    component: 'rackwatch',
+    severity: 'warning',
+    for: ['1h', 'time to finish a change or an upgrade'],
+    summary: 'Prometheus or Alertmanager runs another configuration than rackwatch',
+    description: template`
+      For ${delay}, a change of the configuration or an upgrade has not been applied. Alerts can be missing, or go to an
+      old receiver. Run rackwatch configure.
+    `,
+    dashboard: ['rackwatch-cluster', 'Faults'],
+  },
+});

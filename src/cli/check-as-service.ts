@@ -1,0 +1,42 @@
+import { join } from 'node:path';
+import { parseEnv } from 'node:util';
+import { tryReadText } from '../config/configured-file.ts';
+import { describeError } from '../engine/errors.ts';
+import { checkConfigFiles } from './check-files.ts';
+import { type Host, hasServiceUnit, isServiceConfig, systemHost } from './host.ts';
+import { listOverrides } from './units.ts';
+
+const SERVICE_USER = 'rackwatch';
+
+/** Root checks the files of the service with its variables and rights. Any other check has those of the caller. */
+export function checkAsService(file: string, host: Host = systemHost) {
+  const read = (path: string) => tryReadText(join(host.root, path)).text ?? '';
+  if (!host.isRoot || !isServiceConfig(file, host) || !hasServiceUnit(host)) return checkConfigFiles(file);
+  for (const [name, value] of Object.entries(parseEnv(read('etc/default/rackwatch')))) process.env[name] ??= value;
+  const { config, problems, warnings } = checkConfigFiles(file);
+  const result = { config, problems: [...problems], warnings: [...warnings] };
+  if (!new RegExp(`^${SERVICE_USER}:`, 'm').test(read('etc/passwd')) || hasChangedUnit(host)) return result;
+  for (const line of host.asUser(SERVICE_USER, () => listProblems(file))) {
+    if (problems.includes(line)) continue;
+    const remedy = `give it the group ${SERVICE_USER} and the mode 0640`;
+    // Only Alertmanager needs the secrets of the receivers, and it gets copies.
+    if (/: notify\b/.test(line)) result.warnings.push(`${line}, so the service does not notice a change: ${remedy}`);
+    else result.problems.push(`${line}: ${remedy}`);
+  }
+  return result;
+}
+
+const settingsOfAccess =
+  /^\s*((User|Group)=(?!rackwatch$)|SupplementaryGroups=|\w+Credential\w*=|Environment=|EnvironmentFile=(?!-\/etc\/default\/rackwatch$))/m;
+
+/** Whether the operator gives the service other rights, files or variables than the shipped unit. */
+export const hasChangedUnit = (host: Host): boolean =>
+  listOverrides(host, 'rackwatch').some((file) => settingsOfAccess.test(tryReadText(file).text ?? ''));
+
+function listProblems(file: string): readonly string[] {
+  try {
+    return checkConfigFiles(file).problems;
+  } catch (error) {
+    return [describeError(error)];
+  }
+}

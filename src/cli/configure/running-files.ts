@@ -1,0 +1,77 @@
+import { dirname, resolve } from 'node:path';
+import { loadHttpOptions } from '../../config/http-access.ts';
+import { LOCAL_PROMETHEUS } from '../../config/notify.ts';
+import { type Config, clusterLabelOf } from '../../config/schema.ts';
+import type { AlertmanagerLink } from '../../delivery/alertmanager.ts';
+import type { CompareFiles } from '../../delivery/watcher.ts';
+import type { AlertingProgram, FileState } from '../../model/delivery.ts';
+import { readLoadedRules } from '../../protocols/prometheus/rules.ts';
+import { shellWord } from '../../verdict/acceptances/command.ts';
+import { SERVICE_FOLDER } from '../default-config.ts';
+import { findDigests, hashOf, isSameDigest } from './digest.ts';
+import { readRecord } from './setup-record.ts';
+import { isInImage } from './shipped.ts';
+import { digestsOf } from './wanted-digests.ts';
+
+/** Compares the digests in Prometheus and Alertmanager with those that `configure` would write. */
+export const compareRunningFiles =
+  (file: string): CompareFiles =>
+  async (config, link) => {
+    const states = await compare(file, config, link).catch(() => undefined);
+    return { prometheus: 'unknown', alertmanager: 'unknown', ...states, command: commandFor(resolve(file)) };
+  };
+
+/** A container does not know the folder of its host. */
+function commandFor(file: string): string {
+  if (isInImage) return 'rackwatch configure';
+  return dirname(file) === SERVICE_FOLDER
+    ? 'sudo rackwatch configure'
+    : `rackwatch configure --config ${shellWord(file)}`;
+}
+
+/** @param isOfEarlierRelease whether `configure` has written the files before they had a digest */
+type Judge = (program: AlertingProgram, text: string, isOfEarlierRelease: boolean) => FileState;
+
+async function compare(file: string, config: Config, link: AlertmanagerLink | undefined) {
+  if (!link && !config.links.prometheus) return undefined;
+  const record = readRecord(file);
+  const clusters = [clusterLabelOf(config), record?.cluster ?? clusterLabelOf(config)];
+  const judge: Judge = (program, text, isOfEarlierRelease) => {
+    const all = findDigests(text);
+    const running = all.filter(({ cluster }) => clusters.map(hashOf).includes(cluster));
+    if (all.length > 0 ? running.length === 0 : !isOfEarlierRelease) return 'foreign';
+    const wanted = digestsOf(config, record?.key)[program];
+    const edited = findDigests(record?.edited.join() ?? '');
+    return [...running, ...edited].some((digest) => isSameDigest(digest, wanted)) ? 'current' : 'outdated';
+  };
+  const [alerts = [], status] = await Promise.all([link?.find('Watchdog'), link?.readStatus()]);
+  const watchdogs = alerts.filter(({ labels: { cluster } }) => cluster === undefined || clusters.includes(cluster));
+  const text = JSON.stringify(watchdogs);
+  const ofWatchdog = watchdogs.length > 0 ? judge('prometheus', text, configuredWatchdog.test(text)) : 'unknown';
+  const prometheus = await askPrometheus(config, ofWatchdog, judge);
+  if (status === undefined) return { prometheus };
+  const isEarlier = ['current', 'outdated'].includes(prometheus) && hasEarlierRoutes(status);
+  return { prometheus, alertmanager: judge('alertmanager', status, isEarlier) };
+}
+
+/** Only the Watchdog of `configure` names receivers, which its `generatorURL` shows, or has the pages as its dashboard. */
+const configuredWatchdog = /-critical\.(\*|%2A)|"dashboard_url":"http[^"]*\/"/;
+
+/** Only `configure` writes such matchers for single severities, and only since 0.7 a route for explained alerts. */
+const hasEarlierRoutes = (status: string): boolean =>
+  /severity=~\\"(critical|warning|info)\\"/.test(status) &&
+  status.includes('RackwatchDown') &&
+  !status.includes('explained');
+
+/** After a reload, Alertmanager keeps the old Watchdog for over a minute. It may also have that of a second Prometheus. */
+async function askPrometheus({ links }: Config, ofWatchdog: FileState, judge: Judge): Promise<FileState> {
+  if (ofWatchdog === 'current' || ofWatchdog === 'foreign') return ofWatchdog;
+  let rules = links.prometheus && (await readLoadedRules({ url: links.prometheus, ...loadHttpOptions(links) }));
+  // The local address is a guess, so it gets no login.
+  if (!rules && ofWatchdog === 'outdated') rules = await readLoadedRules({ url: LOCAL_PROMETHEUS });
+  if (!rules) return ofWatchdog;
+  const watchdogs = rules.filter(({ labels, name }) => name === 'Watchdog' && labels?.['component'] === 'rackwatch');
+  if (watchdogs.length === 0) return ofWatchdog;
+  const text = JSON.stringify(watchdogs.map(({ annotations, query }) => ({ annotations, query })));
+  return judge('prometheus', text, configuredWatchdog.test(text) && !rules.some(({ name }) => name === 'Outage'));
+}

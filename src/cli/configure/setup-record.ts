@@ -1,0 +1,66 @@
+import { randomBytes } from 'node:crypto';
+import { dirname, join } from 'node:path';
+import * as z from 'zod';
+import { readJsonFile, tryReadText } from '../../config/configured-file.ts';
+import { type Config, clusterLabelOf } from '../../config/schema.ts';
+import { alertingPrograms } from '../../model/delivery.ts';
+import { replaceFile } from '../replace-file.ts';
+import { formatDigest } from './digest.ts';
+import { describeSite, type Site } from './site.ts';
+import { digestsOf } from './wanted-digests.ts';
+import { chooseGroup, type Outcomes } from './written-files.ts';
+
+const recordSchema = z.object({
+  version: z.literal(1),
+  /** Of the digest of the secrets. */
+  key: z.string().min(32),
+  /** The label in the written files, by which they are recognised after a change of `links.cluster`. */
+  cluster: z.string(),
+  /** The digests that no program can show, because the operator keeps an edited version of their file. */
+  edited: z.array(z.string()),
+});
+
+/** What `configure` leaves beside the configuration for `serve` and `doctor`. */
+export type SetupRecord = Readonly<z.output<typeof recordSchema>>;
+
+const recordFileOf = (configFile: string): string => join(dirname(configFile), '.setup.v1.json');
+
+export const readRecord = (configFile: string): SetupRecord | undefined =>
+  readJsonFile(recordFileOf(configFile), recordSchema);
+
+/** `--for debian` also works with a configuration in a read-only folder. @returns undefined in that case */
+function saveRecord(configFile: string, record: SetupRecord): SetupRecord | undefined {
+  const [file, text] = [recordFileOf(configFile), `${JSON.stringify(record, null, 2)}\n`];
+  if (tryReadText(file).text === text) return record;
+  try {
+    replaceFile(file, text, 0o640, chooseGroup(dirname(file)));
+    return record;
+  } catch {
+    return undefined;
+  }
+}
+
+/** The site with its digests. Creates the key if there is none. */
+export function prepareSite(config: Config, configFile: string | undefined): Site {
+  const site = describeSite(config);
+  const first = { version: 1 as const, key: randomBytes(32).toString('hex'), cluster: site.cluster, edited: [] };
+  const record = configFile === undefined ? undefined : (readRecord(configFile) ?? saveRecord(configFile, first));
+  return { ...site, digests: digestsOf(config, record?.key) };
+}
+
+const filesWithDigest = { prometheus: '/rules/rackwatch.yml', alertmanager: '/alertmanager.yml' };
+
+export function recordOutcomes(config: Config, configFile: string, outcomes: Outcomes): void {
+  const record = readRecord(configFile);
+  if (!record) return;
+  const digests = digestsOf(config, record.key);
+  const editedPaths = [...outcomes.keys()].filter((path) => outcomes.get(path) === 'edited');
+  const edited: string[] = [];
+  for (const program of alertingPrograms) {
+    const digest = formatDigest(digests[program]);
+    const isEdited = editedPaths.some((path) => path.endsWith(filesWithDigest[program]));
+    // The folder and the packages of Debian share the record.
+    if (isEdited || record.edited.includes(digest)) edited.push(digest);
+  }
+  saveRecord(configFile, { ...record, cluster: clusterLabelOf(config), edited });
+}

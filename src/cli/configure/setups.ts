@@ -1,0 +1,50 @@
+import { dirname, resolve } from 'node:path';
+import type { Config } from '../../config/schema.ts';
+import { findOwnCertificate } from '../own-certificate.ts';
+import { findOwnPassword } from '../own-login.ts';
+import { print } from '../print.ts';
+import { configureDebian } from './debian.ts';
+import { configureFolder } from './folder.ts';
+import { listVersionNeeds } from './integrations.ts';
+import { describeDeadLinks } from './links.ts';
+import { describeReceivers, listReceivers } from './receivers.ts';
+import { describeUpgrade } from './upgrade-notes.ts';
+import { describeOutcomes, type Outcomes } from './written-files.ts';
+
+export const setups = ['compose', 'existing', 'debian'] as const;
+export type Setup = (typeof setups)[number];
+
+/** Writes the files of a setup, and prints the receivers and the changes. */
+export function writeSetup(setup: Setup, file: string, config: Config, root: string): Outcomes {
+  const isShared = setup === 'existing';
+  const { folder, notes, outcomes } =
+    setup === 'debian' ? configureDebian(config, root, file) : writeFolder(file, config, isShared);
+  const receivers = listReceivers(config.notify);
+  print(
+    ...(isShared && receivers.length === 0
+      ? ['– no receiver in notify: your own routes get the alerts']
+      : describeReceivers(receivers)),
+    ...(isShared ? listVersionNeeds(receivers) : []),
+    ...describeDeadLinks(config, setup),
+    ...describeMissingAccess(config),
+    ...describeOutcomes(outcomes, folder),
+    ...notes,
+  );
+  return outcomes;
+}
+
+function writeFolder(file: string, config: Config, isShared: boolean) {
+  const folder = dirname(resolve(file));
+  const notes = describeUpgrade(resolve(folder, 'alerts'), config, isShared);
+  return { folder, notes, outcomes: configureFolder(file, config, isShared) };
+}
+
+export const hasConflict = (outcomes: Outcomes): boolean => [...outcomes.values()].includes('conflict');
+
+/** The written jobs only know the login that `init` creates. */
+function describeMissingAccess({ web_config_file: file }: Config): readonly string[] {
+  if (file === undefined) return [];
+  const { pin, unknown } = findOwnCertificate(file);
+  const isComplete = findOwnPassword(file) && !pin && !unknown;
+  return isComplete ? [] : ['! web_config_file is set: add its TLS and password to the jobs in prometheus.yml'];
+}

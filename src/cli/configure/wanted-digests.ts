@@ -1,0 +1,62 @@
+import { createHmac } from 'node:crypto';
+import type { Config } from '../../config/schema.ts';
+import type { AlertingProgram } from '../../model/delivery.ts';
+import { WebUrl } from '../../protocols/http/web-url.ts';
+import { Secret } from '../../protocols/secret.ts';
+import { renderAlertmanager } from './alertmanager.ts';
+import { type Digest, hashOf, PART_LENGTH } from './digest.ts';
+import { renderPrometheus } from './prometheus.ts';
+import { listReceivers, type Receiver } from './receivers.ts';
+import { listRuleFiles } from './rules.ts';
+import { describeSite } from './site.ts';
+
+type Digests = Readonly<Record<AlertingProgram, Digest>>;
+
+/** `serve` compares every 20 s, and rendering the rules takes longer than a scrape. */
+const digestsByConfig = new WeakMap<Config, Digests>();
+
+/**
+ * The digests of the files that this release writes for a configuration. They are the same in each setup.
+ * @param key without it, nobody can test a guessed secret against the digest
+ */
+export function digestsOf(config: Config, key: string | undefined): Digests {
+  const ofFiles = digestsByConfig.get(config) ?? digestFiles(config);
+  digestsByConfig.set(config, ofFiles);
+  return { ...ofFiles, alertmanager: { ...ofFiles.alertmanager, secrets: key && digestSecrets(config, key) } };
+}
+
+function digestFiles(config: Config): Digests {
+  const site = describeSite(config);
+  const cluster = hashOf(site.cluster);
+  // A wrong login stops the scrapes, which is a fault of its own.
+  const jobs = renderPrometheus('prometheus.yml', { ...config, web_config_file: undefined }, site, { rules: [] });
+  const { files } = renderAlertmanager(listReceivers(config.notify).map(withPlaceholders), site, { folder: '' });
+  return {
+    prometheus: { cluster, files: hashOf([jobs, listRuleFiles(config, site)]) },
+    alertmanager: { cluster, files: hashOf(files) },
+  };
+}
+
+const placeholder = new Secret(() => 'https://secret.invalid/');
+
+function withPlaceholders(receiver: Receiver): Receiver {
+  const settings = { ...receiver.settings };
+  for (const [key, value] of Object.entries(settings)) {
+    if (value instanceof Secret) Object.assign(settings, { [key]: placeholder });
+    if (value instanceof WebUrl) Object.assign(settings, { [key]: new WebUrl(value.href) });
+  }
+  return { ...receiver, settings };
+}
+
+function digestSecrets({ notify }: Config, key: string): string | undefined {
+  const values = listReceivers(notify).flatMap(({ settings }) => Object.values(settings));
+  const secrets = values.filter((value) => value instanceof Secret || value instanceof WebUrl);
+  if (secrets.length === 0) return undefined;
+  try {
+    const text = JSON.stringify(secrets.map((secret) => secret.reveal()));
+    return createHmac('sha256', key).update(text).digest('hex').slice(0, PART_LENGTH);
+  } catch {
+    // The service need not have access to the secrets of the receivers.
+    return undefined;
+  }
+}

@@ -1,0 +1,72 @@
+import { execFile, execFileSync } from 'node:child_process';
+import { existsSync, realpathSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { fetchUrl } from '../protocols/http/fetch.ts';
+import { DEFAULT_CONFIG, SERVICE_FOLDER } from './default-config.ts';
+
+/** The machine on which `init` and `configure` start services. */
+export interface Host {
+  /** The folder with `etc`, `proc`, `run` and `var`. */
+  readonly root: string;
+  readonly isRoot: boolean;
+  /** The configuration that the unit of rackwatch reads. */
+  readonly serviceConfig: string;
+  /** @returns the standard output @throws the error output, unless the exit code is 0 */
+  run(program: string, ...args: readonly string[]): Promise<string>;
+  /** @returns the body @throws unless the status is 2xx */
+  get(url: string): Promise<string>;
+  /** Calls a synchronous function with the file rights of this user. Needs root. */
+  asUser<T>(name: string, work: () => T): T;
+}
+
+const realPathOf = (file: string): string => (existsSync(file) ? realpathSync(file) : resolve(file));
+
+export const isServiceConfig = (file: string, host: Host): boolean =>
+  realPathOf(file) === realPathOf(host.serviceConfig);
+
+export const runsSystemd = ({ root }: Host): boolean => existsSync(join(root, 'run/systemd/system'));
+
+export const hasServiceUnit = ({ root }: Host): boolean =>
+  ['etc', 'lib', 'usr/lib', 'usr/local/lib'].some((folder) =>
+    existsSync(join(root, folder, 'systemd/system/rackwatch.service')),
+  );
+
+const REQUEST_TIMEOUT_MS = 5000;
+
+/** systemd waits 90 s for a service to stop. */
+const TIMEOUT_MS = 120_000;
+
+/** After `su` without a login, the PATH lacks `usermod`. */
+const env = { PATH: '/usr/sbin:/usr/bin:/sbin:/bin' };
+
+export const systemHost: Host = {
+  root: '/',
+  isRoot: process.getuid?.() === 0,
+  serviceConfig: join(SERVICE_FOLDER, DEFAULT_CONFIG),
+  run: (program, ...args) =>
+    new Promise((resolve, reject) => {
+      execFile(program, args, { env, timeout: TIMEOUT_MS }, (error, stdout, stderr) =>
+        error ? reject(new Error(stderr.trim() || error.message)) : resolve(stdout.trim()),
+      );
+    }),
+  async get(url) {
+    const response = await fetchUrl(url, { signal: AbortSignal.timeout(REQUEST_TIMEOUT_MS) });
+    const text = await response.text();
+    if (!response.ok) throw new Error(`HTTP ${response.status}`);
+    return text;
+  },
+  asUser(name, work) {
+    const groups = execFileSync('id', ['-G', name], { env, encoding: 'utf8' }).trim().split(' ').map(Number);
+    const own = { groups: process.getgroups?.() ?? [], gid: process.getegid?.() ?? 0 };
+    try {
+      process.setgroups?.(groups);
+      process.setegid?.(groups[0] ?? name);
+      process.seteuid?.(name);
+      return work();
+    } finally {
+      process.seteuid?.(0);
+      process.setegid?.(own.gid);
+      process.setgroups?.(own.groups);
+    }
+  },
+};

@@ -1,0 +1,48 @@
+import { bracketIPv6 } from '../../engine/brackets.ts';
+import type { OvnConfig } from '../../sources/ovn/config.ts';
+import { print } from '../print.ts';
+import { printable } from '../printable.ts';
+import type { FoundLxd, Member } from './discover-lxd.ts';
+import type { Lookups } from './lookups.ts';
+import { trySource } from './try-source.ts';
+
+const DEFAULT_PORT = 6640;
+
+export interface FoundVswitch {
+  readonly member: string;
+  readonly database: string;
+}
+
+/** Empty unless the source reads the Open vSwitch of some member. */
+export const listMembersWithoutVswitch = ({ members }: FoundLxd, ovn: OvnConfig | undefined) =>
+  ovn?.vswitches.length ? members.filter(({ name }) => !ovn.vswitches.some(({ member }) => member === name)) : [];
+
+/** Looks for the missing databases on the ports of the configured ones. @returns those that can be read */
+export async function discoverVswitches(
+  lxd: FoundLxd,
+  ovn: OvnConfig | undefined,
+  lookups: Lookups,
+): Promise<readonly FoundVswitch[]> {
+  if (!ovn) return [];
+  const ports = new Set(ovn.vswitches.map(({ database }) => Number(/:(\d+)$/.exec(database)?.[1] ?? DEFAULT_PORT)));
+  const addressesOf = ({ host, otherAddresses }: Member) => (host ? [host, ...otherAddresses] : otherAddresses);
+  // A managed bridge has the same address on each member.
+  const all = lxd.members.flatMap(addressesOf);
+  const isUnique = (address: string) => all.indexOf(address) === all.lastIndexOf(address);
+  const searches = listMembersWithoutVswitch(lxd, ovn).map(async (member) => {
+    for (const host of addressesOf(member).filter(isUnique))
+      for (const port of ports) {
+        const scheme = await lookups.findDatabase(host, port);
+        if (scheme) return { member: member.name, database: `${scheme}:${bracketIPv6(host)}:${port}` };
+      }
+    return undefined;
+  });
+  const vswitches = (await Promise.all(searches)).filter((found) => found !== undefined);
+  if (vswitches.length === 0) return [];
+  const { failureOf } = await trySource('ovn', { ...ovn, vswitches });
+  for (const { member } of vswitches) {
+    const failure = failureOf(member);
+    if (failure) print(printable(`  Open vSwitch on ${member} is not added: ${failure.message}`));
+  }
+  return vswitches.filter(({ member }) => !failureOf(member));
+}
