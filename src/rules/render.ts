@@ -58,10 +58,6 @@ export const renderRules = (settings?: RuleSettings): readonly Rule[] =>
     .flatMap(groupsOf)
     .flatMap(({ rules }) => rules);
 
-/** The PromQL of one alert that has some. */
-export const renderExpression = ({ alert }: FaultDefinition, limits: Limits): string =>
-  render(alert.expr ?? '', createContext(alert.file, { limits }).context);
-
 export function renderRecordingFile(file: RecordingFile, settings: RuleSettings = {}): RuleFile {
   const groups = file.groups.map(({ recordings: list, ...group }) => {
     const { context, recordings } = createContext(file.name, settings);

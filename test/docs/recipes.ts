@@ -21,13 +21,6 @@ export function block(language: string, pattern: RegExp): string {
   return first;
 }
 
-/** Returns the first group of a pattern in a page of docs/. */
-export function fromDocs(pattern: RegExp): string {
-  const [, group] = pattern.exec(text) ?? [];
-  if (group === undefined) throw new Error(`no page matches ${pattern}`);
-  return group;
-}
-
 /** Applies replacements to a recipe. Each must match, so that outdated ones are detected. */
 export function adapt(recipe: string, replacements: Readonly<Record<string, string>>): string {
   return Object.entries(replacements).reduce((adapted, [from, to]) => {

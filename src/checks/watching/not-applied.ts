@@ -17,7 +17,8 @@ function findOutdatedFiles({ runningFiles: files }: CheckContext): readonly Faul
       thing: thingOf('program', 'rackwatch', 'configuration'),
       name: 'configuration',
       text: `${names.join(' and ')} ${names.length > 1 ? 'run' : 'runs'} another configuration than rackwatch`,
-      hint: `Alerts can be missing, or go to an old receiver. Run: ${files.command}`,
+      hint: `Run "${files.command}". Until then, alerts can be missing, or go to an old receiver`,
+      alertHint: '',
     },
   ];
 }

@@ -100,7 +100,7 @@ describeLab(['lxd', 'monitoring host', 'debian package'], () => {
         echo 'limits: { InstanceDown.for: 7m }' >>/etc/rackwatch/rackwatch.yaml
         systemctl reload rackwatch`);
       await untilStatus(false);
-      expect(await host.run(DOCTOR)).toContain(`Run: ${APPLY}`);
+      expect(await host.run(DOCTOR)).toContain(`Run "${APPLY}"`);
       const screen = await host.run(APPLY);
       expect(screen.match(/^✓ \S+ has reloaded$/gm), screen).toHaveLength(3);
       expect([await readPids(), await host.run(DOCTOR)]).toEqual([
