@@ -1,5 +1,4 @@
 import { join } from 'node:path';
-import { parseEnv } from 'node:util';
 import { tryReadText } from '../config/configured-file.ts';
 import { describeError } from '../engine/errors.ts';
 import { checkConfigFiles } from './check-files.ts';
@@ -12,7 +11,7 @@ const SERVICE_USER = 'rackwatch';
 export function checkAsService(file: string, host: Host = systemHost) {
   const read = (path: string) => tryReadText(join(host.root, path)).text ?? '';
   if (!host.isRoot || !isServiceConfig(file, host) || !hasServiceUnit(host)) return checkConfigFiles(file);
-  for (const [name, value] of Object.entries(parseEnv(read('etc/default/rackwatch')))) process.env[name] ??= value;
+  for (const [name, value] of parseVariables(read('etc/default/rackwatch'))) process.env[name] ??= value;
   const { config, problems, warnings } = checkConfigFiles(file);
   const result = { config, problems: [...problems], warnings: [...warnings] };
   if (!new RegExp(`^${SERVICE_USER}:`, 'm').test(read('etc/passwd')) || hasChangedUnit(host)) return result;
@@ -24,6 +23,18 @@ export function checkAsService(file: string, host: Host = systemHost) {
     else result.problems.push(`${line}: ${remedy}`);
   }
   return result;
+}
+
+/** As `EnvironmentFile` in systemd.exec(5). Unlike in a shell or a .env file, `#` only starts a comment at the start of a line. */
+export function parseVariables(text: string): ReadonlyMap<string, string> {
+  const assignment = /^[ \t]*(\w+)[ \t]*=[ \t]*(?:'([^']*)'|"((?:\\.|[^"\\])*)"|((?:\\.|[^\r\n\\])*))/gms;
+  const variables = new Map<string, string>();
+  for (const [, name = '', single, double, plain = ''] of text.matchAll(assignment))
+    variables.set(
+      name,
+      single ?? double?.replaceAll(/\\\n|\\(["\\`$])/g, '$1') ?? plain.trimEnd().replaceAll(/\\\n|\\(.)/g, '$1'),
+    );
+  return variables;
 }
 
 const settingsOfAccess =

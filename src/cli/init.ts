@@ -95,6 +95,7 @@ async function createConfig(file: string, options: CliOptions, prompt: Prompt, l
   const access = await chooseAccess(options, prompt, folder, old);
   const search = { access, bmcAddresses, folder, lookups, old: sourcesIn(old) };
   let discovery = await preferAuthority(await discover(search));
+  if (old?.not_monitored.includes('bgp')) discovery = { ...discovery, lxd: { ...discovery.lxd, routers: [] } };
   if (!old?.sources['ovn']) discovery = await offerOvnKeys(discovery, prompt, folder);
   if (!old?.sources['frr']) discovery = { ...discovery, newRouters: await offerRouters(discovery, prompt) };
   const needsStateFile = !old || (access.isNew && old.expectations.state_file === undefined);

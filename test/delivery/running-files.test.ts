@@ -3,9 +3,10 @@ import { createServer } from 'node:http';
 import { dirname, join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { parse } from 'yaml';
+import { configureDebian } from '../../src/cli/configure/debian.ts';
 import * as notify from '../../src/config/notify.ts';
 import { listen } from '../../src/demo/server.ts';
-import { createFolder, receiversOf } from '../cli/configure/folder.ts';
+import { createDebianRoot, createFolder, receiversOf } from '../cli/configure/folder.ts';
 import { runCommand } from '../cli/run-command.ts';
 import { createInstallation, startService } from './service.ts';
 
@@ -146,4 +147,42 @@ test('an edited file need not take over the digest, but a change of its content'
   expect([(await run('configure')).code, await look()]).toEqual([1, [ALERTMANAGER]]);
   rmSync(join(folder, 'alerts/alertmanager.yml.new'));
   expect([(await run('configure')).code, await look()]).toEqual([0, []]);
+});
+
+test('an edited file that keeps an old secret is a fault, also after its .new was deleted', async () => {
+  const { folder, load, look, run } = await setUp();
+  const file = join(folder, 'alerts/alertmanager.yml');
+  appendFileSync(file, '# mine\n');
+  writeFileSync(join(folder, 'secrets/webhook'), 'http://127.0.0.1:1/new');
+  await run('configure');
+  rmSync(`${file}.new`);
+  expect((await run('configure')).stdout).toContain('The new one is alerts/secrets/webhook-critical.url.2');
+  expect(await look()).toEqual([ALERTMANAGER]);
+  writeFileSync(file, readFileSync(file, 'utf8').replaceAll(/\.url$/gm, '.url.2'));
+  await run('configure');
+  load();
+  expect(await look()).toEqual([]);
+});
+
+test('a change that waits in a file without the digest is a fault', async () => {
+  const { change, folder, load, look, run } = await setUp();
+  appendFileSync(join(folder, 'alerts/prometheus.yml'), '# mine\n');
+  await change({ listen: '127.0.0.1:1' });
+  await run('configure');
+  load();
+  expect(await look()).toEqual([PROMETHEUS]);
+  rmSync(join(folder, 'alerts/prometheus.yml.new'));
+  await run('configure');
+  expect(await look()).toEqual([]);
+});
+
+test('an edit in the folder does not excuse the packages of Debian', async () => {
+  const { app, change, folder, installation, look, run } = await setUp();
+  configureDebian(app.config, createDebianRoot('0.28.1'), installation.file);
+  appendFileSync(join(folder, 'alerts/rules/rackwatch.yml'), '# mine\n');
+  await change({ limits: { 'RackwatchDown.for': '11m' } });
+  await run('configure', '--for', 'compose');
+  rmSync(join(folder, 'alerts/rules/rackwatch.yml.new'));
+  await run('configure', '--for', 'compose');
+  expect(await look()).toEqual([PROMETHEUS]);
 });

@@ -10,10 +10,11 @@ import { checkAsService, hasChangedUnit } from '../check-as-service.ts';
 import { type Host, hasServiceUnit, isServiceConfig, runsSystemd } from '../host.ts';
 import { print } from '../print.ts';
 import { sudo, suggestCommand } from '../suggest-command.ts';
-import { isConfigured, isConfiguredFrom, packages } from './debian.ts';
+import { isConfigured, isConfiguredFrom, listMissingPackages, packages, readOrigin } from './debian.ts';
 import { configureFolder, hasOwnLabel, isWritten } from './folder.ts';
 import { describeAdditions, describeComposeUpdate, describeWaysToStart } from './instructions.ts';
 import { type Reload, reloadProgram, reloadService } from './reload.ts';
+import { forgetDebian } from './setup-record.ts';
 import { hasConflict, writeSetup } from './setups.ts';
 import { describeOutcomes } from './written-files.ts';
 
@@ -69,8 +70,14 @@ function updateFolder(file: string, config: Config, { root }: Host) {
   const folder = dirname(resolve(file));
   const isShared = hasOwnLabel(folder);
   const hasDocker = ['usr/bin', 'usr/local/bin'].some((path) => existsSync(join(root, path, 'docker')));
-  const isCompose = isWritten(folder) && hasDocker && !isConfigured(root);
+  const hasPackages = isConfigured(root) && listMissingPackages(root).length === 0;
+  const isCompose = isWritten(folder) && hasDocker && !hasPackages;
+  forgetDebian(file);
   const outcomes = writeSetup(isShared ? 'existing' : 'compose', file, config, root);
+  if (hasPackages)
+    print(
+      `! /etc/prometheus is unchanged, because it was written from ${readOrigin(root) ?? 'an unknown configuration'}. --for debian takes it over.`,
+    );
   if (isShared) return { outcomes, next: describeAdditions(file, config, outcomes) };
   return { outcomes, next: isCompose ? describeComposeUpdate(file) : describeWaysToStart(file) };
 }

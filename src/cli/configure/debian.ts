@@ -46,17 +46,20 @@ export function configureDebian(config: Config, root: string, configFile?: strin
   if (configFile)
     files.push({ path: ORIGIN_FILE, text: `${JSON.stringify({ version: 1, config: identify(configFile) })}\n` });
   const outcomes = writeFiles(files, destination);
-  if (configFile) recordOutcomes(config, configFile, outcomes);
+  if (configFile) recordOutcomes(config, configFile, outcomes, true);
   return { folder: destination.folder, outcomes, notes: [...ofUpgrade, ...notes] };
 }
 
 export const isConfigured = (root: string): boolean => existsSync(join(root, 'etc', CHECKSUM_FILE));
 
+/** The configuration from which the files were written. */
+export const readOrigin = (root: string) => readJsonFile(join(root, 'etc', ORIGIN_FILE), originSchema)?.config;
+
 /** Releases before 0.7 have not recorded the origin. Their `init` only set up the packages for the service. */
 export function isConfiguredFrom(configFile: string, host: Host): boolean {
   if (!isConfigured(host.root) || listMissingPackages(host.root).length > 0) return false;
-  const origin = readJsonFile(join(host.root, 'etc', ORIGIN_FILE), originSchema);
-  return origin ? origin.config === identify(configFile) : isServiceConfig(configFile, host);
+  const origin = readOrigin(host.root);
+  return origin ? origin === identify(configFile) : isServiceConfig(configFile, host);
 }
 
 export const listMissingPackages = (root: string): readonly string[] =>

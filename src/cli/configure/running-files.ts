@@ -40,6 +40,7 @@ async function compare(file: string, config: Config, link: AlertmanagerLink | un
     const all = findDigests(text);
     const running = all.filter(({ cluster }) => clusters.map(hashOf).includes(cluster));
     if (all.length > 0 ? running.length === 0 : !isOfEarlierRelease) return 'foreign';
+    if (record?.incomplete.includes(program)) return 'outdated';
     const wanted = digestsOf(config, record?.key)[program];
     const edited = findDigests(record?.edited.join() ?? '');
     return [...running, ...edited].some((digest) => isSameDigest(digest, wanted)) ? 'current' : 'outdated';

@@ -8,7 +8,7 @@ import { replaceFile } from '../replace-file.ts';
 import { formatDigest } from './digest.ts';
 import { describeSite, type Site } from './site.ts';
 import { digestsOf } from './wanted-digests.ts';
-import { chooseGroup, type Outcomes } from './written-files.ts';
+import { chooseGroup, type Outcome, type Outcomes } from './written-files.ts';
 
 const recordSchema = z.object({
   version: z.literal(1),
@@ -18,6 +18,10 @@ const recordSchema = z.object({
   cluster: z.string(),
   /** The digests that no program can show, because the operator keeps an edited version of their file. */
   edited: z.array(z.string()),
+  /** The programs that show the new digest, although another edited file lacks a change. */
+  incomplete: z.array(z.enum(alertingPrograms)),
+  /** Whether the packages of Debian are in use. The files in the folder then do not count. */
+  isDebian: z.boolean(),
 });
 
 /** What `configure` leaves beside the configuration for `serve` and `doctor`. */
@@ -43,24 +47,41 @@ function saveRecord(configFile: string, record: SetupRecord): SetupRecord | unde
 /** The site with its digests. Creates the key if there is none. */
 export function prepareSite(config: Config, configFile: string | undefined): Site {
   const site = describeSite(config);
-  const first = { version: 1 as const, key: randomBytes(32).toString('hex'), cluster: site.cluster, edited: [] };
+  const first = {
+    version: 1 as const,
+    key: randomBytes(32).toString('hex'),
+    cluster: site.cluster,
+    edited: [],
+    incomplete: [],
+    isDebian: false,
+  };
   const record = configFile === undefined ? undefined : (readRecord(configFile) ?? saveRecord(configFile, first));
   return { ...site, digests: digestsOf(config, record?.key) };
 }
 
-const filesWithDigest = { prometheus: '/rules/rackwatch.yml', alertmanager: '/alertmanager.yml' };
+const filesOf = {
+  prometheus: {
+    withDigest: /\/rules\/rackwatch\.yml$/,
+    others: /\/(rules\/(?!rackwatch\.yml)|prometheus\.yml$|secrets\/rackwatch\.)/,
+  },
+  alertmanager: { withDigest: /\/alertmanager\.yml$/, others: /\/(templates\/|secrets\/(?!rackwatch\.))/ },
+};
 
-export function recordOutcomes(config: Config, configFile: string, outcomes: Outcomes): void {
+export function recordOutcomes(config: Config, configFile: string, outcomes: Outcomes, isDebian = false): void {
   const record = readRecord(configFile);
-  if (!record) return;
+  if (!record || (record.isDebian && !isDebian)) return;
   const digests = digestsOf(config, record.key);
-  const editedPaths = [...outcomes.keys()].filter((path) => outcomes.get(path) === 'edited');
-  const edited: string[] = [];
-  for (const program of alertingPrograms) {
-    const digest = formatDigest(digests[program]);
-    const isEdited = editedPaths.some((path) => path.endsWith(filesWithDigest[program]));
-    // The folder and the packages of Debian share the record.
-    if (isEdited || record.edited.includes(digest)) edited.push(digest);
-  }
-  saveRecord(configFile, { ...record, cluster: clusterLabelOf(config), edited });
+  const has = (pattern: RegExp, ...wanted: readonly Outcome[]) =>
+    [...outcomes].some(([path, outcome]) => pattern.test(path) && wanted.includes(outcome));
+  const edited = alertingPrograms
+    .filter((program) => has(filesOf[program].withDigest, 'edited'))
+    .map((program) => formatDigest(digests[program]));
+  const incomplete = alertingPrograms.filter((program) => has(filesOf[program].others, 'conflict', 'unused'));
+  saveRecord(configFile, { ...record, cluster: clusterLabelOf(config), edited, incomplete, isDebian });
+}
+
+/** For a configuration whose packages were removed, or set up from another file. */
+export function forgetDebian(configFile: string): void {
+  const record = readRecord(configFile);
+  if (record?.isDebian) saveRecord(configFile, { ...record, isDebian: false });
 }

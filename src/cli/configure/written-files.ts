@@ -29,7 +29,8 @@ export interface Destination extends ChecksumLocation {
 
 /**
  * `edited`: the user's version is kept. `conflict`: so it is, and a changed version waits in `PATH.new`. `copied`: this
- * is the copy of a foreign file that was replaced. `abandoned`: an edited file is no longer generated.
+ * is the copy of a foreign file that was replaced. `abandoned`: an edited file is no longer generated. `unused`: a
+ * secret has changed, and an edited file still names its old copy.
  */
 export type Outcome =
   | 'written'
@@ -39,7 +40,8 @@ export type Outcome =
   | 'conflict'
   | 'unreadable'
   | 'copied'
-  | 'abandoned';
+  | 'abandoned'
+  | 'unused';
 export type Outcomes = ReadonlyMap<string, Outcome>;
 
 /**
@@ -68,18 +70,32 @@ export function writeFiles(wanted: readonly GeneratedFile[], destination: Destin
     if (isForeign(file, before[file.path], destination) && destination.isReplaceable?.(file.path))
       outcomes.set(keepCopy(file.path, folder), 'copied');
   for (const file of files) outcomes.set(file.path, updateFile(file, before, destination));
+  Object.assign(checksums, removeLeftovers(files, outcomes, { before, folder, isInUse }));
+  save(checksumFile, checksums);
+  rmSync(join(folder, pendingFileOf(destination)));
+  return outcomes;
+}
+
+/** Adds the outcomes for the files of the last run that are no longer generated. @returns the checksums of those in use */
+function removeLeftovers(
+  files: readonly GeneratedFile[],
+  outcomes: Map<string, Outcome>,
+  { before, folder, isInUse }: Folder,
+): Checksums {
+  const checksums: Record<string, string> = {};
   const isLeft = (path: string) => !outcomes.has(path) && !path.includes('..') && existsSync(join(folder, path));
   for (const [path, checksum] of Object.entries(before).filter(([old]) => isLeft(old))) {
     if (checksumOfFile(join(folder, path)) !== checksum) outcomes.set(path, 'abandoned');
-    else if (isInUse(path)) checksums[path] = checksum;
-    else {
+    else if (isInUse(path)) {
+      checksums[path] = checksum;
+      const next = files.find((file) => withoutNumber(file.path) === withoutNumber(path));
+      if (next && !isInUse(next.path)) outcomes.set(next.path, 'unused');
+    } else {
       rmSync(join(folder, path));
       outcomes.set(path, 'removed');
     }
   }
-  save(checksumFile, checksums);
-  rmSync(join(folder, pendingFileOf(destination)));
-  return outcomes;
+  return checksums;
 }
 
 /** The files that `writeFiles` would not replace. */
@@ -99,10 +115,12 @@ interface Folder {
   readonly isInUse: (path: string) => boolean;
 }
 
+const withoutNumber = (path: string): string => path.replace(/\.\d+$/, '');
+
 /** A changed secret becomes `PATH.2` while its old content is in use, and keeps this name until it changes again. */
 function choosePath({ path, text }: GeneratedFile, { before, folder, isInUse }: Folder): string {
   const checksum = checksumOf(text);
-  const known = Object.keys(before).find((other) => other.replace(/\.\d+$/, '') === path && before[other] === checksum);
+  const known = Object.keys(before).find((other) => withoutNumber(other) === path && before[other] === checksum);
   if (known !== undefined) return known;
   const isTaken = (other: string) => isInUse(other) && (checksumOfFile(join(folder, other)) ?? checksum) !== checksum;
   let candidate = path;
@@ -203,6 +221,7 @@ export function describeOutcomes(outcomes: Outcomes, folder: string): readonly s
       (path) =>
         `! ${path} was edited and is kept, but the generated files no longer use it. Load it yourself, or delete it.`,
     ),
+    ...pathsWith('unused').map((path) => `! Your edited file still names an old secret. The new one is ${path}.`),
     ...pathsWith('conflict').map(
       (path) => `! ${path} was edited and is kept. Take over the changes of ${path}.new, and then delete that file.`,
     ),

@@ -62,10 +62,12 @@ async function askForAddresses(prompt: Prompt): Promise<readonly string[]> {
 
 async function askForMember(address: string, members: readonly string[], isExact: boolean, prompt: Prompt) {
   const proposal = (isExact && members.length === 1 && members[0]) || 'none';
-  print(`The BMC at ${address} has the UUID of no server.`);
+  const guess = proposal === 'none' ? '' : ` It is probably that of ${proposal}, the only one without a BMC.`;
+  print(printable(`The BMC at ${address} has the UUID of no server.${guess}`));
   for (;;) {
     const answer = await prompt.ask(printable(`  Its server (${members.join(', ')})`), proposal);
     if (members.includes(answer)) return answer;
     if (/^(none|no?)$/i.test(answer)) return undefined;
+    print('  Type one of these names, or none.');
   }
 }

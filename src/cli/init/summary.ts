@@ -59,7 +59,7 @@ export function describeDiscovery(discovery: Discovery, config: Config, file: st
     ...[
       withSteps(describeCeph(input), describeCephKey(input)),
       withSteps(describeOvn(input), describeVswitches(input)),
-      describeFrr(input),
+      describeFrr(input, config),
     ].filter(({ mark }) => lxd.clustered || mark !== '–'),
     describeBmc(input),
     ...layers.filter(({ coverage, source }) => coverage === 'unread' && !source).map(describeUnsupported),
@@ -169,8 +169,9 @@ function describeVswitches({ configured, file, lxd }: Input): readonly string[] 
 
 function describeOvn(input: Input): Row {
   const { file, isConfigured, lxd, ovn } = input;
-  const { answers, northbound, southbound } = ovn;
-  const servers = `${plural(northbound.length, 'northbound server')}, ${southbound.length} southbound`;
+  const { answers, northbound } = ovn;
+  const read = input.configured.ovn ?? ovn;
+  const servers = `${plural(read.northbound.length, 'northbound server')}, ${read.southbound.length} southbound`;
   if (northbound.length === 0) {
     if (isConfigured('ovn')) return alreadyConfigured('ovn');
     const steps = ['Allow this host to reach the ports 6641 and 6642 of the databases, or run rackwatch on a member.'];
@@ -186,7 +187,7 @@ function describeOvn(input: Input): Row {
   return input.layers.some(({ layer }) => layer === 'ovn') ? row : { ...row, text: `${row.text}; ${problem}` };
 }
 
-function describeFrr(input: Input): Row {
+function describeFrr(input: Input, config: Config): Row {
   const { frr } = input.configured;
   const unread = listNewRouters(input, frr).map(({ name }) => name);
   if (unread.length > 0) {
@@ -194,6 +195,7 @@ function describeFrr(input: Input): Row {
     return { mark: '!', name: 'frr', text, steps: [`To add them, run: ${suggestCommand('init', input.file)}`] };
   }
   if (frr) return { mark: '✓', name: 'frr', text: enumerate(frr.routers.map(({ name }) => name)) };
+  if (config.not_monitored.includes('bgp')) return { mark: '–', name: 'frr', text: 'bgp is listed in not_monitored' };
   if (input.missed.has('instances') || input.missed.has('routers')) return notKnown('frr');
   const text = 'no readable /etc/frr in any running container';
   const layer = input.layers.find(({ coverage, source }) => source === 'frr' && coverage === 'unread');
@@ -214,7 +216,7 @@ function describeBmc(input: Input): Row {
     mark: configured.bmc || bmcs.length > 0 ? '!' : '–',
     name: 'bmc',
     text: `no BMC is read for ${enumerate(missing)}, so power supplies, fans and temperatures stay unknown`,
-    steps: [`If there is one, run: ${suggestCommand('init --bmc RANGE', file)}`, ...steps],
+    steps: [`To add one, run: ${suggestCommand('init --bmc RANGE', file)}`, ...steps],
   };
 }
 

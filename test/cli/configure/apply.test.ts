@@ -1,6 +1,7 @@
 import { existsSync, readFileSync, rmSync, utimesSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test, vi } from 'vitest';
+import { parseVariables } from '../../../src/cli/check-as-service.ts';
 import { apply } from '../../../src/cli/configure/apply.ts';
 import { configureDebian } from '../../../src/cli/configure/debian.ts';
 import type { Host } from '../../../src/cli/host.ts';
@@ -75,7 +76,10 @@ test.each(['this release', 'an earlier release'])(
 test('another configuration only gets its folder, until the packages are set up from it', async () => {
   const { readRoutes, root, run } = setUp();
   const [before, other] = [readRoutes(), createFolder({ notify: receiversOf(['slack']) })];
-  expect(await run(other.file)).toMatchObject({ changes: [], output: expect.stringContaining('--for debian') });
+  expect(await run(other.file)).toMatchObject({
+    changes: [],
+    output: expect.stringMatching(/written from \S+rackwatch\.yaml\. --for debian/),
+  });
   expect([readRoutes(), existsSync(join(other.folder, 'compose.yaml'))]).toEqual([before, true]);
   configureDebian(loadConfig(other.file, sources, insights), root, other.file);
   expect((await run(other.file)).changes).toEqual(ALL_RELOADS.slice(0, 2));
@@ -128,4 +132,15 @@ test('Docker gets one next command, and your own programs their steps', async ()
   expect((await run()).output).toMatch(/✓ rackwatch has reloaded\n\n.*\nNext: docker compose .*\n$/);
   await runCommand('configure', '--config', file, '--for', 'existing');
   expect((await run()).output).toContain('Prometheus: copy the rules');
+});
+
+test('the variables of the service have the values that systemd gives them', () => {
+  const lines = ['# A=1', 'B=abc#def \r', ' C = a\\ b', 'D="a\\"b\\n #c"', "E='a\\b'", 'F='];
+  expect(Object.fromEntries(parseVariables(lines.join('\n')))).toEqual({
+    B: 'abc#def',
+    C: 'a b',
+    D: 'a"b\\n #c',
+    E: 'a\\b',
+    F: '',
+  });
 });

@@ -96,3 +96,12 @@ test('routers get distinct names, all endpoints, and the roles that their data s
     roles: { transit: [64500], host: [64513] },
   });
 });
+
+test('no router is offered if not_monitored lists bgp', async () => {
+  const config = configFile(stringify({ not_monitored: ['bgp'], sources: { lxd: rack.sources['lxd'] } }));
+  const { output } = await runInit({ config });
+  expect([output.includes('vtysh'), output]).toEqual([
+    false,
+    expect.stringContaining('bgp is listed in not_monitored'),
+  ]);
+});
