@@ -1,5 +1,6 @@
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
+import { receiversOf } from '../cli/configure/folder.ts';
 import { editFile, install, post, startInstalled } from '../cli/configure/installation.ts';
 import { until } from '../support/labs/lab.ts';
 import type { AlertLab } from '../support/labs/needs.ts';
@@ -8,7 +9,7 @@ import { createInstallation, startService } from './service.ts';
 
 /** rackwatch, Prometheus and Alertmanager with the files of `configure`. */
 async function setUp(lab: AlertLab) {
-  const installation = await createInstallation({});
+  const installation = await createInstallation({ links: {} });
   const folder = await install(lab, installation.file);
   const alertmanager = await startInstalled(lab, folder);
   installation.change({ links: { alertmanager: alertmanager.url } });
@@ -34,7 +35,7 @@ async function setUp(lab: AlertLab) {
     service = await startService(installation);
     return service;
   };
-  return { ...service, restart, alertmanager, startScraping, messages };
+  return { ...service, installation, restart, alertmanager, startScraping, messages };
 }
 
 export function testDelivery(lab: AlertLab): void {
@@ -55,6 +56,16 @@ export function testDelivery(lab: AlertLab): void {
     await alertmanager.stop();
     await pass(60);
     expect(faults()).toEqual(['Alertmanager does not answer']);
+  });
+
+  test('a new receiver that only rackwatch has loaded is a finding', async () => {
+    const { alertmanager, app, faults, installation, pass, startScraping } = await setUp(lab);
+    await startScraping();
+    expect(app.delivery.files).toMatchObject({ prometheus: 'current', alertmanager: 'current' });
+    installation.change({ links: { alertmanager: alertmanager.url }, notify: receiversOf(['mail']) });
+    await app.reload();
+    await pass(20);
+    expect(faults()).toEqual(['Alertmanager and Prometheus run another configuration than rackwatch']);
   });
 
   test('silenced and inhibited alerts leave the headline, and a silenced Watchdog is still proof', async () => {
