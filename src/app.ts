@@ -246,7 +246,10 @@ export class App {
   }
 
   /** What the pages show: the last result, and the past. */
-  get assessment(): Pick<Assessment, 'records' | 'weeklyReport' | 'rebootAnswers' | 'failureImpact' | 'serverMembers'> {
+  get assessment(): Pick<
+    Assessment,
+    'alerts' | 'records' | 'weeklyReport' | 'rebootAnswers' | 'failureImpact' | 'serverMembers'
+  > {
     return this.#assessment;
   }
 

@@ -14,6 +14,11 @@ export interface FaultDefinition {
   /** What the owner has to do about its findings: `Replace the disk(s) NAME`. Each fault with a check has one. */
   readonly action?: string;
   /**
+   * The command for `action`: `lxc start NAME`. A word in capitals stands for that label of the finding. `lxc` becomes
+   * the client of the server, and gets the project.
+   */
+  readonly command?: string;
+  /**
    * Replaces the text of its findings in labels: `NAME is nearly full`. Required if that text has a measured value, or
    * words of the monitored system other than names.
    */

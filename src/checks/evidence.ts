@@ -74,7 +74,7 @@ export function withoutSuperseded(findings: readonly Finding[]): readonly Findin
 
 /** The finding without the fields that each verdict derives anew. */
 function undated(finding: DatedFinding): Finding {
-  const { acceptedUntilMs: _accepted, cause: _cause, isMaintenance: _maintenance, key: _key, ...rest } = finding;
+  const { acceptedUntilMs, cause, isAcceptedUntilEnd, isMaintenance, key, work, ...rest } = finding;
   return rest;
 }
 

@@ -33,7 +33,7 @@ export interface Fault {
   readonly thing: Thing;
   /** Display name of the thing: `osd.5 of langara`. */
   readonly name: string;
-  /** Replaces `name` in texts, if that says too little: `192.0.2.1:80 of web/www`. */
+  /** Replaces `name` in texts, if that says too little: `web/www at 192.0.2.1:80`. */
   readonly title?: string;
   /**
    * A clause without a full stop, subject first: `osd.5 of langara is down`. It can become a label, unless its
@@ -63,6 +63,8 @@ export interface Fault {
   readonly value?: number | readonly number[] | undefined;
   /** A sentence without a full stop, which notifications show too. It becomes a label: only names and fixed words. */
   readonly hint?: string;
+  /** Replaces `action` and `command` of its definition. */
+  readonly action?: string | undefined;
   /** Replaces `hint` in notifications, which lack `text`. */
   readonly alertHint?: string;
   /** Messages of the monitored system, one line each. */
@@ -123,6 +125,8 @@ export interface Finding extends Omit<Fault, 'thing'> {
   readonly part: ClusterPart;
   /** The fault whose definition `explains` this one. */
   readonly supersededBy?: FaultName;
+  /** See `FaultDefinition.command`. Quoted for a shell. */
+  readonly command?: string;
   /** The keys of its instance excuse it (instances/exceptions.ts). */
   readonly isSwitchedOff?: true;
   /** Set while the finding has a lower state, until it is confirmed (confirmation.ts). */
@@ -170,7 +174,20 @@ export interface DatedFinding extends Finding {
   readonly isMaintenance?: true;
   /** When an operator's acceptance expires, in milliseconds since the epoch. Accepted faults affect no part's state. */
   readonly acceptedUntilMs?: number;
+  /** The acceptance ends earlier if the fault does. */
+  readonly isAcceptedUntilEnd?: true;
+  /** The announced work that makes it a maintenance, and the values that it has without that. */
+  readonly work?: {
+    readonly thing: string;
+    readonly untilMs: number;
+    readonly state: FindingState;
+    readonly isMaintenance?: true | undefined;
+  };
 }
+
+/** Until when an acceptance or planned work keeps the finding from notifying. */
+export const mutedUntilOf = ({ acceptedUntilMs, work }: DatedFinding): number | undefined =>
+  acceptedUntilMs ?? work?.untilMs;
 
 export const titleOf = ({ name, title }: Pick<Fault, 'name' | 'title'>): string => title ?? name;
 

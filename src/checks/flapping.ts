@@ -47,5 +47,5 @@ export function flappingCheck<const L extends string>(flapping: Flapping<L>): Ch
   return { part, counter, find, lacksInput: untilCounted(counter) };
 }
 
-const isExcused = ({ acceptedUntilMs, cause, thing }: DatedFinding): boolean =>
-  cause ? cause.thing !== thing : acceptedUntilMs !== undefined;
+const isExcused = ({ acceptedUntilMs, cause, thing, work }: DatedFinding): boolean =>
+  work !== undefined || (cause ? cause.thing !== thing : acceptedUntilMs !== undefined);

@@ -2,6 +2,7 @@ import { groupBy } from '../engine/list-at.ts';
 import { merge } from '../engine/merge.ts';
 import { withAlertLabels } from './alert-labels.ts';
 import type { CheckInput } from './check.ts';
+import { withCommand } from './commands.ts';
 import { beginWait, confirmByEffects, pastOf, shareWaits } from './confirmation.ts';
 import type { FaultDefinition } from './definition.ts';
 import { type Evidence, keepUnrefuted, needsEvidence, withoutSuperseded } from './evidence.ts';
@@ -197,7 +198,7 @@ export function findFaults(input: CheckInput, evidence?: Evidence): readonly Fin
     const own = { ...context, check: name };
     const supersededBy = worseFaults.get(name);
     const found = withAlertLabels(runWithExceptions(definition, check, own), definition, past).map((fault) => {
-      const named = isProjectOmitted ? withShortNames(fault) : fault;
+      const named = withCommand(isProjectOmitted ? withShortNames(fault) : fault, definition, input);
       const finding = supersededBy ? { ...named, supersededBy } : named;
       const oldEvidence = needsEvidence(finding) && !finding.oldEvidence ? evidence?.ofFound(finding) : undefined;
       return beginWait(oldEvidence ? { ...finding, oldEvidence } : finding, past, settles, oldEvidence?.readAtMs);

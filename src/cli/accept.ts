@@ -6,10 +6,11 @@ import { matches, type Pattern, ThingMemory } from '../verdict/expectations/memo
 import { appendAcceptances, readState, stateFiles } from '../verdict/expectations/state-file.ts';
 import { acceptFault, revokeAcceptance } from './accept/fault.ts';
 import { listFaults, print, refuse } from './accept/list.ts';
+import { listWork, planWork } from './accept/planned-work.ts';
 import { type Installation, readRecentFaults } from './accept/recent-faults.ts';
 import type { CliOptions } from './options.ts';
 
-/** Accepts a known fault or missing things, or lists them. The running rackwatch reads the result from a file. */
+/** Accepts a known fault or missing things, announces work, or lists them. The running rackwatch reads the result from a file. */
 export async function accept(options: CliOptions, first = '', second = ''): Promise<number> {
   const { config: file = '', revoke = false, until } = options;
   const config = loadConfig(file, sources, insights);
@@ -18,8 +19,11 @@ export async function accept(options: CliOptions, first = '', second = ''): Prom
     throw new Error(`${file}: expectations: state_file: is not set; set it, or list the things under "accepted"`);
   const configured = Object.keys(config.sources).filter((source) => config.sources[source]);
   const installation = { configFile: file, stateFiles: stateFiles(stateFile), sources: configured };
+  if (options.planned) return planWork(installation, options, [first, second].filter(Boolean));
   if (revoke && (first === '' || until !== undefined))
     throw new Error('--revoke needs CHECK and THING, and no --until');
+  if (first === '' && options.all && until !== undefined)
+    process.stderr.write('rackwatch: --until is ignored; to announce work on everything, add --planned\n');
   if (first === '') return acceptMissing(installation, accepted, options);
   const query = second === '' ? { check: undefined, word: first } : { check: first, word: second };
   return revoke ? revokeAcceptance(installation, query) : acceptFault(installation, query, until);
@@ -39,7 +43,7 @@ function acceptMissing(installation: Installation, accepted: readonly Pattern[],
 
 function listAll(installation: Installation, missing: readonly KnownThing[]): number {
   const { gap, known } = readRecentFaults(installation);
-  const lines = [...missing.map(describe), ...listFaults(installation, known)];
+  const lines = [...missing.map(describe), ...listFaults(installation, known), ...listWork(installation)];
   print(lines.length === 0 ? ['nothing is missing'] : lines);
   if (gap !== undefined && missing.length === 0) process.stderr.write(`rackwatch: there may be faults: ${gap}\n`);
   return 0;

@@ -94,12 +94,12 @@ const definitions = {
     argument: { name: 'WEEK', optional: true },
   },
   accept: {
-    help: 'accept a known fault until a date or the absence of missing things, or list both',
+    help: 'accept a known fault or missing things, announce planned work, or list them',
     extraHelp:
-      'The configuration must have expectations: state_file. CHECK and THING are labels of rackwatch_finding. THING can also be the name on the pages, and CHECK can be omitted if THING has one fault. An accepted fault notifies nobody if Prometheus scrapes the findings. It stays accepted when it ends and returns, but not while it is worse.',
+      'The configuration must have expectations: state_file. CHECK and THING are labels of rackwatch_finding. THING can also be the name on the pages, and CHECK can be omitted if THING has one fault. An accepted fault notifies nobody if Prometheus scrapes the findings. It stays accepted when it ends and returns, except with --until end, but not while it is worse.',
     failureCondition:
       'the running rackwatch has not seen the fault within a day, the name is ambiguous, or no missing thing matches',
-    optionNames: ['config', 'until', 'revoke', 'name', 'kind', 'target', 'source', 'all'],
+    optionNames: ['config', 'until', 'planned', 'revoke', 'name', 'kind', 'target', 'source', 'all'],
     argument: { name: 'CHECK THING', optional: true, words: 2 },
     needsConfig: true,
   },

@@ -1,9 +1,10 @@
-import { plural } from '../checks/finding.ts';
+import { enumerate, plural } from '../checks/finding.ts';
 import { plainText } from '../engine/plain-text.ts';
+import { shellWord } from '../engine/shell-word.ts';
 import type { ServerResponse } from '../http/responses/servers.ts';
 import type { VerdictResponse } from '../http/responses/verdict.ts';
 import type { Delivery } from '../model/delivery.ts';
-import { shellWord } from '../verdict/acceptances/command.ts';
+import { formatEnd } from '../verdict/acceptances/until.ts';
 import { describeCounts, stateWord } from '../verdict/describe.ts';
 import { alignColumns } from './layout.ts';
 
@@ -23,6 +24,8 @@ export function renderStatus(status: Status, nowMs: number): string {
     ...(unread.length > 0 ? [`Not read: ${plainText(unread.join(', '))}`] : []),
     ...(accepted > 0 ? [`Accepted: ${plural(accepted, 'fault')}`] : []),
   ];
+  const work = status.plannedWork?.map((one) => `${plainText(one.name)} until ${formatEnd(one)}`) ?? [];
+  if (work.length > 0) notes.push(`Planned work: ${enumerate(work)}`);
   if (status.delivery?.alertmanager === 'unknown') notes.push('Notifications are not verified: see rackwatch doctor');
   // A running rackwatch before 0.6.0 has no groups.
   const groups = status.groups ?? status.incidents;
@@ -49,7 +52,7 @@ function renderIncidents(incidents: Status['incidents'], nowMs: number): readonl
     rest--;
   }
   return [
-    ...alignColumns([['INCIDENT', 'FOR', 'CAUSE, and its name for: rackwatch accept NAME --until DATE'], ...rows]),
+    ...alignColumns([['INCIDENT', 'FOR', 'CAUSE, and its name for: rackwatch accept NAME --until END'], ...rows]),
     ...(rest > 0 ? [`and ${plural(rest, 'more incident')}`] : []),
   ];
 }

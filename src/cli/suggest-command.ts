@@ -1,6 +1,6 @@
 import { existsSync, realpathSync } from 'node:fs';
 import { basename, delimiter, dirname, join, relative, resolve } from 'node:path';
-import { shellWord } from '../verdict/acceptances/command.ts';
+import { shellWord } from '../engine/shell-word.ts';
 import { configOfInit, DEFAULT_CONFIG, findConfig, LAUNCHER, SERVICE_FOLDER } from './default-config.ts';
 
 /** sudo replaces the PATH of the user. */

@@ -51,7 +51,7 @@ export function configSchema(sources: readonly AnySource[], insights: readonly A
       .boolean()
       .default(false)
       .describe(
-        'Show a button that accepts a fault on the pages. It also needs `basic_auth_users` in the web configuration, and `expectations.state_file`.',
+        'Show buttons on the pages that accept a fault and announce planned work. It also needs `basic_auth_users` in the web configuration, and `expectations.state_file`.',
       ),
     web_config_file: z
       .string()

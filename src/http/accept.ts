@@ -2,9 +2,14 @@ import { randomBytes, timingSafeEqual } from 'node:crypto';
 import type { FastifyInstance, FastifyReply } from 'fastify';
 import type { App } from '../app.ts';
 import { disk } from '../archive/disk.ts';
+import type { DatedFinding } from '../checks/finding.ts';
 import { describeError } from '../engine/errors.ts';
-import { parseUntil } from '../verdict/acceptances/acceptance.ts';
+import { revoked } from '../verdict/acceptances/acceptance.ts';
 import { appendAcceptances } from '../verdict/acceptances/files.ts';
+import { parseEnd } from '../verdict/acceptances/until.ts';
+import { unplanned } from '../verdict/planned-work/apply.ts';
+import { appendPlannedWork } from '../verdict/planned-work/file.ts';
+import { EVERYTHING, listScopes, parseEndOfWork } from '../verdict/planned-work/work.ts';
 import { findingsOf } from '../verdict/verdict.ts';
 
 function findRefusal({ config }: App, requiresLogin: boolean): string | undefined {
@@ -16,27 +21,59 @@ function findRefusal({ config }: App, requiresLogin: boolean): string | undefine
 
 const isEqual = (a: Buffer, b: Buffer): boolean => a.length === b.length && timingSafeEqual(a, b);
 
-function accept(app: App, form: URLSearchParams, reply: FastifyReply): FastifyReply {
-  const { verdict = { parts: [] } } = app.assessment.records.latest ?? {};
-  const finding = findingsOf(verdict).find(({ key }) => key === form.get('finding'));
-  if (!finding || finding.isPending) return reply.code(404).send('This fault has ended.\n');
+type Refusal = readonly [status: number, message: string];
+
+/** What a form asks for, by a function that stores it. */
+type Change = (stateFile: string) => void;
+
+function readAcceptance({ assessment, log }: App, form: URLSearchParams): Change | Refusal {
+  const { verdict = { parts: [] } } = assessment.records.latest ?? {};
+  const keys = new Set(form.getAll('finding'));
+  const findings = findingsOf(verdict).filter(({ isPending, key }) => keys.has(key) && !isPending);
+  if (findings.length === 0) return [404, 'This fault has ended.'];
   const until = form.get('until') ?? '';
-  let untilMs: number;
+  const end = form.has('revoke') ? undefined : parseEnd(until, 'until');
+  const accepted = ({ check, items, state, thing }: DatedFinding) =>
+    end ? { check, thing, state, items, unread: [], ...end } : revoked({ check, thing });
+  return (stateFile) => {
+    appendAcceptances(stateFile, findings.map(unplanned).map(accepted));
+    for (const { check, thing } of findings)
+      log.info({ check, thing, until }, end ? 'fault accepted on the page' : 'acceptance ended on the page');
+  };
+}
+
+function readWork({ assessment, log }: App, form: URLSearchParams): Change | Refusal {
+  const { lastKnown, latest } = assessment.records;
+  const known = latest ? [...listScopes(latest.input.facts, lastKnown), ...(latest.verdict.plannedWork ?? [])] : [];
+  const scope = [EVERYTHING, ...known].find(({ thing }) => thing === form.get('planned'));
+  if (!scope) return [404, 'There is no such instance or server.'];
+  const until = form.get('until') ?? '';
+  const untilMs = form.has('revoke') ? 0 : parseEndOfWork(until, 'until');
+  return (stateFile) => {
+    appendPlannedWork(stateFile, { ...scope, untilMs });
+    log.info({ thing: scope.thing, until }, untilMs ? 'work announced on the page' : 'work ended on the page');
+  };
+}
+
+function readForm(app: App, form: URLSearchParams): Change | Refusal {
   try {
-    untilMs = parseUntil(until, 'until');
+    return form.has('planned') ? readWork(app, form) : readAcceptance(app, form);
   } catch (error) {
-    return reply.code(400).send(`${describeError(error)}\n`);
+    return [400, describeError(error)];
   }
+}
+
+function accept(app: App, form: URLSearchParams, reply: FastifyReply): FastifyReply {
+  const change = readForm(app, form);
+  if (typeof change !== 'function') return reply.code(change[0]).send(`${change[1]}\n`);
   if (disk.hang) return reply.code(503).send('The state folder does not answer. Try again later.\n');
-  const { check, items, state, thing } = finding;
-  appendAcceptances(app.config.expectations.state_file ?? '', [{ check, thing, state, items, unread: [], untilMs }]);
-  app.log.info({ check, thing, until }, 'fault accepted on the page');
+  change(app.config.expectations.state_file ?? '');
   app.update();
   return reply.redirect('./', 303);
 }
 
 /**
- * `POST /accept`, for the button beside a fault. A browser sends the login with the requests of any web site, and old
+ * `POST /accept`, for the buttons of the pages. A browser sends the login with the requests of any web site, and old
  * ones do not name that site. So the form must also contain a token, which other sites cannot read.
  * @returns a function that returns the token while accepting is allowed
  */

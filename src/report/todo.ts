@@ -5,9 +5,10 @@ import { groupBy } from '../engine/list-at.ts';
 import { DAY_MS } from '../engine/units.ts';
 import { thingOf } from '../model/things.ts';
 import { listRebootNeeds } from '../model/upkeep.ts';
-import { formatDay } from '../verdict/acceptances/acceptance.ts';
+import { formatEnd } from '../verdict/acceptances/until.ts';
+import { adviceOf, needsAction } from '../verdict/advice.ts';
 import { faultKey } from '../verdict/clauses.ts';
-import { actionOf, describeIncident } from '../verdict/description.ts';
+import { describeIncident } from '../verdict/description.ts';
 import type { Incident } from '../verdict/incidents.ts';
 import type { LatestResult } from '../verdict/records.ts';
 import type { Look } from '../verdict/states/looks.ts';
@@ -53,11 +54,9 @@ export function listTasks(result: LatestResult, { certificates, outlooks }: Upke
   }));
 }
 
-/** One task for each cause, or for the same fault of several things. A maintenance is being done already. */
+/** One task for each cause, or for the same fault of several things. */
 function ofIncidents({ input, verdict }: LatestResult, certificates: readonly Expiry[]): readonly Task[] {
-  const faults = verdict.groups.filter(
-    ({ cause, isMaintenance }) => !isMaintenance && !cause.isPending && !cause.isUnconfirmed,
-  );
+  const faults = verdict.groups.filter(needsAction);
   return faults.map((incident) => {
     const { causes, hint, state, what, worstEffect } = incident;
     const own = certificates.filter(({ thing }) => causes.some((cause) => cause.thing === thing));
@@ -73,7 +72,7 @@ function ofIncidents({ input, verdict }: LatestResult, certificates: readonly Ex
 
 function actionFor(findings: Incident['causes']): Pick<Task, 'text' | 'check' | 'about'> {
   const [first] = findings;
-  return { text: actionOf(findings), check: first.check, about: first };
+  return { text: adviceOf(findings).action, check: first.check, about: first };
 }
 
 /** Accepted faults and notes. */
@@ -97,7 +96,7 @@ function ofQuietFindings({ findings }: LatestResult): readonly Task[] {
           when: 'by',
           dueMs,
           look: 'accepted',
-          detail: `${what} · accepted until ${formatDay(dueMs)}`,
+          detail: `${what} · accepted until ${formatEnd({ untilMs: dueMs, endsWithFault: causes[0].isAcceptedUntilEnd })}`,
         };
   });
 }

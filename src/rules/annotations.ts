@@ -6,14 +6,21 @@ import { ofOutage, outage } from '../checks/watching/outage.ts';
 import { panelId } from './panel-id.ts';
 
 /** Addresses that complete the links. Without them, annotations have only paths, and Alertmanager adds the host. */
-export interface Links {
+interface Links {
   readonly runbooks?: string | undefined;
   readonly dashboards?: string | undefined;
 }
 
+export interface AnnotationSettings extends Links {
+  /** Address of the pages. Without it, alerts have no link to their cards. */
+  readonly pages?: string | undefined;
+  /** `lxc` or `incus`. Without it, commands name both. */
+  readonly client?: string | undefined;
+}
+
 export function renderAnnotations(
   fault: FaultDefinition,
-  { dashboards, runbooks = '' }: Links,
+  { client = '$&', dashboards, pages, runbooks = '' }: AnnotationSettings,
   context: RenderContext,
 ): Readonly<Record<string, string>> {
   const { alert } = fault;
@@ -21,9 +28,11 @@ export function renderAnnotations(
   const runbook = isOutage ? ofOutage('{{ .Labels.check }}{{ else }}Outage').render(context) : fault.name;
   const [uid, title, id] = alert.dashboard;
   const panel = title === undefined ? undefined : String(id ?? panelId(title));
+  const description = renderText(fault, 'description', context).replaceAll(/lxc\s\(or\sincus\)/g, client);
   return {
     summary: renderText(fault, 'summary', context),
-    description: renderDiagnosis(fault, context) + renderText(fault, 'description', context),
+    description: renderDiagnosis(fault, context) + description,
+    ...(pages && (isOutage || hasFindings(fault)) && { card_url: renderCardUrl(fault, pages) }),
     runbook_url: `${withoutTrailingSlash(runbooks)}/runbooks/${runbook}.md`,
     dashboard_url: dashboards
       ? `${withoutTrailingSlash(dashboards)}/d/${uid}?${dashboardQuery(panel, context.clusterLabel)}`
@@ -32,6 +41,12 @@ export function renderAnnotations(
     ...(alert.hasVerdict !== false && !isOutage && { verdict: verdict.render(context) }),
     ...(alert.hasVerdict !== false && renderTimes(fault, context)),
   };
+}
+
+function renderCardUrl(fault: FaultDefinition, pages: string): string {
+  const labels = fault === outage ? ['outage'] : (identityOf(fault) ?? []);
+  const query = labels.map((name) => `${name}={{ $labels.${name} | urlquery }}`).join('&');
+  return `${withoutTrailingSlash(pages)}/faults/${fault.name}${query && '?'}${query}`;
 }
 
 /** The name of a finding has its project. Like `projectSuffix`, the texts omit the project `default`. */

@@ -7,13 +7,13 @@ import { heldAcceptances } from '../checks/recordings.ts';
 import type { Limits } from '../checks/template.ts';
 import { type Recording, type RenderContext, render } from '../checks/template.ts';
 import { explainedAlerts } from '../checks/watching/outage.ts';
-import { type Links, renderAnnotations } from './annotations.ts';
+import { type AnnotationSettings, renderAnnotations } from './annotations.ts';
 import { alertFiles, type RecordingFile } from './files.ts';
 import { selectFindings } from './finding-rules.ts';
 import { dashboardRecordings } from './recording.ts';
 import { type CommentedGroup, type CommentedRule, groupsOf, type Rule, type RuleFile } from './rule.ts';
 
-export interface RuleSettings extends Links {
+export interface RuleSettings extends AnnotationSettings {
   readonly limits?: Limits;
   readonly clusterLabel?: string | undefined;
   /** Takes names of sources, or of anything else. False only if they include sources, and none is configured. */

@@ -1,5 +1,6 @@
 import type { View } from './context.ts';
 import { disks } from './pages/disks.tsx';
+import { fault } from './pages/fault.tsx';
 import { history } from './pages/history.tsx';
 import { instance, instances } from './pages/instances.tsx';
 import { monitoring } from './pages/monitoring.tsx';
@@ -15,6 +16,7 @@ import { week } from './pages/week.tsx';
 
 export const views = {
   '/': (page) => (page.query.has('part') || page.query.has('without') ? rack : overview)(page),
+  '/faults/:alert': fault,
   '/rack': rack,
   '/probes': probes,
   '/servers': servers,

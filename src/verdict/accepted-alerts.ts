@@ -1,13 +1,14 @@
 import { type AlertSeries, seriesOfFindings } from '../checks/alert-series.ts';
 import type { CheckInput } from '../checks/check.ts';
 import type { DatedFinding } from '../checks/finding.ts';
+import { mutedUntilOf } from '../checks/finding.ts';
 
 export type AcceptedSeries = Pick<AlertSeries, 'alert' | 'labels'>;
 
 /** An alert can outlast its finding: a silent target keeps its samples for minutes, and counts cover up to an hour. */
 const HOLD_MS = 3_600_000;
 
-/** Tracks the series of alerts that must not fire, because all findings that they report are accepted, or the alert is switched off. */
+/** Tracks the series of alerts that must not fire, because all findings that they report are accepted or planned, or the alert is switched off. */
 export class AcceptedAlerts {
   readonly #series = new Map<string, AcceptedSeries & { readonly untilMs: number; heldUntilMs: number }>();
 
@@ -21,12 +22,12 @@ export class AcceptedAlerts {
 
   update(findings: readonly DatedFinding[], input: CheckInput): void {
     const { limits, nowMs } = input;
-    const isActive = ({ acceptedUntilMs, check, isSwitchedOff }: DatedFinding) =>
-      acceptedUntilMs === undefined && !isSwitchedOff && !limits.isOff(check);
+    const isActive = (finding: DatedFinding) =>
+      mutedUntilOf(finding) === undefined && !finding.isSwitchedOff && !limits.isOff(finding.check);
     if (this.#series.size === 0 && findings.every(isActive)) return;
     for (const [key, { alert, findings: reported, labels }] of seriesOfFindings(findings, input)) {
       const untilMs = (limits.isOff(alert) ? [] : reported.filter((one) => !one.isSwitchedOff)).reduce(
-        (until, { acceptedUntilMs = 0 }) => Math.min(until, acceptedUntilMs),
+        (until, finding) => Math.min(until, mutedUntilOf(finding) ?? 0),
         Number.POSITIVE_INFINITY,
       );
       this.#series.set(key, { alert, labels, untilMs, heldUntilMs: nowMs + HOLD_MS });

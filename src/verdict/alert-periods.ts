@@ -2,6 +2,7 @@ import { type AlertSeries, hasFindings, listAlertSeries, preferOwn } from '../ch
 import type { CheckInput } from '../checks/check.ts';
 import type { FaultDefinition, RuleFileName } from '../checks/definition.ts';
 import type { DatedFinding } from '../checks/finding.ts';
+import { mutedUntilOf } from '../checks/finding.ts';
 import { faults } from '../checks/index.ts';
 
 /** When the fault of one series of an alert began and ended, as on the pages. */
@@ -36,7 +37,7 @@ export class AlertPeriods {
       else if (Math.abs(nowMs - period.toMs) < HOLD_MS) periods.set(key, period);
     }
     // Unconfirmed findings count, because their alert can already fire.
-    const current = findings.filter(({ acceptedUntilMs, isPending }) => !isPending && acceptedUntilMs === undefined);
+    const current = findings.filter((one) => !one.isPending && mutedUntilOf(one) === undefined);
     for (const series of listAlertSeries(current, input)) {
       const { alert, labels } = series;
       const fault = definitions.get(alert);

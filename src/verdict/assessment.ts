@@ -39,6 +39,8 @@ import type { KnownThings } from './expectations/expectations.ts';
 import { learnLasting, withLasting } from './expectations/lasting-store.ts';
 import type { Observation } from './expectations/learner.ts';
 import { memoryIn } from './expectations/reader-memory.ts';
+import { unplanned } from './planned-work/apply.ts';
+import { listScopes } from './planned-work/work.ts';
 import { type Preflight, preparePreflight } from './preflight/preflight.ts';
 import { RebootAnswers } from './reboot-answers.ts';
 import { type Evaluation, Records } from './records.ts';
@@ -161,11 +163,7 @@ export class Assessment {
     this.#continuity = past;
     this.alerts.update({ input, verdict }, past.outages);
     if (this.#stores.isWriter) {
-      this.#stores.seenFaults.update(
-        state_file,
-        { ...input, findings: findingsOf(verdict) },
-        Object.keys(this.#settings.digests),
-      );
+      this.#stores.plannedWork.compact(state_file, nowMs);
       const stored = past.toStored();
       if (stored) this.#stores.verdictFile.update(state_file, stored);
     }
@@ -175,7 +173,15 @@ export class Assessment {
       this.#writesStateFile ? state_file : undefined,
       previousFindings,
     );
+    if (this.#stores.isWriter) this.#listForCommands({ input, verdict });
     return { input, verdict };
+  }
+
+  #listForCommands({ input, verdict }: Evaluation): void {
+    const { digests, expectations } = this.#settings;
+    const findings = findingsOf(verdict).map(unplanned);
+    const scopes = listScopes(input.facts, this.records.lastKnown);
+    this.#stores.seenFaults.update(expectations.state_file, { ...input, findings, scopes }, Object.keys(digests));
   }
 
   /** Computes the verdict, and the lines that it adds to the acceptances. */
@@ -186,6 +192,7 @@ export class Assessment {
     const { state_file } = this.#settings.expectations;
     const { findings: previousFindings, sightings, unread, verdict: previous } = past;
     const acceptances = this.#stores.acceptances.read(state_file);
+    const work = this.#stores.plannedWork.read(state_file, nowMs);
     const evidence = new EvidenceOfReads({
       views,
       undiscovered,
@@ -196,12 +203,12 @@ export class Assessment {
       past: { atMs: previous?.atMs ?? nowMs, findings: previousFindings, sightings, unread },
       findWith: (other) => findFaults({ ...this.#withOtherFacts(stored, other), previousFindings }),
     });
-    const draft = computeVerdict(input, previous, acceptances, evidence);
+    const draft = computeVerdict(input, previous, acceptances, evidence, work);
     const added = settle(acceptances, { findings: allFindingsOf(draft), previousFindings, targets, nowMs });
     const verdict =
       added.entries.length === 0
         ? draft
-        : computeVerdict(input, previous, this.#stores.acceptances.read(state_file, added), evidence);
+        : computeVerdict(input, previous, this.#stores.acceptances.read(state_file, added), evidence, work);
     return { added, verdict, sightings: evidence.sightingsOf(allFindingsOf(verdict)) };
   }
 

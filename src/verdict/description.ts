@@ -40,14 +40,6 @@ export interface Description {
 export const stableTextOf = (finding: DatedFinding): string =>
   (lacksCollector(finding) ? undefined : fillIn('stableText', [finding])) ?? finding.text;
 
-/** What the owner has to do: `Start web/www`. */
-export function actionOf(causes: Story['causes']): string {
-  const [first] = causes;
-  // The action of a check would repair a fault that it has not seen.
-  const isUnread = first.state === 'unknown' && !['target', 'server'].includes(first.subject.kind);
-  return (isUnread ? undefined : fillIn('action', causes)) ?? 'Find out with rackwatch doctor why data are missing';
-}
-
 export function describeIncident(story: Story): Description {
   const { causes, effects } = story;
   const [cause] = causes;
@@ -105,7 +97,9 @@ function describeEffects(story: Story): Pick<Description, 'otherOutages' | 'wors
 /** The service of an instance does not name it again. */
 function withoutCause(effect: Finding, { causes }: Story): Finding {
   const { name, text, title } = effect;
-  if (causes.length > 1 || title !== `${name} of ${titleOf(causes[0]).split(' of ').at(-1)}`) return effect;
+  const instance = titleOf(causes[0]).split(' of ').at(-1);
+  const repeatsCause = title === `${name} of ${instance}` || title === `${instance} at ${name}`;
+  if (causes.length > 1 || !title || !repeatsCause) return effect;
   return { ...effect, title: name, text: text.replace(title, () => name) };
 }
 
@@ -142,6 +136,16 @@ function describeAffected({ causes, effects, losses }: Story): string {
     .join('; ');
 }
 
+/** The parts of `affected` with a name that the text lacks. */
+export function affectedBeyond(text: string, affected: string): string {
+  const wordsOf = (phrase: string) => phrase.split(/[ ,;()]+/);
+  const known = new Set(wordsOf(`${text} clients of the service at and`));
+  return affected
+    .split('; ')
+    .filter((names) => wordsOf(names).some((word) => word !== '' && !known.has(word)))
+    .join('; ');
+}
+
 function instancesInTitle({
   affects = [],
   name: ownName,
@@ -150,7 +154,7 @@ function instancesInTitle({
 }: DatedFinding): readonly string[] {
   if (kind === 'instance' || kind === 'nic') return [`${keys[0]}/${keys[1]}`];
   if (kind !== 'probe' || !title) return [];
-  const words = withoutDefaultProject(title.slice(ownName.length)).split(/,? /);
+  const words = withoutDefaultProject(title.replace(ownName, '')).split(/,? /);
   return affects.map(({ name }) => name).filter((name) => words.includes(withoutDefaultProject(name)));
 }
 

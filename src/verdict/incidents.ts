@@ -108,7 +108,7 @@ const MAX_SIMILAR = 2;
 
 /** What a reader sees: the same fault of several things takes one clause, card, row or task. */
 export function groupIncidents(incidents: readonly Incident[]): readonly Incident[] {
-  const byFault = groupBy(incidents, ({ cause, state }) => `${state} ${faultKey(cause)}`);
+  const byFault = groupBy(incidents, ({ cause, state }) => `${state} ${cause.work?.thing} ${faultKey(cause)}`);
   const groups = [...byFault.values()].flatMap((similar) => {
     if (similar.length > MAX_SIMILAR) return mergeIncidents(similar);
     return [...groupBy(similar, ({ cause }) => cause.brief ?? cause.plural ?? cause.text).values()].map(mergeIncidents);

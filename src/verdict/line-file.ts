@@ -3,6 +3,7 @@ import type { z } from 'zod';
 import { disk, isNotFound } from '../archive/disk.ts';
 import { cleanTexts } from '../engine/clean-text.ts';
 import { assertWasRead, readStored, readWithSize } from './stored-file.ts';
+import { unreadableName } from './versioned-file.ts';
 
 // Files of JSON lines, to which commands append while `serve` reads and compacts them. They need no lock.
 
@@ -63,4 +64,22 @@ export function appendLines(file: string, entries: readonly object[], stateFile:
 export function compactLines(file: string, select: (text: string) => readonly object[]): void {
   const { size, text } = readWithSize(file);
   disk.call('replaceStart', file, size, toText(select(text)));
+}
+
+const MAX_OBSOLETE_LINES = 200;
+
+/** Compacts the file if many of its lines have expired or were replaced. Keeps a copy if it has invalid ones. */
+export function compactExpired<T extends { readonly untilMs: number }>(
+  file: string,
+  lines: readonly T[],
+  { latest, schema }: { schema: z.ZodType<T>; latest: (all: readonly T[]) => ReadonlyMap<string, T> },
+  nowMs: number,
+): void {
+  const select = (all: readonly T[]) => [...latest(all).values()].filter(({ untilMs }) => nowMs < untilMs);
+  if (lines.length <= MAX_OBSOLETE_LINES || lines.length - select(lines).length <= MAX_OBSOLETE_LINES) return;
+  compactLines(file, (text) => {
+    const valid = parseLines(schema, text);
+    if (valid.length < splitLines(text).length) disk.call('replace', unreadableName(file), text);
+    return select(valid);
+  });
 }

@@ -3,10 +3,13 @@ import { type DatedFinding, type FindingId, findingKey, isCritical, isWorse } fr
 import { findEarlierFaults } from '../checks/members/earlier-faults.ts';
 import type { Limits } from '../checks/template.ts';
 import { type AcceptanceList, covers } from './acceptances/acceptance.ts';
+import type { Reach } from './planned-work/reach.ts';
 
 interface Past {
   readonly nowMs: number;
   readonly previousFindings: readonly DatedFinding[];
+  /** Set while work is announced. */
+  readonly reach?: Reach | undefined;
 }
 
 /** A fault that is switched off still links its cause to its effects, but is no root cause itself. */
@@ -27,7 +30,7 @@ export function relateFindings(
 }
 
 /** An unreachable target is `unknown` for its parts, and `degraded` for rackwatch itself. That is the same fault. */
-const isWorseThanCause = (effect: DatedFinding, cause: DatedFinding): boolean =>
+export const isWorseThanCause = (effect: DatedFinding, cause: DatedFinding): boolean =>
   (isWorse(effect.state, cause.state) && !(effect.part === 'watching' && cause.state === 'unknown')) ||
   (effect.state === cause.state && isCritical(effect) && !isCritical(cause));
 
@@ -37,27 +40,30 @@ function addCausesAndAcceptances(
   acceptances: AcceptanceList,
   past: Past,
 ): readonly DatedFinding[] {
-  const { nowMs } = past;
+  const { nowMs, reach } = past;
   const predatesMaintenance = findEarlierFaults(past);
-  const until = (finding: DatedFinding, check: string | undefined) => {
+  const find = (finding: DatedFinding, check: string | undefined) => {
     const acceptance = check === undefined ? undefined : acceptances.get(findingKey({ check, thing: finding.thing }));
-    return acceptance && covers(acceptance, finding, nowMs) ? acceptance.untilMs : undefined;
+    return acceptance && covers(acceptance, finding, nowMs) ? acceptance : undefined;
   };
-  const ownUntil = (finding: DatedFinding) => until(finding, finding.check) ?? until(finding, finding.supersededBy);
-  const acceptedUntil = (finding: DatedFinding, cause: DatedFinding | undefined) =>
-    ownUntil(finding) ?? (cause && !isWorseThanCause(finding, cause) ? ownUntil(cause) : undefined);
+  const findOwn = (finding: DatedFinding) => find(finding, finding.check) ?? find(finding, finding.supersededBy);
+  const acceptanceOf = (finding: DatedFinding, cause: DatedFinding | undefined) =>
+    findOwn(finding) ?? (cause && !isWorseThanCause(finding, cause) ? findOwn(cause) : undefined);
   let causes = findCauses(findings, { predatesMaintenance });
-  const accepted = new Set(findings.filter((finding) => acceptedUntil(finding, causes.get(finding))));
-  if (accepted.size > 0)
-    causes = findCauses(findings, { predatesMaintenance, isAccepted: (finding) => accepted.has(finding) });
+  const isMuted = (finding: DatedFinding) =>
+    acceptanceOf(finding, causes.get(finding)) ?? reach?.ofFinding(causes.get(finding) ?? finding);
+  const muted = new Set(findings.filter(isMuted));
+  if (muted.size > 0)
+    causes = findCauses(findings, { predatesMaintenance, isAccepted: (finding) => muted.has(finding) });
   return findings.map((finding) => {
     const cause = causes.get(finding);
-    const acceptedUntilMs = acceptedUntil(finding, cause);
+    const acceptance = acceptanceOf(finding, cause);
     return {
       ...finding,
       ...(cause && { cause: { check: cause.check, thing: cause.thing } }),
       ...((cause ?? finding).planned && finding.state !== 'broken' && { isMaintenance: true }),
-      ...(acceptedUntilMs !== undefined && { acceptedUntilMs }),
+      ...(acceptance && { acceptedUntilMs: acceptance.untilMs }),
+      ...(acceptance?.endsWithFault && { isAcceptedUntilEnd: true }),
     };
   });
 }

@@ -6,6 +6,7 @@ import { AcceptanceStore } from './acceptances/store.ts';
 import { EventList } from './events/event-list.ts';
 import { Expectations, type ExpectationsOptions } from './expectations/expectations.ts';
 import { LastVerdict } from './last-verdict.ts';
+import { PlannedWorkStore } from './planned-work/file.ts';
 import type { Records } from './records.ts';
 import { StateLock } from './state-lock.ts';
 import { FileFailures, unreadFiles } from './stored-file.ts';
@@ -17,6 +18,7 @@ export interface Stores {
   readonly isWriter: boolean;
   readonly expectations: Expectations;
   readonly acceptances: AcceptanceStore;
+  readonly plannedWork: PlannedWorkStore;
   readonly seenFaults: SeenFaults;
   readonly verdictFile: LastVerdict;
   readonly events: EventList;
@@ -104,9 +106,9 @@ export class StateFolder {
   }
 
   get #failures(): readonly Pick<FileFailures, 'messages' | 'retry'>[] {
-    const { acceptances, events, expectations, seenFaults, verdictFile } = this.stores;
+    const { acceptances, events, expectations, plannedWork, seenFaults, verdictFile } = this.stores;
     const all = [this.weeklyReport, expectations, this.#records, verdictFile, seenFaults, events, acceptances];
-    return [...all.map(({ failures }) => failures), this.#lockFailures];
+    return [...all.map(({ failures }) => failures), plannedWork.failures, this.#lockFailures];
   }
 
   #open(): Stores {
@@ -119,10 +121,13 @@ export class StateFolder {
     const events = new EventList(this.#log, isWriter);
     events.storeBeside(this.#config.state_file);
     const acceptances = new AcceptanceStore(this.#log, isWriter);
+    const plannedWork = new PlannedWorkStore(this.#log);
     // Before the first write, which may hang.
     acceptances.read(this.#config.state_file);
+    plannedWork.read(this.#config.state_file, Date.now());
     return {
       isWriter,
+      plannedWork,
       events,
       acceptances,
       expectations: new Expectations({ ...this.#options, config: this.#config, writesStateFile: isWriter }),

@@ -34,6 +34,8 @@ const findingFields = {
   value: optional(z.union([z.array(z.number()), z.number()])),
   items: texts,
   acceptedUntilMs: number,
+  isAcceptedUntilEnd: flag,
+  work: optional(z.object({ thing: z.string(), untilMs: time, state: z.enum(findingStates), isMaintenance: flag })),
 
   name: z.string(),
   text: z.string(),
@@ -42,6 +44,8 @@ const findingFields = {
   brief: text,
   hint: text,
   alertHint: text,
+  action: text,
+  command: text,
   details: texts,
 
   cause: findingId,

@@ -22,6 +22,9 @@ import { describeIncidents, describeUnreadLayers, stateWord } from './describe.t
 import { describeLostInstances } from './description.ts';
 import { groupIncidents, type Incident, listIncidents } from './incidents.ts';
 import { listAllNotVerified, type NotVerifiedItem } from './not-verified.ts';
+import { applyPlannedWork, type Judged, unplanned } from './planned-work/apply.ts';
+import { Reach } from './planned-work/reach.ts';
+import type { PlannedWork } from './planned-work/work.ts';
 import { relateFindings } from './relate-findings.ts';
 import { addStartTimes, withFirstSigns } from './start-times.ts';
 import { type Availability, conditionsOfInstances, isLostInstance, listAvailability } from './states/availability.ts';
@@ -65,6 +68,7 @@ export interface Verdict {
   readonly parts: readonly PartVerdict[];
   /** The findings of the faults that `limits` or their instances switch off. They are in no part, and only preflight shows them. */
   readonly switchedOff?: readonly DatedFinding[] | undefined;
+  readonly plannedWork?: readonly PlannedWork[];
   /** The parts that no configured source covers. */
   readonly unwatched: readonly ClusterPart[];
 }
@@ -79,8 +83,11 @@ export interface PreviousVerdict extends Pick<Verdict, 'state' | 'sinceMs' | 'at
 export const findingsOf = ({ parts }: Pick<Verdict, 'parts'>): readonly DatedFinding[] =>
   parts.flatMap(({ findings }) => findings);
 
+/** As the checks have found them: with those that are switched off, and without the effect of planned work. */
 export const allFindingsOf = (verdict: Pick<Verdict, 'parts' | 'switchedOff'>): readonly DatedFinding[] =>
-  findingsOf(verdict).concat(verdict.switchedOff ?? []);
+  findingsOf(verdict)
+    .map(unplanned)
+    .concat(verdict.switchedOff ?? []);
 
 /** @param fixed the starts that stay as they are */
 export function shiftVerdict(verdict: PreviousVerdict, stepMs: number, fixed?: ReadonlySet<number>): PreviousVerdict {
@@ -104,6 +111,7 @@ export function computeVerdict(
   previous?: PreviousVerdict,
   acceptances: AcceptanceList = new Map(),
   evidence?: Evidence,
+  plannedWork: readonly PlannedWork[] = [],
 ): Verdict {
   const { nowMs, targets } = input;
   const previousFindings = previous ? allFindingsOf(previous) : [];
@@ -112,10 +120,14 @@ export function computeVerdict(
     previous,
     nowMs,
   );
-  const related = relateFindings(faults, acceptances, { nowMs, previousFindings }, input.limits);
-  const findings = withFirstSigns(related.findings, previousFindings);
-  const states = new States(input, findings);
-  const availability = listAvailability({ input, findings, states }, previous?.availability ?? []);
+  const reach = plannedWork.length > 0 ? new Reach(plannedWork, input) : undefined;
+  const related = relateFindings(faults, acceptances, { nowMs, previousFindings, reach }, input.limits);
+  const { availability, findings, states } = judgeThings(
+    withFirstSigns(related.findings, previousFindings),
+    input,
+    { findings: previousFindings, availability: previous?.availability ?? [] },
+    reach,
+  );
   const incidents = listIncidents(findings, availability);
   const groups = groupIncidents(incidents);
   const monitoredParts = new Set<ClusterPart>([
@@ -143,10 +155,20 @@ export function computeVerdict(
     layers: input.layers,
     verified: listVerified(input.facts, input.hasSeen, conditionsOfInstances(availability)),
     notVerified,
+    plannedWork,
     switchedOff: related.switchedOff,
     parts,
     unwatched: clusterParts.filter((part) => !monitoredParts.has(part)),
   };
+}
+
+/** Planned work comes last, because it only covers faults through which nothing else is lost. */
+function judgeThings(findings: readonly DatedFinding[], input: CheckInput, previous: Judged, reach: Reach | undefined) {
+  const states = new States(input, findings);
+  const availability = listAvailability({ input, findings, states }, previous.availability);
+  if (!reach) return { findings, availability, states };
+  const planned = applyPlannedWork(reach, { findings, availability }, previous.findings);
+  return { ...planned, states: new States(input, planned.findings) };
 }
 
 /** The start of the oldest incident that gives the cluster its state. */

@@ -40,6 +40,7 @@ const instanceDown = defineFault({
   name: 'InstanceDown',
   allowsExceptions: true,
   action: 'Start NAME',
+  command: 'lxc start NAME',
   inputs: ['all-instances'],
   settles: [afterAChange, whileItMayRestart],
   metrics: ['lxd_instance_state'],
@@ -72,6 +73,7 @@ const instanceDisplaced = defineFault({
   allowsExceptions: true,
   applies: withSeveralServers,
   action: 'Move NAME back',
+  command: 'lxc move NAME --target ORIGIN',
   metrics: ['lxd_instance_state'],
   check: {
     part: 'instances',
@@ -137,6 +139,7 @@ const instanceEndedByItself = defineFault({
   name: 'InstanceEndedByItself',
   allowsExceptions: true,
   action: 'Read the log, and start NAME',
+  command: 'lxc start NAME',
   collectors: ['events'],
   settles: [whileItMayRestart],
   check: {

@@ -94,6 +94,7 @@ function describeReason(instance: InstanceFacts, isKnown: boolean): Partial<Faul
   const name = instanceName(instance);
   if (hangingStart)
     return {
+      action: 'Wait for the operation, or cancel it',
       hint: `The operation "${hangingStart.description}" has not ended`,
       possibleCauses: [thingId('operation', hangingStart.member, hangingStart.description)],
     };
@@ -108,6 +109,7 @@ function describeReason(instance: InstanceFacts, isKnown: boolean): Partial<Faul
     text: `${name} is in the state Error`,
     plural: 'instances are in the state Error',
     hint: 'Its processes may still run',
+    action: 'Read the log of the instance, and restart it with --force',
   };
 }
 

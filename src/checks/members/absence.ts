@@ -123,6 +123,7 @@ const memberHealedAway = defineFault({
   isRequiredBecause: 'it mutes other alerts',
   applies: withSeveralServers,
   action: 'Repair and restore NAME',
+  command: 'lxc cluster restore MEMBER',
   check: {
     part: 'members',
     find: findMemberFaults,

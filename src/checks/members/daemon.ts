@@ -25,6 +25,7 @@ const MAX_MESSAGES = 5;
 const serverWarningActive = defineFault({
   name: 'ServerWarningActive',
   action: 'Resolve or acknowledge the warning',
+  command: 'lxc warning list',
   stableText: 'the server reports a warning',
   metrics: ['lxd_warnings'],
   check: {

@@ -6,7 +6,7 @@ import { thingId, thingOf } from '../../model/things.ts';
 import { withSeveralServers } from '../applies.ts';
 import type { CheckInput } from '../check.ts';
 import { defineFault, type FaultDefinition, findingsOfChecks, type SelectFindings } from '../definition.ts';
-import { enumerate, type Fault, type Finding } from '../finding.ts';
+import { enumerate, type Fault, type Finding, mutedUntilOf } from '../finding.ts';
 import { ratioLimit } from '../limit.ts';
 import { held, mergedAlerts } from '../recordings.ts';
 import { perServerComponents } from '../redundancy/missing-units.ts';
@@ -46,11 +46,11 @@ const evacuatedMemberUnreachable = defineFault({
 const hasFailed = (finding: Finding): boolean =>
   isOffline(finding) || ['MemberHealedAway', 'HealedMemberStillPowered'].includes(finding.check);
 
-/** No acceptance ends this alert, and that of a failure begins it. */
+/** Neither an acceptance nor planned work ends this alert. If they cover a failure, it begins. */
 const expectedAbsences: SelectFindings = (findings) =>
   findings
-    .filter((one) => one.subject.kind === 'server' && (one.planned || (hasFailed(one) && one.acceptedUntilMs)))
-    .map(({ acceptedUntilMs: _, ...finding }) => finding);
+    .filter((one) => one.subject.kind === 'server' && (one.planned || (hasFailed(one) && mutedUntilOf(one))))
+    .map(({ acceptedUntilMs, work, ...finding }) => finding);
 
 const FAILURES = 'alertname=~"MemberOffline|MemberHealedAway"';
 

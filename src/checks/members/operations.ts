@@ -21,6 +21,7 @@ const interactiveOperations = oneOf('Executing command', 'Showing console');
 const operationHangs = defineFault({
   name: 'OperationHangs',
   action: 'Check or cancel the operation',
+  command: 'lxc operation list',
   stableText: 'the operation "NAME" hangs',
   limit: maxOperationHours,
   metrics: ['lxd_operations_oldest_start_timestamp_seconds'],

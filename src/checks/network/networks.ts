@@ -22,6 +22,7 @@ import { delay, template } from '../template.ts';
 const networkUnavailable = defineFault({
   name: 'NetworkUnavailable',
   action: 'Repair the network(s) NAME',
+  command: 'lxc network show NETWORK',
   settles: [afterAChange],
   metrics: ['lxd_network_up', 'lxd_network_member_up'],
   check: {
@@ -126,6 +127,7 @@ function findNearlyExhaustedPools({ facts, limits }: CheckInput): readonly Fault
 const networkPeerDown = defineFault({
   name: 'NetworkPeerDown',
   action: 'Connect or delete the peer(s) NAME',
+  command: 'lxc network peer list NETWORK',
   metrics: ['lxd_network_peer_state'],
   check: {
     part: 'network',

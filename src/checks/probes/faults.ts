@@ -186,8 +186,12 @@ function describeOutages(probes: readonly PlacedProbe[], context: CheckContext):
   const isOfSize = probes.every(({ onlyLargeFail }) => onlyLargeFail);
   const problem = isOfSize ? 'answer small requests, but no large ones' : 'fail their probes';
   const isInText = probes.length === 1 && probes.every((probe) => addsToTitle(place, probe));
+  // The services of different instances do not fail together by themselves.
+  const isOfNetwork =
+    new Set(probes.map(({ instances }) => instances[0])).size > 1 && probes.every((probe) => addsToTitle(place, probe));
   return probes.map((probe) => ({
     check: 'ProbeFailing',
+    action: isOfNetwork ? 'Check the links, firewalls and routes on their common path' : undefined,
     ...fieldsOf(probe),
     state: 'broken',
     text: `${probeTitle(probe)}${isInText ? ` ${place}` : ''} ${reasonOf(probe)}`,

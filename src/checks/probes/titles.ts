@@ -5,8 +5,11 @@ import { enumerate } from '../finding.ts';
 
 /** An address alone does not tell which service it is. The name of a site does, and its proxies would not. */
 export function probeTitle({ host, instances, name }: PlacedProbe): string {
-  const namesInstances = instances.length === 1 || (instances.length > 1 && canonicalAddress(host) !== undefined);
-  return namesInstances ? `${name} of ${enumerate(instances.map(instanceName), 2)}` : name;
+  const isAddress = canonicalAddress(host) !== undefined;
+  if (instances.length === 0 || (instances.length > 1 && !isAddress)) return name;
+  const names = enumerate(instances.map(instanceName), 2);
+  if (!isAddress || !name.includes(host)) return `${name} of ${names}`;
+  return `${instances.length > 1 ? 'the service of ' : ''}${names} at ${name}`;
 }
 
 /** By the name of a probe, which is all that the archive has. */

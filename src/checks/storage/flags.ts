@@ -60,6 +60,7 @@ const flagSet = held('rackwatch_ceph_flag_set');
 const cephPaused = defineFault({
   name: 'CephPaused',
   action: 'Unpause Ceph',
+  command: 'ceph osd unpause',
   metrics: ['rackwatch_ceph_flag_set'],
   check: {
     part: 'storage',
@@ -103,6 +104,7 @@ const findOtherFlags = ({ health }: Partial<CephFacts>, { facts, target }: Targe
 const cephFlagLeftSet = defineFault({
   name: 'CephFlagLeftSet',
   action: 'Unset the Ceph flag(s) NAME',
+  command: 'ceph osd unset FLAG',
   metrics: ['rackwatch_ceph_flag_set'],
   check: {
     part: 'storage',

@@ -1,11 +1,12 @@
 import { checkNames, faults as definitions } from '../../checks/index.ts';
 import { suggest } from '../../config/messages.ts';
+import { shellWord } from '../../engine/shell-word.ts';
 import { sources } from '../../sources/index.ts';
-import { type Acceptance, parseUntil } from '../../verdict/acceptances/acceptance.ts';
-import { shellWord } from '../../verdict/acceptances/command.ts';
+import { type Acceptance, revoked } from '../../verdict/acceptances/acceptance.ts';
 import { appendAcceptances } from '../../verdict/acceptances/files.ts';
 import type { SeenFault } from '../../verdict/acceptances/seen-faults.ts';
 import { equalsIgnoringCase, type FaultQuery, findByQuery } from '../../verdict/acceptances/select.ts';
+import { formatEnd, parseEnd } from '../../verdict/acceptances/until.ts';
 import { formatId, listCommands, print, refuse } from './list.ts';
 import { type Installation, type RecentFaults, readNamedAcceptances, readRecentFaults } from './recent-faults.ts';
 
@@ -19,18 +20,19 @@ const formatQuery = ({ check, word }: FaultQuery): string =>
 /** Accepts the fault that the query names, after comparing it with those that the running processes have seen. */
 export async function acceptFault(installation: Installation, query: FaultQuery, until?: string): Promise<number> {
   if (until === undefined || (query.check === undefined && findCheck(query.word)))
-    throw new Error('accept needs CHECK, THING and --until DATE');
-  const untilMs = parseUntil(until, '--until');
+    throw new Error('accept needs CHECK, THING and --until END');
+  const end = parseEnd(until, '--until');
   const recent = await waitForFault(installation, query);
   const store = (acceptances: readonly Omit<Acceptance, 'untilMs'>[]) => {
-    const dated = acceptances.map((acceptance) => ({ ...acceptance, untilMs }));
+    const dated = acceptances.map((acceptance) => ({ ...acceptance, ...end }));
     for (const file of installation.stateFiles) appendAcceptances(file, dated);
-    return print(dated.map((acceptance) => `accepted until ${until}: ${formatId(acceptance)}`));
+    return print(dated.map((acceptance) => `accepted until ${formatEnd(end)}: ${formatId(acceptance)}`));
   };
   const { faults, isAmbiguous } = select(recent.seen, query);
   const offers = offersIfOver(recent, query);
   if (offers.length > 0)
     return refuse(`${formatQuery(query)} names no current fault; add a check:`, listSome(offers, installation, until));
+  if (end.endsWithFault) requireCurrent(faults, query);
   if (faults.length > 0 && !isAmbiguous)
     return store(faults.map(({ check, items, state, thing }) => ({ check, thing, state, items, unread: [] })));
   const candidates = isAmbiguous ? faults : recent.gap ? findByQuery(recent.known, query) : [];
@@ -45,6 +47,11 @@ export async function acceptFault(installation: Installation, query: FaultQuery,
 }
 
 const isCurrent = ({ endedMs }: SeenFault): boolean => endedMs === undefined;
+
+function requireCurrent(faults: readonly SeenFault[], query: FaultQuery): void {
+  if (faults.length > 0 && !faults.some(isCurrent))
+    throw new Error(`${formatQuery(query)} has already ended; to cover its return, name a duration, a time or a day`);
+}
 
 const mentions = ({ name, thing }: SeenFault, word: string): boolean =>
   `${name} ${thing}`.toLowerCase().includes(word.toLowerCase());
@@ -98,10 +105,11 @@ function requireCheck({ check, word }: FaultQuery, { known }: RecentFaults): str
 
 function refuseUnseen(query: FaultQuery, { seen }: RecentFaults, installation: Installation, until: string): number {
   const reason = `no fault ${formatQuery(query)} was seen within the last day`;
-  if (seen.length === 0) return refuse(`${reason}, nor any other`);
+  const hint = 'For work that has not begun, use --planned with the name of an instance or a server.';
+  if (seen.length === 0) return refuse(`${reason}, nor any other`, [hint]);
   const rank = ({ check }: SeenFault) => Number(!equalsIgnoringCase(check, query.check ?? ''));
   const sameCheckFirst = seen.toSorted((a, b) => rank(a) - rank(b));
-  return refuse(`${reason}; these were:`, listSome(sameCheckFirst, installation, until));
+  return refuse(`${reason}; these were:`, [...listSome(sameCheckFirst, installation, until), hint]);
 }
 
 const MAX_LISTED = 20;
@@ -118,7 +126,6 @@ export function revokeAcceptance(installation: Installation, query: FaultQuery):
   if (!match) return refuse(`${formatQuery(query)} is not accepted; accept without a name lists the acceptances`);
   const ids = matches.map((acceptance) => `  ${formatId(acceptance)}`);
   if (matches.length > 1) return refuse(`${formatQuery(query)} names several acceptances:`, ids);
-  const ended = { check: match.check, thing: match.thing, untilMs: 0 };
-  for (const file of installation.stateFiles) appendAcceptances(file, [ended]);
+  for (const file of installation.stateFiles) appendAcceptances(file, [revoked(match)]);
   return print([`no longer accepted: ${formatId(match)}`]);
 }

@@ -1,8 +1,10 @@
 import { type FindingId, findingKey } from '../../checks/finding.ts';
 import { plainText } from '../../engine/plain-text.ts';
-import { type Acceptance, covers, formatDay } from '../../verdict/acceptances/acceptance.ts';
-import { acceptCommand, shellWord, suggestedDay } from '../../verdict/acceptances/command.ts';
+import { shellWord } from '../../engine/shell-word.ts';
+import { type Acceptance, covers } from '../../verdict/acceptances/acceptance.ts';
+import { acceptCommand, suggestedDay } from '../../verdict/acceptances/command.ts';
 import type { SeenFault } from '../../verdict/acceptances/seen-faults.ts';
+import { formatEnd } from '../../verdict/acceptances/until.ts';
 import { type Installation, readNamedAcceptances } from './recent-faults.ts';
 
 export const formatId = ({ check, thing }: FindingId): string => `${shellWord(check)} ${shellWord(thing)}`;
@@ -34,7 +36,7 @@ export function listFaults(installation: Installation, known: readonly SeenFault
       installation.configFile,
       suggestedDay(nowMs),
     );
-  const accepted = acceptances.map((entry) => `  ${formatId(entry)}, until ${formatDay(entry.untilMs)}`);
+  const accepted = acceptances.map((entry) => `  ${formatId(entry)}, until ${formatEnd(entry)}`);
   return [
     ...section('current faults:', commands(true)),
     ...section('other faults of the last day:', commands(false)),
@@ -42,7 +44,7 @@ export function listFaults(installation: Installation, known: readonly SeenFault
   ];
 }
 
-const section = (title: string, lines: readonly string[]): readonly string[] =>
+export const section = (title: string, lines: readonly string[]): readonly string[] =>
   lines.length === 0 ? [] : [title, ...lines];
 
 export function print(lines: readonly string[]): number {

@@ -2,6 +2,7 @@ import { findingKey } from '../../checks/finding.ts';
 import { type Acceptance, isInForce } from '../../verdict/acceptances/acceptance.ts';
 import { readAcceptances } from '../../verdict/acceptances/files.ts';
 import { readSeenFaults, type SeenFault } from '../../verdict/acceptances/seen-faults.ts';
+import type { WorkScope } from '../../verdict/planned-work/work.ts';
 
 /** The processes of one configuration. */
 export interface Installation {
@@ -17,6 +18,8 @@ export interface RecentFaults {
   readonly seen: readonly SeenFault[];
   /** The same, followed by those that only stopped processes have seen. */
   readonly known: readonly SeenFault[];
+  /** The servers and instances of the last read. */
+  readonly scopes: readonly WorkScope[];
   /** Why a fault that is not in `seen` may exist anyway. Undefined if it does not. */
   readonly gap: string | undefined;
 }
@@ -26,11 +29,12 @@ export function readRecentFaults({ sources, stateFiles }: Installation): RecentF
   const running = files.filter((file) => file.process);
   const seen = unique(running.flatMap(({ faults }) => faults).toSorted(currentCausesFirst));
   const known = unique([...seen, ...files.flatMap(({ faults }) => faults)]);
-  if (running.length === 0) return { seen, known, gap: 'no running rackwatch uses this state file' };
+  const scopes = files.flatMap((file) => file.scopes ?? []);
+  if (running.length === 0) return { seen, known, scopes, gap: 'no running rackwatch uses this state file' };
   const unread = sources.filter((source) => !running.some(({ completeSources }) => completeSources.includes(source)));
   const gap =
     unread.length === 0 ? undefined : `the running rackwatch does not know all faults of ${unread.join(', ')}`;
-  return { seen, known, gap };
+  return { seen, known, scopes, gap };
 }
 
 const currentCausesFirst = (a: SeenFault, b: SeenFault): number =>

@@ -33,6 +33,7 @@ export interface AlertmanagerTarget {
   readonly minorVersion?: number | undefined;
   /** Whether `init` can send it a test message for each receiver. */
   readonly hasTestRoutes?: boolean;
+  readonly lacksWebInterface?: boolean;
 }
 
 function renderReceiver(channel: Channel, shipped: AlertmanagerConfig, site: Site, target: AlertmanagerTarget) {
@@ -91,20 +92,25 @@ export function renderAlertmanager(receivers: readonly Receiver[], site: Site, t
   const hasInlineSecrets = rendered.some(({ hasInlineSecret }) => hasInlineSecret);
   const files: readonly GeneratedFile[] = [
     { path: 'alertmanager.yml', text: toYamlFile(config), isSecret: hasInlineSecrets },
-    ...renderTemplates(site),
+    ...renderTemplates(site, target),
     ...rendered.flatMap(({ secretFiles }) => secretFiles),
   ];
   return { config, files, hasInlineSecrets };
 }
 
 /** Without Grafana, the link to the dashboard leads to the page of rackwatch. */
-function renderTemplates({ grafanaUrl, url }: Site): readonly GeneratedFile[] {
+function renderTemplates(
+  { grafanaUrl, url }: Site,
+  { lacksWebInterface }: AlertmanagerTarget,
+): readonly GeneratedFile[] {
   const define = (name: string, value: string) => `{{ define "rackwatch.${name}" }}${value}{{ end }}\n`;
   const addresses = [
     `{{/* ${generatedNotice} */}}\n`,
     define('grafana', grafanaUrl ?? url),
     define('runbooks', url),
     ...(grafanaUrl ? [] : [define('alert.dashboard', `${url}/`)]),
+    // An empty definition would not replace the shipped one.
+    ...(lacksWebInterface ? ['text', 'html'].map((format) => define(`mail.silence.${format}`, '{{ "" }}')) : []),
   ];
   const exampleAddresses = /^\{\{(\/\* Set these .*| define "rackwatch\.(grafana|runbooks)" .*)\}\}\n+/gm;
   return [

@@ -79,7 +79,7 @@ export function planDebian(config: Config, root: string, site = describeSite(con
     group: findGroup(root, 'prometheus'),
     isReplaceable: (path) => records.some((record) => record.includes(` /etc/${path} ${md5Of(join(folder, path))}`)),
   };
-  const target = { folder: join(folder, 'prometheus'), minorVersion, hasTestRoutes: true };
+  const target = { folder: join(folder, 'prometheus'), minorVersion, hasTestRoutes: true, lacksWebInterface: true };
   const alertmanager = renderAlertmanager(listReceivers(config.notify), site, target);
   const rules = renderRules(config, site, target.folder);
   const files = [

@@ -1,8 +1,8 @@
 import { existsSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import type { Config } from '../../config/schema.ts';
+import { shellWord } from '../../engine/shell-word.ts';
 import { alertFiles } from '../../rules/files.ts';
-import { shellWord } from '../../verdict/acceptances/command.ts';
 import { SERVICE_FOLDER } from '../default-config.ts';
 import { sudo, suggestCommand } from '../suggest-command.ts';
 import { ADDITIONS_FILE, ADDITIONS_FOLDER } from './additions.ts';

@@ -24,7 +24,8 @@ export interface IntegrationContext {
 
 const title = '{{ template "rackwatch.title" . }}';
 const text = '{{ template "rackwatch.page" . }}';
-const runbook = '{{ template "rackwatch.runbook" . }}';
+const link =
+  '{{ with (index .Alerts 0).Annotations.card_url }}{{ . }}{{ else }}{{ template "rackwatch.runbook" . }}{{ end }}';
 
 /** Every Alertmanager starts with TLS on this port. Before 0.31, `require_tls` would demand STARTTLS inside of it. */
 const IMPLICIT_TLS_PORT = 465;
@@ -71,7 +72,7 @@ const builders: {
     ...secret('api_url', revealUrl(url), 25),
     title,
     fallback: title,
-    title_link: runbook,
+    title_link: link,
     text,
     mrkdwn_in: ['fallback'],
   }),
@@ -90,7 +91,7 @@ const builders: {
     priority: severity === 'critical' ? '{{ if eq .Status "firing" }}2{{ else }}0{{ end }}' : '0',
     title,
     message: text,
-    url: runbook,
+    url: link,
   }),
   webhook: ({ token_file: token, url_file: url }, context) => ({
     ...context.secret('url', revealUrl(url), 26),

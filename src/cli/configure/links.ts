@@ -47,10 +47,10 @@ export function describeDeadLinks({ links, listen, notify }: Config, setup: stri
     lines.push(
       `! links.rackwatch: rackwatch listens on ${listen}. Links to ${own} need a reverse proxy, or a change of listen.`,
     );
-  const hasLocalLink = isLocal(links.prometheus?.origin) || isLocal(links.alertmanager?.origin);
-  if (started.length > 0 && notify.some(({ mail }) => mail) && hasLocalLink)
-    lines.push(
-      '– the links Query and Silence in mails only work on this host, unless links.prometheus and links.alertmanager name a reverse proxy',
-    );
+  if (started.length === 0 || !notify.some(({ mail }) => mail)) return lines;
+  const describeLocal = (name: string, key: string) =>
+    `– the link ${name} in mails only works on this host, unless links.${key} names a reverse proxy`;
+  if (isLocal(links.prometheus?.origin)) lines.push(describeLocal('Query', 'prometheus'));
+  if (setup !== 'debian' && isLocal(links.alertmanager?.origin)) lines.push(describeLocal('Silence', 'alertmanager'));
   return lines;
 }

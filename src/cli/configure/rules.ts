@@ -40,7 +40,7 @@ export function listRuleFiles(config: Config, site: Site, { hasFrozen = false, i
     ...(rule.alert && isShared && markAsOwn(rule, cluster, notify.length > 0)),
     ...(rule.annotations && !grafanaUrl && { annotations: { ...rule.annotations, dashboard_url: `${url}/` } }),
   });
-  const settings = { ...ruleSettingsOf(config), runbooks: url, dashboards: grafanaUrl };
+  const settings = { ...ruleSettingsOf(config), pages: url, runbooks: url, dashboards: grafanaUrl };
   const files = renderRuleFiles(settings);
   const finish = (rule: Rule) =>
     withDigest(adapt(isShared ? limitToCluster(rule, cluster) : rule), digests?.prometheus);

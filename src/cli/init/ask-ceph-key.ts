@@ -1,11 +1,11 @@
 import { existsSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { tryReadText } from '../../config/configured-file.ts';
+import { shellWord } from '../../engine/shell-word.ts';
 import { requiredCapabilities } from '../../protocols/ceph-monitor/commands.ts';
 import { parseKey } from '../../protocols/ceph-monitor/key.ts';
 import { monitorData } from '../../sources/ceph/collectors/monitor-data.ts';
 import type { CephConfig } from '../../sources/ceph/config.ts';
-import { shellWord } from '../../verdict/acceptances/command.ts';
 import { print } from '../print.ts';
 import { printable } from '../printable.ts';
 import { saveSecret } from './files.ts';

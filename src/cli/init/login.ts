@@ -30,7 +30,7 @@ export async function offerLogin(prompt: Prompt, folder: string, webConfig: stri
   if (!isMap(document.get('basic_auth_users'))) document.set('basic_auth_users', document.createNode({}));
   document.setIn(['basic_auth_users', OWN_USER], hashSync(password, BCRYPT_COST));
   replaceFile(file, document.toString({ lineWidth: 0 }), existsSync(file) ? undefined : 0o640);
-  return webConfig === undefined ? { web_config_file: WEB_CONFIG } : {};
+  return webConfig === undefined ? { web_config_file: WEB_CONFIG, accept_by_http: true } : { accept_by_http: true };
 }
 
 /** @param isNew whether this run has opened the port. Later runs do not show the password. */

@@ -26,7 +26,9 @@ export function mergeConfig(
   const identity = access.isNew && { certificate: access.certificate, key_file: access.keyFile };
   const ofSources = { [lxd.server]: identity || undefined, ceph: { monitor_keyring: discovery.cephKeyring } };
   const values = listValues({ ...settings, sources: ofSources }).filter(([, value]) => value !== undefined);
-  const changed = values.filter(([path, value]) => document.getIn(path) !== value);
+  // An owner who has switched the buttons off keeps that.
+  const isDecided = ([key]: readonly string[]) => key === 'accept_by_http' && document.has(key);
+  const changed = values.filter(([path, value]) => document.getIn(path) !== value && !isDecided(path));
   for (const [path, value] of changed) document.setIn(path, document.createNode(value));
   for (const { entries, path } of additions) {
     if (!document.hasIn(path)) document.setIn(path, document.createNode([]));

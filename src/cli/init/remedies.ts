@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { bracketIPv6 } from '../../engine/brackets.ts';
-import { shellWord } from '../../verdict/acceptances/command.ts';
+import { shellWord } from '../../engine/shell-word.ts';
 import { SERVICE_FOLDER } from '../default-config.ts';
 import { sudo } from '../suggest-command.ts';
 import { MANAGER_PORT } from './discover-ceph.ts';

@@ -61,6 +61,7 @@ const schemaFile = fileURLToPath(new URL('../../../src/config/rackwatch.schema.j
 export interface Settings {
   readonly listen?: string;
   readonly web_config_file?: string;
+  readonly accept_by_http?: true;
   readonly hosts?: readonly string[];
   readonly links?: { readonly rackwatch: string };
   /** A new list, or additional keys for existing entries by their index. */

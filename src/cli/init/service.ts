@@ -1,6 +1,6 @@
 import { readFileSync, statSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
-import { shellWord } from '../../verdict/acceptances/command.ts';
+import { shellWord } from '../../engine/shell-word.ts';
 import { packageFolder } from '../configure/shipped.ts';
 import { configOfInit, SERVICE_FOLDER } from '../default-config.ts';
 import { type Host, hasServiceUnit, isServiceConfig, runsSystemd } from '../host.ts';

@@ -17,6 +17,10 @@ export interface VerdictResponse {
   readonly incidents: readonly IncidentResponse[];
   /** The incidents as the cards show them, with one entry for the same fault of several things. */
   readonly groups: readonly IncidentResponse[];
+  /** `thing` is the id of an instance or a server, or `everything`. */
+  readonly plannedWork?:
+    | readonly { readonly thing: string; readonly name: string; readonly untilMs: number }[]
+    | undefined;
   /** The layers that the cluster uses. `unread`: no source reads it, and `not_monitored` does not list it. */
   readonly layers: readonly {
     readonly layer: string;
@@ -95,6 +99,7 @@ export const toVerdictResponse = (verdict: Omit<Verdict, 'availability' | 'state
   sinceMs: verdict.sinceMs,
   incidents: verdict.incidents.map(toIncidentResponse),
   groups: verdict.groups.map(toIncidentResponse),
+  plannedWork: verdict.plannedWork?.map(({ name, thing, untilMs }) => ({ thing, name, untilMs })),
   layers: verdict.layers.map(({ coverage, evidence, layer, title }) => ({ layer, title, evidence, coverage })),
   verified: verdict.verified,
   notVerified: verdict.notVerified.map(({ alerts, reason, remedy, source, subject }) => ({

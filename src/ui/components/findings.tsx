@@ -1,12 +1,13 @@
 import type { DatedFinding } from '../../checks/finding.ts';
-import { findingKey, titleOf } from '../../checks/finding.ts';
+import { affectsState, findingKey, titleOf } from '../../checks/finding.ts';
 import { groupBy } from '../../engine/list-at.ts';
 import { formatDuration } from '../../usage/format.ts';
-import { formatDay } from '../../verdict/acceptances/acceptance.ts';
-import { acceptCommand, suggestedDay } from '../../verdict/acceptances/command.ts';
+import { adviceOf, needsAction } from '../../verdict/advice.ts';
+import type { Story } from '../../verdict/description.ts';
 import { lookOf } from '../../verdict/states/looks.ts';
 import { usePage } from '../context.ts';
-import { relativeTo, urlOf, urlOfThing } from '../urls.ts';
+import { urlOf, urlOfThing } from '../urls.ts';
+import { Accept, EndAcceptance, MutedUntil } from './accept.tsx';
 import { Card, joined, Link, Mark, Since } from './basics.tsx';
 
 interface OfFinding {
@@ -19,37 +20,16 @@ export const RunbookLink = ({ check }: { readonly check: string }) => (
   </Link>
 );
 
-/** Shows the command that accepts a fault, and a button if the configuration allows that. */
-export function Accept({ finding }: OfFinding) {
-  const page = usePage();
-  const { acceptToken, app, nowMs } = page;
-  if (finding.acceptedUntilMs !== undefined || finding.isPending || finding.isUnconfirmed) return null;
-  const until = suggestedDay(nowMs);
+const MAX_COMMANDS = 5;
+
+export function Action({ causes, hint }: { readonly causes: Story['causes']; readonly hint: string | undefined }) {
+  const { action, commands } = adviceOf(causes, hint);
+  const isShown = commands.length > 0 && commands.length <= MAX_COMMANDS;
   return (
-    <details class="menu accept">
-      <summary class="button">Accept…</summary>
-      <div class="popup">
-        <p>An accepted fault stays listed, but no longer affects the state, and its alert ends.</p>
-        {acceptToken !== undefined && (
-          <form method="post" action={relativeTo(page, 'accept')}>
-            <input type="hidden" name="token" value={acceptToken} />
-            <input type="hidden" name="finding" value={finding.key} />
-            <label>
-              Until <input type="date" name="until" value={until} min={formatDay(nowMs)} required />
-            </label>
-            <button type="submit" class="button">
-              Accept
-            </button>
-          </form>
-        )}
-        {app.config.expectations.state_file === undefined && (
-          <p>
-            Set <code>expectations.state_file</code> in the configuration, then run:
-          </p>
-        )}
-        <code class="command">{acceptCommand(app.configFile, finding, until)}</code>
-      </div>
-    </details>
+    <>
+      <p class="action">{`${action}${isShown ? ':' : '.'}`}</p>
+      {isShown && <code class="command">{commands.join('\n')}</code>}
+    </>
   );
 }
 
@@ -87,25 +67,29 @@ export const Details = ({ finding: { details = [] }, hint }: OfFinding & { reado
 
 function FindingRow({ finding }: OfFinding) {
   const { facts, findings } = usePage();
-  const { acceptedUntilMs, cause, check, sinceMs, text } = finding;
+  const { cause, check, sinceMs, text } = finding;
   const causing = cause && findings.find((other) => other.check === cause.check && other.thing === cause.thing);
+  const hasAction = !causing && affectsState(finding) && needsAction({ ...finding, cause: finding });
+  const hint = hasAction ? adviceOf([finding], finding.hint).hint : finding.hint;
   return (
     <li>
       <Mark look={lookOf(finding)} />
       <div class="text">
         <Link to={urlOfThing(facts, finding)}>{text}</Link> <Since atMs={sinceMs} />
         <EvidenceAge of={[finding]} />
-        {acceptedUntilMs !== undefined && <p class="soft">Accepted until {formatDay(acceptedUntilMs)}</p>}
+        <MutedUntil finding={finding} />
         {causing && causing.text !== text && (
           <p class="soft">
             Cause: <Link to={urlOfThing(facts, causing)}>{causing.text}</Link>
           </p>
         )}
-        <Details finding={finding} hint={causing ? undefined : finding.hint} />
+        <Details finding={finding} hint={causing ? undefined : hint} />
+        {hasAction && <Action causes={[finding]} hint={finding.hint} />}
       </div>
       <div class="actions">
         <RunbookLink check={check} />
-        <Accept finding={finding} />
+        <Accept findings={[finding]} />
+        <EndAcceptance finding={finding} />
       </div>
     </li>
   );

@@ -1,14 +1,17 @@
 import { affectsState, enumerate, plural } from '../../checks/finding.ts';
 import { isChangeByUser } from '../../model/events/lxd.ts';
+import { adviceOf, needsAction } from '../../verdict/advice.ts';
+import { affectedBeyond } from '../../verdict/description.ts';
 import { eventsOfIncident } from '../../verdict/events/relations.ts';
 import type { Incident } from '../../verdict/incidents.ts';
 import { lookOf } from '../../verdict/states/looks.ts';
 import { serverNote, usePage } from '../context.ts';
 import { partName } from '../looks.ts';
 import { urlOfThing } from '../urls.ts';
+import { Accept } from './accept.tsx';
 import { Link, Since, State } from './basics.tsx';
 import { EventRows } from './events.tsx';
-import { Accept, Details, Effects, EvidenceAge, FindingRows, RunbookLink } from './findings.tsx';
+import { Action, Details, Effects, EvidenceAge, FindingRows, RunbookLink } from './findings.tsx';
 
 /** An id that is stable and safe for any key, so that an update keeps a card and what is open in it. */
 const idOf = (key: string): string => `incident-${Buffer.from(key).toString('base64url')}`;
@@ -19,35 +22,49 @@ function withoutRepeats(effects: Incident['effects']): Incident['effects'] {
   return effects.filter(({ part, text }) => part !== 'watching' || !texts.has(text));
 }
 
-function IncidentCard({ incident }: { readonly incident: Incident }) {
+interface OfIncident {
+  readonly incident: Incident;
+}
+
+/** Each fact once, and then what to do. */
+function Summary({ incident }: OfIncident) {
   const page = usePage();
-  const { events: allEvents, facts } = page;
-  const { affected, cause, causes, hint, where, worstEffect } = incident;
-  const effects = withoutRepeats(incident.effects);
-  const events = eventsOfIncident(allEvents, incident, facts);
-  const changeCount = events.filter(isChangeByUser).length;
-  const look = lookOf(incident);
+  const { cause, causes, effects, what, where, worstEffect } = incident;
+  const affected = affectedBeyond(`${what} ${worstEffect ?? ''}`, incident.affected);
+  const { hint } = needsAction(incident) ? adviceOf(causes, incident.hint) : incident;
   return (
-    <article class={`card incident ${look}`} id={idOf(incident.key)}>
-      <div class="summary">
-        <div class="text">
-          <h2>
-            <Link to={urlOfThing(facts, cause)}>{incident.what}</Link>
-          </h2>
-          <p>
-            <State look={look} /> <Since atMs={incident.sinceMs} />
-            {serverNote(page, where) && ` · on ${where}`}
-            {worstEffect && ` · ${worstEffect}`}
-          </p>
-          {affected && <p>Affected: {affected}.</p>}
-          <EvidenceAge of={incident.state === 'unknown' ? [...causes, ...effects] : causes} />
-          {causes.length === 1 ? <Details finding={cause} hint={hint} /> : hint && <p>{hint}.</p>}
-        </div>
-        <div class="actions">
-          <RunbookLink check={cause.check} />
-          {causes.length === 1 && <Accept finding={cause} />}
-        </div>
+    <div class="summary">
+      <div class="text">
+        <h2>
+          <Link to={urlOfThing(page.facts, cause)}>{what}</Link>
+        </h2>
+        <p>
+          <State look={lookOf(incident)} /> <Since atMs={incident.sinceMs} />
+          {serverNote(page, where) && ` · on ${where}`}
+          {worstEffect && ` · ${worstEffect}`}
+        </p>
+        {affected && <p>Affected: {affected}.</p>}
+        <EvidenceAge of={incident.state === 'unknown' ? [...causes, ...effects] : causes} />
+        {causes.length === 1 ? <Details finding={cause} hint={hint} /> : hint && <p>{hint}.</p>}
+        {needsAction(incident) && <Action causes={causes} hint={incident.hint} />}
       </div>
+      <div class="actions">
+        <RunbookLink check={cause.check} />
+        {!cause.isUnconfirmed && <Accept findings={[...causes, ...effects]} />}
+      </div>
+    </div>
+  );
+}
+
+export function IncidentCard({ incident }: OfIncident) {
+  const page = usePage();
+  const { causes } = incident;
+  const effects = withoutRepeats(incident.effects);
+  const events = eventsOfIncident(page.events, incident, page.facts);
+  const changeCount = events.filter(isChangeByUser).length;
+  return (
+    <article class={`card incident ${lookOf(incident)}`} id={idOf(incident.key)}>
+      <Summary incident={incident} />
       {causes.length > 1 && (
         <details class="more">
           <summary>Each of the {causes.length} faults</summary>

@@ -18,8 +18,9 @@ import { usePage } from '../context.ts';
 import { instanceStatus } from '../tables/instances.tsx';
 import type { ProbeRow } from '../tables/probes.tsx';
 import { urlOfThing } from '../urls.ts';
+import { Accept } from './accept.tsx';
 import { Link, Since, State } from './basics.tsx';
-import { Accept, RunbookLink } from './findings.tsx';
+import { RunbookLink } from './findings.tsx';
 import { Steps } from './path.tsx';
 
 const phaseTitles: Readonly<Record<Phase, string>> = {
@@ -120,7 +121,7 @@ export function ProbeCard({ row: { probe, status } }: { readonly row: ProbeRow }
         {finding && (
           <div class="actions">
             <RunbookLink check={(root ?? finding).check} />
-            <Accept finding={finding} />
+            <Accept findings={[finding]} />
           </div>
         )}
       </div>

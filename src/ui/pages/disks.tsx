@@ -7,8 +7,9 @@ import { drivesNotVerified } from '../../model/drives/health.ts';
 import { copiesWithout } from '../../model/services/pools.ts';
 import { formatCount, formatDuration, formatValue } from '../../usage/format.ts';
 import { worstLook } from '../../verdict/states/looks.ts';
+import { Accept } from '../components/accept.tsx';
 import { Card, Empty, Link, Mark, markedLine, Since, State } from '../components/basics.tsx';
-import { Accept, RunbookLink } from '../components/findings.tsx';
+import { RunbookLink } from '../components/findings.tsx';
 import { Filter, Heading } from '../components/heading.tsx';
 import { sparkline } from '../components/sparkline.tsx';
 import { containsAll, searchWords } from '../components/table.tsx';
@@ -80,7 +81,7 @@ function faultCard(page: Page, row: DriveRow) {
         </div>
         <div class="actions">
           <RunbookLink check={status.word === 'gone' ? 'DriveFailing' : finding.check} />
-          <Accept finding={finding} />
+          <Accept findings={[finding]} />
         </div>
       </div>
       <dl class="more across">

@@ -1,8 +1,7 @@
 import * as z from 'zod';
 import { disk } from '../../archive/disk.ts';
 import { findingKey, findingStates } from '../../checks/finding.ts';
-import { appendLines, compactLines, parseLines, readIfExists, splitLines } from '../line-file.ts';
-import { unreadableName } from '../versioned-file.ts';
+import { appendLines, compactExpired, parseLines, readIfExists, splitLines } from '../line-file.ts';
 import type { Acceptance, AcceptanceList } from './acceptance.ts';
 
 /** Says what is accepted, and until when. The last line of a finding counts. Earlier releases reject other fields. */
@@ -16,6 +15,7 @@ const entrySchema = z.strictObject({
 /** Says what the entry with this finding and date covers. The last line of the highest revision counts. */
 const scopeSchema = z.object({
   ...entrySchema.shape,
+  endsWithFault: z.boolean().optional(),
   items: z.array(z.string()).optional(),
   unread: z.array(z.string()).optional(),
   isReplaced: z.boolean().optional(),
@@ -84,24 +84,7 @@ export function appendAcceptances(stateFile: string, acceptances: readonly Accep
   writeLines(stateFile, { entries: acceptances, scopes });
 }
 
-/** A file is compacted when it has more lines than this that have expired or were replaced. */
-const MAX_OBSOLETE_LINES = 200;
-
 export function compactIfDue(stateFile: string, { entries, scopes }: AcceptanceLines, nowMs: number): void {
-  const compact = (
-    file: string,
-    lines: readonly Acceptance[],
-    schema: z.ZodType<Acceptance>,
-    latest = latestEntries,
-  ) => {
-    const select = (all: readonly Acceptance[]) => [...latest(all).values()].filter(({ untilMs }) => nowMs < untilMs);
-    if (lines.length > MAX_OBSOLETE_LINES && lines.length - select(lines).length > MAX_OBSOLETE_LINES)
-      compactLines(file, (text) => {
-        const valid = parseLines(schema, text);
-        if (valid.length < splitLines(text).length) disk.call('replace', unreadableName(file), text);
-        return select(valid);
-      });
-  };
-  compact(entryFile(stateFile), entries, entrySchema);
-  compact(scopeFile(stateFile), scopes, scopeSchema, latestScopes);
+  compactExpired(entryFile(stateFile), entries, { schema: entrySchema, latest: latestEntries }, nowMs);
+  compactExpired(scopeFile(stateFile), scopes, { schema: scopeSchema, latest: latestScopes }, nowMs);
 }

@@ -4,11 +4,12 @@ import type { Logger } from 'pino';
 import * as z from 'zod';
 import { type DatedFinding, findingKey, findingStates } from '../../checks/finding.ts';
 import { parseJson, readIfExists, replaceFile } from '../line-file.ts';
+import type { WorkScope } from '../planned-work/work.ts';
 import { FileFailures } from '../stored-file.ts';
 import { readOrMoveAside, readVersioned } from '../versioned-file.ts';
 import type { Situation } from './settle.ts';
 
-type Observed = Omit<Situation, 'previousFindings'>;
+type Observed = Omit<Situation, 'previousFindings'> & { readonly scopes?: readonly WorkScope[] };
 
 const findingId = z.object({ check: z.string(), thing: z.string() });
 
@@ -32,6 +33,11 @@ const fileSchema = z.object({
   /** The sources whose faults are all listed. */
   completeSources: z.array(z.string()),
   faults: z.array(faultSchema),
+  /** The things for which work can be announced. */
+  scopes: z
+    .array(z.object({ thing: z.string(), name: z.string() }))
+    .readonly()
+    .optional(),
 });
 
 export type SeenFault = z.output<typeof faultSchema>;
@@ -55,7 +61,7 @@ function recentPart(data: SeenFile, nowMs: number): SeenFile {
   const faults = data.faults
     .map((fault) => (isRunning ? fault : { endedMs: data.atMs, ...fault }))
     .filter(({ endedMs = nowMs }) => nowMs - endedMs < MEMORY_MS);
-  return isRunning ? { ...data, faults } : { atMs: data.atMs, completeSources: [], faults };
+  return isRunning ? { ...data, faults } : { atMs: data.atMs, completeSources: [], faults, scopes: data.scopes };
 }
 
 /** A process id only has a meaning on one host, during one boot, and in one container. */
@@ -89,6 +95,7 @@ export class SeenFaults {
   readonly #log: Logger;
   #file: string | undefined;
   #faults: readonly SeenFault[] = [];
+  #scopes: SeenFile['scopes'];
   #updatedAtMs = 0;
   #writtenText = '';
   #writtenAtMs = 0;
@@ -100,10 +107,15 @@ export class SeenFaults {
   }
 
   /** Writes the file if the faults have changed, and as a heartbeat. @param sources the sources of this process */
-  update(stateFile: string | undefined, { findings, nowMs, targets }: Observed, sources: readonly string[]): void {
+  update(
+    stateFile: string | undefined,
+    { findings, nowMs, scopes, targets }: Observed,
+    sources: readonly string[],
+  ): void {
     if (stateFile !== this.#file) this.#open(stateFile, nowMs);
     if (stateFile === undefined) return;
     this.#updatedAtMs = nowMs;
+    this.#scopes = scopes;
     const current = findings.filter(({ isPending }) => !isPending).map(toSeenFault);
     const keys = new Set(current.map(findingKey));
     // The faults stay sorted by their end, so the limit removes the oldest ones.
@@ -113,7 +125,7 @@ export class SeenFaults {
     this.#faults = [...current, ...ended].slice(0, MAX_FAULTS);
     // Checks combine several sources, so one that has not been read can hide faults of all.
     const isComplete = current.length <= MAX_FAULTS && !targets.some(({ isPending }) => isPending);
-    const content = { completeSources: isComplete ? [...sources] : [], faults: [...this.#faults] };
+    const content = { completeSources: isComplete ? [...sources] : [], faults: [...this.#faults], scopes };
     const text = JSON.stringify(content);
     if (text === this.#writtenText && Math.abs(nowMs - this.#writtenAtMs) < HEARTBEAT_MS) return;
     this.#write({ atMs: nowMs, process: { pid: process.pid, namespace: pidNamespace() }, ...content });
@@ -123,7 +135,7 @@ export class SeenFaults {
 
   /** Records that the process has stopped. */
   close(): void {
-    this.#write({ atMs: this.#updatedAtMs, completeSources: [], faults: [...this.#faults] });
+    this.#write({ atMs: this.#updatedAtMs, completeSources: [], faults: [...this.#faults], scopes: this.#scopes });
     this.#file = undefined;
   }
 

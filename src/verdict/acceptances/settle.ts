@@ -1,6 +1,6 @@
 import type { WatchedTarget } from '../../checks/check.ts';
 import { type DatedFinding, findingKey, isWorse } from '../../checks/finding.ts';
-import { type Acceptance, type AcceptanceList, isInForce } from './acceptance.ts';
+import { type Acceptance, type AcceptanceList, isInForce, revoked } from './acceptance.ts';
 import type { AcceptanceLines } from './files.ts';
 import { findByName } from './select.ts';
 
@@ -13,7 +13,7 @@ export interface Situation {
 
 /**
  * Completes the acceptances that were stored without knowledge of the fault: by an earlier release, or without a
- * running process. Returns the lines to add. This is a pure function.
+ * running process. Ends those that were only meant until their fault ends. Returns the lines to add. This is a pure function.
  */
 export function settle(acceptances: AcceptanceList, situation: Situation): AcceptanceLines {
   const entries: Acceptance[] = [];
@@ -27,10 +27,16 @@ export function settle(acceptances: AcceptanceList, situation: Situation): Accep
       .filter(({ key }) => acceptance.revision !== undefined || !acceptances.has(key))
       .map((heir) => inherit(acceptance, heir));
     entries.push(...inherited);
+    if (acceptance.endsWithFault && hasEnded(acceptance, situation)) entries.push(revoked(acceptance));
     scopes.push(...inherited, ...(isSameScope(settled, acceptance) ? [] : [settled]));
   }
   return { entries, scopes };
 }
+
+/** A failed read keeps a finding, but before the first read it may be absent. */
+const hasEnded = ({ check, thing }: Acceptance, { findings, targets }: Situation): boolean =>
+  !targets.some(({ isOutdated, isPending }) => isPending && !isOutdated) &&
+  !findings.some((one) => one.thing === thing && (one.check === check || one.supersededBy === check));
 
 const isSameScope = (a: Acceptance, b: Acceptance): boolean =>
   (['state', 'items', 'unread', 'isReplaced'] as const).every(
@@ -58,8 +64,8 @@ function narrow(acceptance: Acceptance, { isPending, isUnconfirmed, items, state
   return { ...acceptance, state: acceptance.state ?? state, items: acceptance.items ?? items };
 }
 
-function inherit({ state: formerState, untilMs }: Acceptance, heir: DatedFinding): Acceptance {
-  const acceptance = narrow({ check: heir.check, thing: heir.thing, untilMs, unread: [] }, heir);
+function inherit({ endsWithFault, state: formerState, untilMs }: Acceptance, heir: DatedFinding): Acceptance {
+  const acceptance = narrow({ check: heir.check, thing: heir.thing, untilMs, endsWithFault, unread: [] }, heir);
   return formerState && isWorse(heir.state, formerState) ? { ...acceptance, state: formerState } : acceptance;
 }
 

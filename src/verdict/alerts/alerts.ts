@@ -20,6 +20,10 @@ export class Alerts {
   readonly #ofFindings = new FindingAlerts();
   #latest: (Evaluation & { readonly outages: Outages }) | undefined;
 
+  get openOutages(): Outages['open'] {
+    return this.#latest?.outages.open ?? [];
+  }
+
   followClock(stepMs: number): void {
     for (const tracker of [this.#accepted, this.#explained, this.#ofFindings]) tracker.followClock(stepMs);
   }

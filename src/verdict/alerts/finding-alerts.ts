@@ -1,5 +1,6 @@
 import type { CheckInput } from '../../checks/check.ts';
 import type { DatedFinding } from '../../checks/finding.ts';
+import { mutedUntilOf } from '../../checks/finding.ts';
 import { durationMsOf, MINUTE_MS } from '../../engine/units.ts';
 import { type Cover, HOLD_MS } from '../outages/outage.ts';
 import { type Explain, type Explanation, prepareExplanations } from './explanations.ts';
@@ -60,7 +61,7 @@ export class FindingAlerts {
   #listUnrefuted(findings: readonly DatedFinding[], { limits }: CheckInput): ReadonlyMap<string, FindingSeries> {
     const isOld = ({ isPending, oldEvidence }: DatedFinding) => isPending || oldEvidence?.isExpired === false;
     const open = new Map(
-      findings.filter((one) => (isOld(one) || isFault(one)) && !one.acceptedUntilMs).map((one) => [one.key, one]),
+      findings.filter((one) => (isOld(one) || isFault(one)) && !mutedUntilOf(one)).map((one) => [one.key, one]),
     );
     const kept = new Map<string, FindingSeries>();
     for (const [key, series] of this.#series) {

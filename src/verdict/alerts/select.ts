@@ -1,7 +1,7 @@
 import { type AlertSeries, hasFindings, labelNamesOf } from '../../checks/alert-series.ts';
 import type { CheckInput } from '../../checks/check.ts';
 import type { FaultDefinition } from '../../checks/definition.ts';
-import { type DatedFinding, type Labels, labelSetsOf } from '../../checks/finding.ts';
+import { type DatedFinding, type Labels, labelSetsOf, mutedUntilOf } from '../../checks/finding.ts';
 import { faults } from '../../checks/index.ts';
 import { groupBy } from '../../engine/list-at.ts';
 
@@ -25,7 +25,7 @@ export function selectSeries(all: readonly DatedFinding[], input: CheckInput): M
   const byCheck = groupBy(findings, ({ check }) => check);
   for (const fault of faults.filter((one) => hasFindings(one) && !input.limits.isOff(one.name))) {
     const selected = fault.alert.firesFor?.(findings, input) ?? byCheck.get(fault.name) ?? [];
-    for (const finding of selected.filter(({ acceptedUntilMs }) => acceptedUntilMs === undefined))
+    for (const finding of selected.filter((one) => mutedUntilOf(one) === undefined))
       for (const [index, labels] of listLabels(fault, finding).entries()) {
         const key = JSON.stringify([fault.name, labels]);
         const entry = series.get(key) ?? { fault, labels, value: valueAt(finding, index), findings: [] };

@@ -20,7 +20,7 @@ export interface Case {
   readonly isCardCritical: boolean;
   /** The findings because of which it is broken, the most telling first. */
   readonly signs: readonly DatedFinding[];
-  /** A user may have stopped these instances, so the incident begins no outage. */
+  /** A user may have stopped these instances, so their own alerts report the incident, and no outage. */
   readonly isStop: boolean;
 }
 
@@ -64,7 +64,7 @@ export function listCases({ groups, incidents }: Verdict): readonly Case[] {
     const entry = cards.get(incident.cause);
     if (!entry) continue;
     const signs = listSigns(incident);
-    const isStop = incident.causes.every(({ mayBeRequested }) => mayBeRequested) && !signs.some(isGrave);
+    const isStop = incident.causes.every(({ mayBeRequested, work }) => mayBeRequested && !work) && !signs.some(isGrave);
     cases.push({ ...entry, incident, signs, isStop });
   }
   return cases;

@@ -1,5 +1,6 @@
 import { plainText } from '../../engine/plain-text.ts';
-import { actionOf, stableTextOf } from '../description.ts';
+import { adviceOf } from '../advice.ts';
+import { affectedBeyond, stableTextOf } from '../description.ts';
 import type { Incident } from '../incidents.ts';
 
 /** The words of the card. They become labels, so they have only names and phrases of rackwatch. */
@@ -18,20 +19,17 @@ export function textsOf(incident: Incident): OutageTexts {
   const { affected, cause, causes, coincident, findings, hint = '' } = incident;
   let { title } = incident;
   for (const finding of findings) title = title.replace(finding.text, () => stableTextOf(finding));
-  const isInTitle = (names: string) =>
-    names.split(/^clients of | of |, | and /).every((name) => name === '' || hasWord(title, name));
-  const unnamed = affected.split('; ').filter((names) => !isInTitle(names));
-  // Both would say which cables to check.
-  const action = hint.startsWith('Check ') ? '' : actionOf(causes);
-  const ownHint = action && (title.includes(cause.text) ? hint : (cause.alertHint ?? hint));
+  const { action, commands, hint: rest } = adviceOf(causes, hint);
+  const withCommands = `${action}: ${commands.join('; ')}`;
+  // A command that is cut or altered could do something else.
+  const hasCommands = commands.length > 0 && plainText(withCommands, MAX_LENGTH) === withCommands;
+  const ownHint = rest !== undefined && (title.includes(cause.text) ? hint : (cause.alertHint ?? hint));
   const hints = [ownHint, coincident && `At the same time, ${coincident.stableWhat}`];
   return {
     check: cause.check,
     title: plainText(title, MAX_LENGTH),
-    action: plainText(action || hint, MAX_LENGTH),
+    action: hasCommands ? withCommands : plainText(action, MAX_LENGTH),
     hint: plainText(hints.filter(Boolean).join('. '), MAX_LENGTH),
-    affected: plainText(unnamed.join('; '), MAX_LENGTH),
+    affected: plainText(affectedBeyond(title, affected), MAX_LENGTH),
   };
 }
-
-const hasWord = (text: string, word: string): boolean => text.split(/[ ,;()]+/).includes(word);

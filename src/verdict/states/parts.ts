@@ -80,7 +80,8 @@ export function indexServiceFaults(
   return index;
 }
 
-function instancesBehind({ affects = [], subject: { keys, kind } }: DatedFinding): readonly string[] {
+/** The instances that provide the service which the finding is about. */
+export function instancesBehind({ affects = [], subject: { keys, kind } }: DatedFinding): readonly string[] {
   if (kind === 'probe' || kind === 'backend' || kind === 'balanced') return affects.map(({ name }) => name);
   return kind === 'program' || kind === 'dns' ? [`${keys[1]}/${keys[2]}`] : [];
 }

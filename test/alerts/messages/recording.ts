@@ -12,7 +12,7 @@ export const STEP_SECONDS = 15;
 export const timeOfScrape = (step: number): number => STEP_SECONDS * step - 53;
 
 /** `stop` and `start` are those of rackwatch. */
-export type Event = readonly [at: number, act: ((state: RackState) => void) | 'stop' | 'start'];
+export type Event = readonly [at: number, act: ((state: RackState, demo: WatchedDemo) => void) | 'stop' | 'start'];
 
 export interface Script {
   readonly setup: Setup;
@@ -88,7 +88,7 @@ class Recorder {
     for (const [seconds, act] of this.#queue.splice(0, count)) {
       await this.#passTo(seconds);
       this.#changedAt = seconds;
-      if (typeof act === 'function') act(this.#demo.state);
+      if (typeof act === 'function') act(this.#demo.state, this.#demo);
       else await this.#demo[act]();
       if (typeof act === 'string') this.#isRunning = act === 'start';
     }

@@ -6,7 +6,7 @@ import { cheapLxd } from '../../support/scenarios/setups.ts';
 import { cause, crash, describeMessage, describePage, play, repair, sentTo, start, stop } from './play.ts';
 import type { Event, Script } from './recording.ts';
 
-interface Story extends Script {
+export interface Story extends Script {
   readonly name: string;
   /** Another process of rackwatch, whose events replace the stops and starts of the first. */
   readonly other?: Partial<Script>;
@@ -200,9 +200,9 @@ const stories: readonly Story[] = [
   },
 ];
 
-export function testStories(select: Selection): void {
+export function testStories(select: Selection, all = stories): void {
   describeLab('promtool', () => {
-    for (const story of select(stories)) test(story.name, () => expectMails(story));
+    for (const story of select(all)) test(story.name, () => expectMails(story));
   });
 }
 

@@ -11,6 +11,7 @@ import { insights } from '../../../src/insights/index.ts';
 import { sources, sourcesOn } from '../../../src/sources/index.ts';
 import { createLogger } from '../../../src/telemetry/logger.ts';
 import { appendAcceptances } from '../../../src/verdict/acceptances/files.ts';
+import { appendPlannedWork } from '../../../src/verdict/planned-work/file.ts';
 import { temporaryFile } from '../temporary.ts';
 import { finish, passTimeUntil, startSimulatedTime, stopSimulatedTime } from './simulated-time.ts';
 
@@ -22,6 +23,8 @@ export interface WatchedDemo {
   scrape(some?: readonly string[]): Promise<string>;
   /** Accepts the findings for five minutes, and returns `/metrics` with the values of the last scrape. */
   accept(findings: readonly Finding[]): Promise<string>;
+  /** Announces work, or ends it with 0 seconds. */
+  plan(thing: string, seconds: number): void;
   /** Returns `/metrics` within the timeout of a scrape. @param some the sources to read. Default: all. */
   render(some?: readonly string[]): Promise<string>;
   /** Scrapes these sources without the verdict. */
@@ -120,6 +123,8 @@ export async function watchDemo({
       );
       return render();
     },
+    plan: (thing, seconds) =>
+      appendPlannedWork(stateFile, { thing, name: thing, untilMs: Date.now() + 1000 * seconds }),
     close: async () => {
       try {
         await finish(app.close());

@@ -1,0 +1,76 @@
+import { plainText } from '../../engine/plain-text.ts';
+import { shellWord } from '../../engine/shell-word.ts';
+import { findByName } from '../../verdict/acceptances/select.ts';
+import { formatEnd } from '../../verdict/acceptances/until.ts';
+import { appendPlannedWork, readPlannedWork } from '../../verdict/planned-work/file.ts';
+import {
+  EVERYTHING,
+  LIMITS_OF_WORK,
+  type PlannedWork,
+  parseEndOfWork,
+  scopeOfInstance,
+  scopeOfServer,
+  type WorkScope,
+} from '../../verdict/planned-work/work.ts';
+import type { CliOptions } from '../options.ts';
+import { print, section } from './list.ts';
+import { type Installation, readRecentFaults } from './recent-faults.ts';
+
+/** `accept --planned`: announces work, or ends it. */
+export function planWork(installation: Installation, options: CliOptions, words: readonly string[]): number {
+  const { all = false, revoke = false, until } = options;
+  if (words.length !== (all ? 0 : 1) || revoke === (until !== undefined))
+    throw new Error('--planned needs one instance, one server or --all, and either --until END or --revoke');
+  const [word] = words;
+  const work = until === undefined ? findEnding(installation, word) : findNew(installation, word, until);
+  for (const file of installation.stateFiles) appendPlannedWork(file, work);
+  if (revoke) return print([`the planned work on ${plainText(work.name)} has ended`, ...listWork(installation)]);
+  return print([`planned work on ${describe(work)}`, LIMITS_OF_WORK]);
+}
+
+export const listWork = (installation: Installation): readonly string[] =>
+  section(
+    'planned work:',
+    readWork(installation).map((work) => `  ${describe(work)}`),
+  );
+
+const describe = (work: PlannedWork): string => `${plainText(work.name)}, until ${formatEnd(work)}`;
+
+const unique = <S extends WorkScope>(all: readonly S[]): readonly S[] => [
+  ...new Map(all.map((one) => [one.thing, one])).values(),
+];
+
+const readWork = ({ stateFiles }: Installation) =>
+  unique(stateFiles.flatMap((file) => readPlannedWork(file, Date.now())));
+
+function findEnding(installation: Installation, word: string | undefined): PlannedWork {
+  const all = readWork(installation);
+  const work = word === undefined ? all.find(({ thing }) => thing === EVERYTHING.thing) : select(all, word);
+  if (work) return { ...work, untilMs: 0 };
+  throw new Error(`no work on ${shellWord(word ?? EVERYTHING.name)} is planned; accept without options lists all`);
+}
+
+function findNew(installation: Installation, word: string | undefined, until: string): PlannedWork {
+  const untilMs = parseEndOfWork(until, '--until');
+  const { gap, scopes } = readRecentFaults(installation);
+  const scope = word === undefined ? EVERYTHING : select(unique(scopes), word);
+  if (scope) return { ...scope, untilMs };
+  const unknown = `no instance or server ${shellWord(word ?? '')} is known`;
+  if (gap === undefined) throw new Error(`${unknown}; --all means everything`);
+  const [, server, project, name] = /^(?:server\.([^/]+)|([^/]+)\/([^/]+))$/.exec(word ?? '') ?? [];
+  const typed = project && name ? scopeOfInstance({ project, name }) : server && scopeOfServer(server);
+  if (!typed) throw new Error(`${unknown}, and ${gap}; name it as PROJECT/INSTANCE or server.NAME`);
+  process.stderr.write(`rackwatch: the name could not be verified: ${gap}\n`);
+  return { ...typed, untilMs };
+}
+
+/** The name of an instance may lack its project. @throws if it fits several things */
+function select<S extends WorkScope>(scopes: readonly S[], word: string): S | undefined {
+  const shorten = (name: string) => (word.includes('/') ? name : name.replace(/.*\//, ''));
+  const matches = findByName(
+    scopes.map((scope) => ({ ...scope, name: shorten(scope.name), scope })),
+    word,
+  );
+  if (matches.length <= 1) return matches[0]?.scope;
+  throw new Error(`${shellWord(word)} names several things: ${matches.map(({ thing }) => shellWord(thing)).join(' ')}`);
+}

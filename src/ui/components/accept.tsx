@@ -1,0 +1,139 @@
+import { type DatedFinding, findingKey, mutedUntilOf } from '../../checks/finding.ts';
+import { acceptWith } from '../../verdict/acceptances/command.ts';
+import { formatEnd, isEndOfDay, MAX_DAYS_UNTIL_END } from '../../verdict/acceptances/until.ts';
+import { isWorseThanCause } from '../../verdict/relate-findings.ts';
+import { usePage } from '../context.ts';
+import { relativeTo } from '../urls.ts';
+import { type Children, Time } from './basics.tsx';
+
+interface Subjects {
+  readonly field: 'finding' | 'planned';
+  readonly ids: readonly string[];
+}
+
+/** Nothing is rendered unless the configuration allows buttons. */
+function Form({ children, field, ids }: Subjects & Children) {
+  const page = usePage();
+  if (page.acceptToken === undefined) return null;
+  return (
+    <form method="post" action={relativeTo(page, 'accept')}>
+      <input type="hidden" name="token" value={page.acceptToken} />
+      {ids.map((id) => (
+        <input type="hidden" name={field} value={id} />
+      ))}
+      {children}
+    </form>
+  );
+}
+
+export const RevokeButton = ({ children, ...subjects }: Subjects & Children) => (
+  <Form {...subjects}>
+    <button type="submit" class="button" name="revoke" value="">
+      {children}
+    </button>
+  </Form>
+);
+
+export type Choice = readonly [until: string, label: string];
+
+/** The script converts the time from the viewer's zone. */
+export const MORNING: Choice = ['08:00', 'Until the morning (08:00)'];
+
+interface MenuProps extends Subjects, Children {
+  readonly label: string;
+  readonly choices: readonly Choice[];
+  /** The arguments of each `rackwatch accept` that does the same. */
+  readonly commands: readonly (readonly string[])[];
+}
+
+/** A button for each end, or the commands if the configuration allows no buttons. */
+export function UntilMenu({ children, choices, commands, label, ...subjects }: MenuProps) {
+  const { acceptToken, app } = usePage();
+  // Only root and the service can read its configuration.
+  const sudo = app.configFile?.startsWith('/etc/') ? 'sudo ' : '';
+  return (
+    <details class="menu accept">
+      <summary class="button">{label}</summary>
+      <div class="popup">
+        {children}
+        <Form {...subjects}>
+          {choices.map(([until, text]) => (
+            <button type="submit" class="button" name="until" value={until}>
+              {text}
+            </button>
+          ))}
+        </Form>
+        {app.config.expectations.state_file === undefined && (
+          <p>
+            Set <code>expectations.state_file</code> in the configuration, then run:
+          </p>
+        )}
+        {acceptToken === undefined && (
+          <>
+            <code class="command">{commands.map((words) => sudo + acceptWith(app.configFile, words)).join('\n')}</code>
+            <p class="soft">
+              With <code>accept_by_http</code> and a login, this menu has buttons.
+            </p>
+          </>
+        )}
+      </div>
+    </details>
+  );
+}
+
+const choices: readonly Choice[] = [
+  ['1h', 'For an hour'],
+  MORNING,
+  ['7d', 'For a week'],
+  ['end', `Until it ends, at most ${MAX_DAYS_UNTIL_END} days`],
+];
+
+/** The keys have to fit into the body of one request. */
+const MAX_FINDINGS = 100;
+
+/** Accepts the faults of a card or a row. An effect that is worse than its cause needs an acceptance of its own. */
+export function Accept({ findings }: { readonly findings: readonly DatedFinding[] }) {
+  const open = findings.filter((one) => mutedUntilOf(one) === undefined && !one.isPending && !one.isUnconfirmed);
+  const byKey = new Map(open.map((finding) => [finding.key, finding]));
+  const needsOwn = (finding: DatedFinding) => {
+    const cause = finding.cause && byKey.get(findingKey(finding.cause));
+    return !cause || isWorseThanCause(finding, cause);
+  };
+  const own = open.filter(needsOwn).slice(0, MAX_FINDINGS);
+  if (own.length === 0) return null;
+  const commands = own.map(({ check, thing }) => [check, thing, '--until', '8h']);
+  return (
+    <UntilMenu label="Accept…" field="finding" ids={own.map(({ key }) => key)} choices={choices} commands={commands}>
+      <p>An accepted fault stays listed, but no longer affects the state, and its alert ends.</p>
+    </UntilMenu>
+  );
+}
+
+/** Ends the acceptance of a fault, and of the effects that were accepted with it. */
+export function EndAcceptance({ finding }: { readonly finding: DatedFinding }) {
+  const { findings } = usePage();
+  if (finding.acceptedUntilMs === undefined) return null;
+  const together = findings.filter(({ acceptedUntilMs }) => acceptedUntilMs === finding.acceptedUntilMs);
+  const explains = (cause: DatedFinding, effect: DatedFinding) =>
+    effect.cause && findingKey(effect.cause) === cause.key;
+  if (together.some((cause) => explains(cause, finding))) return null;
+  const effects = together.filter((effect) => explains(finding, effect) && isWorseThanCause(effect, finding));
+  return (
+    <RevokeButton field="finding" ids={[finding, ...effects].slice(0, MAX_FINDINGS).map(({ key }) => key)}>
+      End acceptance
+    </RevokeButton>
+  );
+}
+
+/** Why a finding notifies nobody. */
+export function MutedUntil({ finding }: { readonly finding: DatedFinding }) {
+  const untilMs = mutedUntilOf(finding);
+  if (untilMs === undefined) return null;
+  const { acceptedUntilMs, isAcceptedUntilEnd: endsWithFault } = finding;
+  return (
+    <p class="soft">
+      {acceptedUntilMs === undefined ? 'Planned work' : 'Accepted'} until{' '}
+      {endsWithFault || isEndOfDay(untilMs) ? formatEnd({ untilMs, endsWithFault }) : <Time atMs={untilMs} />}
+    </p>
+  );
+}

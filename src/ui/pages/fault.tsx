@@ -1,0 +1,64 @@
+import { hasFindings, listAlertSeries } from '../../checks/alert-series.ts';
+import type { DatedFinding } from '../../checks/finding.ts';
+import { faultsByName } from '../../checks/index.ts';
+import { Alerts } from '../components/alerts.tsx';
+import { Link } from '../components/basics.tsx';
+import { Faults } from '../components/findings.tsx';
+import { Heading } from '../components/heading.tsx';
+import { IncidentCard, Incidents } from '../components/incidents.tsx';
+import { PlannedWork } from '../components/planned-work.tsx';
+import type { Page, View } from '../context.ts';
+import { urlOf } from '../urls.ts';
+
+/** An outage keeps its id when its cause changes, and another process may have chosen that id. */
+function findingsOfOutage({ app, findings, query }: Page): readonly DatedFinding[] {
+  const id = query.get('outage') ?? '';
+  const open = app.assessment.alerts.openOutages;
+  const outage = open.find((one) => one.id === id) ?? open.find(({ aliases }) => aliases.includes(id));
+  return findings.filter(({ thing }) => thing === id || outage?.signs.has(thing));
+}
+
+function findingsOfAlert({ findings, query, result }: Page, name: string): readonly DatedFinding[] {
+  const isNamed = ([label, value]: readonly [string, string]) => (query.get(label) ?? value) === value;
+  return listAlertSeries(findings, result.input)
+    .filter(({ alert, labels }) => alert === name && Object.entries(labels).every(isNamed))
+    .flatMap((series) => series.findings);
+}
+
+/** A message can list several faults, so the cards of the others follow. */
+const absent = (name: string) => (
+  <>
+    <Heading
+      title="rackwatch does not see this fault now"
+      facts={[<Link to="history">History</Link>, <Link to={urlOf('runbooks', name)}>Runbook</Link>]}
+    />
+    <Incidents />
+    <Alerts />
+  </>
+);
+
+/** The page that a message links to. Its parameters are the labels that identify the thing of the alert. */
+export const fault: View = (page) => {
+  const { alert: name = '' } = page.params;
+  const definition = faultsByName.get(name);
+  if (!definition || !(hasFindings(definition) || name === 'Outage')) return undefined;
+  const reported = name === 'Outage' ? findingsOfOutage(page) : findingsOfAlert(page, name);
+  if (reported.length === 0) return { title: name, body: absent(name) };
+  const keys = new Set(reported.map(({ key }) => key));
+  const isReported = ({ key }: DatedFinding) => keys.has(key);
+  const cards = page.verdict.groups.filter(({ findings }) => findings.some(isReported));
+  const otherCount = page.verdict.groups.length - cards.length;
+  return {
+    title: cards[0]?.what ?? name,
+    body: (
+      <>
+        <Heading
+          title="Reported fault"
+          facts={[otherCount > 0 && <Link to="">{otherCount} more in the overview</Link>]}
+        />
+        {cards.length > 0 ? cards.map((card) => <IncidentCard incident={card} />) : <Faults of={isReported} />}
+        <PlannedWork />
+      </>
+    ),
+  };
+};
