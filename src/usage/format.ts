@@ -87,3 +87,6 @@ export function formatTime(style: TimeStyle, atMs: number, nowMs: number, offset
   if (daysAgo === 1) return `yesterday ${time}`;
   return `${Number(day)} ${month} ${daysAgo > 300 ? year : time}`;
 }
+
+/** `2026-12-21T03:12Z`, for an address. */
+export const formatMinute = (atMs: number): string => `${new Date(atMs).toISOString().slice(0, 16)}Z`;

@@ -96,6 +96,11 @@ export const hasGraph = (measure: Measure): boolean => measure in graphed;
 
 export const graphedMeasures = Object.keys(graphed) as readonly Measure[];
 
+export const isOfInstance = (measure: Measure): boolean => measure.startsWith('instance');
+
+/** Servers have no such values of their own, so their graphs add up those of the instances. */
+export const summedMeasures: readonly Measure[] = ['instanceRead', 'instanceWrite', 'instanceReceive', 'instanceSend'];
+
 export const WHOLE = '';
 export const PARTIAL = 'partial';
 

@@ -24,6 +24,19 @@ export interface Trace {
   readonly breaks: readonly number[];
 }
 
+/** A step is unknown if no trace has a value. The sum has the breaks that all traces with a value share. */
+export function sumTraces(traces: readonly Trace[], steps: number): Trace {
+  const sums = new Float32Array(steps).fill(Number.NaN);
+  for (const { values } of traces)
+    for (let step = 0; step < steps; step++) {
+      const value = values[step] as number;
+      if (!Number.isNaN(value)) sums[step] = (sums[step] || 0) + value;
+    }
+  const isShared = (step: number) =>
+    traces.every(({ breaks, values }) => breaks.includes(step) || Number.isNaN(values[step]));
+  return { values: sums, breaks: [...new Set(traces.flatMap(({ breaks }) => breaks))].filter(isShared) };
+}
+
 /** The last hour of one value by minute, and its last day as means of ten minutes. Its size never changes. */
 export class Ring {
   /** The minutes, followed by the steps of the day. */

@@ -1,14 +1,14 @@
 import { type FactsView, factsView } from '../engine/insight.ts';
 import type { Snapshot } from '../engine/snapshot.ts';
 import type { TargetView } from '../engine/target.ts';
-import { DAY_MS } from '../engine/units.ts';
+import { DAY_MS, HOUR_MS } from '../engine/units.ts';
 import { instanceName, knownInstances } from '../model/index-of-instances.ts';
-import { hasGraph, type Measure } from './measures.ts';
+import { hasGraph, isOfInstance, type Measure } from './measures.ts';
 import { recordHostMemories } from './read-host.ts';
 import { recordVolumes } from './read-lxd.ts';
 import { readers } from './readers.ts';
 import type { Recording } from './recording.ts';
-import type { RangeInMemory, Trace } from './ring.ts';
+import { type RangeInMemory, ranges, sumTraces, type Trace } from './ring.ts';
 import { Series } from './series.ts';
 import { recordTotals } from './totals.ts';
 
@@ -73,6 +73,11 @@ export class Usage {
     return this.#series.get(measure)?.get(id)?.trace(range, nowMs);
   }
 
+  sum(measure: Measure, ids: readonly string[], range: RangeInMemory, nowMs: number): Trace {
+    const traces = ids.map((id) => this.trace(measure, id, range, nowMs)).filter((trace) => trace !== undefined);
+    return sumTraces(traces, ranges[range].steps);
+  }
+
   has(measure: Measure, id: string): boolean {
     return this.#series.get(measure)?.has(id) === true;
   }
@@ -134,8 +139,10 @@ export class Usage {
     const names = instances && new Set(instances.map(instanceName));
     for (const [measure, byId] of this.#series)
       for (const [id, { atMs, current }] of byId) {
-        const isDeleted = measure.startsWith('instance') && names?.has(id) === false;
-        if (Number.isNaN(current) && (isDeleted || nowMs - atMs > DAY_MS)) byId.delete(id);
+        const isDeleted = isOfInstance(measure) && names?.has(id) === false;
+        // The archive takes the values at the end of their hour.
+        const isArchived = Math.floor(atMs / HOUR_MS) !== Math.floor(nowMs / HOUR_MS);
+        if (Number.isNaN(current) && ((isDeleted && isArchived) || nowMs - atMs > DAY_MS)) byId.delete(id);
       }
   }
 }

@@ -2,18 +2,9 @@ import { expect, test } from 'vitest';
 import type { TargetView } from '../../src/engine/target.ts';
 import { listSamples } from '../../src/usage/samples.ts';
 import { Usage } from '../../src/usage/usage.ts';
+import { textsOf } from './texts.ts';
 
 const START = Date.UTC(2026, 0, 1);
-
-function textsOf(lines: readonly string[]) {
-  const names = new Set(lines.map((line) => line.replace(/[{ ].*/s, '')));
-  const family = (name: string) => {
-    const own = lines.filter((line) => line.replace(/[{ ].*/s, '') === name);
-    const header = { name, type: 'gauge', help: '' } as const;
-    return [name, { header, series: own.length, chunks: [Buffer.from(`${own.join('\n')}\n`)] }] as const;
-  };
-  return [new Map([...names].map(family))];
-}
 
 const viewOf = (source: string, target: string, minute: number, lines: readonly string[], facts = {}): TargetView => {
   const snapshot = { source, target, takenAt: minute, durationSeconds: 0, outcomes: [], texts: textsOf(lines), facts };
@@ -77,9 +68,9 @@ test('a target that does not answer has no values, and makes the totals partial'
   expect([usage.now('totalMemory', ''), usage.now('totalMemory', 'partial')]).toEqual([undefined, 2]);
 });
 
-test('the values of deleted instances are freed', () => {
+test('the values of deleted instances are freed after their hour', () => {
   const listed = (minute: number) => viewOf('incus', 'instances', minute, [], { instances: [] });
-  const later = Array.from({ length: 10 }, (_, i) => [member('m1', i + 1, []), listed(i + 1)]);
+  const later = Array.from({ length: 60 }, (_, i) => [member('m1', i + 1, []), listed(i + 1)]);
   expect([...record([member('m1', 0, [cpu('user', 1)])], ...later).ids('instanceCpu')]).toEqual([]);
 });
 
