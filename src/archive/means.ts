@@ -16,6 +16,8 @@ export const gridUntil = ({ stepMs, steps }: Omit<Grid, 'fromMs'>, nowMs: number
   steps,
 });
 
+export const periodOf = ({ fromMs, stepMs, steps }: Grid): Period => ({ fromMs, toMs: fromMs + steps * stepMs });
+
 /** The mean of a value within a period. */
 export interface Mean {
   readonly value: number;
@@ -63,6 +65,12 @@ export class Means {
 
   get knownMs(): number {
     return this.#knownMs.reduce((sum, one) => sum + one, 0);
+  }
+
+  /** Over the time in which the value was known. */
+  get mean(): number | undefined {
+    const { knownMs } = this;
+    return knownMs > 0 ? this.#sums.reduce((sum, one) => sum + one, 0) / knownMs : undefined;
   }
 
   toTrace(): Trace {

@@ -1,15 +1,38 @@
 import { HOUR_MS, MINUTE_MS } from '../engine/units.ts';
 import { graphedMeasures, type Measure } from '../usage/measures.ts';
-import { isInMemory, type RangeName, ranges, type Trace } from '../usage/ring.ts';
+import { isInMemory, type RangeName, ranges, sumTraces, type Trace } from '../usage/ring.ts';
 import type { Usage } from '../usage/usage.ts';
-import type { Period } from './calendar.ts';
+import { overlapMs, type Period } from './calendar.ts';
 import type { Journal } from './journal.ts';
 import { type Grid, gridUntil, type Mean, Means, meanOf } from './means.ts';
+import { NO_SERVER, type Placement } from './server-sums.ts';
+import { type MeansBySeries, readInstanceMeans, type Summary, SummaryReader } from './summary.ts';
 import { fileOfSeries, type SeriesId, ValueFiles } from './values.ts';
 
 const MAX_CACHED_THINGS = 64;
+const MAX_CACHED_PERIODS = 3;
+
+interface Scope {
+  readonly range: RangeName;
+  readonly nowMs: number;
+  readonly placement: Placement;
+}
 
 const floorTo = (atMs: number, stepMs: number): number => Math.floor(atMs / stepMs) * stepMs;
+
+/** @param minutes end with the period */
+const meanWithin = ({ fromMs, toMs }: Period, minutes: Trace | undefined): Mean | undefined =>
+  minutes && meanOf(minutes.values.subarray((fromMs - toMs) / MINUTE_MS));
+
+/** Changes `earlier`, which only counts before `firstStep`. */
+function joinTraces(earlier: Trace, recent: Trace | undefined, firstStep: number): Trace {
+  const values = earlier.values.fill(Number.NaN, firstStep);
+  for (const [step, value] of recent?.values.entries() ?? []) if (!Number.isNaN(value)) values[step] = value;
+  return {
+    values,
+    breaks: [...earlier.breaks.filter((step) => step < firstStep), firstStep, ...(recent?.breaks ?? [])],
+  };
+}
 
 /** Appends the means of `Usage` every hour, and joins both for graphs. */
 export class ValueRecorder {
@@ -20,6 +43,8 @@ export class ValueRecorder {
   #open: Period | undefined;
   /** An open page repeats its graphs after each result, and a year has 8,760 rows. Kept until the next row. */
   readonly #cache = new Map<string, readonly (Means | undefined)[]>();
+  readonly #summaries = new Map<string, SummaryReader>();
+  readonly #periods = new Map<string, MeansBySeries>();
 
   /** @param write runs a write, and handles its error */
   constructor(journal: Journal, usage: Usage, write: (append: () => void) => void) {
@@ -47,7 +72,7 @@ export class ValueRecorder {
       [...this.#usage.ids(measure)].map((id) => [[measure, id], this.#openMean([measure, id])] as const),
     );
     this.#open = undefined;
-    this.#cache.clear();
+    for (const cache of [this.#cache, this.#summaries, this.#periods]) cache.clear();
     if (means.length > 0) this.#write(() => this.#files.append(period, means));
   }
 
@@ -67,15 +92,65 @@ export class ValueRecorder {
         : undefined;
     }
     const recent = this.#usage.trace(measure, id, range, nowMs);
-    const firstStep = Math.floor(((this.#usage.startedAtMs ?? nowMs) - grid.fromMs) / grid.stepMs);
+    const firstStep = this.#firstStepInMemory(grid, nowMs);
     const earlier = firstStep > 0 ? this.#stored([measure, id], grid)?.toTrace() : undefined;
-    if (!earlier) return recent;
-    const values = earlier.values.fill(Number.NaN, firstStep);
-    for (const [step, value] of recent?.values.entries() ?? []) if (!Number.isNaN(value)) values[step] = value;
-    return {
-      values,
-      breaks: [...earlier.breaks.filter((step) => step < firstStep), firstStep, ...(recent?.breaks ?? [])],
-    };
+    return earlier ? joinTraces(earlier, recent, firstStep) : recent;
+  }
+
+  /** A range in a few steps. Unlike `trace`, it reads the files once for all rows of all tables. */
+  summarize([measure, id]: SeriesId, scope: Scope): Means | undefined {
+    const series = this.#summary(scope)?.series;
+    return series && this.#addOpen([measure, id], new Means(series.grid, series.of(measure)?.get(id)));
+  }
+
+  /** Whether `summarize` and `sum` have no values yet, because the range is still being read. */
+  isReading(range: RangeName): boolean {
+    return [...this.#summaries].some(([key, reader]) => key.startsWith(range) && !reader.summary);
+  }
+
+  /** The sum of the instances of a server. @param ids those of them that `Usage` has */
+  sum(measure: Measure, server: string, ids: readonly string[], scope: Scope): Trace {
+    const { nowMs, range } = scope;
+    const summary = this.#summary(scope);
+    if (!summary) return sumTraces([], ranges[range].steps);
+    const means = new Means(summary.grid, summary.sums.of(measure, server));
+    if (isInMemory(range)) {
+      // `Usage` drops deleted instances.
+      const firstStep = server === NO_SERVER ? summary.grid.steps : this.#firstStepInMemory(summary.grid, nowMs);
+      return joinTraces(means.toTrace(), this.#usage.sum(measure, ids, range, nowMs), firstStep);
+    }
+    const open = this.#open;
+    const mean = open && meanWithin(open, this.#usage.sum(measure, ids, 'hour', open.toMs - 1));
+    if (mean) means.add(open, mean);
+    return means.toTrace();
+  }
+
+  /** The means of all instances in some whole hours, including those that no longer exist. */
+  ofInstances(measure: Measure, period: Period): ReadonlyMap<string, Means> {
+    const grid = { fromMs: period.fromMs, stepMs: period.toMs - period.fromMs, steps: 1 };
+    const key = [grid.fromMs, grid.stepMs].join();
+    if (!this.#periods.has(key)) {
+      if (this.#periods.size >= MAX_CACHED_PERIODS) this.#periods.clear();
+      this.#periods.set(key, readInstanceMeans(this.#files, grid));
+    }
+    const all = new Map(this.#periods.get(key)?.of(measure));
+    if (this.#open && overlapMs(this.#open, period) > 0)
+      for (const id of this.#usage.ids(measure))
+        all.set(id, this.#addOpen([measure, id], new Means(grid, all.get(id))));
+    return all;
+  }
+
+  #summary({ nowMs, placement, range }: Scope): Summary | undefined {
+    const grid = gridUntil(ranges[range], nowMs);
+    // A page can be opened before the list of instances is read.
+    const key = `${range} ${placement.size > 0}`;
+    if (this.#summaries.get(key)?.grid.fromMs !== grid.fromMs)
+      this.#summaries.set(key, new SummaryReader(this.#files, grid, placement));
+    return this.#summaries.get(key)?.summary;
+  }
+
+  #firstStepInMemory({ fromMs, stepMs }: Grid, nowMs: number): number {
+    return Math.max(0, Math.floor(((this.#usage.startedAtMs ?? nowMs) - fromMs) / stepMs));
   }
 
   /** Also reads the other values of the thing in the same file, because its page shows them next. */
@@ -97,10 +172,7 @@ export class ValueRecorder {
   }
 
   #openMean([measure, id]: SeriesId): Mean | undefined {
-    if (!this.#open) return undefined;
-    const { fromMs, toMs } = this.#open;
-    const minutes = this.#usage.trace(measure, id, 'hour', toMs - 1)?.values;
-    return minutes && meanOf(minutes.subarray((fromMs - toMs) / MINUTE_MS));
+    return this.#open && meanWithin(this.#open, this.#usage.trace(measure, id, 'hour', this.#open.toMs - 1));
   }
 
   #addOpen(series: SeriesId, means: Means): Means {

@@ -3,7 +3,7 @@ import { groupBy } from '../engine/list-at.ts';
 import type { Measure } from '../usage/measures.ts';
 import type { Period } from './calendar.ts';
 import type { Journal } from './journal.ts';
-import { type Grid, type Mean, Means } from './means.ts';
+import { type Grid, type Mean, Means, periodOf } from './means.ts';
 import { type Rows, Table } from './table.ts';
 
 interface Cells {
@@ -43,11 +43,12 @@ const measuresOfSpace: readonly Measure[] = [
 ];
 /** The other values of a thing are in one of this many files, so that its page reads only that. */
 const FILES = 16;
+const fileAt = (index: number): string => `values-${index.toString(16)}`;
 
 export type SeriesId = readonly [measure: Measure, id: string];
 
 export const fileOfSeries = ([measure, id]: SeriesId): string =>
-  measuresOfSpace.includes(measure) ? 'space' : `values-${(crc32(id) % FILES).toString(16)}`;
+  measuresOfSpace.includes(measure) ? 'space' : fileAt(crc32(id) % FILES);
 
 const nameOf = ([measure, id]: SeriesId): string => `${measure} ${id}`;
 
@@ -62,6 +63,38 @@ function addRows(found: Map<string, Means | undefined>, { names, rows }: Rows<Ce
       found.get(name)?.add(row, { value, gap: row.gaps?.[column] });
     }
   }
+}
+
+export interface DecodedRow extends Period {
+  readonly values: Float32Array;
+  readonly gaps: Cells['gaps'];
+}
+
+/** Rows of one file with the same columns. */
+export interface Block {
+  readonly file: number;
+  readonly series: readonly SeriesId[];
+  readonly rows: readonly DecodedRow[];
+}
+
+function decodeRows({ names: { length }, rows }: Rows<Cells>): readonly DecodedRow[] {
+  // The last column is also read as four bytes.
+  const bytes = Buffer.alloc(3 * length + 1);
+  const view = new DataView(bytes.buffer);
+  const all = new Int32Array(rows.length * length);
+  const decoded: DecodedRow[] = [];
+  for (const { fromMs, gaps, toMs, values } of rows) {
+    const start = decoded.length * length;
+    bytes.write(values, 'base64');
+    for (let column = 0; column < length; column++) all[start + column] = view.getInt32(3 * column) & ~0xff;
+    decoded.push({ fromMs, toMs, gaps, values: new Float32Array(all.buffer, 4 * start, length) });
+  }
+  return decoded;
+}
+
+function seriesOf(name: string): SeriesId {
+  const space = name.indexOf(' ');
+  return [name.slice(0, space) as Measure, name.slice(space + 1)];
 }
 
 /** The means of all values that have a graph. */
@@ -88,10 +121,16 @@ export class ValueFiles {
   /** The result has the order of `wanted`. A series without a value in the grid is undefined. */
   read(wanted: readonly SeriesId[], grid: Grid): readonly (Means | undefined)[] {
     const found = new Map<string, Means | undefined>(wanted.map((series) => [nameOf(series), undefined]));
-    const period = { fromMs: grid.fromMs, toMs: grid.fromMs + grid.steps * grid.stepMs };
     for (const file of new Set(wanted.map(fileOfSeries)))
-      for (const group of this.#table(file).read(period)) addRows(found, group, grid);
+      for (const group of this.#table(file).read(periodOf(grid))) addRows(found, group, grid);
     return wanted.map((series) => found.get(nameOf(series)));
+  }
+
+  /** All series but those of space. */
+  *scan(period: Period): Generator<Block> {
+    for (let index = 0; index < FILES; index++)
+      for (const group of this.#table(fileAt(index)).read(period))
+        yield { file: index, series: group.names.map(seriesOf), rows: decodeRows(group) };
   }
 
   #table(file: string): Table<Cells> {

@@ -1,5 +1,6 @@
 import { onTestFinished, vi } from 'vitest';
 import { noTimes, type Subject } from '../../src/archive/uptime.ts';
+import type { Snapshot } from '../../src/engine/snapshot.ts';
 import { MINUTE_MS } from '../../src/engine/units.ts';
 import { reportOf } from '../../src/report/report.ts';
 import { findWeek } from '../../src/report/weeks.ts';
@@ -48,10 +49,10 @@ export class Serving {
     return this.assessment.records;
   }
 
-  read(observed: ObservedCluster): this {
+  read(observed: ObservedCluster, texts: Snapshot['texts'] = []): this {
     const views = viewsOf(structuredClone(observed)).map((view) => ({
       ...view,
-      ...(view.snapshot && { snapshot: { ...view.snapshot, source: view.source, texts: [], takenAt: this.nowMs } }),
+      ...(view.snapshot && { snapshot: { ...view.snapshot, source: view.source, texts, takenAt: this.nowMs } }),
     }));
     this.assessment.update(views, this.nowMs);
     return this;
