@@ -17,12 +17,14 @@ import { homeServer } from '../home-server.ts';
 import { forwards, instances, loadBalancers } from '../rack.ts';
 import type { RackState } from '../state.ts';
 import { listPastIncidents, type Served, toEntry, toSpans } from './incidents.ts';
+import { simulatePeak } from './peak.ts';
 import { simulateValues } from './values.ts';
 
 /** Invents a year in the archive beside the state file, and the last day in memory. Both lead to the present values. */
 export function simulatePast(state: RackState, { history, usage }: Records, facts: FactsView, stateFile: string): void {
   const nowMs = state.clock.now();
-  const [incidents, served, pastOf] = [listPastIncidents(state), listServed(facts), simulateValues(nowMs)];
+  const [incidents, served] = [listPastIncidents(state), listServed(facts)];
+  const pastOf = simulateValues(nowMs, simulatePeak(facts, nowMs));
   const entries = incidents.map((incident) => toEntry(incident, served));
   const journal = new Journal(stateFile, () => undefined);
   const series = graphedMeasures.flatMap((measure) =>

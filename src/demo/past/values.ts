@@ -2,6 +2,7 @@ import type { Period } from '../../archive/calendar.ts';
 import { DAY_MS, MINUTE_MS } from '../../engine/units.ts';
 import type { Measure } from '../../usage/measures.ts';
 import { dailyFactor, fractionOf } from '../wave.ts';
+import type { Peak } from './peak.ts';
 
 /** How far a value follows the load of the cluster, by the end of the name of its measure. */
 const sensitivities: readonly (readonly [RegExp, number])[] = [
@@ -39,7 +40,10 @@ const growthDays: Readonly<Record<string, number>> = {
 export type PastValue = (period: Period) => number;
 
 /** Returns a function that invents a past which leads to the current value of a series. */
-export function simulateValues(nowMs: number): (measure: Measure, id: string, current: number) => PastValue {
+export function simulateValues(
+  nowMs: number,
+  peakOf: Peak,
+): (measure: Measure, id: string, current: number) => PastValue {
   const noise = createNoise();
   return (measure, id, current) => {
     const sensitivity = sensitivities.find(([pattern]) => pattern.test(measure))?.[1] ?? 1;
@@ -59,6 +63,7 @@ export function simulateValues(nowMs: number): (measure: Measure, id: string, cu
       return Math.exp((atMs - nowMs) / growthMs) * (1 + sensitivity * (load - 1));
     };
     const scale = current / shape({ fromMs: nowMs - MINUTE_MS, toMs: nowMs });
-    return (period) => scale * shape(period);
+    const peak = peakOf(measure, id);
+    return (period) => scale * shape(period) + (peak?.(period) ?? 0);
   };
 }
