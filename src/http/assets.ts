@@ -7,7 +7,7 @@ import { sendText } from './send-metrics.ts';
 
 const read = (path: string): string => readFileSync(new URL(`../../${path}`, import.meta.url), 'utf8');
 
-const stylesheets = ['base', 'menus', 'layout', 'cards', 'tables', 'drawings', 'rack', 'week', 'narrow'];
+const stylesheets = ['base', 'menus', 'layout', 'cards', 'tables', 'drawings', 'rack', 'week', 'moment', 'narrow'];
 const scripts = [
   'usage/format',
   ...['main', 'charts', 'forms', 'live', 'search', 'times'].map((name) => `browser/${name}`),

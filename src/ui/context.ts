@@ -1,6 +1,7 @@
 import { type ComponentChildren, createContext } from 'preact';
 import { useContext } from 'preact/hooks';
 import type { App } from '../app.ts';
+import { gridUntil } from '../archive/means.ts';
 import type { DatedFinding } from '../checks/finding.ts';
 import { hasLoneProject } from '../checks/lone-project.ts';
 import type { FactsView } from '../engine/insight.ts';
@@ -137,8 +138,31 @@ export const useVisit = (): Visit => useContext(VisitContext) as Visit;
 /** Only below a `View`, which is not rendered before the first result. */
 export const usePage = (): Page => useContext(VisitContext) as Page;
 
-/** Without an archive, the day stands in for the longer ranges. */
-export function rangeOf({ app, query }: Visit): RangeName {
-  const range = (Object.keys(ranges) as RangeName[]).find((name) => name === query.get('range')) ?? 'hour';
-  return isInMemory(range) || app.assessment.records.archive ? range : 'day';
+export const rangeLabels = { hour: '1 h', day: '24 h', week: '7 d', month: '30 d', year: '1 y' } as const;
+export const rangeNames = Object.keys(ranges) as readonly RangeName[];
+
+/** The parameter `at`, if it is a time of ISO 8601 with a zone. */
+export function chosenTimeOf({ query }: Visit): number | undefined {
+  // An unescaped plus arrives as a space.
+  const text = query.get('at')?.replace(' ', '+') ?? '';
+  const [, date] = /^(\d{4}-\d\d-\d\d)T\d\d:\d\d(?::[\d.]+)?(?:Z|[+-]\d\d:\d\d)$/.exec(text) ?? [];
+  if (!date || Number.isNaN(Date.parse(text))) return undefined;
+  // `Date` accepts 30 February.
+  return new Date(date).toISOString().startsWith(date) ? Date.parse(text) : undefined;
+}
+
+/** Also true if no time is chosen. */
+export function reachesChosenTime(visit: Visit, range: RangeName): boolean {
+  const endMs = visit.app.assessment.records.latest?.input.nowMs ?? visit.nowMs;
+  return (chosenTimeOf(visit) ?? endMs) >= gridUntil(ranges[range], endMs).fromMs;
+}
+
+/**
+ * The range grows until it has the chosen time, so that a link still works on the next day. Without an archive, the day
+ * stands in for the longer ranges.
+ */
+export function rangeOf(visit: Visit): RangeName {
+  const wanted = rangeNames.find((name) => name === visit.query.get('range')) ?? 'hour';
+  const range = rangeNames.slice(rangeNames.indexOf(wanted)).find((name) => reachesChosenTime(visit, name)) ?? wanted;
+  return isInMemory(range) || visit.app.assessment.records.archive ? range : 'day';
 }

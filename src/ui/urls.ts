@@ -5,7 +5,7 @@ import { networkNames } from '../model/index-of-networks.ts';
 import type { ThingKind } from '../model/things.ts';
 import { frrFacts } from '../sources/frr/facts.ts';
 import { switchFacts } from '../sources/switch/facts.ts';
-import type { Section, Visit } from './context.ts';
+import { rangeOf, type Section, type Visit } from './context.ts';
 
 // Addresses have no leading slash. `relativeTo` makes them relative, so that they also work below a reverse proxy.
 
@@ -50,6 +50,12 @@ export const probeUrl = (name: string): string => withQuery('probes', { probe: n
 /** The current page with other parameters. */
 export const changeQuery = ({ path, query }: Visit, parameters: Parameters): string =>
   withQuery(path, parameters, query);
+
+/** Another page with the range of the current one. */
+export function keepRange(visit: Visit, url: string): string {
+  const range = rangeOf(visit);
+  return range === 'hour' ? url : url.replace(/#|$/, `${url.includes('?') ? '&' : '?'}range=${range}$&`);
+}
 
 export const sectionOfPart: Readonly<Record<ClusterPart, Section | 'monitoring'>> = {
   members: 'servers',

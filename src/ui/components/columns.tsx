@@ -1,8 +1,9 @@
 import { formatValue } from '../../usage/format.ts';
 import { type Measure, units } from '../../usage/measures.ts';
 import { type Look, rankOfLook } from '../../verdict/states/looks.ts';
-import type { Page } from '../context.ts';
-import { urlOf } from '../urls.ts';
+import { type Page, useVisit } from '../context.ts';
+import { tableValues } from '../past/range-values.ts';
+import { keepRange, urlOf } from '../urls.ts';
 import { Bar, Link, Name, State, showValue } from './basics.tsx';
 import { halved, sparkline } from './sparkline.tsx';
 import type { Column } from './table.tsx';
@@ -20,17 +21,16 @@ export interface Named {
   readonly url: string;
 }
 
+const RowName = ({ name, note, url }: Named) => (
+  <Name to={keepRange(useVisit(), url)} note={note}>
+    {name}
+  </Name>
+);
+
 export const nameColumn = <Row,>(of: (row: Row) => Named, title = 'Name'): Column<Row> => ({
   title,
   value: (row) => of(row).name,
-  cell(row) {
-    const { name, note, url } = of(row);
-    return (
-      <Name to={url} note={note}>
-        {name}
-      </Name>
-    );
-  },
+  cell: (row) => <RowName {...of(row)} />,
 });
 
 export const stateColumn = <Row,>(of: (row: Row) => Status | undefined, title = 'State'): Column<Row> => ({
@@ -63,23 +63,26 @@ interface Measured {
   readonly reason?: string | undefined;
 }
 
-type Options = Pick<Column<never>, 'isExtra' | 'help'>;
+type Options = Pick<Column<never>, 'isExtra' | 'help' | 'subtitle'>;
 
-/** The current value, or the sum of two, such as both directions of a link. */
+/** The value for the chosen range, or the sum of two, such as both directions of a link. */
 export function usageColumn<Row extends Measured>(
-  { usage }: Page,
+  page: Page,
   title: string,
   [measure, second]: readonly [Measure, Measure?],
   options: Options = {},
 ): Column<Row> {
+  const values = tableValues(page, measure);
+  const others = second && tableValues(page, second);
   const value = ({ id }: Row) => {
-    const [first, other] = [usage.now(measure, id), second ? usage.now(second, id) : 0];
+    const [first, other] = [values.value(id), others ? others.value(id) : 0];
     return first === undefined || other === undefined ? undefined : first + other;
   };
-  return { title, kind: 'number', value, cell: (row) => showValue(units[measure], value(row), row.reason), ...options };
+  const cell = (row: Row) => showValue(units[measure], value(row), row.reason);
+  return { title, subtitle: values.subtitle, kind: 'number', value, cell, ...options };
 }
 
-/** The last hour, and the current value. @param gapOf what the value of a row lacks */
+/** A sparkline and the value for the chosen range. @param gapOf what the value of a row lacks */
 export function graphColumn<Row extends Measured>(
   page: Page,
   title: string,
@@ -88,15 +91,18 @@ export function graphColumn<Row extends Measured>(
   gapOf?: (row: Row) => string | undefined,
 ): Column<Row> {
   const column = usageColumn<Row>(page, title, [measure], options);
-  const { atMs, records, usage } = page;
-  // The rows share a scale, so that an idle one looks idle.
-  const [busiest = ''] = usage.top(measure, 1);
-  const top = usage.now(measure, busiest);
+  const { trace, value } = tableValues(page, measure);
+  let top: number | undefined;
+  const draw = ({ id }: Row) => {
+    // The rows share a scale, so that an idle one looks idle.
+    top ??= [...page.usage.ids(measure)].reduce((highest, other) => Math.max(highest, value(other) ?? 0), 0);
+    return sparkline([halved(trace(id))], top);
+  };
   const cell = (row: Row) => (
     <>
-      {sparkline([halved(records.trace(measure, row.id, 'hour', atMs))], top)}
+      {draw(row)}
       <span class="value" title={gapOf?.(row)}>
-        {gapOf?.(row) && usage.now(measure, row.id) !== undefined && '≥ '}
+        {gapOf?.(row) && value(row.id) !== undefined && '≥ '}
         {column.cell?.(row)}
       </span>
     </>

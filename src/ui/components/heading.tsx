@@ -1,7 +1,7 @@
 import type { ComponentChildren } from 'preact';
-import { isInMemory } from '../../usage/ring.ts';
+import { isInMemory, type RangeName } from '../../usage/ring.ts';
 import type { Look } from '../../verdict/states/looks.ts';
-import { rangeOf, useVisit } from '../context.ts';
+import { rangeLabels, rangeNames, rangeOf, reachesChosenTime, useVisit } from '../context.ts';
 import { changeQuery, type Dashboard, dashboardUrl, linksOf, relativeTo } from '../urls.ts';
 import { type Children, joined, Link, Mark } from './basics.tsx';
 
@@ -28,32 +28,25 @@ export const Heading = ({ children, facts = [], look, note, title }: HeadingProp
   </div>
 );
 
-const rangeLabels = [
-  ['hour', '1 h'],
-  ['day', '24 h'],
-  ['week', '7 d'],
-  ['month', '30 d'],
-  ['year', '1 y'],
-] as const;
-
-/** Selects the period of the graphs. */
-export function Ranges({ dashboard }: { readonly dashboard: Dashboard }) {
+/** Selects the period of the graphs and tables. */
+export function Ranges({ dashboard }: { readonly dashboard?: Dashboard }) {
   const visit = useVisit();
   const range = rangeOf(visit);
-  const grafana = dashboardUrl(dashboard, linksOf(visit));
+  const grafana = dashboard && dashboardUrl(dashboard, linksOf(visit));
+  const urlOfRange = (name: RangeName) => {
+    const time = reachesChosenTime(visit, name) ? {} : { at: undefined, by: undefined };
+    return changeQuery(visit, { range: name === 'hour' ? undefined : name, ...time });
+  };
   return (
     <div class="choice">
-      {rangeLabels.map(([name, label]) =>
+      {rangeNames.map((name) =>
         isInMemory(name) || visit.app.assessment.records.archive ? (
-          <Link
-            to={changeQuery(visit, { range: name === 'hour' ? undefined : name })}
-            aria-current={name === range ? 'true' : undefined}
-          >
-            {label}
+          <Link to={urlOfRange(name)} aria-current={name === range ? 'true' : undefined}>
+            {rangeLabels[name]}
           </Link>
         ) : (
           <span title="Without expectations.state_file, graphs are only kept for a day, and not across a restart">
-            {label}
+            {rangeLabels[name]}
           </span>
         ),
       )}
@@ -83,7 +76,7 @@ export function Filter({
 }) {
   const visit = useVisit();
   const { path, query } = visit;
-  const kept = [...query].filter(([name]) => name.endsWith('sort') || name === 'range' || name === 'show');
+  const kept = [...query].filter(([name]) => name.endsWith('sort') || ['range', 'show', 'at', 'by'].includes(name));
   return (
     <form class="filter" action={relativeTo(visit, path)} aria-label="Filter" data-filter>
       <input type="search" name="q" id="filter" value={query.get('q') ?? ''} placeholder={hint} aria-label={hint} />

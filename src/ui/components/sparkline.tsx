@@ -30,9 +30,11 @@ export function shapesOf({ breaks, values }: Trace, top: number): Shapes {
   return { line, area };
 }
 
+const NARROW_STEPS = 30;
+
 /** The means of pairs of values, for a narrow graph. A gap in either one remains. */
 export function halved(trace: Trace | undefined): Trace | undefined {
-  if (!trace) return undefined;
+  if (!trace || trace.values.length <= NARROW_STEPS) return trace;
   const values = new Float32Array(trace.values.length / 2);
   for (let i = 0; i < values.length; i++) values[i] = ((trace.values[2 * i] ?? 0) + (trace.values[2 * i + 1] ?? 0)) / 2;
   return { values, breaks: trace.breaks.map((index) => index >> 1) };

@@ -1,12 +1,15 @@
 import type { ComponentChildren } from 'preact';
 import { formatCount } from '../../usage/format.ts';
 import { type Page, usePage, type Visit } from '../context.ts';
+import { readingNote } from '../past/reading-note.tsx';
 import { changeQuery } from '../urls.ts';
 import { Card, Link, Unknown } from './basics.tsx';
 
 export interface Column<Row> {
   /** Also names the column in the parameter `sort`. */
   readonly title: string;
+  /** The period of its values, unless they are current. */
+  readonly subtitle?: string | undefined;
   /** Its name in `?sort=`, if the title varies. */
   readonly key?: string;
   /** What the column is sorted by. It is left out if no row has a value. */
@@ -82,6 +85,7 @@ export function Table<Row>({
   const content = (
     <>
       {children}
+      {table.columns.some(({ subtitle }) => subtitle) && readingNote(visit)}
       <div class="scroll">
         <table aria-label={title}>
           <thead>
@@ -156,6 +160,7 @@ function headerCell<Row>(column: Column<Row>, controls: Controls | undefined) {
   const isDescendingNext = direction ? direction === 'ascending' : column.kind === 'number' || column.kind === 'graph';
   return (
     <th scope="col" class={classOf(column)} title={column.help} aria-sort={direction}>
+      {column.subtitle && <small>{column.subtitle} </small>}
       {controls ? (
         <Link to={controls.sortUrl(isDescendingNext ? descending : ascending)}>{column.title}</Link>
       ) : (
@@ -166,9 +171,9 @@ function headerCell<Row>(column: Column<Row>, controls: Controls | undefined) {
 }
 
 /** On a phone, a table with prose has no header, so its numbers need their titles. */
-const labelOf = <Row,>({ isExtra, kind, title }: Column<Row>, columns: readonly Column<Row>[]) =>
+const labelOf = <Row,>({ isExtra, kind, subtitle, title }: Column<Row>, columns: readonly Column<Row>[]) =>
   !isExtra && (kind === 'number' || kind === 'graph') && columns.some((other) => other.kind === 'prose')
-    ? title
+    ? [title, subtitle].filter(Boolean).join(', ')
     : undefined;
 
 const bodyRow = <Row,>(row: Row, columns: readonly Column<Row>[]) => (

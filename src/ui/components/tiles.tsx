@@ -5,6 +5,7 @@ import { formatCount, formatValue, splitValue } from '../../usage/format.ts';
 import { type Measure, units, WHOLE } from '../../usage/measures.ts';
 import { type Page, usePage } from '../context.ts';
 import { countUnmeasured, cpuTitle } from '../tables/servers.tsx';
+import { keepRange } from '../urls.ts';
 import { Link, Unknown } from './basics.tsx';
 import { readLine } from './chart.tsx';
 import { sparkline } from './sparkline.tsx';
@@ -140,7 +141,7 @@ export function Tiles() {
     if (!traces.some(Boolean)) return [];
     const [number, symbol] = current === undefined ? [] : splitValue(units[tile.measure], current);
     return (
-      <Link to={tile.url} class="card tile">
+      <Link to={keepRange(page, tile.url)} class="card tile">
         <span class="soft">{typeof tile.title === 'string' ? tile.title : tile.title(page)}</span>
         <strong>
           {number ?? <Unknown reason="not known at present" />}{' '}

@@ -14,7 +14,7 @@ import { describeCounts } from '../../verdict/describe.ts';
 import { countInstances } from '../../verdict/states/counts.ts';
 import { Alerts } from '../components/alerts.tsx';
 import { Empty, Link } from '../components/basics.tsx';
-import { Chart, Charts, trafficLines } from '../components/chart.tsx';
+import { Chart, Charts, diskLines, trafficLines } from '../components/chart.tsx';
 import { Events } from '../components/events.tsx';
 import { Faults } from '../components/findings.tsx';
 import { Filter, Heading, Ranges } from '../components/heading.tsx';
@@ -78,6 +78,7 @@ export const instances: View = (page) => {
             Uptime and snapshots
           </Link>
         </div>
+        {!showsUptime && <Ranges />}
       </Heading>
       <Faults
         of={({ affectsAll = false, cause, part, silence, subject }) =>
@@ -143,13 +144,7 @@ function instanceCharts({ facts, usage }: Page, instance: InstanceFacts) {
         note={memoryLimitBytes ? `of ${formatValue('bytes', memoryLimitBytes)}` : undefined}
       />
       <Chart title="Network" lines={trafficLines('instance', id)} />
-      <Chart
-        title="Disk"
-        lines={[
-          ['instanceRead', id, 'read'],
-          ['instanceWrite', id, 'write'],
-        ]}
-      />
+      <Chart title="Disk" lines={diskLines(id)} />
       <Chart title="Disk latency" lines={[['instanceLatency', id]]} />
       <Chart title="Root disk" lines={[['volumeUsed', id]]} limit={usage.now('instanceDiskSize', id)} />
     </Charts>

@@ -57,7 +57,7 @@ export const networks: View = (page) => {
         <Empty>No source reports a network.</Empty>
       )}
       <Charts>
-        <Chart title="WAN traffic" lines={trafficLines('wan', WHOLE)} />
+        <Chart title="WAN traffic" lines={trafficLines('wan', WHOLE)} by="network" />
       </Charts>
       <Table title="Networks" rows={rows} columns={networkColumns(page)} textOf={textOfNetwork} />
       <div class="columns">

@@ -1,6 +1,5 @@
 import { plural } from '../../checks/finding.ts';
 import { isRunning } from '../../model/cluster-view.ts';
-import { instanceName } from '../../model/index-of-instances.ts';
 import { toleratedFailures } from '../../model/services/rows.ts';
 import { formatCount, formatDuration } from '../../usage/format.ts';
 import { lookOf, rankOfLook } from '../../verdict/states/looks.ts';
@@ -17,12 +16,14 @@ import { Tiles } from '../components/tiles.tsx';
 import { uptimeColumns } from '../components/uptime.tsx';
 import { lastSeen, type Page, type View } from '../context.ts';
 import { wordOf } from '../looks.ts';
+import { tableValues } from '../past/range-values.ts';
 import { filesystemColumns, filesystemRows } from '../tables/hosts.tsx';
 import { offeredColumn } from '../tables/instance-services.tsx';
 import { type InstanceRow, instanceColumns, instanceRows, listInstances, toInstanceRow } from '../tables/instances.tsx';
 import { serverColumns, serverRows } from '../tables/servers.tsx';
 import { requestLines } from '../tables/services.tsx';
 import { poolColumns, poolRows } from '../tables/storage.tsx';
+import { keepRange } from '../urls.ts';
 import { listGaps } from './monitoring.tsx';
 import { describeUptime } from './servers.tsx';
 
@@ -62,13 +63,15 @@ export function headline(page: Page) {
 }
 
 function busiestInstances(page: Page): readonly InstanceRow[] {
-  const { usage } = page;
-  const instances = listInstances(page);
+  const rows = listInstances(page).map(toInstanceRow);
   // CPU time needs two reads.
-  const byCpu = usage.top('instanceCpu', MAX_ROWS);
-  const ids = byCpu.length > 0 ? byCpu : usage.top('instanceMemory', MAX_ROWS);
-  const busiest = ids.flatMap((id) => instances.find((one) => id.endsWith(one.name) && id === instanceName(one)) ?? []);
-  return (busiest.length > 0 ? busiest : instances.slice(0, MAX_ROWS)).map(toInstanceRow);
+  for (const measure of ['instanceCpu', 'instanceMemory'] as const) {
+    const { value } = tableValues(page, measure);
+    const known = rows.map((row) => ({ row, used: value(row.id) ?? -1 })).filter(({ used }) => used >= 0);
+    const busiest = known.sort((a, b) => b.used - a.used).slice(0, MAX_ROWS);
+    if (busiest.length > 0) return busiest.map(({ row }) => row);
+  }
+  return rows.slice(0, MAX_ROWS);
 }
 
 function poolTable(page: Page) {
@@ -114,7 +117,9 @@ function tablesOfServer(page: Page) {
         rows={rows}
         columns={[name, state, offeredColumn(page), percent, runningColumn(page), ...usage]}
         limit={MAX_INSTANCES}
-        aside={<More to="instances">{count > rows.length ? `All ${formatCount(count)}` : 'Details'}</More>}
+        aside={
+          <More to={keepRange(page, 'instances')}>{count > rows.length ? `All ${formatCount(count)}` : 'Details'}</More>
+        }
       />
       <div class="columns">
         {poolTable(page)}
@@ -152,7 +157,7 @@ function tables(page: Page) {
           rows={isOld ? listInstances(page).slice(0, MAX_ROWS).map(toInstanceRow) : busiestInstances(page)}
           columns={[instances.name, ...(isOld ? [instances.state, instances.server] : usage)]}
           limit={MAX_ROWS}
-          aside={<More to="instances">All {formatCount(instanceCount)}</More>}
+          aside={<More to={keepRange(page, 'instances')}>All {formatCount(instanceCount)}</More>}
         />
         {poolTable(page)}
       </div>
@@ -175,7 +180,7 @@ export const overview: View = (page) => ({
       <Alerts />
       {page.onlyServer ? tablesOfServer(page) : tables(page)}
       <Charts>
-        <Chart title="WAN traffic" lines={trafficLines('wan', '')} />
+        <Chart title="WAN traffic" lines={trafficLines('wan', '')} by="network" />
         <Chart title="Service requests" lines={requestLines} />
       </Charts>
     </>

@@ -10,13 +10,13 @@ import { WHOLE } from '../../usage/measures.ts';
 import { listSamples } from '../../usage/samples.ts';
 import { Alerts } from '../components/alerts.tsx';
 import { Empty, Link } from '../components/basics.tsx';
-import { Chart, Charts } from '../components/chart.tsx';
+import { Chart, Charts, diskLines, trafficLines } from '../components/chart.tsx';
 import { Events } from '../components/events.tsx';
 import { Faults } from '../components/findings.tsx';
 import { Filter, Heading, Ranges } from '../components/heading.tsx';
 import { Reboot } from '../components/reboot.tsx';
 import { Table } from '../components/table.tsx';
-import type { Content, Page, View } from '../context.ts';
+import { type Content, type Page, serverNote, type View } from '../context.ts';
 import { hardwareItems } from '../rack/hardware-items.ts';
 import { DriveTable, driveRows } from '../tables/drives.tsx';
 import { Arrays, Filesystems } from '../tables/hosts.tsx';
@@ -34,6 +34,16 @@ import {
 } from '../tables/servers.tsx';
 import { osdColumns, osdRows } from '../tables/storage.tsx';
 import { sectionOf } from '../tabs.ts';
+
+function sumCharts(server?: string) {
+  const whose = server === undefined ? 'instances' : 'its present instances';
+  return (
+    <>
+      <Chart title={`Disk I/O of ${whose}`} lines={diskLines(WHOLE)} isSum by="disk" server={server} />
+      <Chart title={`Network of ${whose}`} lines={trafficLines('instance', WHOLE)} isSum by="network" server={server} />
+    </>
+  );
+}
 
 export const servers: View = (page) => {
   if (page.onlyServer) return showServer(page, page.onlyServer);
@@ -56,9 +66,12 @@ export const servers: View = (page) => {
         columns={serverColumns(page)}
         textOf={({ id, status }) => [id, status.word, ...addressesOf(page.facts, id)].join(' ')}
       />
+      <div class="charts pairs">
+        <Chart title={cpuTitle(page)} lines={[['totalCpu', WHOLE]]} note={describeCpuGap(page)} by="cpu" />
+        <Chart title="Memory" lines={[['totalMemory', WHOLE]]} by="memory" />
+        {sumCharts()}
+      </div>
       <Charts>
-        <Chart title={cpuTitle(page)} lines={[['totalCpu', WHOLE]]} note={describeCpuGap(page)} />
-        <Chart title="Memory" lines={[['totalMemory', WHOLE]]} />
         <Chart title="Power" lines={[['totalPower', WHOLE]]} />
         <Chart title="Hottest sensor" lines={[['totalTemperature', WHOLE]]} />
       </Charts>
@@ -123,19 +136,29 @@ const filesystemCharts = ({ facts }: Page, member: string) =>
       />
     ));
 
-const serverCharts = (page: Page, { host, id }: ServerRow) => (
-  <Charts>
+const usageCharts = (page: Page, { host, id }: ServerRow) => (
+  <div class="charts pairs">
     <Chart
       title={cpuTitle(page, [id])}
       lines={[['serverCpu', id]]}
+      by="cpu"
+      server={serverNote(page, id)}
       note={[host && `of ${plural(host.cpus, 'core')}`, describeCpuGap(page, id)].filter(Boolean).join(', ')}
     />
     <Chart
       title="Memory"
       lines={[['serverMemory', id]]}
+      by="memory"
+      server={serverNote(page, id)}
       limit={host?.memoryTotalBytes}
       note={host && describeMemory(page, host)}
     />
+    {sumCharts(serverNote(page, id))}
+  </div>
+);
+
+const serverCharts = (page: Page, { id }: ServerRow) => (
+  <Charts>
     <Chart title="Load" lines={[['serverLoad', id]]} />
     {filesystemCharts(page, id)}
     <Chart title="Power" lines={[['serverPower', id]]} />
@@ -166,6 +189,7 @@ function showServer(page: Page, name: string): Content | undefined {
       <Alerts labels={{ member: name }} />
       {!page.onlyServer && <Reboot member={name} />}
       <Events of={({ member }) => member === name} />
+      {usageCharts(page, row)}
       {serverCharts(page, row)}
       <Filesystems member={name} />
       <Arrays member={name} />

@@ -17,6 +17,7 @@ import {
 } from '../components/columns.tsx';
 import { type Column, Table } from '../components/table.tsx';
 import { lastSeen, type Page, projectNote, usePage } from '../context.ts';
+import { tableValues } from '../past/range-values.ts';
 import { instanceUrl } from '../urls.ts';
 
 export interface InstanceRow {
@@ -85,6 +86,7 @@ export function hasWords(instance: InstanceFacts, words: readonly string[]): boo
 
 export function instanceColumns(page: Page) {
   const { usage } = page;
+  const memory = tableValues(page, 'instanceMemory');
   const extra = { isExtra: true };
   return {
     name: nameColumn<InstanceRow>(({ instance }) => ({
@@ -100,8 +102,12 @@ export function instanceColumns(page: Page) {
     }),
     memory: shareColumn<InstanceRow>(
       'Memory',
-      ({ id, instance }) => ({ used: usage.now('instanceMemory', id), size: usableMemory(page.facts, instance) }),
-      { showsBytes: true, help: 'Without the page cache. The bar is the share of the limit.' },
+      ({ id, instance }) => ({ used: memory.value(id), size: usableMemory(page.facts, instance) }),
+      {
+        showsBytes: true,
+        subtitle: memory.subtitle,
+        help: 'Without the page cache. The bar is the share of the limit.',
+      },
     ),
     disk: shareColumn<InstanceRow>(
       'Disk',

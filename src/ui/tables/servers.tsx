@@ -31,6 +31,7 @@ import {
 import { type Column, naturalKey } from '../components/table.tsx';
 import { lastSeen, type Page, serverNames } from '../context.ts';
 import { countFaults } from '../looks.ts';
+import { tableValues } from '../past/range-values.ts';
 import { urlOf } from '../urls.ts';
 
 export interface ServerRow {
@@ -141,10 +142,20 @@ export function describeCpuGap(page: Page, member?: string): string | undefined 
   return count > 0 ? `lacks ${plural(count, 'VM')} without an agent` : undefined;
 }
 
+function memoryColumn(page: Page): Column<ServerRow> {
+  const { subtitle, value } = tableValues(page, 'serverMemory');
+  const shareOf = ({ host, id }: ServerRow) => ({
+    used: value(id),
+    size: host?.memoryTotalBytes,
+    isUpperBound: hostMemories(page.facts).get(id)?.isUpperBound === true,
+  });
+  return shareColumn('Memory', shareOf, { subtitle });
+}
+
 const cpuHelp = 'The CPU time of the whole server with node_exporter, and otherwise that of its instances';
 
 export function serverColumns(page: Page): readonly Column<ServerRow>[] {
-  const { facts, usage, verdict } = page;
+  const { facts, verdict } = page;
   const extra = { isExtra: true };
   const conditionOf = conditionsOfInstances(verdict.availability);
   const instanceCounts = countBy(
@@ -159,11 +170,7 @@ export function serverColumns(page: Page): readonly Column<ServerRow>[] {
       ...graphColumn(page, cpuTitle(page), 'serverCpu', { help: cpuHelp }, ({ id }) => describeCpuGap(page, id)),
       key: 'cpu',
     },
-    shareColumn('Memory', ({ host, id }) => ({
-      used: usage.now('serverMemory', id),
-      size: host?.memoryTotalBytes,
-      isUpperBound: hostMemories(facts).get(id)?.isUpperBound === true,
-    })),
+    memoryColumn(page),
     usageColumn(page, 'Load', ['serverLoad'], extra),
     countColumn(
       'Instances',

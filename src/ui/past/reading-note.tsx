@@ -1,0 +1,9 @@
+import { type Page, rangeOf } from '../context.ts';
+
+/** Call it after the values were requested. The script updates a page with this note sooner. */
+export const readingNote = (page: Page) =>
+  page.records.archive?.values.isReading(rangeOf(page)) ? (
+    <p class="empty" data-incomplete>
+      The values of this range are still being read.
+    </p>
+  ) : null;
