@@ -42,6 +42,9 @@ function show(next: Document): void {
   document.dispatchEvent(new Event('updated'));
 }
 
+const pollDelay = (page: Document | undefined): number =>
+  page && !page.querySelector('[data-incomplete]') ? POLL_MS : POLL_MS / 6;
+
 let latestRequest = 0;
 let poll: ReturnType<typeof setTimeout> | undefined;
 
@@ -50,7 +53,7 @@ export async function refresh(): Promise<void> {
   const next = await fetchPage(location.href).catch(() => undefined);
   if (request !== latestRequest) return;
   clearTimeout(poll);
-  poll = setTimeout(refresh, next ? POLL_MS : POLL_MS / 6);
+  poll = setTimeout(refresh, pollDelay(next));
   document.getElementById('disconnected')?.toggleAttribute('hidden', next !== undefined);
   if (next) show(next);
 }
@@ -71,6 +74,6 @@ export function keepCurrent(): void {
     if (results?.readyState === EventSource.CLOSED && !document.hidden) setTimeout(listen, POLL_MS / 6);
     if (results?.readyState === EventSource.CLOSED) results = undefined;
   });
-  poll = setTimeout(refresh, POLL_MS);
+  poll = setTimeout(refresh, pollDelay(document));
   listen();
 }

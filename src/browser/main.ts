@@ -1,5 +1,5 @@
 // Every page works without this script. It adds updates in place, local times, and results while the user types.
-import { followPointer } from './charts.ts';
+import { operateCharts } from './charts.ts';
 import { applyFiltersWhileTyping, manageMenus, sendFormsInPlace } from './forms.ts';
 import { keepCurrent } from './live.ts';
 import { suggestWhileTyping } from './search.ts';
@@ -12,4 +12,4 @@ applyFiltersWhileTyping();
 sendFormsInPlace();
 manageMenus();
 suggestWhileTyping();
-followPointer();
+operateCharts();

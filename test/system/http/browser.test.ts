@@ -8,7 +8,7 @@ const paths = [
   ...['', 'servers', 'servers/abydos', 'rack?part=osd.3&without=orilla', 'instances', 'instances/web/blog', 'storage'],
   ...['pools/local', 'ceph-pools/lxd-ssd', 'osds/5?range=day', 'network', 'networks/web/web', 'routers/frr1'],
   ...['switches/sw01', 'services', 'probes', 'disks', 'history', 'monitoring', 'search?q=web', 'runbooks/InstanceDown'],
-  ...['week', 'instances?show=uptime', 'instances/infra/mail?range=year'],
+  ...['week', 'instances?show=uptime', 'instances/infra/mail?range=year', 'instances?range=month', 'servers?at=never'],
 ];
 const pathsWithFaults = ['', 'servers/orilla', 'instances/web/www2', 'rack', 'services', 'history'];
 

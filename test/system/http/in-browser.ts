@@ -33,8 +33,8 @@ async function startProxy(target: string) {
 }
 
 /** The demo below a path of a reverse proxy, and Chromium. */
-export async function startDemoInBrowser() {
-  const demo = startRackwatch('demo', '--listen', '127.0.0.1:0');
+export async function startDemoInBrowser(...options: readonly string[]) {
+  const demo = startRackwatch('demo', '--listen', '127.0.0.1:0', ...options);
   const address = await until(() => /Overview +(\S+)\//.exec(demo.output())?.[1], {
     what: 'the demo prints the address of its page',
     timeoutMs: 200_000,
