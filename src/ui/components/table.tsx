@@ -85,7 +85,7 @@ export function Table<Row>({
   const content = (
     <>
       {children}
-      {table.columns.some(({ subtitle }) => subtitle) && readingNote(visit)}
+      {noteOfMeans(table.columns, visit)}
       <div class="scroll">
         <table aria-label={title}>
           <thead>
@@ -106,6 +106,9 @@ export function Table<Row>({
     </Card>
   );
 }
+
+const noteOfMeans = <Row,>(columns: readonly Column<Row>[], page: Page) =>
+  columns.some(({ subtitle }) => subtitle) && readingNote(page);
 
 const isInformative = <Row,>({ namesServer, value }: Column<Row>, rows: readonly Row[], { onlyServer }: Page) =>
   rows.some((row) => value(row) !== undefined && !(namesServer && value(row) === onlyServer));
