@@ -1,3 +1,4 @@
+import { parseClock } from '../usage/format.ts';
 import { refresh } from './live.ts';
 
 /** Calls `run` when the user has stopped typing. */
@@ -33,6 +34,16 @@ export function sendFormsInPlace(): void {
     await fetch(action, { method: 'POST', redirect: 'manual' }).catch(() => undefined);
     await refresh();
   });
+}
+
+/** "Until the morning" means that of the viewer. Many servers have their clock in UTC. */
+export function sendTimesWithZone(): void {
+  const convert = (event: Event) => {
+    const { formData } = event as FormDataEvent;
+    const untilMs = parseClock(String(formData.get('until')), Date.now());
+    if (untilMs) formData.set('until', new Date(untilMs).toISOString());
+  };
+  document.addEventListener('formdata', convert, { capture: true });
 }
 
 function closeMenu(menu: Element | null): void {

@@ -7,9 +7,7 @@ import { hasLoneProject } from '../checks/lone-project.ts';
 import type { FactsView } from '../engine/insight.ts';
 import type { SystemEvent } from '../model/events/event.ts';
 import { isSingleServer } from '../model/extent.ts';
-import { hostSizes } from '../model/hosts.ts';
-import { membersByName } from '../model/index-of-members.ts';
-import { bmcFacts } from '../sources/bmc/facts.ts';
+import { listServerNames } from '../model/server-names.ts';
 import { formatDuration } from '../usage/format.ts';
 import { isInMemory, type RangeName, ranges } from '../usage/ring.ts';
 import type { Usage } from '../usage/usage.ts';
@@ -110,12 +108,8 @@ export function clusterOf({ app }: Pick<Visit, 'app'>): Cluster | undefined {
   };
 }
 
-/** The members, and other machines with a BMC or node_exporter. */
-export function serverNames({ facts, records }: Pick<Cluster, 'facts' | 'records'>): readonly string[] {
-  const members = records.lastKnown.servers?.items.map(({ name }) => name) ?? membersByName(facts).keys();
-  const withBmc = facts.of(bmcFacts).map(({ facts: { member }, target }) => member || target);
-  return [...new Set([...members, ...hostSizes(facts).keys(), ...withBmc])];
-}
+export const serverNames = ({ facts, records }: Pick<Cluster, 'facts' | 'records'>): readonly string[] =>
+  listServerNames(facts, records.lastKnown.servers?.items);
 
 /** A project, unless it is the only one. */
 export const projectNote = (cluster: Cluster, project: string | undefined): string | undefined =>

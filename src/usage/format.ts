@@ -90,3 +90,11 @@ export function formatTime(style: TimeStyle, atMs: number, nowMs: number, offset
 
 /** `2026-12-21T03:12Z`, for an address. */
 export const formatMinute = (atMs: number): string => `${new Date(atMs).toISOString().slice(0, 16)}Z`;
+
+/** The next time that the clock shows `07:00`, in the local zone. A day does not always have 24 hours. */
+export function parseClock(text: string, nowMs: number): number | undefined {
+  const [, hours, minutes] = /^([01]?\d|2[0-3]):([0-5]\d)$/.exec(text) ?? [];
+  if (hours === undefined) return undefined;
+  const at = (days: number) => new Date(nowMs).setHours(24 * days + Number(hours), Number(minutes), 0, 0);
+  return at(0) > nowMs ? at(0) : at(1);
+}

@@ -78,6 +78,7 @@ test('refuses a fault that the process has not seen, and lists commands for thos
   expect(stderr).toBe(`rackwatch: no fault BmcPsuFailed supply.a.1 was seen within the last day; these were:
   PS3 of a: degraded
     rackwatch accept --config ${config} BmcPsuFailed supply.a.3 --until 2999-01-31
+For work that has not begun, use --planned with the name of an instance or a server.
 `);
 });
 
@@ -176,4 +177,20 @@ test('the name and the command on the page accept a stopped instance', async () 
   expect(app.verdict().state).toBe('ok');
   await app.scrape(app.deadline());
   expect((await server.inject('/')).body).toContain('Accepted until 2999-01-31');
+});
+
+test('--until end outlasts a failed read and a restart, but does not cover the next fault', async () => {
+  const { accept, assessment, scrape, stateFile } = install();
+  scrape(serverWith('3'));
+  expect((await accept('PS3 of a', '--until', 'end')).stdout).toContain('accepted until it ends, at most until 20');
+  scrape({ bmc: [{ target: 'a', facts: {}, up: false }] });
+  expect(scrape(serverWith('3'))).toEqual(['supply.a.3']);
+  await assessment.close();
+  const next = start(stateFile, undefined, ['bmc']);
+  const stateWith = (observed: ObservedCluster, isPending = false) =>
+    next.update(viewsOf(observed, isPending), Date.now()).verdict.state;
+  stateWith(serverWith(), true);
+  expect([stateWith(serverWith('3')), stateWith(serverWith())]).toEqual(['ok', 'ok']);
+  expect((await accept('BmcPsuFailed', 'PS3 of a', '--until', 'end')).stderr).toContain('has already ended');
+  expect(stateWith(serverWith('3'))).toBe('degraded');
 });

@@ -112,7 +112,7 @@ test('accepts that a target does not answer', async () => {
 
 test.each([
   [['BmcPsuFailt', 'supply.a.PS1', '--until', '2999-01-31'], 'did you mean BmcPsuFailed?'],
-  [['BmcPsuFailed', 'supply.a.PS1'], '--until DATE'],
+  [['BmcPsuFailed', 'supply.a.PS1'], '--until END'],
   [['BmcPsuFailed', 'supply.a.PS1', '--until', 'tomorrow'], 'not a date'],
   [['BmcPsuFailed', 'supply.a.PS1', '--until', '2999-02-31'], 'not a date'],
   [['BmcPsuFailed', 'supply.a.PS1', '--until', '2999-02-29'], 'not a date'],

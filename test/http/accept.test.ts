@@ -4,6 +4,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { buildServer } from '../../src/http/server.ts';
 import { loadWebConfig } from '../../src/http/web-config.ts';
 import { readAcceptances } from '../../src/verdict/acceptances/files.ts';
+import { readPlannedWork } from '../../src/verdict/planned-work/file.ts';
 import { temporaryFile } from '../support/temporary.ts';
 import { appOf } from './fake-source.ts';
 
@@ -24,7 +25,9 @@ async function start({ hasLogin = true, isEnabled = true } = {}) {
   const get = async (url: string) => (await server.inject({ url, headers: login })).body;
   await get('/metrics');
   const page = await get('/');
-  const [form = ''] = /<form method="post" action="\.\/accept">.*?<\/form>/.exec(page) ?? [];
+  const [form = ''] =
+    page.match(/<form method="post" action="\.\/accept">.*?<\/form>/g)?.filter((one) => one.includes('"finding"')) ??
+    [];
   const fields = Object.fromEntries([...form.matchAll(/name="(\w+)" value="([^"]*)"/g)].map((match) => match.slice(1)));
   const post = (changes: object = {}, headers: object = login) =>
     server.inject({
@@ -33,7 +36,13 @@ async function start({ hasLogin = true, isEnabled = true } = {}) {
       headers: { 'content-type': 'application/x-www-form-urlencoded', ...headers },
       payload: String(new URLSearchParams({ ...fields, ...changes })),
     });
-  return { fields, get, page, post, accepted: () => [...readAcceptances(stateFile).keys()] };
+  return {
+    fields,
+    get,
+    page,
+    post,
+    accepted: () => [...readAcceptances(stateFile).keys(), ...readPlannedWork(stateFile, Date.now())],
+  };
 }
 
 test('the button accepts its fault, and the page shows that at once', async () => {
@@ -61,8 +70,28 @@ test.each([
   ['with another token', { token: 'x'.repeat(32) }, login, 403],
   ['as text', {}, { ...login, 'content-type': 'text/plain' }, 415],
   ['for a fault that does not exist', { finding: 'InstanceDown instance.a.b' }, login, 404],
+  ['for work without the token', { planned: 'everything', until: '1h', token: '' }, login, 403],
+  ['for work on an unknown thing', { planned: 'server.x', until: '1h' }, login, 404],
+  ['for work of more than a week', { planned: 'everything', until: '8d' }, login, 400],
   ['with a past date', { until: '2001-01-01' }, login, 400],
 ])('a request %s accepts nothing', async (_, changes, headers, status) => {
   const { accepted, post } = await start();
   expect([(await post(changes, headers)).statusCode, accepted()]).toEqual([status, []]);
+});
+
+test.each(['1h', '08:00', '7d', 'end'])('the button %s accepts the fault, and another one ends that', async (until) => {
+  const { get, page, post } = await start();
+  expect(page).toContain(`name="until" value="${until}"`);
+  await post({ until });
+  expect(await get('/')).toMatch(/Accepted until.*End acceptance/);
+  await post({ revoke: '' });
+  expect(await get('/')).not.toContain('Accepted until');
+});
+
+test('the overview announces work, shows it with its limits, and ends it', async () => {
+  const { get, post } = await start();
+  await post({ planned: 'everything', until: '7d' });
+  expect(await get('/')).toMatch(/Planned work on everything.*Each replica.*Alerts without a check.*End now/);
+  await post({ planned: 'everything', revoke: '' });
+  expect(await get('/')).not.toContain('Planned work on');
 });

@@ -11,6 +11,7 @@ import { describeOutlook } from '../../report/words.ts';
 import type { InstanceFacts } from '../../sources/lxd/facts.ts';
 import { formatCount, formatDuration, formatValue } from '../../usage/format.ts';
 import { describeCounts } from '../../verdict/describe.ts';
+import { scopeOfInstance, scopeOfServer } from '../../verdict/planned-work/work.ts';
 import { countInstances } from '../../verdict/states/counts.ts';
 import { Alerts } from '../components/alerts.tsx';
 import { Empty, Link } from '../components/basics.tsx';
@@ -19,6 +20,7 @@ import { Events } from '../components/events.tsx';
 import { Faults } from '../components/findings.tsx';
 import { Filter, Heading, Ranges } from '../components/heading.tsx';
 import { Paths } from '../components/path.tsx';
+import { PlannedWork, PlanWork } from '../components/planned-work.tsx';
 import { type Column, searchWords, Table } from '../components/table.tsx';
 import { NO_UPTIME, Uptime, uptimeColumns } from '../components/uptime.tsx';
 import { lastSeen, type Page, projectNote, serverNote, type View } from '../context.ts';
@@ -173,7 +175,9 @@ export const instance: View = (page) => {
         facts={describeInstance(page, found)}
       >
         <Ranges dashboard={{ kind: 'instance', variables: { project, name } }} />
+        <PlanWork on={scopeOfInstance(found)} />
       </Heading>
+      <PlannedWork of={[scopeOfInstance(found), scopeOfServer(found.member)]} />
       <Faults of={(finding) => isOwn(finding) || isOfProgram(finding) || finding.silence !== undefined} />
       <Alerts labels={{ project, name }} />
       {lacksAgent(facts, instanceName(found)) && (

@@ -2,6 +2,7 @@ import { plural } from '../../checks/finding.ts';
 import { isRunning } from '../../model/cluster-view.ts';
 import { toleratedFailures } from '../../model/services/rows.ts';
 import { formatCount, formatDuration } from '../../usage/format.ts';
+import { EVERYTHING } from '../../verdict/planned-work/work.ts';
 import { lookOf, rankOfLook } from '../../verdict/states/looks.ts';
 import { Alerts } from '../components/alerts.tsx';
 import { Link, More, Time } from '../components/basics.tsx';
@@ -11,6 +12,7 @@ import { UnexplainedErrors } from '../components/events.tsx';
 import { Heading, Ranges } from '../components/heading.tsx';
 import { Incidents, QuietFindings } from '../components/incidents.tsx';
 import { Age, lookOfCluster } from '../components/layout.tsx';
+import { PlannedWork, PlanWork } from '../components/planned-work.tsx';
 import { type Column, Table } from '../components/table.tsx';
 import { Tiles } from '../components/tiles.tsx';
 import { uptimeColumns } from '../components/uptime.tsx';
@@ -172,8 +174,10 @@ export const overview: View = (page) => ({
     <>
       <Heading {...headline(page)}>
         <Ranges dashboard={{ kind: 'finding' }} />
+        <PlanWork on={EVERYTHING} />
       </Heading>
       <Incidents />
+      <PlannedWork />
       <UnexplainedErrors />
       <QuietFindings />
       <Tiles />

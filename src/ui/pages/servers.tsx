@@ -8,12 +8,14 @@ import { lxdFacts } from '../../sources/lxd/facts.ts';
 import { formatDuration, formatValue } from '../../usage/format.ts';
 import { WHOLE } from '../../usage/measures.ts';
 import { listSamples } from '../../usage/samples.ts';
+import { scopeOfServer } from '../../verdict/planned-work/work.ts';
 import { Alerts } from '../components/alerts.tsx';
 import { Empty, Link } from '../components/basics.tsx';
 import { Chart, Charts, diskLines, trafficLines } from '../components/chart.tsx';
 import { Events } from '../components/events.tsx';
 import { Faults } from '../components/findings.tsx';
 import { Filter, Heading, Ranges } from '../components/heading.tsx';
+import { PlannedWork, PlanWork } from '../components/planned-work.tsx';
 import { Reboot } from '../components/reboot.tsx';
 import { Table } from '../components/table.tsx';
 import { type Content, type Page, serverNote, type View } from '../context.ts';
@@ -184,7 +186,9 @@ function showServer(page: Page, name: string): Content | undefined {
     <>
       <Heading look={row.status.look} title={name} facts={describeServer(page, row)}>
         <Ranges dashboard={{ kind: 'server', variables: { member: name } }} />
+        <PlanWork on={scopeOfServer(name)} />
       </Heading>
+      <PlannedWork of={[scopeOfServer(name)]} />
       <Faults of={(finding) => isOfServer(page, name, finding)} />
       <Alerts labels={{ member: name }} />
       {!page.onlyServer && <Reboot member={name} />}

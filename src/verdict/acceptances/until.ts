@@ -1,5 +1,6 @@
 import * as z from 'zod';
 import { DAY_MS, durationMsOf, MINUTE_MS } from '../../engine/units.ts';
+import { parseClock } from '../../usage/format.ts';
 import type { Acceptance } from './acceptance.ts';
 
 /* The values of `--until` and of the buttons. They have the local time zone, unless they name an offset. */
@@ -38,14 +39,6 @@ export function parseEnd(until: string, name: string, nowMs = Date.now()): End {
 /** `M` could mean months. */
 const parseDuration = (text: string, nowMs: number): number | undefined =>
   /^(\d{1,4}[smhdwSHDW]){1,5}$/.test(text) ? nowMs + durationMsOf(text.toLowerCase()) : undefined;
-
-/** The next time that the clock shows this. A day does not always have 24 hours. */
-function parseClock(text: string, nowMs: number): number | undefined {
-  const [, hours, minutes] = /^([01]?\d|2[0-3]):([0-5]\d)$/.exec(text) ?? [];
-  if (hours === undefined) return undefined;
-  const at = (days: number) => new Date(nowMs).setHours(24 * days + Number(hours), Number(minutes), 0, 0);
-  return at(0) > nowMs ? at(0) : at(1);
-}
 
 function parseDate(text: string): number | undefined {
   const [, day, time = END_OF_DAY] = /^(\S{10})(?:[T ](\d\d:\d\d(?::[\d.]+)?(?:Z|[+-]\d\d:?\d\d)?))?$/.exec(text) ?? [];
