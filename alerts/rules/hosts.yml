@@ -145,6 +145,28 @@ groups:
             {{ with printf "rackwatch_scrapes:hosts_period{alert='HostArrayDegraded', cluster=%q, member=%q, device=%q}" $labels.cluster $labels.member $labels.device | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
+      # Notifies nobody, because the work may be intended. Probes report a service that suffers from it.
+      - alert: HostCpuSaturated
+        expr: hosts:rackwatch_alert:merged{alertname="HostCpuSaturated"}
+        for: 5m # short, because the check already covers half an hour
+        keep_firing_for: 3m
+        labels: { severity: none, component: lxd }
+        annotations:
+          summary: '{{ reReplaceAll "(^| )default/" "$1" $labels.name }} uses nearly all its CPU time'
+          description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='HostCpuSaturated', cluster=%q, thing=%q})" $labels.cluster $labels.thing | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
+            Its instances may wait for a CPU, and respond slowly. top on that server shows the busiest processes.
+          runbook_url: /runbooks/HostCpuSaturated.md
+          dashboard_url: /d/rackwatch-server
+          dashboard_panel: "59633" # Faults
+          verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + hosts:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: >-
+            {{ with printf "rackwatch_scrapes:hosts_period{alert='HostCpuSaturated', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
+            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+
       # File systems of the operating system and of Ceph's monitors. Instances have their own disks and alerts.
       - alert: HostDiskNearlyFull
         expr: >-

@@ -105,6 +105,7 @@ export type FaultName =
   | 'HealedMemberStillPowered'
   | 'HostArrayDegraded'
   | 'HostClockFree'
+  | 'HostCpuSaturated'
   | 'HostDiskNearlyFull'
   | 'HostDiskReadOnly'
   | 'HostZfsPoolUnhealthy'

@@ -50,7 +50,9 @@ test('without Prometheus and node_exporter, every fault is either judged, not ap
   const hasCheck = (name?: string) => faults.some((fault) => fault.name === name && fault.check);
   for (const { judgedAs, name } of faults) {
     const expr = rules.find(({ alert }) => alert === name)?.expr ?? '';
-    const needsNodeExporter = name === 'HostDiskReadOnly' || (/\bnode_/.test(expr) && name !== 'ConnectionsNearlyFull');
+    const needsNodeExporter =
+      ['HostDiskReadOnly', 'HostCpuSaturated'].includes(name) ||
+      (/\bnode_/.test(expr) && name !== 'ConnectionsNearlyFull');
     const isJudged = (hasCheck(name) || hasCheck(judgedAs)) && !needsNodeExporter;
     const isAboutPrometheus = /^(Watchdog|Outage|Prometheus|Alert|Rackwatch(Scrapes|Replica|TooOld|Label))/.test(name);
     expect

@@ -7,6 +7,7 @@ import type { Fault } from '../finding.ts';
 import { amountLimit } from '../limit.ts';
 import { heldPerInstance } from '../recordings.ts';
 import { delay, promql, template } from '../template.ts';
+import { hostCpuSaturated } from './cpu.ts';
 
 const forEachHost =
   (find: (host: Partial<NodeFacts>, member: string) => readonly Fault[]): Find =>
@@ -146,4 +147,9 @@ const hostZfsPoolUnhealthy = defineFault({
   },
 });
 
-export const nodeExporterFaults: readonly FaultDefinition[] = [hostZfsPoolUnhealthy, hostClockFree, hostArrayDegraded];
+export const nodeExporterFaults: readonly FaultDefinition[] = [
+  hostZfsPoolUnhealthy,
+  hostClockFree,
+  hostArrayDegraded,
+  hostCpuSaturated,
+];

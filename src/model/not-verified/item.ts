@@ -11,6 +11,7 @@ export type InputName =
   | 'host-resources'
   | 'ip-forwarding'
   | 'memory-cgroup'
+  | 'node-cpu'
   | 'node-exporter'
   | 'node-filesystem'
   | 'node-read-only'

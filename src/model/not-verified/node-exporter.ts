@@ -11,7 +11,7 @@ import { nameServers } from './servers.ts';
 /** Without a subject, the faults that need the input supply it. */
 type MissingValue = Omit<NotVerified, 'subject'> & { readonly subject?: string };
 
-const lacking = (collector: 'filesystem' | 'zfs'): MissingValue => ({
+const lacking = (collector: 'cpu' | 'filesystem' | 'zfs'): MissingValue => ({
   source: nodeFacts.source,
   input: `node-${collector}`,
   reason: 'node_exporter does not report these values',
@@ -49,6 +49,7 @@ export function listMissingHostValues(facts: FactsView): readonly MissingValue[]
     missing.add({ source: nodeFacts.source, input: 'node-exporter', reason, remedy });
   }
   const hosts = answeringNodes(facts).map((node) => node.facts);
+  if (hosts.some(({ hostCpu }) => !hostCpu)) missing.add(lacking('cpu'));
   if (hosts.some(({ hostFilesystems }) => !hostFilesystems?.some(isSystemDisk))) missing.add(lacking('filesystem'));
   // Only the server knows whether it should have a ZFS pool.
   if (facts.of(lxdFacts).some(({ up }) => up) && hosts.some(({ zpools }) => !zpools?.length))

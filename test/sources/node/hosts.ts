@@ -14,6 +14,7 @@ export const disk = (more: Partial<FilesystemFacts> = {}): FilesystemFacts => ({
 
 /** A healthy host. */
 export const host = (more: Partial<NodeFacts> = {}): Partial<NodeFacts> => ({
+  hostCpu: { cpus: 8, busySeconds: 100, totalSeconds: 1000 },
   hostFilesystems: [disk()],
   zpools: [{ name: 'local', state: 'online' }],
   arrays: [],

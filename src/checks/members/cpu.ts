@@ -1,0 +1,76 @@
+import type { FactsView } from '../../engine/insight.ts';
+import { currentNodeFacts, isStranger, nodesByMember } from '../../model/hosts.ts';
+import { thingOf } from '../../model/things.ts';
+import type { CheckContext } from '../check.ts';
+import { type Counter, idOfCount, totalOf } from '../counts.ts';
+import { defineFault } from '../definition.ts';
+import { template } from '../template.ts';
+
+const WINDOW_MINUTES = 30;
+const SATURATED_RATIO = 0.9;
+/** Lower, so that the note does not come and go at the threshold. */
+const RELIEVED_RATIO = 0.8;
+
+/** The load average is no substitute: it also counts tasks that wait for a disk, or for the CPUs of a pinned instance. */
+const listMeasured = (facts: FactsView) =>
+  [...nodesByMember(facts).keys()].flatMap((member) => {
+    const { hostCpu } = currentNodeFacts(facts, member);
+    return hostCpu && !isStranger(facts, member) ? { member, ...hostCpu } : [];
+  });
+
+/** Whole minutes per CPU, so that frequent reads add no steps to the stored counts. */
+const cpuMinutes: Counter = {
+  counts: 'increase',
+  windowMinutes: WINDOW_MINUTES,
+  read({ facts }, visit) {
+    for (const { busySeconds, cpus, member, totalSeconds } of listMeasured(facts)) {
+      visit([member, 'busy'], Math.floor(busySeconds / cpus / 60));
+      visit([member, 'total'], Math.floor(totalSeconds / cpus / 60));
+    }
+  },
+};
+
+function isSaturated(member: string, { check, counts, previousFindings }: CheckContext): boolean {
+  const minutesOf = (kind: 'busy' | 'total') => {
+    const count = counts.get(cpuMinutes)?.get(idOfCount([member, kind]));
+    return count ? totalOf(count) : 0;
+  };
+  // Minutes that were not measured neither begin nor end the note.
+  return previousFindings?.some((one) => one.check === check && one.member === member)
+    ? minutesOf('busy') >= Math.floor(RELIEVED_RATIO * minutesOf('total'))
+    : minutesOf('busy') >= SATURATED_RATIO * Math.max(WINDOW_MINUTES, minutesOf('total'));
+}
+
+export const hostCpuSaturated = defineFault({
+  name: 'HostCpuSaturated',
+  action: 'Find out what uses the CPU of NAME',
+  subject: 'saturated CPUs',
+  inputs: ['node-exporter', 'node-cpu'],
+  check: {
+    part: 'members',
+    counter: cpuMinutes,
+    find: (context) =>
+      listMeasured(context.facts)
+        .filter(({ member }) => isSaturated(member, context))
+        .map(({ member }) => ({
+          state: 'info',
+          thing: thingOf('server', member),
+          name: member,
+          member,
+          text: `${member} has used nearly all its CPU time in the last ${WINDOW_MINUTES} minutes`,
+          plural: `servers have used nearly all their CPU time in the last ${WINDOW_MINUTES} minutes`,
+        })),
+  },
+  alert: {
+    file: 'hosts',
+    component: 'lxd',
+    severity: 'none',
+    comment: ['Notifies nobody, because the work may be intended. Probes report a service that suffers from it.'],
+    for: ['5m', 'short, because the check already covers half an hour'],
+    summary: '{{ $labels.name }} uses nearly all its CPU time',
+    description: template`
+      Its instances may wait for a CPU, and respond slowly. top on that server shows the busiest processes.
+    `,
+    dashboard: ['rackwatch-server', 'Faults'],
+  },
+});
