@@ -129,7 +129,7 @@ groups:
         keep_firing_for: 3m
         labels: { severity: warning, component: hardware }
         annotations:
-          summary: "{{ $labels.device }} of {{ or $labels.member $labels.instance }} {{ if $labels.check }}is degraded{{ else }}lacks {{ $value }} of its disks{{ end }}"
+          summary: "{{ or $labels.member $labels.instance }}'s RAID array {{ $labels.device }} {{ if $labels.check }}is degraded{{ else }}lacks {{ $value }} of its disks{{ end }}"
           description: >-
             {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='HostArrayDegraded', cluster=%q, member=%q, device=%q})" $labels.cluster $labels.member $labels.device | query -}}
             {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
@@ -181,7 +181,7 @@ groups:
         keep_firing_for: 3m
         labels: { severity: warning, component: lxd }
         annotations:
-          summary: "{{ $labels.mountpoint }} of {{ or $labels.member $labels.instance }} is {{ if $labels.check }}nearly{{ else }}{{ $value | humanizePercentage }}{{ end }} full"
+          summary: "{{ or $labels.member $labels.instance }}'s system disk ({{ $labels.mountpoint }}) is {{ if $labels.check }}nearly{{ else }}{{ $value | humanizePercentage }}{{ end }} full"
           description: >-
             {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='HostDiskNearlyFull', cluster=%q, member=%q, mountpoint=%q})" $labels.cluster $labels.member $labels.mountpoint | query -}}
             {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
@@ -203,12 +203,12 @@ groups:
         keep_firing_for: 3m
         labels: { severity: critical, component: hardware }
         annotations:
-          summary: The system disk {{ reReplaceAll "(^| )default/" "$1" $labels.name }} has become read-only
+          summary: "{{ $labels.member }} has a system disk that has become read-only"
           description: >-
             {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='HostDiskReadOnly', cluster=%q, thing=%q})" $labels.cluster $labels.thing | query -}}
             {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
-            The kernel does this after an error of the file system or its disk. Logs and the database of LXD or Incus cannot
-            be written, and the server may not boot again. Read dmesg on {{ $labels.member }} before you reboot it.
+            The kernel refuses writes to {{ reReplaceAll "(^| )default/" "$1" $labels.name }}, as after an error of the file system or its disk. Logs and the
+            database of LXD or Incus cannot be written, and the server may not boot again. Read dmesg there before you reboot it.
           runbook_url: /runbooks/HostDiskReadOnly.md
           dashboard_url: /d/rackwatch-server
           dashboard_panel: "59633" # Faults

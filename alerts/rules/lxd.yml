@@ -871,8 +871,8 @@ groups:
           description: >-
             {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='InstanceDiskNearlyFull', cluster=%q, project=%q, name=%q})" $labels.cluster $labels.project $labels.name | query -}}
             {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
-            {{ with $labels.mountpoint }}{{ . }}{{ else }}Disk {{ $labels.device }}{{ end }} of {{ $labels.name }}{{ with $labels.project }}{{ if ne . "default" }} in project {{ . }}{{ end }}{{ end }}
-            is {{ $value | humanizePercentage }} full. When it is full, programs in the instance fail at
+            {{ $labels.name }}{{ with $labels.project }}{{ if ne . "default" }} in project {{ . }}{{ end }}{{ end }} uses {{ $value | humanizePercentage }} of a disk
+            ({{ or $labels.mountpoint $labels.device }}). When it is full, programs in the instance fail at
             their next write. Run df there, then lxc (or incus) config device show {{ $labels.name }}{{ with $labels.project }}{{ if ne . "default" }} --project {{ . }}{{ end }}{{ end }}.
           runbook_url: /runbooks/InstanceDiskNearlyFull.md
           dashboard_url: /d/rackwatch-instance

@@ -1,4 +1,7 @@
 import { expect, test } from 'vitest';
+import { fillIn } from '../../src/checks/index.ts';
+import { alerts } from '../alerts/shipped.ts';
+import { disk, host } from '../sources/node/hosts.ts';
 import { ceph, instance, lxd, router } from '../verdict/small-cluster.ts';
 import { findingsOf, verdictOf } from './judging.ts';
 
@@ -55,4 +58,19 @@ test('the daemons of OVN without a control socket are listed as not verified', (
     'whether an ovn-northd runs while no network changes',
     'whether ovn-controller hangs on a, b',
   ]);
+});
+
+test('a text about a path starts with its server or instance, and the name stays as released', () => {
+  const findings = findingsOf({
+    ...lxd({ filesystems: [{ project: 'p', name: 'web', mountOrDevice: '/srv', usedBytes: 95, sizeBytes: 100 }] }),
+    node: [{ target: 'a', facts: host({ hostFilesystems: [disk({ availableBytes: 5e9 })] }) }],
+  });
+  expect(findings.map((one) => [one.name, one.text, fillIn('stableText', [one])]).sort()).toEqual([
+    ['/ of a', "a's system disk (/) is 95 % full", "a's system disk (/) is nearly full"],
+    ['p/web', "p/web's disk (/srv) is 95 % full", 'p/web has a nearly full disk'],
+  ]);
+});
+
+test('no summary of an alert starts with a path', () => {
+  for (const { annotations } of alerts) expect(annotations['summary']).not.toMatch(/^\{\{[^}]*mountpoint/);
 });

@@ -39,13 +39,11 @@ test('a full disk does not explain a server that has died, and stays a fault whe
   const dead = read({ ...lxd({}, { c: 'offline' }), node: [{ target: 'c', facts: {}, up: false }] });
   expect(causeOf(dead, 'MemberOffline')).toBe('none');
   expect(causeOf(dead, 'TargetSilent')).toBe('server.c');
-  expect(read({ ...lxd(), ...withDisks(full()) }, 3).sentence).toBe(
-    'Degraded: the system disk of c is 100 % full (/).',
-  );
+  expect(read({ ...lxd(), ...withDisks(full()) }, 3).sentence).toBe("Degraded: c's system disk (/) is 100 % full.");
 });
 
 test.each([
-  ['has a full disk', withDisks(full()), /100 % full \(\/\), and LXD on c does not answer\.$/, 'disk.c./'],
+  ['has a full disk', withDisks(full()), /100 % full, and LXD on c does not answer\.$/, 'disk.c./'],
   ['answers', withDisks(disk()), /LXD on c does not answer/, 'none'],
   ['is silent too', { node: [{ target: 'c', facts: {}, up: false }] }, /: c does not answer/, 'none'],
 ])('the only LXD is silent, and its host %s', (_, node, sentence, cause) => {

@@ -137,7 +137,7 @@ const instanceDiskNearlyFull = defineFault({
   name: 'InstanceDiskNearlyFull',
   allowsExceptions: true,
   action: 'Make room in NAME',
-  stableText: 'a disk of NAME is nearly full',
+  stableText: 'NAME has a nearly full disk',
   limit: maxDiskUsed,
   metrics: ['lxd_filesystem_avail_bytes', 'lxd_instance_disk_usage_bytes'],
   check: {
@@ -154,8 +154,8 @@ const instanceDiskNearlyFull = defineFault({
     otherLabels: ['type', 'device', 'fstype', 'mountpoint'],
     summary: template`{{ $labels.name }}${projectSuffix} uses {{ $value | humanizePercentage }} of a disk`,
     description: template`
-      {{ with $labels.mountpoint }}{{ . }}{{ else }}Disk {{ $labels.device }}{{ end }} of {{ $labels.name }}${inProject}
-      is {{ $value | humanizePercentage }} full. When it is full, programs in the instance fail at
+      {{ $labels.name }}${inProject} uses {{ $value | humanizePercentage }} of a disk
+      ({{ or $labels.mountpoint $labels.device }}). When it is full, programs in the instance fail at
       their next write. Run df there, then lxc (or incus) config device show {{ $labels.name }}${projectOption}.
     `,
     dashboard: ['rackwatch-instance', 'File systems'],
@@ -190,7 +190,7 @@ function findFullDisks({ facts, limits }: CheckInput): readonly Fault[] {
     items: (disksByInstance.get(name) ?? []).map(({ mountOrDevice }) => mountOrDevice),
     name,
     plural: 'instances have a nearly full disk',
-    text: `${disk.mountOrDevice} of ${name} is ${percent(disk.usedRatio)} full`,
+    text: `${name}'s disk (${disk.mountOrDevice}) is ${percent(disk.usedRatio)} full`,
   }));
 }
 

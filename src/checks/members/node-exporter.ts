@@ -93,7 +93,7 @@ const hostArrayDegraded = defineFault({
     thingLabels: ['member', 'device'],
     otherLabels: ['check', 'thing', 'name'],
     summary:
-      '{{ $labels.device }} of {{ or $labels.member $labels.instance }} {{ if $labels.check }}is degraded{{ else }}lacks {{ $value }} of its disks{{ end }}',
+      "{{ or $labels.member $labels.instance }}'s RAID array {{ $labels.device }} {{ if $labels.check }}is degraded{{ else }}lacks {{ $value }} of its disks{{ end }}",
     description: template`
       This RAID array may not survive the loss of another disk. /proc/mdstat shows the missing disk, and whether the
       array is being rebuilt.

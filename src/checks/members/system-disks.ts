@@ -43,14 +43,15 @@ function findOnHost(node: TargetFacts<NodeFacts>, describe: Describe, input: Che
 
 function createFault({ facts }: CheckInput, member: string, mountpoint: string, predicate: string): Fault {
   const thing = filesystemThing(member, mountpoint);
+  const title = `${member}'s system disk (${mountpoint})`;
   return {
     state: 'degraded',
     thing,
     name: `${mountpoint} of ${member}`,
-    title: `the system disk ${mountpoint} of ${member}`,
+    title,
     member,
     labels: { mountpoint },
-    text: `the system disk of ${member} ${predicate} (${mountpoint})`,
+    text: `${title} ${predicate}`,
     isEarlyWarning: true,
     blocksDatabase: blockedDatabaseDisks(facts, member).includes(thing.id),
   };
@@ -96,7 +97,7 @@ const hostDiskNearlyFull = defineFault({
     thingLabels: ['member', 'mountpoint'],
     otherLabels: ['check', 'thing', 'name'],
     summary:
-      '{{ $labels.mountpoint }} of {{ or $labels.member $labels.instance }} is {{ if $labels.check }}nearly{{ else }}{{ $value | humanizePercentage }}{{ end }} full',
+      "{{ or $labels.member $labels.instance }}'s system disk ({{ $labels.mountpoint }}) is {{ if $labels.check }}nearly{{ else }}{{ $value | humanizePercentage }}{{ end }} full",
     description: template`
       When this disk is full, the log, the database of LXD or Incus and upgrades stop. du -xh -d2
       {{ $labels.mountpoint }} shows the large directories, and df -i the inodes.
@@ -119,10 +120,10 @@ const hostDiskReadOnly = defineFault({
     component: 'hardware',
     severity: 'critical',
     for: ['5m', 'a shutdown also remounts the disks'],
-    summary: 'The system disk {{ $labels.name }} has become read-only',
+    summary: '{{ $labels.member }} has a system disk that has become read-only',
     description: template`
-      The kernel does this after an error of the file system or its disk. Logs and the database of LXD or Incus cannot
-      be written, and the server may not boot again. Read dmesg on {{ $labels.member }} before you reboot it.
+      The kernel refuses writes to {{ $labels.name }}, as after an error of the file system or its disk. Logs and the
+      database of LXD or Incus cannot be written, and the server may not boot again. Read dmesg there before you reboot it.
     `,
     dashboard: ['rackwatch-server', 'Faults'],
   },

@@ -50,8 +50,8 @@ describeLab('hosts', () => {
   const useInodes = () => run('sh', ['-c', 'mkdir "$0/fill"; cd "$0/fill"; touch $(seq 1200) || true', systemDisk]);
   const repairZpool = () => setZpool('ONLINE');
   test.each([
-    ['Degraded: the system disk of a is 100 % full (/var).', fillDisk, emptyDisk],
-    ['Degraded: the system disk of a has used 100 % of its inodes (/var).', useInodes, emptyDisk],
+    ["Degraded: a's system disk (/var) is 100 % full.", fillDisk, emptyDisk],
+    ["Degraded: a's system disk (/var) has used 100 % of its inodes.", useInodes, emptyDisk],
     ['Degraded: the RAID array md0 of a lacks 1 of its 2 disks.', () => setArray(false), () => setArray(true)],
     ['Degraded: the ZFS pool tank of a is degraded.', () => setZpool('DEGRADED'), repairZpool],
     ['Broken: the ZFS pool tank of a is suspended.', () => setZpool('SUSPENDED'), repairZpool],
@@ -66,7 +66,7 @@ describeLab('hosts', () => {
     await rackwatch.stop();
     await run('mount', ['-o', 'remount,ro', systemDisk]);
     rackwatch = await startRackwatch(config);
-    await sentence().toBe('Degraded: the system disk of a has become read-only (/var).');
+    await sentence().toBe("Degraded: a's system disk (/var) has become read-only.");
     await host.exporter.stop();
     const page = await rackwatch.scrapeUntil('it is down', (one) => one.value('rackwatch_target_up') === 0);
     expect(page.value('rackwatch_finding', { check: 'HostDiskReadOnly', state: 'degraded' })).toBe(1);

@@ -31,6 +31,6 @@ describeLab(['lxd', 'hosts'], () => {
     };
     const offline = await until(findOffline, { what: 'm3 is offline', timeoutMs: 180_000 });
     expect(offline.cause).toEqual({ check: 'HostDiskNearlyFull', thing: 'disk.m3./var' });
-    expect((await rackwatch.verdict()).sentence).toMatch(/the system disk of m3 is 100 % full/);
+    expect((await rackwatch.verdict()).sentence).toMatch(/m3's system disk \(\S+\) is 100 % full/);
   });
 });

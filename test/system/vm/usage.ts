@@ -87,7 +87,7 @@ export const usageCases: Cases = {
     await lab.inGuest('dd if=/dev/zero of=/mnt/vfat/data bs=1M count=15');
     expect(await readFilesystem(lab, '/mnt/erofs')).toMatchObject({ available: 0 });
     const { size, used } = await readFilesystem(lab, '/mnt/vfat');
-    const text = `/mnt/vfat of vm1 is ${Math.round((100 * used) / size)} % full`;
+    const text = `vm1's disk (/mnt/vfat) is ${Math.round((100 * used) / size)} % full`;
     await waitFor(async () => {
       const sentAsNumbers = `${lab.daemon}_filesystem_size_bytes{mountpoint=~"/mnt/.*", fstype=~"0x.*"} > 0`;
       expect(await observer.query(sentAsNumbers)).toHaveLength(2);

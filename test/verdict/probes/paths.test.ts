@@ -41,7 +41,7 @@ describe('a degraded fault of a step explains the outage, which is one critical 
       'the disk of its instance',
       { fullDisk: 'br-a', fails: isBridgeOfA },
       'InstanceDiskNearlyFull',
-      / of p\/br-a is .* full, and /,
+      /^p\/br-a.* full.*, and /,
     ],
     [
       'the router of an OVN network',

@@ -51,12 +51,12 @@ HaproxySessionsNearLimit:
   - summary=HAProxy in haproxy1 uses 95% of its allowed sessions
   - description=When HAProxy reaches its limit, it accepts no more connections, and clients hang. Increase maxconn if there is enough memory, or find the clients with many sessions.
 HostArrayDegraded:
-  - summary=md0 of abydos lacks 1 of its disks
+  - summary=abydos's RAID array md0 lacks 1 of its disks
 HostClockFree:
   - summary=The clock of abydos is not synchronised
   - description=The kernel of abydos has reported for 15 minutes that its clock is not synchronised. It drifts by up to some seconds a day. chronyc sources on that server shows which time servers respond.
 HostDiskNearlyFull:
-  - summary=/ of abydos is 95% full
+  - summary=abydos's system disk (/) is 95% full
 HostZfsPoolUnhealthy:
   - summary=The ZFS pool local of abydos is not online
 InstanceAgentGone:
