@@ -79,3 +79,24 @@ test.each([
   const { notVerified } = watch()(withDisks([dataset('/', 5e9, 5e9)], { pools: [pool] }));
   expect(notVerified.some(({ subject }) => subject === 'the space of the ZFS pool rpool')).toBe(isListed);
 });
+
+test.each([
+  ['much room', { usedRatio: 0.09 }, 64e9, undefined],
+  ['little more than a large reserve', { usedRatio: 0.24 }, 64e9, 'degraded: 88 % full'],
+  ['only a large reserve', { usedRatio: 0.37 }, 64e9, 'broken: 100 % full'],
+  ['no reserve', { usedRatio: 0.95 }, 0, 'degraded: 95 % full'],
+  ['an unknown reserve', { usedRatio: 0.95 }, undefined, 'broken: full (95 %; the rest is usually reserved for root)'],
+  [
+    'few inodes',
+    { usedRatio: 0.99, spaceRatio: 0.09 },
+    64e9,
+    'broken: out of inodes (99 % used, and 73 % of its space)',
+  ],
+  ['another disk', { usedRatio: 0.37, sizeBytes: 99e9 }, 64e9, undefined],
+  ['no file system', { usedRatio: 0.37, driver: 'lvm' }, 64e9, undefined],
+])('a pool counts the reserve of root as its file system does, with %s', (_, use, reservedBytes, expected) => {
+  const poolUse = [{ name: 'local', driver: 'dir', member: 'c', sizeBytes: 100e9, ...use }];
+  const verdict = watch()(withDisks([disk({ mountpoint: '/srv', reservedBytes })], { poolUse }));
+  const found = findingsOf(verdict).find(({ cause }) => !cause);
+  expect(found && `${found.state}: ${found.text.replace('the storage pool local of c is ', '')}`).toBe(expected);
+});

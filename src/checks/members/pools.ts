@@ -1,6 +1,7 @@
 import { percent } from '../../engine/units.ts';
 import { diskOfPool } from '../../model/hosts.ts';
 import { knownList } from '../../model/known-list.ts';
+import { type PoolUse, withReserve } from '../../model/storage-pools.ts';
 import { thingId, thingOf } from '../../model/things.ts';
 import { cephFacts } from '../../sources/ceph/facts.ts';
 import { type LxdFacts, lxdFacts } from '../../sources/lxd/facts.ts';
@@ -110,15 +111,15 @@ const FULL_WITH_RESERVE = 0.945;
 const fullDirRatio = (limits: Limits): number =>
   limits.of(full) === full.defaultValue ? FULL_WITH_RESERVE : limits.of(full);
 
-type PoolUse = LxdFacts['poolUse'][number];
-
 /** Completes a sentence about the pool. Undefined if it is below the limit. */
-function describeUse({ driver, spaceRatio, usedRatio }: PoolUse, limit: Limit, limits: Limits): string | undefined {
+function describeUse(pool: PoolUse, limit: Limit, limits: Limits): string | undefined {
+  const { driver, spaceRatio, usedBytes, usedRatio } = pool;
   if (usedRatio > limits.of(limit)) {
     if (spaceRatio === undefined) return `is ${percent(usedRatio)} full`;
     return `${limit === full ? 'is out of' : 'is running out of'} inodes (${percent(usedRatio)} used, and ${percent(spaceRatio)} of its space)`;
   }
-  const hasOnlyReserve = limit === full && driver === 'dir' && (spaceRatio ?? usedRatio) > fullDirRatio(limits);
+  const isReserveUnknown = driver === 'dir' && usedBytes === undefined;
+  const hasOnlyReserve = limit === full && isReserveUnknown && (spaceRatio ?? usedRatio) > fullDirRatio(limits);
   return hasOnlyReserve
     ? `is full (${percent(spaceRatio ?? usedRatio)}; the rest is usually reserved for root)`
     : undefined;
@@ -128,6 +129,7 @@ function describeUse({ driver, spaceRatio, usedRatio }: PoolUse, limit: Limit, l
 function findFullPools(limit: Limit, state: Fault['state']): FindOnTarget<LxdFacts> {
   return ({ poolUse = [] }, { facts, limits, target }) =>
     poolUse
+      .map((pool) => withReserve(facts, pool))
       .filter((pool) => !pool.driver.startsWith('ceph') && describeUse(pool, limit, limits))
       .map((pool) => {
         // Drops `dependsOn`, because a member that is down or in maintenance is not the cause of a full pool.

@@ -67,6 +67,7 @@ const ignoredMounts = /^\/run\/|\/(storage-pools|(lxd|incus)\/devices|var\/lib\/
 
 function readFilesystems(page: Buffer): readonly FilesystemFacts[] {
   const available = readBy(page, 'node_filesystem_avail_bytes', 'mountpoint');
+  const free = readBy(page, 'node_filesystem_free_bytes', 'mountpoint');
   const inodes = readBy(page, 'node_filesystem_files', 'mountpoint');
   const freeInodes = readBy(page, 'node_filesystem_files_free', 'mountpoint');
   // A mount point can be listed several times, if a mount hides another.
@@ -77,6 +78,7 @@ function readFilesystems(page: Buffer): readonly FilesystemFacts[] {
   for (const { labels, value: sizeBytes } of readFamily(page, 'node_filesystem_size_bytes')) {
     const { device = '', fstype = '', mountpoint = '' } = Object.fromEntries(labels);
     const availableBytes = available.get(mountpoint);
+    const freeBytes = free.get(mountpoint);
     if (availableBytes === undefined || sizeBytes === 0) continue;
     if (!mountpoint.startsWith('/') || ignoredTypes.test(fstype) || ignoredMounts.test(mountpoint)) continue;
     filesystems.set(mountpoint, {
@@ -85,6 +87,7 @@ function readFilesystems(page: Buffer): readonly FilesystemFacts[] {
       fstype,
       sizeBytes,
       availableBytes,
+      reservedBytes: freeBytes === undefined ? undefined : Math.max(0, freeBytes - availableBytes),
       inodes: freeInodes.has(mountpoint) ? (inodes.get(mountpoint) ?? 0) : 0,
       freeInodes: freeInodes.get(mountpoint) ?? 0,
       isReadOnly: readOnly.get(mountpoint) === true,

@@ -38,6 +38,8 @@ export interface FilesystemFacts {
   readonly sizeBytes: number;
   /** Without the blocks that are reserved for root. */
   readonly availableBytes: number;
+  /** The free blocks that only root may use. */
+  readonly reservedBytes?: number | undefined;
   /** Both are 0 if the number is not fixed, as with btrfs. */
   readonly inodes: number;
   readonly freeInodes: number;
