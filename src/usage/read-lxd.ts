@@ -3,6 +3,7 @@ import type { Snapshot } from '../engine/snapshot.ts';
 import { currentNodeFacts, hasNodeExporter } from '../model/hosts.ts';
 import { instanceName } from '../model/index-of-instances.ts';
 import { instanceDisks } from '../model/instance-disks.ts';
+import { withReserve } from '../model/storage-pools.ts';
 import { listVolumes } from '../model/volumes.ts';
 import { IDLE_CPU_MODES, type LxdFacts } from '../sources/lxd/facts.ts';
 import type { Measure } from './measures.ts';
@@ -31,7 +32,10 @@ export function readLxd(snapshot: Snapshot, recording: Recording, facts: FactsVi
     sumSamples(snapshot, `${source}_storage_pool_${family}`, ['pool', 'member'], (labels) =>
       labels[1] ? byPair(labels) : byFirst(labels),
     );
-  recordGauges(recording, 'poolUsed', ofPools('used_bytes'));
+  const { poolUse = [] } = snapshot.facts as Partial<LxdFacts>;
+  const pools = new Map(poolUse.map((pool) => [`${pool.name}/${pool.member}`, withReserve(facts, pool)]));
+  for (const [id, { total }] of ofPools('used_bytes'))
+    recording.gauge('poolUsed', id, pools.get(id)?.usedBytes ?? total);
   recordGauges(recording, 'poolSize', ofPools('size_bytes'));
 }
 

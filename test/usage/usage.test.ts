@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import type { TargetView } from '../../src/engine/target.ts';
 import { listSamples } from '../../src/usage/samples.ts';
 import { Usage } from '../../src/usage/usage.ts';
+import { disk } from '../sources/node/hosts.ts';
 import { textsOf } from './texts.ts';
 
 const START = Date.UTC(2026, 0, 1);
@@ -72,6 +73,15 @@ test('the values of deleted instances are freed after their hour', () => {
   const listed = (minute: number) => viewOf('incus', 'instances', minute, [], { instances: [] });
   const later = Array.from({ length: 60 }, (_, i) => [member('m1', i + 1, []), listed(i + 1)]);
   expect([...record([member('m1', 0, [cpu('user', 1)])], ...later).ids('instanceCpu')]).toEqual([]);
+});
+
+test('one disk has the same usage as a pool and as a file system', () => {
+  const poolUse = [{ name: 'default', driver: 'dir', member: 'a', sizeBytes: 100e9, usedRatio: 0.09 }];
+  const usage = record([
+    viewOf('lxd', 'a', 0, ['lxd_storage_pool_used_bytes{member="a",pool="default"} 9000000000'], { poolUse }),
+    viewOf('node', 'a', 0, [], { hostFilesystems: [disk({ availableBytes: 27e9, reservedBytes: 64e9 })] }),
+  ]);
+  expect([usage.now('poolUsed', 'default/a'), usage.now('filesystemUsed', 'a/')]).toEqual([73e9, 73e9]);
 });
 
 test('lists the highest values', () => {
