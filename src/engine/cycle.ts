@@ -15,6 +15,7 @@ export interface CycleInput<Client> extends Io {
   readonly spec: { readonly name: string; readonly client: Client };
   readonly settings: Pick<TargetSettings, 'timeout'> & SeriesLimitSettings & Record<string, unknown>;
   readonly memory?: Memory;
+  readonly wasShortOfCpu?: (() => boolean) | undefined;
 }
 
 /** Runs the collectors of a target concurrently. If one fails, only its samples and facts are missing. */
@@ -87,6 +88,7 @@ async function runCollector<Client>(
       emit: buffer.emit,
       family,
       memory,
+      wasShortOfCpu: input.wasShortOfCpu,
       reportItemError,
       reportUnread,
       log,

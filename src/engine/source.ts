@@ -36,6 +36,8 @@ export interface CollectInput<Client, Config = unknown> {
   readonly family: OpenFamily;
   /** That of the target. */
   readonly memory: Memory;
+  /** Whether rackwatch has lacked CPU time in this cycle. A timeout then says nothing about an item. */
+  readonly wasShortOfCpu?: (() => boolean) | undefined;
   readonly log: Logger;
   readonly clock: Clock;
 }

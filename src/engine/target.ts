@@ -11,6 +11,7 @@ import {
   hasTimedOut,
   isExposed,
   type Snapshot,
+  wasRefused,
   withReads,
 } from './snapshot.ts';
 import type { AnySource, Collector, Io, TargetSettings, TargetSpec } from './source.ts';
@@ -173,13 +174,13 @@ export class Target {
     const wasShortOfCpu = watchCpu?.();
     let snapshot: Snapshot;
     try {
-      snapshot = await this.#runWithinConcurrencyLimit();
+      snapshot = await this.#runWithinConcurrencyLimit(wasShortOfCpu);
     } catch (error) {
       snapshot = this.#createFailedSnapshot(error);
     }
     this.#runningCycle = undefined;
     const blamesTarget = !hasAnswered(snapshot) || source.profile?.mayRestOnTimeout?.(snapshot.facts) === true;
-    const isStarved = (blamesTarget || hasTimedOut(snapshot)) && wasShortOfCpu?.() === true;
+    const isStarved = (blamesTarget || hasTimedOut(snapshot)) && !wasRefused(snapshot) && wasShortOfCpu?.() === true;
     this.#starvedAt = isStarved ? startedAt : undefined;
     // Another cycle at once would fail too, and leave no CPU time for the other targets and the pages.
     if (isStarved) this.#restsUntil = snapshot.takenAt + Math.min(MAX_REST_MS, 2 * (snapshot.takenAt - startedAt));
@@ -198,10 +199,10 @@ export class Target {
     this.#logFailures(snapshot);
   }
 
-  async #runWithinConcurrencyLimit(): Promise<Snapshot> {
+  async #runWithinConcurrencyLimit(wasShortOfCpu: (() => boolean) | undefined): Promise<Snapshot> {
     const release = await this.#input.spec.acquireSlot?.();
     try {
-      return await runCycle(this.#input, this.#collectors);
+      return await runCycle(merge(this.#input, { wasShortOfCpu }), this.#collectors);
     } finally {
       release?.();
     }

@@ -1,6 +1,8 @@
 import { expect, onTestFinished, test } from 'vitest';
+import { instances } from '../../src/demo/rack.ts';
 import { isShortOfCpu } from '../../src/engine/cpu-shortage.ts';
 import { findingsOf } from '../../src/verdict/verdict.ts';
+import { freePort } from '../support/free-port.ts';
 import { finish, passTimeTo } from '../support/scenarios/simulated-time.ts';
 import { watchDemo } from '../support/scenarios/watched-demo.ts';
 
@@ -44,6 +46,30 @@ test('timeouts of a process that is short of CPU time are one incident, and coun
   const checks = findingsOf(await readTimes(3)).map(({ check }) => check);
   expect(checks).toContain('ClusterSilent');
   expect(checks).not.toContain('RackwatchOverloaded');
+});
+
+test('a shortage of CPU time hides no outage that rests on an answer, although other probes time out', async () => {
+  const demo = await watchDemo({ only: ['probes'], minAge: '10s', watchCpu: () => () => true });
+  onTestFinished(demo.close);
+  await demo.scrape();
+  demo.state.faults.withdrawnPrefixes.add('203.0.113.25/32');
+  for (const { name } of instances) if (name.startsWith('blog')) demo.state.faults.deadWebServers.add(name);
+  for (let read = 0; read < 30; read++) {
+    for (let second = 0; second < 10; second++) await passTimeTo(Date.now() + 1000);
+    await demo.render();
+  }
+  expect(demo.app.verdict().groups.map(({ cause }) => cause)).toMatchObject([
+    { check: 'ProbeFailing', state: 'broken', text: expect.stringMatching(/blog.* 503/) },
+    { check: 'RackwatchOverloaded' },
+  ]);
+});
+
+test('a refused connection counts during a shortage of CPU time', async () => {
+  const targets = [{ member: 'a', url: `http://127.0.0.1:${await freePort()}` }];
+  const demo = await watchDemo({ only: ['node'], keysOf: () => ({ targets }), watchCpu: () => () => true });
+  onTestFinished(demo.close);
+  await demo.render();
+  expect(demo.app.verdict().headline).toBe('node_exporter a does not answer.');
 });
 
 test('scrapes whose clients have left while they waited are not rendered', async () => {

@@ -15,8 +15,6 @@ export const probesOn = (network: Network) =>
       title: 'Probes',
       healthyTexts: { services: 'No probe finds an outage.' },
       unreachableAlert: () => 'TargetSilent',
-      mayRestOnTimeout: (facts: Partial<ProbesFacts>) =>
-        (facts.results ?? []).some(({ failure, hasAnswered, owner }) => failure?.isTimeout && (hasAnswered || !owner)),
       dashboards: { probe: 'rackwatch-probes' },
     },
     configSchema: probesConfig,

@@ -1,4 +1,5 @@
 import { type Clock, type MonotonicMs, toWall } from '../../engine/clock.ts';
+import { SourceError } from '../../engine/errors.ts';
 import type { ProbeRequest } from '../../protocols/probe/attempt.ts';
 import type { Attempt } from '../../protocols/probe/result.ts';
 import type { ProbeResult } from './facts.ts';
@@ -29,11 +30,17 @@ export class Probe {
     this.#passedAtMs = passedAtMs;
   }
 
-  /** Sends a request, and repeats it once if it fails. @throws if a secret cannot be read */
-  async run(send: Send, clock: Clock): Promise<ProbeResult> {
+  /**
+   * Sends a request, and repeats it once if it fails.
+   * @throws if a secret cannot be read, or if rackwatch itself may have caused the timeout
+   */
+  async run(send: Send, clock: Clock, wasShortOfCpu?: () => boolean): Promise<ProbeResult> {
     const { attempts, onlyLargeFail } = await this.#ask(send);
-    this.#remember(attempts, clock.monotonic());
     const attempt = attempts.at(-1) as Attempt;
+    const shouldAnswer = this.#hasAnswered || !this.plan.target.owner;
+    if (attempt.failure?.isTimeout && shouldAnswer && wasShortOfCpu?.())
+      throw new SourceError('timeout', 'timed out while rackwatch was short of CPU time');
+    this.#remember(attempts, clock.monotonic());
     this.#hasAnswered ||= !attempt.failure || onlyLargeFail;
     this.last = {
       ...this.plan.target,

@@ -57,7 +57,7 @@ export const results: Collector<ProbeGroup, ProbesFacts, ProbesConfig & TargetSe
   help: 'Result, phases and certificate of each probe.',
   metrics: Object.values(metrics),
   entryKeys: { results: ['name'] },
-  async collect({ client: { probes, send }, clock, config, emit, memory, reportItemError }) {
+  async collect({ client: { probes, send }, clock, config, emit, memory, reportItemError, wasShortOfCpu }) {
     // The scrape that starts a round keeps this process busy, which would count as latency. It waits for the first round.
     if (probes.some(({ last }) => last)) await pause(Math.min(config.min_age / 10, shareOf(config.timeout)));
     resumeNew(probes, memory, clock);
@@ -65,7 +65,7 @@ export const results: Collector<ProbeGroup, ProbesFacts, ProbesConfig & TargetSe
     const spacingMs = Math.min(20, shareOf(config.timeout) / MAX_PROBES);
     const run = async (probe: Probe, index: number) => {
       if (index > 0) await pause(spacingMs * index);
-      const result = await probe.run(send, clock);
+      const result = await probe.run(send, clock, wasShortOfCpu);
       emitResult(emit, result, probe.requests);
       return result;
     };
