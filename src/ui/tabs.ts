@@ -19,9 +19,13 @@ export function sectionOf(finding: DatedFinding): string {
 
 const kindsOfSections: Partial<Record<Section, KindWithPaths>> = { storage: 'pool', network: 'network' };
 
-function lookOfSection({ findings, states, verdict }: Page, section: Section): Look {
+export function lookOfSection(
+  { findings, states, verdict }: Pick<Page, 'findings' | 'states' | 'verdict'>,
+  section: Section,
+): Look {
   // This part is also broken by the faults of others.
   if (section === 'instances') return worstLook(verdict.parts.filter(({ part }) => part === section).map(lookOf));
+  if (section === 'servers' && states.lostServers.length > 0) return 'broken';
   const kind = kindsOfSections[section];
   if (kind && states.hasCut(kind)) return 'broken';
   return worstLook(findings.filter((one) => affectsState(one) && sectionOf(one) === section).map(lookOf));

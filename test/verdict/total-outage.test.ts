@@ -1,7 +1,11 @@
 import { expect, test } from 'vitest';
 import { factsView } from '../../src/engine/insight.ts';
 import { rememberedTargets } from '../../src/model/probes/remembered.ts';
+import { thingOf } from '../../src/model/things.ts';
+import { lookOfSection } from '../../src/ui/tabs.ts';
 import { listDiagnoses } from '../../src/verdict/diagnoses.ts';
+import { findingsOf } from '../../src/verdict/verdict.ts';
+import { renderAt } from '../ui/render.ts';
 import { viewsOf } from './assessing.ts';
 import { observe, START_MS } from './events/observing.ts';
 import { cluster, PUBLIC } from './probes/cluster.ts';
@@ -32,6 +36,11 @@ test.each([
   for (const minutes of [1, 600]) {
     const result = read(observed, minutes);
     expect(result.verdict).toMatchObject({ state, headline, incidents: [{ state }] });
+    expect(result.verdict.states.of(thingOf('server', 'a'))).toBe(state);
+    const html = renderAt('/servers/a', observed, { input: result.input, verdict: result.verdict });
+    expect(/class="heading".*?(broken|unknown)/s.exec(html)?.[1]).toBe(state);
+    const page = { findings: findingsOf(result.verdict), states: result.verdict.states, verdict: result.verdict };
+    expect(lookOfSection(page, 'servers')).toBe(state);
     expect(listDiagnoses(result).find(({ alert }) => alert === 'ClusterSilent')?.cause).toMatch(/\ba does not answer$/);
   }
 });

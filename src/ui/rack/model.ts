@@ -91,7 +91,7 @@ function describeServer(name: string, facts: FactsView, states: States): Omit<Se
     state: states.of(thing),
     status:
       (memberFinding && withoutSubject(memberFinding.text, name)) ??
-      member?.status ??
+      (states.lostServers.includes(name) ? 'does not answer' : member?.status) ??
       (states.of(thing) === 'unknown' && !members ? 'not read' : 'not a member'),
     powered,
     memory,

@@ -1,3 +1,4 @@
+import type { DatedFinding } from '../../checks/finding.ts';
 import type { FactsOf, FactsView } from '../../engine/insight.ts';
 import { backendsOf } from '../../model/backends.ts';
 import { isFresh, isOsdUp } from '../../model/ceph-layout.ts';
@@ -119,4 +120,12 @@ export function listUnmeasuredPools(facts: FactsView, usage: Usage): readonly Th
       [name, ...members.map((member) => `${name}/${member}`)].every((id) => usage.now('poolUsed', id) === undefined),
     )
     .map(({ name }) => thingOf('pool', name));
+}
+
+/** No server answers, and a probe, a BMC or another daemon shows an outage. Silence alone proves nothing. */
+export function areAllServersDown(findings: readonly DatedFinding[]): boolean {
+  const silent = findings.find(({ silence }) => silence === 'total');
+  return (
+    silent !== undefined && findings.some(({ cause, state }) => state === 'broken' && cause?.thing === silent.thing)
+  );
 }

@@ -1,6 +1,8 @@
+import type { CheckInput } from '../../checks/check.ts';
 import type { DatedFinding } from '../../checks/finding.ts';
-import { indexByThing } from '../../checks/finding.ts';
+import { affectsState, indexByThing } from '../../checks/finding.ts';
 import { faultsForPaths } from '../../checks/path-faults.ts';
+import { rememberedMembers } from '../../checks/watching/silent-servers.ts';
 import type { FactsView } from '../../engine/insight.ts';
 import { hasKnownState, isRunning, viewCluster } from '../../model/cluster-view.ts';
 import { instancesByName } from '../../model/index-of-instances.ts';
@@ -16,10 +18,12 @@ import type { Look } from './looks.ts';
 import { lookOf, worstLook } from './looks.ts';
 import type { KindWithPaths } from './parts.ts';
 import { indexServiceFaults, listThings, partsOfThing, pathsOfThing } from './parts.ts';
-import { listIdle, listUnread, readServer } from './readings.ts';
+import { areAllServersDown, listIdle, listUnread, readServer } from './readings.ts';
 /** The state of each thing after one run of the checks. All pages take it from here. */
 export class States {
   readonly pathFaults: PathFaults;
+  /** The servers that have all failed together. No API is left to report that, so they have no findings. */
+  readonly lostServers: readonly string[];
   readonly #facts: FactsView;
   readonly #findings: readonly DatedFinding[];
   readonly #about: (thing: Thing) => readonly DatedFinding[];
@@ -29,7 +33,7 @@ export class States {
   readonly #looks = new Map<string, Look>();
   readonly #kindsWithCut = new Map<ThingKind, boolean>();
 
-  constructor(input: ProbeInput, findings: readonly DatedFinding[]) {
+  constructor(input: ProbeInput & Pick<CheckInput, 'remembered'>, findings: readonly DatedFinding[]) {
     const { facts } = input;
     const probes = (...conditions: readonly ProbeCondition[]) =>
       listProbes(input)
@@ -37,6 +41,7 @@ export class States {
         .map(({ thing }) => thing);
     this.#facts = facts;
     this.#findings = findings.filter(({ state }) => state !== 'info');
+    this.lostServers = areAllServersDown(findings.filter(affectsState)) ? rememberedMembers(input) : [];
     this.#about = indexByThing(findings);
     this.#ofServices = indexServiceFaults(facts, findings);
     this.#idle = new Set([...listIdle(facts), ...probes('idle')].map(({ id }) => id));
@@ -112,6 +117,7 @@ export class States {
   }
 
   #judge(thing: Thing): Look {
+    if (thing.kind === 'server' && this.lostServers.includes(thing.keys.join())) return 'broken';
     // A silent device is `degraded` for the monitoring, but its own state is unknown.
     const faults = this.findingsOf(thing).filter(({ part, state }) => state !== 'info' && part !== 'watching');
     const isDown = (finding: DatedFinding) =>
