@@ -66,14 +66,14 @@ export const Details = ({ finding: { details = [] }, hint }: OfFinding & { reado
 );
 
 function FindingRow({ finding }: OfFinding) {
-  const { facts, findings } = usePage();
+  const { facts, findings, states } = usePage();
   const { cause, check, sinceMs, text } = finding;
   const causing = cause && findings.find((other) => other.check === cause.check && other.thing === cause.thing);
   const hasAction = !causing && affectsState(finding) && needsAction({ ...finding, cause: finding });
   const hint = hasAction ? adviceOf([finding], finding.hint).hint : finding.hint;
   return (
     <li>
-      <Mark look={lookOf(finding)} />
+      <Mark look={finding.silence && states.lostServers.length > 0 ? 'broken' : lookOf(finding)} />
       <div class="text">
         <Link to={urlOfThing(facts, finding)}>{text}</Link> <Since atMs={sinceMs} />
         <EvidenceAge of={[finding]} />

@@ -45,6 +45,7 @@ export interface ServerRow {
 function statusOf({ facts, states }: Page, name: string): Status {
   const server = thingOf('server', name);
   const [look, { word }] = [states.of(server), readServer(facts, name)];
+  if (states.lostServers.includes(name) && word !== 'powered off') return { look, word: 'does not answer' };
   const faults = states.findingsOf(server).filter(({ state }) => state !== 'info');
   const isAbsent = word !== 'online' && faults.some(({ thing }) => thing === server.id);
   return { look, word: (!isAbsent && countFaults(faults)) || word };

@@ -15,6 +15,7 @@ import type { InstanceFacts } from '../../sources/lxd/facts.ts';
 import { STOPPED_INSTANCE } from '../../sources/lxd/facts.ts';
 import { SAME_EVENT_MS } from '../start-times.ts';
 import { rememberedInstances } from './last-known.ts';
+import { areAllServersDown } from './readings.ts';
 import type { States } from './states.ts';
 
 /** Whether clients can use an instance or a service. */
@@ -79,8 +80,7 @@ const hidesInstances = ({ part, state, subject }: DatedFinding): boolean =>
 function judgeUnlisted(findings: readonly DatedFinding[], nowMs: number): Availability['condition'] {
   const silent = findings.find(({ silence }) => silence);
   if (!silent) return 'unknown';
-  const isOutage = findings.some(({ cause, state }) => state === 'broken' && cause?.thing === silent.thing);
-  if (isOutage && silent.silence === 'total') return 'down';
+  if (areAllServersDown(findings)) return 'down';
   // The probes need two rounds.
   return nowMs - silent.sinceMs < SAME_EVENT_MS ? 'unconfirmed' : 'unknown';
 }
