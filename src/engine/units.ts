@@ -6,7 +6,8 @@ export const DAY_MS = 24 * HOUR_MS;
 
 export const WEEK_MS = 7 * DAY_MS;
 
-export const percent = (ratio: number): string => `${Math.floor(100 * ratio)} %`;
+/** Rounds as the tables do, so that a finding names the same value. */
+export const percent = (ratio: number): string => `${Math.round(100 * ratio)} %`;
 
 export const gibibytes = (bytes: number): string => `${(bytes / 2 ** 30).toFixed(1)} GiB`;
 

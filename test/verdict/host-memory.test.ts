@@ -105,6 +105,7 @@ test.each<[string, Situation, number | undefined, string | undefined, boolean, s
 ])('all places agree on the memory with %s', (_, situation, usedGiB, shown, isFull, answer, survives) => {
   const observed = cluster(situation);
   const verdict = verdictOf(observed);
+  if (isFull) expect(fullMemoryIn(verdict)?.text).toContain(shown?.replace(/\s/, ' '));
   const usage = new Usage();
   usage.record(viewsWithTexts(observed), 0);
   const usedBytes = usedGiB && usedGiB * GiB;

@@ -80,7 +80,7 @@ const hostDiskNearlyFull = defineFault({
     part: 'members',
     find: forEachSystemDisk(({ availableBytes, freeInodes, inodes, sizeBytes }, { limits }) => {
       const usedRatio = 1 - availableBytes / sizeBytes;
-      if (usedRatio > limits.of(maxDiskUsed)) return `is ${Math.round(100 * usedRatio)} % full`;
+      if (usedRatio > limits.of(maxDiskUsed)) return `is ${percent(usedRatio)} full`;
       const inodeRatio = inodes === 0 ? 0 : 1 - freeInodes / inodes;
       return inodeRatio > limits.of(maxDiskUsed) ? `has used ${percent(inodeRatio)} of its inodes` : undefined;
     }),
