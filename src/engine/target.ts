@@ -180,7 +180,9 @@ export class Target {
     }
     this.#runningCycle = undefined;
     const blamesTarget = !hasAnswered(snapshot) || source.profile?.mayRestOnTimeout?.(snapshot.facts) === true;
-    const isStarved = (blamesTarget || hasTimedOut(snapshot)) && !wasRefused(snapshot) && wasShortOfCpu?.() === true;
+    // The error of a cluster may be that of one server, while the others have timed out.
+    const isProved = this.#input.spec.name !== 'cluster' && wasRefused(snapshot);
+    const isStarved = (blamesTarget || hasTimedOut(snapshot)) && !isProved && wasShortOfCpu?.() === true;
     this.#starvedAt = isStarved ? startedAt : undefined;
     // Another cycle at once would fail too, and leave no CPU time for the other targets and the pages.
     if (isStarved) this.#restsUntil = snapshot.takenAt + Math.min(MAX_REST_MS, 2 * (snapshot.takenAt - startedAt));

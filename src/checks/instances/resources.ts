@@ -61,6 +61,7 @@ const maxQuotaUsed = ratioLimit(0.9, 'Used part of a project limit, as a ratio.'
 const projectQuotaNear = defineFault({
   name: 'ProjectQuotaNear',
   action: 'Raise the limit of the project, or delete something',
+  command: 'lxc project edit PROJECT',
   stableText: 'a project is near its limit',
   limit: maxQuotaUsed,
   metrics: ['lxd_project_usage'],

@@ -23,6 +23,7 @@ export const poolFields = ({ member, name }: { readonly name: string; readonly m
 const storagePoolUnavailable = defineFault({
   name: 'StoragePoolUnavailable',
   action: 'Repair the storage pool(s) NAME',
+  command: 'lxc storage info POOL',
   settles: [afterAChange],
   metrics: ['lxd_storage_pool_up'],
   check: {
