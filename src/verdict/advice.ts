@@ -18,8 +18,8 @@ export const needsAction = (incident: { readonly cause: DatedFinding; readonly i
 
 export function adviceOf(causes: Story['causes'], hint?: string): Advice {
   const [first] = causes;
-  // Both would say which cables to check.
-  if (hint?.startsWith('Check ')) return { action: hint, commands: [], hint: undefined };
+  // Such a hint is the same action, with the cable or the options that it needs.
+  if (hint && /^(Check|Run|For notifications,) /.test(hint)) return { action: hint, commands: [], hint: undefined };
   // The action of a check would repair a fault that it has not seen.
   const isUnread = first.state === 'unknown' && !['target', 'server'].includes(first.subject.kind);
   const action = isUnread ? undefined : (first.action ?? fillIn('action', causes));

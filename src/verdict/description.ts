@@ -1,6 +1,7 @@
 import { type DatedFinding, enumerate, type Finding, lacksCollector, plural, titleOf } from '../checks/finding.ts';
 import { fillIn } from '../checks/index.ts';
 import { withoutDefaultProject } from '../checks/lone-project.ts';
+import { groupBy } from '../engine/list-at.ts';
 import type { StepKind } from '../model/paths/path.ts';
 import { describeGroup, groupEffects, isOutage } from './clauses.ts';
 import { SAME_EVENT_MS } from './start-times.ts';
@@ -126,12 +127,16 @@ export function describeLostInstances(lost: readonly Availability[]): string {
 /** The first services that clients have lost, and the first instances that have lost something. */
 function describeAffected({ causes, effects, losses }: Story): string {
   const things = new Set(causes.map(({ thing }) => thing));
-  const services = effects.filter(({ subject, thing }) => subject.kind === 'probe' && !things.has(thing));
+  const probes = effects.filter(({ subject, thing }) => subject.kind === 'probe' && !things.has(thing));
+  // Only three are named, so each instance comes once before any comes again.
+  const byInstance = [...groupBy(probes, (probe) => instancesInTitle(probe).join() || probe.key).values()];
+  const services = [...byInstance.flatMap((own) => own.slice(0, 1)), ...byInstance.flatMap((own) => own.slice(1))];
   const isPlanned = ({ condition, kind }: Availability) => kind === 'instance' && condition === 'planned';
   const instances = losses.filter(losses.some(isLostInstance) ? isLostInstance : isPlanned);
   const known = new Set([...causes, ...services.slice(0, 3)].flatMap(instancesInTitle));
   const clients = services.length > 0 && `clients of ${enumerate(services.map(titleOf))}`;
-  return [clients, instances.some(({ name }) => !known.has(name)) && enumerate(instances.map(titleOf))]
+  const unnamedFirst = instances.toSorted((a, b) => Number(known.has(a.name)) - Number(known.has(b.name)));
+  return [clients, instances.some(({ name }) => !known.has(name)) && enumerate(unnamedFirst.map(titleOf))]
     .filter(Boolean)
     .join('; ');
 }

@@ -57,7 +57,7 @@ test('a probe is down from its first failed round, and a single one counts as no
   const html = serving.page('/probes');
   expect(rowsOf(html, 'Probes')[0]).toContain('73.333 % no data for 1 min');
   expect(rowsOf(html, 'Earlier failures')).toEqual([
-    ['00:12 UTC', '4 min', `${PUBLIC}:80 of p/web refuses connections`, `${PUBLIC}:80 of p/web`],
+    ['00:12 UTC', '4 min', `p/web at ${PUBLIC}:80 refuses connections`, `p/web at ${PUBLIC}:80`],
   ]);
 });
 

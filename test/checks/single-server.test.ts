@@ -101,7 +101,7 @@ test('`status` has no table of servers, and does not say where a fault is', () =
   expect(status).toMatchInlineSnapshot(`
     "Broken: web is down.
 
-    INCIDENT  FOR    CAUSE, and its name for: rackwatch accept NAME --until DATE
+    INCIDENT  FOR    CAUSE, and its name for: rackwatch accept NAME --until END
     Broken    2 min  web is down
                      InstanceDown instance.default.web
 

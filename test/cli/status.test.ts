@@ -58,7 +58,7 @@ test('shows the headline, the incidents with the names for accept, and the serve
   expect(renderStatus(status, NOW_MS)).toBe(`Broken: m2 is offline.
 Not read: Ceph
 
-INCIDENT  FOR    CAUSE, and its name for: rackwatch accept NAME --until DATE
+INCIDENT  FOR    CAUSE, and its name for: rackwatch accept NAME --until END
 Broken    5 min  m2 is offline
                  Affected: p/db and p/web.
                  MemberOffline server.m2

@@ -96,7 +96,8 @@ test('shows alerts by severity with their runbooks, and escapes their text', asy
       alert('Later', 'warning', { summary: '<script>1</script>', runbook_url: 'javascript:alert(1)' }),
       alert('First', 'critical', { summary: 'all is lost', runbook_url: 'https://runbooks.example.net/First.md' }),
       alert('Watchdog', 'none'),
-      alert('InstanceDown', 'info', { runbook_url: '/runbooks/InstanceDown.md' }),
+      alert('TargetSilent', 'warning', { summary: 'repeats a card' }),
+      alert('CephScrubDisabled', 'info', { runbook_url: '/runbooks/CephScrubDisabled.md' }),
     ],
   };
   const app = appOf();
@@ -107,10 +108,10 @@ test('shows alerts by severity with their runbooks, and escapes their text', asy
   const { body } = await page.inject('/');
   expect(body.indexOf('First')).toBeLessThan(body.indexOf('Later'));
   expect(body).toContain('href="https://runbooks.example.net/First.md"');
-  expect(body).toContain('href="./runbooks/InstanceDown"');
+  expect(body).toContain('href="./runbooks/CephScrubDisabled"');
   expect(body).toContain('&lt;script>1');
   expect(body).not.toContain('javascript:');
-  expect(body).not.toContain('Watchdog');
+  expect(body).not.toMatch(/Watchdog|repeats a card/);
   await page.close();
   await app.close();
 });

@@ -41,7 +41,7 @@ test.each([
     expect(card.replace(/since .*? ·/, '·')).toBe(
       `games/minecraft has stopped by itself Broken · on langara · clients cannot use 203.0.113.65:25565 ${action}`,
     );
-    expect(await demo.render()).toContain(`action="${action}"`);
+    expect(await demo.render()).toContain(`action="${action.replace(/: (.*)/, ': `$1`')}"`);
     expect(textOf(open(demo, '/instances/games/minecraft'))).toContain(action);
     expect(cardOf(open(demo, linkOf('Outage', { outage: 'instance.games.minecraft' })))).toBe(card);
     expect(cardOf(open(demo, linkOf('InstanceEndedByItself', { project: 'games', name: 'minecraft' })))).toBe(card);

@@ -38,7 +38,7 @@ test.each(scenarios.map(({ name }) => name))('in %s, no page speaks of what one 
   for (const path of paths) {
     const html = render(path);
     // A command has the released name of its thing.
-    expect.soft(textOf(html.replaceAll(/<code class="command">.*?<\/code>/g, '')).match(misplaced), path).toBeNull();
+    expect.soft(textOf(html.replaceAll(/<code class="command">.*?<\/code>/gs, '')).match(misplaced), path).toBeNull();
     expect.soft(html, path).not.toMatch(/<th [^>]*>(<a [^>]*>)?Server</);
     for (const { pathname } of linksOf(html).map((link) => new URL(link, `http://localhost${path}`)))
       if (!noPages.test(pathname)) paths.add(pathname);

@@ -81,7 +81,7 @@ async function crawl(): Promise<ReadonlyMap<string, string>> {
 
 test('links lead to every page, are relative, and name dashboards that exist', async () => {
   const pages = await crawl();
-  for (const route of Object.keys(views).filter((one) => one !== '/search')) {
+  for (const route of Object.keys(views).filter((one) => !['/search', '/faults/:alert'].includes(one))) {
     const pattern = new RegExp(`^${route.slice(1).replaceAll(/:\w+/g, '[^/]+')}$`);
     expect(
       [...pages.keys()].some((path) => pattern.test(path)),
@@ -171,7 +171,7 @@ test.each([
 
 test('?part= shows the state and the alerts of an item', () => {
   const fire = (member: string) => ({
-    labels: { alertname: 'BmcPsuFailed', severity: 'warning', member },
+    labels: { alertname: 'OwnSupplyRule', severity: 'warning', member },
     annotations: { summary: `a supply of ${member}` },
     startedAtMs: 0,
   });

@@ -127,7 +127,10 @@ test.each(['"><img src=x onerror=alert(1)>', 'javascript:alert(1)//', '../?a#b%'
     const encoded = encodeURIComponent(Buffer.from(name).toString());
     for (const route of Object.keys(views)) {
       const html = renderAt(
-        `${route.replaceAll(/:\w+/g, encoded)}?q=${encoded}&part=${encoded}`.replace(/^\/\?.*/, '/'),
+        `${route.replace(':alert', 'CephOsdDown').replaceAll(/:\w+/g, encoded)}?q=${encoded}&part=${encoded}`.replace(
+          /^\/\?.*/,
+          '/',
+        ),
         observed,
       );
       expect(html, route).not.toContain('<img');

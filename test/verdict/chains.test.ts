@@ -194,13 +194,13 @@ test('an instance that stays at its memory limit is a fault', () => {
   const full = lxd({ memoryWithoutCache: [{ project: 'p', name: 'db', bytes: 995, totalBytes: 1000 }] });
   expect([pass(full, 2).sentence, pass(full, 2).sentence]).toEqual([
     WELL,
-    'Degraded: p/db is at its memory limit (99 % without caches).',
+    'Degraded: p/db is at its memory limit (100 % without caches).',
   ]);
 });
 
 test.each([
   [995, 20, 'Broken: p/db stalls at its memory limit, and keeps rereading its files.'],
-  [995, 10, 'Degraded: p/db is at its memory limit (99 % without caches).'],
+  [995, 10, 'Degraded: p/db is at its memory limit (100 % without caches).'],
   [500, 20, WELL],
 ])('an instance that uses %i of 1000 bytes, and reads %i a second', (bytes, readBytesPerSecond, sentence) => {
   const memoryWithoutCache = [{ project: 'p', name: 'db', bytes, totalBytes: 1000, readBytesPerSecond }];

@@ -43,7 +43,12 @@ function serve(stateFile = temporaryFile('state')) {
 test('a crash becomes a warning at its third scrape, with the words of its card', () => {
   const { hold } = serve();
   expect(hold(withWeb(crashed), 30)).toMatchObject({ open: [], explained: ['InstanceDown'] });
-  const texts = { title: 'p/web is down', action: 'Start p/web', hint: 'It has stopped by itself', affected: '' };
+  const texts = {
+    title: 'p/web is down',
+    action: 'Start p/web: `lxc start web --project p`',
+    hint: 'It has stopped by itself',
+    affected: '',
+  };
   expect(hold(withWeb(crashed), 15).open).toMatchObject([
     { id: 'instance.p.web', member: 'a', isCritical: false, texts },
   ]);

@@ -51,5 +51,6 @@ test.each([
     planned: before.down,
   });
   demo.plan(own, 0);
+  demo.plan(other, 0);
   expect(await observe()).toEqual(before);
 });

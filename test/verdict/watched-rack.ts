@@ -16,7 +16,9 @@ import { eventually } from '../support/eventually.ts';
 import { temporaryFile } from '../support/temporary.ts';
 
 /** Monitors these sources of the demo like `serve`, but reads them only on request. Stops at the end of the test. */
-export async function watchRack(...names: readonly string[]) {
+export const watchRack = (...names: readonly string[]) => watchRackWith(undefined, names);
+
+export async function watchRackWith(webConfig: Parameters<typeof buildServer>[1], names: readonly string[]) {
   const rack = await startDemoRack();
   const stateFile = temporaryFile('state.json');
   const eager = { min_age: '0s', timeout: '2m' };
@@ -30,7 +32,7 @@ export async function watchRack(...names: readonly string[]) {
   );
   const options = { configFile: config, sources, insights, log: createLogger('silent'), writesStateFile: true };
   const app = new App({ ...options, config: loadConfig(config, sources, insights) });
-  const server = buildServer(app);
+  const server = buildServer(app, webConfig);
   onTestFinished(async () => {
     await server.close();
     await app.close();

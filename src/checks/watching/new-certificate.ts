@@ -30,7 +30,7 @@ function findNewCertificate({ targets }: CheckInput): readonly Fault[] {
 
 export const clusterCertificateChanged = defineFault({
   name: 'ClusterCertificateChanged',
-  action: 'Run rackwatch trust',
+  action: 'Compare the fingerprint, and pin the new certificate',
   check: {
     part: 'watching',
     find: findNewCertificate,

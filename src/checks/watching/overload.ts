@@ -27,7 +27,7 @@ function findOverload({ targets }: CheckInput): readonly Fault[] {
       thing: cpu,
       name: 'rackwatch',
       text: 'rackwatch is short of CPU time',
-      hint: 'Its reads time out, so it may miss faults. Raise its CPU limit, or relieve its host',
+      hint: 'Its reads time out, so it may miss faults',
       details: [`Not read in time: ${enumerate(systems, systems.length)}.`],
       timeout: { ageSeconds: Math.min(...starved.map(({ starvedAgeSeconds = 0 }) => starvedAgeSeconds)) },
     },
@@ -36,7 +36,7 @@ function findOverload({ targets }: CheckInput): readonly Fault[] {
 
 export const rackwatchOverloaded = defineFault({
   name: 'RackwatchOverloaded',
-  action: 'Give rackwatch more CPU time',
+  action: 'Raise the CPU limit of rackwatch, or relieve its host',
   settles: [ifItRepeats],
   check: {
     part: 'watching',

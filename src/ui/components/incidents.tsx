@@ -1,4 +1,4 @@
-import { affectsState, enumerate, plural } from '../../checks/finding.ts';
+import { affectsState, enumerate, findingKey, plural } from '../../checks/finding.ts';
 import { isChangeByUser } from '../../model/events/lxd.ts';
 import { adviceOf, needsAction } from '../../verdict/advice.ts';
 import { affectedBeyond } from '../../verdict/description.ts';
@@ -118,10 +118,12 @@ export function Incidents() {
 export function QuietFindings() {
   const findings = usePage().findings.filter((finding) => !affectsState(finding));
   if (findings.length === 0) return null;
-  const accepted = findings.filter(({ acceptedUntilMs }) => acceptedUntilMs !== undefined).length;
+  const accepted = findings.filter(({ acceptedUntilMs }) => acceptedUntilMs !== undefined);
+  const keys = new Set(accepted.map(({ key }) => key));
+  const causes = accepted.filter(({ cause }) => !cause || !keys.has(findingKey(cause)));
   const counts = [
-    ...(accepted > 0 ? [plural(accepted, 'accepted fault')] : []),
-    ...(findings.length > accepted ? [plural(findings.length - accepted, 'note')] : []),
+    ...(causes.length > 0 ? [plural(causes.length, 'accepted fault')] : []),
+    ...(findings.length > accepted.length ? [plural(findings.length - accepted.length, 'note')] : []),
   ];
   return (
     <details class="card more" id="notes">

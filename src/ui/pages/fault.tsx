@@ -26,12 +26,13 @@ function findingsOfAlert({ findings, query, result }: Page, name: string): reado
 }
 
 /** A message can list several faults, so the cards of the others follow. */
-const absent = (name: string) => (
+const absent = ({ verdict }: Page, name: string) => (
   <>
     <Heading
       title="rackwatch does not see this fault now"
       facts={[<Link to="history">History</Link>, <Link to={urlOf('runbooks', name)}>Runbook</Link>]}
     />
+    {verdict.groups.length > 0 && <h2>Other faults</h2>}
     <Incidents />
     <Alerts />
   </>
@@ -43,7 +44,7 @@ export const fault: View = (page) => {
   const definition = faultsByName.get(name);
   if (!definition || !(hasFindings(definition) || name === 'Outage')) return undefined;
   const reported = name === 'Outage' ? findingsOfOutage(page) : findingsOfAlert(page, name);
-  if (reported.length === 0) return { title: name, body: absent(name) };
+  if (reported.length === 0) return { title: name, body: absent(page, name) };
   const keys = new Set(reported.map(({ key }) => key));
   const isReported = ({ key }: DatedFinding) => keys.has(key);
   const cards = page.verdict.groups.filter(({ findings }) => findings.some(isReported));

@@ -20,7 +20,8 @@ export function textsOf(incident: Incident): OutageTexts {
   let { title } = incident;
   for (const finding of findings) title = title.replace(finding.text, () => stableTextOf(finding));
   const { action, commands, hint: rest } = adviceOf(causes, hint);
-  const withCommands = `${action}: ${commands.join('; ')}`;
+  // A full stop follows, which must not be copied with the command.
+  const withCommands = `${action}: \`${commands.join('; ')}\``;
   // A command that is cut or altered could do something else.
   const hasCommands = commands.length > 0 && plainText(withCommands, MAX_LENGTH) === withCommands;
   const ownHint = rest !== undefined && (title.includes(cause.text) ? hint : (cause.alertHint ?? hint));

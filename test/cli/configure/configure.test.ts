@@ -292,5 +292,5 @@ describe('the packages of Debian', () => {
 test('a link to Alertmanager on loopback is no reverse proxy for mails', async () => {
   const links = { prometheus: 'https://prometheus.example.org', alertmanager: 'http://127.0.0.1:9093' };
   const { stdout } = await configure(createFolder({ links, notify: only('mail') }).file);
-  expect(stdout).toContain('only work on this host');
+  expect(stdout).toContain('only works on this host');
 });

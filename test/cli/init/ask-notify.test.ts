@@ -62,7 +62,7 @@ test('a second run adds receivers to a file that has none', async () => {
     '10.0.0.5',
   ]);
   expect(config).toMatchObject({ listen: '10.0.0.5:9947', notify: [{ slack: { url_file: 'secrets/slack.url' } }] });
-  expect(output).toContain(`Added to ${file}: listen, links.rackwatch, web_config_file, notify.`);
+  expect(output).toContain(`Added to ${file}: listen, links.rackwatch, web_config_file, accept_by_http, notify.`);
   expect(readFileSync(join(folder, 'alerts/alertmanager.yml'), 'utf8')).toContain('slack_configs');
 });
 

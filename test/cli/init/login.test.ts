@@ -34,6 +34,7 @@ test.each([
   const { config } = await initWith(...answers);
   expect([config.links.rackwatch, config.listen, config.hosts]).toEqual([url, listen, hosts]);
   expect('web_config_file' in config).toBe(listen !== '127.0.0.1:9947');
+  expect(config.accept_by_http === true).toBe('web_config_file' in config);
 });
 
 test('the login can be refused', async () => {
@@ -59,10 +60,11 @@ test('the password is shown once, and Prometheus sends it only to rackwatch', as
 
 test('a web configuration without users gets the login and keeps its lines', async () => {
   const { file, folder } = await runInit({ endpoint: await startPlatform({}) });
-  appendFileSync(file, 'web_config_file: web.yml\n');
+  appendFileSync(file, 'web_config_file: web.yml\naccept_by_http: false\n');
   writeFileSync(join(folder, 'web.yml'), '\ufeff# Mine.\r\nbasic_auth_users:\r\n');
   const { config } = await runInit({ config: file }, host, [...receiver, '10.0.0.5']);
   expect(readFileSync(join(folder, config.web_config_file), 'utf8')).toMatch(/# Mine.*rackwatch: \$2/s);
+  expect(config.accept_by_http).toBe(false);
 });
 
 test('serve requires the shown password, and status sends it only to its own rackwatch', async () => {

@@ -88,8 +88,8 @@ describeLab('promtool', () => {
     ],
     [
       'ProbeFailing',
-      'rackwatch_alert_diagnosis_info{thing="t.1",title="192.0.2.1:80 of p/web"}',
-      'Clients cannot use 192.0.2.1:80 of p/web',
+      'rackwatch_alert_diagnosis_info{thing="t.1",title="p/web at 192.0.2.1:80"}',
+      'Clients cannot use p/web at 192.0.2.1:80',
     ],
   ])('the summary of %s looks its thing up', async (name, series, summary) => {
     expect(await renderWith(name, [series])).toMatchObject({ summary });

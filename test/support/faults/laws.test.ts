@@ -58,7 +58,7 @@ test.each([
 });
 
 test.each([
-  ['drop-member-up0', '203.0.113.40:80 of default/n106-local times out.', false],
+  ['drop-member-up0', 'default/n106-local at 203.0.113.40:80 times out.', false],
   ['drop-member-up0', '3 services in the network ovn0 fail their probes.', false],
   ['drop-member-up0', '3 services in the network ovn0 behind the gateway m1 fail their probes.', true],
   ['drop-router-wan', 'http://192.0.2.129 times out.', false],

@@ -39,18 +39,28 @@ export async function startDemoInBrowser(...options: readonly string[]) {
     what: 'the demo prints the address of its page',
     timeoutMs: 200_000,
   });
+  const browser = await startBrowser(address);
+  return {
+    ...browser,
+    output: demo.output,
+    async close() {
+      await browser.close();
+      demo.child.kill();
+      await demo.ended;
+    },
+  };
+}
+
+export async function startBrowser(address: string) {
   const { server, url } = await startProxy(address);
   const browser = await chromium.launch({ executablePath: '/usr/bin/chromium', args: flags });
   return {
     url,
-    output: demo.output,
     open: (path: string, options: BrowserContextOptions = {}) => openPage(browser, url + path, options),
     async close() {
       await browser.close();
       server.closeAllConnections();
       server.close();
-      demo.child.kill();
-      await demo.ended;
     },
   };
 }

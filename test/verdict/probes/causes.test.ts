@@ -24,7 +24,7 @@ function begin(first: Setup = {}) {
 test('the second failed round is an outage of its own', () => {
   const { read } = begin();
   expect(read().verdict.sentence).toBe(WELL);
-  expect(read().verdict.sentence).toBe(`Broken: ${NAME} of p/web on a in the network n times out.`);
+  expect(read().verdict.sentence).toBe(`Broken: p/web at ${NAME} on a in the network n times out.`);
   expect(listDiagnoses(read())).toMatchObject([
     { alert: 'ProbeFailing', hint: 'The service times out. It is on a in the network n' },
   ]);
@@ -38,7 +38,7 @@ test('an instance whose service fails its probe has no tick, is down, and is nam
   );
   expect(result.verdict.availability).toContainEqual(expect.objectContaining({ name: 'p/web', condition: 'down' }));
   expect(result.verdict.verified).toContain('1 of 1 instance runs, 1 of them affected by a fault');
-  expect(listDiagnoses(result)).toMatchObject([{ labels: { thing: `probe.${NAME}` }, title: `${NAME} of p/web` }]);
+  expect(listDiagnoses(result)).toMatchObject([{ labels: { thing: `probe.${NAME}` }, title: `p/web at ${NAME}` }]);
   expect(result.findings.map(({ name }) => name)).toEqual([NAME]);
 });
 
@@ -69,7 +69,7 @@ test('a fault on the path is one incident, whose notification names the service'
   expect(result.verdict.incidents.map(({ title }) => title)).toEqual([`p/web is down, and clients cannot use ${NAME}`]);
   expect(result.findings.map(({ check }) => check)).toEqual(['InstanceDown', 'ProbePathCut']);
   expect(listDiagnoses(result)).toContainEqual(
-    expect.objectContaining({ alert: 'InstanceDown', affected: `clients of ${NAME} of p/web` }),
+    expect.objectContaining({ alert: 'InstanceDown', affected: `clients of p/web at ${NAME}` }),
   );
   expect(textOf(result.page('/probes'))).toMatch(/times out, because\s+p\/web is down/);
   // The instance boots, but its service does not start.
@@ -158,7 +158,7 @@ test('a port must answer once it has for an hour, also after a restart, until it
 
 test.each([
   [3, {}, WELL],
-  [4, {}, `Degraded: ${NAME} of p/web keeps losing requests.`],
+  [4, {}, `Degraded: p/web at ${NAME} keeps losing requests.`],
   [4, { lastUsedAt: START_MS / 1000 - 60 }, WELL],
 ])('%i losses with %j', (count, change, sentence) => {
   const results = [{ lossesAtMs: Array<number>(count).fill(START_MS) }];

@@ -133,7 +133,7 @@ test('an older outage does not take the place from a new one, also after a resta
   const both = { fails: (one: Service) => isBridgeOfA(one) || inWeb(one) };
   const { messages, sentence } = hold(both);
   expect(messages.map(({ title }) => title.split(' (')[0])).toEqual([
-    '203.0.113.30:80 of p/br-a on a in the network br times out',
+    'p/br-a at 203.0.113.30:80 on a in the network br times out',
     '3 services in the network web behind the gateway a fail their probes',
   ]);
   await restart();
@@ -186,8 +186,8 @@ describe.each([
 });
 
 test.each([
-  [timeout, '203.0.113.30:80 of p/br-a on a in the network br times out', ''],
-  [refusal, '203.0.113.30:80 of p/br-a refuses connections', 'It is on a in the network br'],
+  [timeout, 'p/br-a at 203.0.113.30:80 on a in the network br times out', ''],
+  [refusal, 'p/br-a at 203.0.113.30:80 refuses connections', 'It is on a in the network br'],
 ])('the message about a single service has its place: %j', (how, title, hint) => {
   expect(serve().hold({ fails: isBridgeOfA, how }).messages).toMatchObject([{ title, hint }]);
 });

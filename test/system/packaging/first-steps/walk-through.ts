@@ -76,6 +76,10 @@ export async function walkThrough({ network, onCluster, ownAddress, start, stopC
   const runbook = `${url}/runbooks/InstanceDown.md`;
   for (const text of [mail.text, posted.body, message]) expect(text).toContain(runbook);
   expect(await fetchText(runbook, login)).toContain('Diagnosis');
+  const [, card = 'no link'] = /^Open or accept: (\S+)$/m.exec(message) ?? [];
+  expect(mail.text).toContain(card);
+  expect(await fetchText(card, login)).toMatch(/(lxc|incus) start canary.*Until the morning/s);
+  expect(mail.text + mail.html).not.toMatch(/Silence|\(or incus\)/);
   const readChecksums = () => readFileSync(host.hostPath('/etc/prometheus/rackwatch-checksums.json'), 'utf8');
   const checksums = readChecksums();
   await host.run(block('sh', /^sudo rackwatch configure\n$/), cwd);
