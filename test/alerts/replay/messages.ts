@@ -10,7 +10,7 @@ import { toSeries } from './series.ts';
 /** The start of the description of the expected alert, by scenario. */
 export const expectedMessages: Readonly<Record<string, RegExp>> = {
   'member-dies':
-    /^Cause: langara is powered off\. Affected: clients of \S+ of games\/minecraft; \S+, \S+, \S+ and \d+ more\. langara has not .* switch it on\.$/,
+    /^Cause: langara is powered off\. Affected: clients of games\/minecraft at \S+; \S+, \S+, \S+ and \d+ more\. langara has not .* switch it on\.$/,
   'all-dark': /^Affected: clients of /,
   'link-lost': /^Check the cable from enp3s0f0 of abydos to langara\./,
   'transit-lost': /^Cause: 12 BGP sessions are down .* Affected: \w+\/\w+.* and 58 more\. /,

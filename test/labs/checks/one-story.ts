@@ -103,7 +103,9 @@ function expectOneDescription(app: App, metrics: string): void {
   expect(Math.min(6, rowCount + Number(/and (\d+) more incident/.exec(status)?.[1] ?? 0))).toBe(cards.length);
   const [first] = groups;
   if (!first) return;
-  for (const text of [first.worstEffect ?? '', first.affected, first.hint ?? ''])
+  // The card does not repeat a name of its title.
+  const names = first.affected.split(/^clients of |the service of | of | at |[,;] | and /);
+  for (const text of [first.worstEffect ?? '', ...names, first.hint ?? ''])
     expect([cards[0], status]).toEqual([expect.stringContaining(text), expect.stringContaining(text)]);
   if (!first.isMaintenance && !first.cause.isUnconfirmed)
     expect(

@@ -1,7 +1,7 @@
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { describeLab } from '../../support/labs/lab.ts';
-import { findAccessibilityFaults, findOverflows, startDemoInBrowser } from './in-browser.ts';
+import { describeLab } from '../../../support/labs/lab.ts';
+import { findAccessibilityFaults, findOverflows, startDemoInBrowser } from '../in-browser.ts';
 
 const phone = { hasTouch: true, isMobile: true, viewport: { width: 390, height: 664 } };
 const firstRow = (page: Page) => page.locator('#moment tbody tr').first();
