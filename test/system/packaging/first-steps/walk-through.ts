@@ -78,7 +78,9 @@ export async function walkThrough({ network, onCluster, ownAddress, start, stopC
   expect(await fetchText(runbook, login)).toContain('Diagnosis');
   const [, card = 'no link'] = /^Open or accept: (\S+)$/m.exec(message) ?? [];
   expect(mail.text).toContain(card);
-  expect(await fetchText(card, login)).toMatch(/(lxc|incus) start canary.*Until the morning/s);
+  // Of several faults of one kind, the title and the link have the first.
+  const [name] = title.split(' ');
+  expect(await fetchText(card, login)).toMatch(new RegExp(`(lxc|incus) start ${name}.*Until the morning`, 's'));
   expect(mail.text + mail.html).not.toMatch(/Silence|\(or incus\)/);
   const readChecksums = () => readFileSync(host.hostPath('/etc/prometheus/rackwatch-checksums.json'), 'utf8');
   const checksums = readChecksums();
