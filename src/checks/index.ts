@@ -12,7 +12,7 @@ import { componentFaults } from './hardware/components.ts';
 import { driveFaults } from './hardware/drives.ts';
 import { eventLogFaults } from './hardware/event-log.ts';
 import { sensorFaults } from './hardware/sensors.ts';
-import { supplieFaults } from './hardware/supplies.ts';
+import { supplyFaults } from './hardware/supplies.ts';
 import { addressFaults } from './instances/addresses.ts';
 import { runWithExceptions } from './instances/exceptions.ts';
 import { interfaceFaults } from './instances/interfaces.ts';
@@ -105,7 +105,7 @@ const listed: readonly FaultDefinition[] = [
   ...operationFaults,
   ...lxdDaemonFaults,
   ...resourceFaults,
-  ...supplieFaults,
+  ...supplyFaults,
   ...driveFaults,
   ...componentFaults,
   ...sensorFaults,

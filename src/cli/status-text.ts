@@ -5,7 +5,7 @@ import type { ServerResponse } from '../http/responses/servers.ts';
 import type { VerdictResponse } from '../http/responses/verdict.ts';
 import type { Delivery } from '../model/delivery.ts';
 import { formatEnd } from '../verdict/acceptances/until.ts';
-import { describeCounts, stateWord } from '../verdict/describe.ts';
+import { describeCounts, stateWord } from '../verdict/headline.ts';
 import { alignColumns } from './layout.ts';
 
 export type Status = VerdictResponse & { readonly servers: readonly ServerResponse[]; readonly delivery?: Delivery };

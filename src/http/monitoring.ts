@@ -5,7 +5,7 @@ import type { Config } from '../config/schema.ts';
 import { describeError } from '../engine/errors.ts';
 import { JsonApi, type Range, type RangeSeries, readRange } from '../protocols/prometheus/api.ts';
 import type { MonitoringData } from '../ui/context.ts';
-import { HISTORY_MS, type HistoryScope, type Span } from '../verdict/history.ts';
+import { HISTORY_MS, type HistoryScope, type Span } from '../verdict/history/history.ts';
 
 /** Minimum interval between requests while a page is open. */
 const REFRESH_INTERVAL_MS = 60_000;

@@ -2,8 +2,7 @@ import { MIB, readLimited } from '../engine/limited-file.ts';
 
 /** Content of a file, or an error message (`fault`) to print after the file name, such as `is not a text file`. */
 export type FileText =
-  | { readonly text: string; readonly fault?: never }
-  | { readonly text?: never; readonly fault: string };
+  { readonly text: string; readonly fault?: never } | { readonly text?: never; readonly fault: string };
 
 /** A configuration with 10,000 BMCs has less than 1 MiB, and a bundle of all public authorities a quarter of that. */
 export const MAX_TEXT_BYTES = 4 * MIB;

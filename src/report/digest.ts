@@ -3,7 +3,7 @@ import { uptimePercent } from '../archive/uptime.ts';
 import { capitalized, enumerate, plural } from '../checks/finding.ts';
 import { DAY_MS, HOUR_MS, MINUTE_MS } from '../engine/units.ts';
 import { formatDuration, formatValue } from '../usage/format.ts';
-import { MAX_LISTED } from '../verdict/incident-archive.ts';
+import { MAX_LISTED } from '../verdict/history/incident-archive.ts';
 import type { Records } from '../verdict/records.ts';
 import { hasRecentSnapshot, type Report, type ReportedIncident, reportOf } from './report.ts';
 import { describeSpace } from './spaces.ts';

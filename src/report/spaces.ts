@@ -11,7 +11,7 @@ import { type Thing, thingOf } from '../model/things.ts';
 import { listVolumes } from '../model/volumes.ts';
 import { lxdFacts } from '../sources/lxd/facts.ts';
 import type { Usage } from '../usage/usage.ts';
-import type { Archive } from '../verdict/archive.ts';
+import type { Archive } from '../verdict/history/archive.ts';
 import { FORECAST_DAYS, forecast, measureGrowth } from './forecast.ts';
 
 /** Something that can fill up. */

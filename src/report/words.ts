@@ -4,7 +4,7 @@ import { enumerate, plural } from '../checks/finding.ts';
 import { withoutDefaultProject } from '../checks/lone-project.ts';
 import { DAY_MS, MINUTE_MS } from '../engine/units.ts';
 import { formatDuration, formatTime, formatValue } from '../usage/format.ts';
-import type { Affected } from '../verdict/affected.ts';
+import type { Affected } from '../verdict/history/affected.ts';
 import type { Outlook, Space } from './spaces.ts';
 
 // Phrases that the pages, the command and the message share. Dates are in the time zone of the process.

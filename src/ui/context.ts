@@ -11,7 +11,7 @@ import { listServerNames } from '../model/server-names.ts';
 import { formatDuration } from '../usage/format.ts';
 import { isInMemory, type RangeName, ranges } from '../usage/ring.ts';
 import type { Usage } from '../usage/usage.ts';
-import type { HistoryScope, Span } from '../verdict/history.ts';
+import type { HistoryScope, Span } from '../verdict/history/history.ts';
 import type { AnswersByMember } from '../verdict/reboot-answers.ts';
 import type { LatestResult, Records } from '../verdict/records.ts';
 import type { LastKnown } from '../verdict/states/last-known.ts';

@@ -14,15 +14,7 @@ const encode = (name: string): string =>
   /^[\w.-]*$/.test(name) ? name : encodeURIComponent(Buffer.from(name).toString());
 
 type Folder =
-  | 'servers'
-  | 'instances'
-  | 'pools'
-  | 'ceph-pools'
-  | 'osds'
-  | 'networks'
-  | 'routers'
-  | 'switches'
-  | 'runbooks';
+  'servers' | 'instances' | 'pools' | 'ceph-pools' | 'osds' | 'networks' | 'routers' | 'switches' | 'runbooks';
 
 export const urlOf = (folder: Folder, ...names: readonly string[]): string =>
   `${folder}/${names.map(encode).join('/')}`;

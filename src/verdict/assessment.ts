@@ -39,12 +39,12 @@ import type { KnownThings } from './expectations/expectations.ts';
 import { learnLasting, withLasting } from './expectations/lasting-store.ts';
 import type { Observation } from './expectations/learner.ts';
 import { memoryIn } from './expectations/reader-memory.ts';
+import { StateFolder, type StateFolderOptions, type Stores } from './files/state-folder.ts';
 import { unplanned } from './planned-work/apply.ts';
 import { listScopes } from './planned-work/work.ts';
 import { type Preflight, preparePreflight } from './preflight/preflight.ts';
 import { RebootAnswers } from './reboot-answers.ts';
 import { type Evaluation, Records } from './records.ts';
-import { StateFolder, type StateFolderOptions, type Stores } from './state-folder.ts';
 import { allFindingsOf, computeVerdict, findingsOf, type Verdict } from './verdict.ts';
 
 export interface AssessmentSettings {

@@ -3,7 +3,7 @@ import type { CheckInput } from '../checks/check.ts';
 import { faultsByName } from '../checks/index.ts';
 import { plainText } from '../engine/plain-text.ts';
 import type { ActiveAlert } from '../model/delivery.ts';
-import { describeUnreadLayers } from './describe.ts';
+import { describeUnreadLayers } from './headline.ts';
 import type { NotVerifiedItem } from './not-verified.ts';
 
 const MAX_SUMMARY_LENGTH = 160;

@@ -4,11 +4,11 @@ import type { DatedFinding } from '../checks/finding.ts';
 import type { TargetView } from '../engine/target.ts';
 import { HOUR_MS } from '../engine/units.ts';
 import type { Sightings } from './evidence/evidence.ts';
+import { restoreCounts, storeCounts } from './files/stored-counts.ts';
+import type { StoredVerdict } from './files/verdict-format.ts';
 import { Outages } from './outages/outages.ts';
 import { SAME_EVENT_MS } from './start-times.ts';
-import { restoreCounts, storeCounts } from './stored-counts.ts';
 import { allFindingsOf, findingsOf, type PreviousVerdict, shiftVerdict, type Verdict } from './verdict.ts';
-import type { StoredVerdict } from './verdict-format.ts';
 
 /** What one verdict passes on to the next, also across a restart or a reload. */
 export class Continuity {

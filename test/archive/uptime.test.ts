@@ -2,7 +2,7 @@ import { cpSync, readFileSync, rmSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { uptimePercent } from '../../src/archive/uptime.ts';
 import { DAY_MS } from '../../src/engine/units.ts';
-import type { LogEntry } from '../../src/verdict/log-entry.ts';
+import type { LogEntry } from '../../src/verdict/history/log-entry.ts';
 import type { ObservedCluster } from '../insights/targets.ts';
 import { rowsOf } from '../ui/render.ts';
 import { cluster, PUBLIC } from '../verdict/probes/cluster.ts';

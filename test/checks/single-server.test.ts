@@ -9,7 +9,7 @@ import { toPreflightResponse } from '../../src/http/responses/preflight.ts';
 import { toReportResponse } from '../../src/http/responses/report.ts';
 import { toServerResponse } from '../../src/http/responses/servers.ts';
 import { toVerdictResponse } from '../../src/http/responses/verdict.ts';
-import { listDiagnoses } from '../../src/verdict/diagnoses.ts';
+import { listDiagnoses } from '../../src/verdict/alerts/diagnoses.ts';
 import { sourcesOfFault } from '../../src/verdict/fault-index.ts';
 import { preparePreflight } from '../../src/verdict/preflight/preflight.ts';
 import type { LatestResult } from '../../src/verdict/records.ts';

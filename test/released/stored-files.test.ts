@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { createLogger } from '../../src/telemetry/logger.ts';
 import { readAcceptances } from '../../src/verdict/acceptances/files.ts';
 import { readSeenFaults } from '../../src/verdict/acceptances/seen-faults.ts';
-import { HistoryFile } from '../../src/verdict/history-file.ts';
+import { HistoryFile } from '../../src/verdict/history/history-file.ts';
 import { linesOf, pathOf, read, releasesWith } from './releases.ts';
 
 // A running rackwatch drops old spans and faults, so these tests read the files at the time of their recording.

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { faults } from '../../src/checks/index.ts';
 import { DAY_MS } from '../../src/engine/units.ts';
 import { toVerdictResponse } from '../../src/http/responses/verdict.ts';
-import { listDiagnoses } from '../../src/verdict/diagnoses.ts';
+import { listDiagnoses } from '../../src/verdict/alerts/diagnoses.ts';
 import { computeVerdict, listLostInstances, type Verdict } from '../../src/verdict/verdict.ts';
 import { inputOf } from '../checks/judging.ts';
 import type { ObservedCluster } from '../insights/targets.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { TargetView } from '../../src/engine/target.ts';
-import { stateWord } from '../../src/verdict/describe.ts';
+import { stateWord } from '../../src/verdict/headline.ts';
 import type { Verdict } from '../../src/verdict/verdict.ts';
 import { findingsOf } from '../../src/verdict/verdict.ts';
 import { inputOf, verdictOf } from '../checks/judging.ts';

@@ -3,7 +3,7 @@ import { factsView } from '../../src/engine/insight.ts';
 import { rememberedTargets } from '../../src/model/probes/remembered.ts';
 import { thingOf } from '../../src/model/things.ts';
 import { lookOfSection } from '../../src/ui/tabs.ts';
-import { listDiagnoses } from '../../src/verdict/diagnoses.ts';
+import { listDiagnoses } from '../../src/verdict/alerts/diagnoses.ts';
 import { findingsOf } from '../../src/verdict/verdict.ts';
 import { renderAt } from '../ui/render.ts';
 import { viewsOf } from './assessing.ts';

@@ -184,7 +184,7 @@ const bmcPsuRemoved = defineFault({
   },
 });
 
-export const supplieFaults: readonly FaultDefinition[] = [
+export const supplyFaults: readonly FaultDefinition[] = [
   bmcPsuFailed,
   bmcPsuInputLost,
   bmcPsuFailurePredicted,

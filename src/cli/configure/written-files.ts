@@ -33,15 +33,7 @@ export interface Destination extends ChecksumLocation {
  * secret has changed, and an edited file still names its old copy.
  */
 export type Outcome =
-  | 'written'
-  | 'unchanged'
-  | 'removed'
-  | 'edited'
-  | 'conflict'
-  | 'unreadable'
-  | 'copied'
-  | 'abandoned'
-  | 'unused';
+  'written' | 'unchanged' | 'removed' | 'edited' | 'conflict' | 'unreadable' | 'copied' | 'abandoned' | 'unused';
 export type Outcomes = ReadonlyMap<string, Outcome>;
 
 /**

@@ -2,12 +2,7 @@ import type { ColumnTypeName } from './schema.ts';
 
 /** A column value before encoding; undefined stands for the default of the column. */
 export type Value =
-  | string
-  | number
-  | boolean
-  | readonly string[]
-  | Readonly<Record<string, string | number>>
-  | undefined;
+  string | number | boolean | readonly string[] | Readonly<Record<string, string | number>> | undefined;
 export type Row = Readonly<Record<string, Value>>;
 /** Rows by UUID. */
 export type Rows = Record<string, Row>;

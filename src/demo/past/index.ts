@@ -11,7 +11,7 @@ import { listProbes } from '../../model/probes/probes.ts';
 import { dnsFacts } from '../../sources/dns/facts.ts';
 import { graphedMeasures } from '../../usage/measures.ts';
 import { ranges } from '../../usage/ring.ts';
-import type { LogEntry } from '../../verdict/log-entry.ts';
+import type { LogEntry } from '../../verdict/history/log-entry.ts';
 import type { Records } from '../../verdict/records.ts';
 import { homeServer } from '../home-server.ts';
 import { forwards, instances, loadBalancers } from '../rack.ts';

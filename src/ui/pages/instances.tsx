@@ -10,7 +10,7 @@ import { listOutlooks } from '../../report/spaces.ts';
 import { describeOutlook } from '../../report/words.ts';
 import type { InstanceFacts } from '../../sources/lxd/facts.ts';
 import { formatCount, formatDuration, formatValue } from '../../usage/format.ts';
-import { describeCounts } from '../../verdict/describe.ts';
+import { describeCounts } from '../../verdict/headline.ts';
 import { scopeOfInstance, scopeOfServer } from '../../verdict/planned-work/work.ts';
 import { countInstances } from '../../verdict/states/counts.ts';
 import { Alerts } from '../components/alerts.tsx';

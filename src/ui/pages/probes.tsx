@@ -8,7 +8,7 @@ import { servedCertificateThing } from '../../model/served-certificates.ts';
 import { inWordsOf } from '../../report/words.ts';
 import { formatDuration } from '../../usage/format.ts';
 import { describeLostInstances } from '../../verdict/description.ts';
-import type { LogEntry } from '../../verdict/log-entry.ts';
+import type { LogEntry } from '../../verdict/history/log-entry.ts';
 import { isFine, rankOfLook, worstLook } from '../../verdict/states/looks.ts';
 import { Empty, Link, More } from '../components/basics.tsx';
 import { Chart, Charts } from '../components/chart.tsx';

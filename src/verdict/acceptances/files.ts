@@ -1,7 +1,7 @@
 import * as z from 'zod';
 import { disk } from '../../archive/disk.ts';
 import { findingKey, findingStates } from '../../checks/finding.ts';
-import { appendLines, compactExpired, parseLines, readIfExists, splitLines } from '../line-file.ts';
+import { appendLines, compactExpired, parseLines, readIfExists, splitLines } from '../files/line-file.ts';
 import type { Acceptance, AcceptanceList } from './acceptance.ts';
 
 /** Says what is accepted, and until when. The last line of a finding counts. Earlier releases reject other fields. */

@@ -3,10 +3,10 @@ import { hostname } from 'node:os';
 import type { Logger } from 'pino';
 import * as z from 'zod';
 import { type DatedFinding, findingKey, findingStates } from '../../checks/finding.ts';
-import { parseJson, readIfExists, replaceFile } from '../line-file.ts';
+import { parseJson, readIfExists, replaceFile } from '../files/line-file.ts';
+import { FileFailures } from '../files/stored-file.ts';
+import { readOrMoveAside, readVersioned } from '../files/versioned-file.ts';
 import type { WorkScope } from '../planned-work/work.ts';
-import { FileFailures } from '../stored-file.ts';
-import { readOrMoveAside, readVersioned } from '../versioned-file.ts';
 import type { Situation } from './settle.ts';
 
 type Observed = Omit<Situation, 'previousFindings'> & { readonly scopes?: readonly WorkScope[] };

@@ -1,6 +1,6 @@
 import type { Logger } from 'pino';
 import { findingKey } from '../../checks/finding.ts';
-import { FileFailures } from '../stored-file.ts';
+import { FileFailures } from '../files/stored-file.ts';
 import type { AcceptanceList } from './acceptance.ts';
 import {
   type AcceptanceLines,

@@ -1,12 +1,12 @@
 import { sourcesOfAlert } from '../../checks/alert-inputs.ts';
 import { listAlertSeries } from '../../checks/alert-series.ts';
 import { findingKey } from '../../checks/finding.ts';
-import { AcceptedAlerts } from '../accepted-alerts.ts';
-import { AlertPeriods } from '../alert-periods.ts';
-import { listDiagnoses } from '../diagnoses.ts';
 import type { Outages } from '../outages/outages.ts';
 import type { Evaluation } from '../records.ts';
 import { allFindingsOf, findingsOf } from '../verdict.ts';
+import { AcceptedAlerts } from './accepted-alerts.ts';
+import { AlertPeriods } from './alert-periods.ts';
+import { listDiagnoses } from './diagnoses.ts';
 import { ExplainedAlerts } from './explained-alerts.ts';
 import { type FindingAlert, FindingAlerts } from './finding-alerts.ts';
 

@@ -2,8 +2,8 @@ import type { Logger } from 'pino';
 import * as z from 'zod';
 import { disk } from '../../archive/disk.ts';
 import { HOUR_MS } from '../../engine/units.ts';
-import { appendLines, compactExpired, parseLines, readIfExists, splitLines } from '../line-file.ts';
-import { FileFailures } from '../stored-file.ts';
+import { appendLines, compactExpired, parseLines, readIfExists, splitLines } from '../files/line-file.ts';
+import { FileFailures } from '../files/stored-file.ts';
 import { MAX_WORK_MS, type PlannedWork } from './work.ts';
 
 /** A line of `STATE.planned`. The last one of a thing counts. */

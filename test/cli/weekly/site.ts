@@ -5,7 +5,7 @@ import { insights } from '../../../src/insights/index.ts';
 import type { Digest } from '../../../src/report/digest.ts';
 import { sources } from '../../../src/sources/index.ts';
 import type { Assessment } from '../../../src/verdict/assessment.ts';
-import { FileFailures } from '../../../src/verdict/stored-file.ts';
+import { FileFailures } from '../../../src/verdict/files/stored-file.ts';
 import { createFolder, unusedAddress } from '../configure/folder.ts';
 
 export const digest: Digest = {

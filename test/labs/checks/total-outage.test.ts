@@ -1,6 +1,6 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { members } from '../../../src/demo/rack.ts';
-import { lossesOf } from '../../../src/verdict/affected.ts';
+import { lossesOf } from '../../../src/verdict/history/affected.ts';
 import { passTimeTo, passTimeUntil } from '../../support/scenarios/simulated-time.ts';
 import { watchDemo } from '../../support/scenarios/watched-demo.ts';
 import { renderRecords, rowsOf, textOf } from '../../ui/render.ts';

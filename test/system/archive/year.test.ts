@@ -8,7 +8,7 @@ import type { Observation } from '../../../src/archive/uptime-recorder.ts';
 import { ValueFiles } from '../../../src/archive/values.ts';
 import { DAY_MS, HOUR_MS } from '../../../src/engine/units.ts';
 import { graphedMeasures } from '../../../src/usage/measures.ts';
-import { addAffected } from '../../../src/verdict/affected.ts';
+import { addAffected } from '../../../src/verdict/history/affected.ts';
 import type { LatestResult, Records } from '../../../src/verdict/records.ts';
 import { listAvailability } from '../../../src/verdict/states/availability.ts';
 import { collectGarbage } from '../../support/collect-garbage.ts';

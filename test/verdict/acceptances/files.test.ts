@@ -5,7 +5,7 @@ import { expect, test } from 'vitest';
 import { z } from 'zod';
 import { appendAcceptances, readAcceptances } from '../../../src/verdict/acceptances/files.ts';
 import { AcceptanceStore } from '../../../src/verdict/acceptances/store.ts';
-import { compactLines } from '../../../src/verdict/line-file.ts';
+import { compactLines } from '../../../src/verdict/files/line-file.ts';
 import { temporaryFile } from '../../support/temporary.ts';
 import { start, viewsOf } from '../assessing.ts';
 

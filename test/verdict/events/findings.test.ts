@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { decodeLog } from '../../../src/protocols/ceph-monitor/answers/log.ts';
-import { listDiagnoses } from '../../../src/verdict/diagnoses.ts';
+import { listDiagnoses } from '../../../src/verdict/alerts/diagnoses.ts';
 import { fixture } from '../../sources/ceph/cluster-with-key.ts';
 import { textOf } from '../../ui/render.ts';
 import { ceph, instance, lxd } from '../small-cluster.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { listDiagnoses } from '../../../src/verdict/diagnoses.ts';
+import { listDiagnoses } from '../../../src/verdict/alerts/diagnoses.ts';
 import { textOf } from '../../ui/render.ts';
 import { start, viewsOf } from '../assessing.ts';
 import { observe, START_MS } from '../events/observing.ts';

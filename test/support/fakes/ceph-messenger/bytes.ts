@@ -1,9 +1,6 @@
 /** Little-endian fields: `[value, width]` for a number, raw bytes, and a text or `{ blob }` with its length. */
 export type Field =
-  | readonly [value: number | bigint, width: 1 | 2 | 4 | 8]
-  | Buffer
-  | string
-  | { readonly blob: Buffer };
+  readonly [value: number | bigint, width: 1 | 2 | 4 | 8] | Buffer | string | { readonly blob: Buffer };
 
 export function pack(...fields: readonly Field[]): Buffer {
   return Buffer.concat(fields.map(packField));

@@ -27,16 +27,7 @@ export interface MonitorOptions {
 }
 
 export type Step =
-  | 'banner'
-  | 'hello'
-  | 'challenge'
-  | 'refusal'
-  | 'done'
-  | 'signature'
-  | 'ident'
-  | 'keepalive'
-  | 'map'
-  | 'reply';
+  'banner' | 'hello' | 'challenge' | 'refusal' | 'done' | 'signature' | 'ident' | 'keepalive' | 'map' | 'reply';
 
 /** Tags of frames (doc/dev/msgr2.rst). */
 const tags = {

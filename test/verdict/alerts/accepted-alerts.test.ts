@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import type { DatedFinding } from '../../src/checks/finding.ts';
-import { thingOf } from '../../src/model/things.ts';
-import { AcceptedAlerts } from '../../src/verdict/accepted-alerts.ts';
-import { findingAbout, rowNeeding } from '../checks/findings.ts';
-import { inputOf } from '../checks/judging.ts';
+import type { DatedFinding } from '../../../src/checks/finding.ts';
+import { thingOf } from '../../../src/model/things.ts';
+import { AcceptedAlerts } from '../../../src/verdict/alerts/accepted-alerts.ts';
+import { findingAbout, rowNeeding } from '../../checks/findings.ts';
+import { inputOf } from '../../checks/judging.ts';
 
 const MINUTE_MS = 60_000;
 const accepted = { acceptedUntilMs: 1000 * MINUTE_MS };

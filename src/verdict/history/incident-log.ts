@@ -1,12 +1,12 @@
-import { unite } from '../archive/calendar.ts';
-import { type DatedFinding, findingKey, isAbsence, isWorse } from '../checks/finding.ts';
-import { groupBy } from '../engine/list-at.ts';
-import { DAY_MS } from '../engine/units.ts';
+import { unite } from '../../archive/calendar.ts';
+import { type DatedFinding, findingKey, isAbsence, isWorse } from '../../checks/finding.ts';
+import { groupBy } from '../../engine/list-at.ts';
+import { DAY_MS } from '../../engine/units.ts';
+import { type Incident, mergeIncidents } from '../incidents.ts';
+import { SAME_EVENT_MS } from '../start-times.ts';
 import { addAffected, joinAffected } from './affected.ts';
-import { type Incident, mergeIncidents } from './incidents.ts';
 import type { Interval, Observed } from './intervals.ts';
 import { extendOutages, type LogEntry, shiftEntry } from './log-entry.ts';
-import { SAME_EVENT_MS } from './start-times.ts';
 
 interface OpenEntry {
   entry: LogEntry;

@@ -1,12 +1,12 @@
 import { copyFileSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { createLogger } from '../../src/telemetry/logger.ts';
-import { LastVerdict } from '../../src/verdict/last-verdict.ts';
-import { findingsOf, type Verdict } from '../../src/verdict/verdict.ts';
-import { verdictOf } from '../checks/judging.ts';
-import { pathOf } from '../released/releases.ts';
-import { temporaryFolder } from '../support/temporary.ts';
+import { createLogger } from '../../../src/telemetry/logger.ts';
+import { LastVerdict } from '../../../src/verdict/files/last-verdict.ts';
+import { findingsOf, type Verdict } from '../../../src/verdict/verdict.ts';
+import { verdictOf } from '../../checks/judging.ts';
+import { pathOf } from '../../released/releases.ts';
+import { temporaryFolder } from '../../support/temporary.ts';
 
 const releasedFile = pathOf('aac7411', 'state/state.json.verdict');
 const readJson = (file: string) => JSON.parse(readFileSync(file, 'utf8'));

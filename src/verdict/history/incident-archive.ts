@@ -1,8 +1,8 @@
-import type { Period } from '../archive/calendar.ts';
-import { type Journal, startOfWeek } from '../archive/journal.ts';
-import { DAY_MS } from '../engine/units.ts';
+import type { Period } from '../../archive/calendar.ts';
+import { type Journal, startOfWeek } from '../../archive/journal.ts';
+import { DAY_MS } from '../../engine/units.ts';
+import { SAME_EVENT_MS } from '../start-times.ts';
 import { hasLastedIn, type LogEntry } from './log-entry.ts';
-import { SAME_EVENT_MS } from './start-times.ts';
 
 const FILE = 'incidents';
 

@@ -1,11 +1,11 @@
 import type { Logger } from 'pino';
-import { disk } from '../archive/disk.ts';
-import { Journal } from '../archive/journal.ts';
-import { UptimeRecorder } from '../archive/uptime-recorder.ts';
-import { ValueRecorder } from '../archive/value-recorder.ts';
-import type { Usage } from '../usage/usage.ts';
+import { disk } from '../../archive/disk.ts';
+import { Journal } from '../../archive/journal.ts';
+import { UptimeRecorder } from '../../archive/uptime-recorder.ts';
+import { ValueRecorder } from '../../archive/value-recorder.ts';
+import type { Usage } from '../../usage/usage.ts';
+import { FileFailures } from '../files/stored-file.ts';
 import { IncidentArchive } from './incident-archive.ts';
-import { FileFailures } from './stored-file.ts';
 
 /** Further damaged files are skipped without a message. */
 const MAX_WARNINGS = 100;

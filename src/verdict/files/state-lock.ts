@@ -2,8 +2,8 @@ import { randomUUID } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { hostname } from 'node:os';
 import * as z from 'zod';
-import { disk } from '../archive/disk.ts';
-import { cleanTexts } from '../engine/clean-text.ts';
+import { disk } from '../../archive/disk.ts';
+import { cleanTexts } from '../../engine/clean-text.ts';
 import { parseJson, readIfExists } from './line-file.ts';
 
 const HEARTBEAT_S = 60;

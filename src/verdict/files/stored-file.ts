@@ -1,7 +1,7 @@
 import type { Logger } from 'pino';
-import { disk, readBytes } from '../archive/disk.ts';
-import { describeError } from '../engine/errors.ts';
-import { FileLimitError, MIB } from '../engine/limited-file.ts';
+import { disk, readBytes } from '../../archive/disk.ts';
+import { describeError } from '../../engine/errors.ts';
+import { FileLimitError, MIB } from '../../engine/limited-file.ts';
 
 /** A state file with the most things that rackwatch learns has 10 MiB, 450,000 values and 4 levels. */
 const MAX_BYTES = 32 * MIB;

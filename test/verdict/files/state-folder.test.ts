@@ -1,11 +1,11 @@
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
-import { readState } from '../../src/verdict/expectations/state-file.ts';
-import { eventually } from '../support/eventually.ts';
-import { temporaryFile, temporaryFolder } from '../support/temporary.ts';
-import { start, watch } from './assessing.ts';
-import { lxd } from './small-cluster.ts';
+import { readState } from '../../../src/verdict/expectations/state-file.ts';
+import { eventually } from '../../support/eventually.ts';
+import { temporaryFile, temporaryFolder } from '../../support/temporary.ts';
+import { start, watch } from '../assessing.ts';
+import { lxd } from '../small-cluster.ts';
 
 test('a state folder that cannot be used is one finding, until it can', async () => {
   const file = join(temporaryFolder(), 'missing', 'state.json');

@@ -1,10 +1,10 @@
-import type { DatedFinding, VerdictState } from '../checks/finding.ts';
-import type { ClusterPart } from '../engine/cluster-part.ts';
-import { listAt } from '../engine/list-at.ts';
+import type { DatedFinding, VerdictState } from '../../checks/finding.ts';
+import type { ClusterPart } from '../../engine/cluster-part.ts';
+import { listAt } from '../../engine/list-at.ts';
+import { findingsOf, type Verdict } from '../verdict.ts';
 import { IncidentLog } from './incident-log.ts';
 import type { Interval } from './intervals.ts';
 import type { LogEntry } from './log-entry.ts';
-import { findingsOf, type Verdict } from './verdict.ts';
 
 /** A period in which a part or the cluster had one state. It ends at the start of the next one. */
 export interface Span {

@@ -1,6 +1,6 @@
-import { type Count, type Counter, type Counts, countsOf, idOfCount, shiftCount } from '../checks/counts.ts';
-import type { DatedFinding } from '../checks/finding.ts';
-import { faults, faultsByName } from '../checks/index.ts';
+import { type Count, type Counter, type Counts, countsOf, idOfCount, shiftCount } from '../../checks/counts.ts';
+import type { DatedFinding } from '../../checks/finding.ts';
+import { faults, faultsByName } from '../../checks/index.ts';
 import type { StoredCount } from './verdict-format.ts';
 
 const checksOf = (findings: readonly DatedFinding[]) => new Set<string>(findings.map(({ check }) => check));

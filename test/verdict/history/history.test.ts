@@ -1,14 +1,14 @@
 import { readFileSync, statSync, writeFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { type DatedFinding, stateOf } from '../../src/checks/finding.ts';
-import { createLogger } from '../../src/telemetry/logger.ts';
-import { VerdictHistory } from '../../src/verdict/history.ts';
-import { listIncidents } from '../../src/verdict/incidents.ts';
-import { Records } from '../../src/verdict/records.ts';
-import type { Verdict } from '../../src/verdict/verdict.ts';
-import { findingAbout } from '../checks/findings.ts';
-import { inputOf, verdictOf } from '../checks/judging.ts';
-import { temporaryFile } from '../support/temporary.ts';
+import { type DatedFinding, stateOf } from '../../../src/checks/finding.ts';
+import { createLogger } from '../../../src/telemetry/logger.ts';
+import { VerdictHistory } from '../../../src/verdict/history/history.ts';
+import { listIncidents } from '../../../src/verdict/incidents.ts';
+import { Records } from '../../../src/verdict/records.ts';
+import type { Verdict } from '../../../src/verdict/verdict.ts';
+import { findingAbout } from '../../checks/findings.ts';
+import { inputOf, verdictOf } from '../../checks/judging.ts';
+import { temporaryFile } from '../../support/temporary.ts';
 
 const MINUTE = 60_000;
 

@@ -1,14 +1,14 @@
 import type { Logger } from 'pino';
 import * as z from 'zod';
-import { disk } from '../archive/disk.ts';
-import { verdictStates } from '../checks/finding.ts';
-import { clusterParts } from '../engine/cluster-part.ts';
+import { disk } from '../../archive/disk.ts';
+import { verdictStates } from '../../checks/finding.ts';
+import { clusterParts } from '../../engine/cluster-part.ts';
+import { replaceFile } from '../files/line-file.ts';
+import { FileFailures } from '../files/stored-file.ts';
+import { readOrMoveAside, readVersioned } from '../files/versioned-file.ts';
 import { losses } from './affected.ts';
 import type { Past } from './history.ts';
 import { MAX_ENTRIES } from './incident-log.ts';
-import { replaceFile } from './line-file.ts';
-import { FileFailures } from './stored-file.ts';
-import { readOrMoveAside, readVersioned } from './versioned-file.ts';
 
 /** The times that `Date` can represent. */
 const time = z.number().min(0).max(8.64e15);

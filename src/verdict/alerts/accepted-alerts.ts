@@ -1,7 +1,7 @@
-import { type AlertSeries, seriesOfFindings } from '../checks/alert-series.ts';
-import type { CheckInput } from '../checks/check.ts';
-import type { DatedFinding } from '../checks/finding.ts';
-import { mutedUntilOf } from '../checks/finding.ts';
+import { type AlertSeries, seriesOfFindings } from '../../checks/alert-series.ts';
+import type { CheckInput } from '../../checks/check.ts';
+import type { DatedFinding } from '../../checks/finding.ts';
+import { mutedUntilOf } from '../../checks/finding.ts';
 
 export type AcceptedSeries = Pick<AlertSeries, 'alert' | 'labels'>;
 

@@ -3,11 +3,11 @@ import { existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { dirname } from 'node:path';
 import fc from 'fast-check';
 import { afterEach, expect, test, vi } from 'vitest';
-import { disk } from '../../src/archive/disk.ts';
-import { appendAcceptances, takeAcceptances } from '../../src/verdict/expectations/state-file.ts';
-import { clusterWith, Serving } from '../archive/serving.ts';
-import { seed } from '../support/seed.ts';
-import { temporaryFile } from '../support/temporary.ts';
+import { disk } from '../../../src/archive/disk.ts';
+import { appendAcceptances, takeAcceptances } from '../../../src/verdict/expectations/state-file.ts';
+import { clusterWith, Serving } from '../../archive/serving.ts';
+import { seed } from '../../support/seed.ts';
+import { temporaryFile } from '../../support/temporary.ts';
 
 const down = clusterWith({ state: 'stopped' });
 const realCall = disk.call;

@@ -1,9 +1,9 @@
 import type { Logger } from 'pino';
-import { affectsState } from '../checks/finding.ts';
-import { HOUR_MS, MINUTE_MS } from '../engine/units.ts';
+import { affectsState } from '../../checks/finding.ts';
+import { HOUR_MS, MINUTE_MS } from '../../engine/units.ts';
+import { findingsOf } from '../verdict.ts';
 import { replaceFile } from './line-file.ts';
 import { FileFailures } from './stored-file.ts';
-import { findingsOf } from './verdict.ts';
 import { formatVerdict, type StoredVerdict, verdictSchema } from './verdict-format.ts';
 import { readOrMoveAside, readVersioned } from './versioned-file.ts';
 

@@ -1,16 +1,16 @@
 import { writeFileSync } from 'node:fs';
 import { expect, onTestFinished, test } from 'vitest';
-import { App } from '../../src/app.ts';
-import { createLimits, type LimitSettings } from '../../src/checks/limits.ts';
-import { loadConfig } from '../../src/config/load.ts';
-import { startDemoRack } from '../../src/demo/index.ts';
-import { insights } from '../../src/insights/index.ts';
-import { sources } from '../../src/sources/index.ts';
-import { createLogger } from '../../src/telemetry/logger.ts';
-import type { ObservedCluster } from '../insights/targets.ts';
-import { temporaryFile } from '../support/temporary.ts';
-import { start, viewsOf } from './assessing.ts';
-import { ceph, instance, lxd, provider, router } from './small-cluster.ts';
+import { App } from '../../../src/app.ts';
+import { createLimits, type LimitSettings } from '../../../src/checks/limits.ts';
+import { loadConfig } from '../../../src/config/load.ts';
+import { startDemoRack } from '../../../src/demo/index.ts';
+import { insights } from '../../../src/insights/index.ts';
+import { sources } from '../../../src/sources/index.ts';
+import { createLogger } from '../../../src/telemetry/logger.ts';
+import type { ObservedCluster } from '../../insights/targets.ts';
+import { temporaryFile } from '../../support/temporary.ts';
+import { start, viewsOf } from '../assessing.ts';
+import { ceph, instance, lxd, provider, router } from '../small-cluster.ts';
 
 /* test/labs/checks has the alerts of each scenario, and test/labs/alerts/finding-rules.test.ts their way through Prometheus. */
 

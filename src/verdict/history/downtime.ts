@@ -1,5 +1,5 @@
-import { coveredMs, overlapMs, type Period } from '../archive/calendar.ts';
-import { keyOfSubject, listTimes, noTimes, type Subject, type UptimeByDay } from '../archive/uptime.ts';
+import { coveredMs, overlapMs, type Period } from '../../archive/calendar.ts';
+import { keyOfSubject, listTimes, noTimes, type Subject, type UptimeByDay } from '../../archive/uptime.ts';
 import type { Affected } from './affected.ts';
 import type { LogEntry } from './log-entry.ts';
 

@@ -1,7 +1,7 @@
 import { dirname } from 'node:path';
 import type { z } from 'zod';
-import { disk, isNotFound } from '../archive/disk.ts';
-import { cleanTexts } from '../engine/clean-text.ts';
+import { disk, isNotFound } from '../../archive/disk.ts';
+import { cleanTexts } from '../../engine/clean-text.ts';
 import { assertWasRead, readStored, readWithSize } from './stored-file.ts';
 import { unreadableName } from './versioned-file.ts';
 

@@ -1,7 +1,7 @@
 import type { Logger } from 'pino';
 import * as z from 'zod';
-import { disk } from '../archive/disk.ts';
-import { describeError } from '../engine/errors.ts';
+import { disk } from '../../archive/disk.ts';
+import { describeError } from '../../engine/errors.ts';
 import { readStored, unreadFiles } from './stored-file.ts';
 
 const versionSchema = z.object({ version: z.number().default(1) });

@@ -1,7 +1,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { temporaryFile } from '../support/temporary.ts';
-import { listStateFolder, watchRack } from './watched-rack.ts';
+import { temporaryFile } from '../../support/temporary.ts';
+import { listStateFolder, watchRack } from '../watched-rack.ts';
 
 test('a reload that changes state_file overwrites no file of a newer release', async () => {
   const { app, config, stateFile } = await watchRack('dns');

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import type { CheckInput } from '../../src/checks/check.ts';
-import type { DatedFinding } from '../../src/checks/finding.ts';
-import { factsView } from '../../src/engine/insight.ts';
-import { AlertPeriods } from '../../src/verdict/alert-periods.ts';
+import type { CheckInput } from '../../../src/checks/check.ts';
+import type { DatedFinding } from '../../../src/checks/finding.ts';
+import { factsView } from '../../../src/engine/insight.ts';
+import { AlertPeriods } from '../../../src/verdict/alerts/alert-periods.ts';
 
 const MINUTE_MS = 60_000;
 

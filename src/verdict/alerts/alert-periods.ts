@@ -1,9 +1,9 @@
-import { type AlertSeries, hasFindings, listAlertSeries, preferOwn } from '../checks/alert-series.ts';
-import type { CheckInput } from '../checks/check.ts';
-import type { FaultDefinition, RuleFileName } from '../checks/definition.ts';
-import type { DatedFinding } from '../checks/finding.ts';
-import { mutedUntilOf } from '../checks/finding.ts';
-import { faults } from '../checks/index.ts';
+import { type AlertSeries, hasFindings, listAlertSeries, preferOwn } from '../../checks/alert-series.ts';
+import type { CheckInput } from '../../checks/check.ts';
+import type { FaultDefinition, RuleFileName } from '../../checks/definition.ts';
+import type { DatedFinding } from '../../checks/finding.ts';
+import { mutedUntilOf } from '../../checks/finding.ts';
+import { faults } from '../../checks/index.ts';
 
 /** When the fault of one series of an alert began and ended, as on the pages. */
 export interface AlertPeriod extends Pick<AlertSeries, 'alert' | 'labels'> {

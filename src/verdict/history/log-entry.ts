@@ -1,8 +1,8 @@
-import { type Period, unite } from '../archive/calendar.ts';
-import type { VerdictState } from '../checks/finding.ts';
+import { type Period, unite } from '../../archive/calendar.ts';
+import type { VerdictState } from '../../checks/finding.ts';
+import { SAME_EVENT_MS } from '../start-times.ts';
 import type { Affected } from './affected.ts';
 import type { Interval } from './intervals.ts';
-import { SAME_EVENT_MS } from './start-times.ts';
 
 /** An incident or a maintenance, as it was at its worst. */
 export interface LogEntry {

@@ -1,9 +1,9 @@
 import * as z from 'zod';
-import { type DatedFinding, findingStates, verdictStates } from '../checks/finding.ts';
-import { clusterParts } from '../engine/cluster-part.ts';
-import { opaqueThing } from '../model/things.ts';
-import type { StoredOutages } from './outages/outages.ts';
-import type { PreviousVerdict } from './verdict.ts';
+import { type DatedFinding, findingStates, verdictStates } from '../../checks/finding.ts';
+import { clusterParts } from '../../engine/cluster-part.ts';
+import { opaqueThing } from '../../model/things.ts';
+import type { StoredOutages } from '../outages/outages.ts';
+import type { PreviousVerdict } from '../verdict.ts';
 
 /* The format of `STATE.verdict`. Only these fields are written and read, and each keeps its name and its meaning. */
 

@@ -1,6 +1,6 @@
-import type { Period } from '../archive/calendar.ts';
-import { keyOfSubject, type Subject } from '../archive/uptime.ts';
-import { groupBy } from '../engine/list-at.ts';
+import type { Period } from '../../archive/calendar.ts';
+import { keyOfSubject, type Subject } from '../../archive/uptime.ts';
+import { groupBy } from '../../engine/list-at.ts';
 import type { Interval, Observed } from './intervals.ts';
 
 /** The worst first. */
