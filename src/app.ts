@@ -10,20 +10,17 @@ import type { CpuWatch } from './engine/cpu-shortage.ts';
 import { describeError } from './engine/errors.ts';
 import { yieldIfNeeded } from './engine/event-loop.ts';
 import { type FactsView, factsView } from './engine/insight.ts';
-import type { Emit } from './engine/metric.ts';
-import { exposedTexts } from './engine/snapshot.ts';
 import type { DiscoveredAddress } from './engine/source.ts';
 import type { DescribedTarget } from './engine/source-runtime.ts';
 import type { TargetView } from './engine/target.ts';
 import { allTargets, type FreshRead, type PoolOptions, type TargetFilter, TargetPool } from './engine/target-pool.ts';
-import { expose } from './engine/text/exposition.ts';
-import { SampleBuffer } from './engine/text/sample-buffer.ts';
 import type { InsightResult } from './insights/run-insight.ts';
 import { deriveForSources } from './model/derived.ts';
 import type { FailureImpact } from './model/next-failure/next-failure.ts';
 import { describeSetup } from './model/not-verified/setup.ts';
 import { createProcessRegistry } from './telemetry/process-metrics.ts';
-import { emitTarget, emitTimeZone, type ProcessErrors, renderSelfMetrics } from './telemetry/self-metrics.ts';
+import { renderProbe, renderScrape } from './telemetry/scrape-text.ts';
+import type { ProcessErrors } from './telemetry/self-metrics.ts';
 import { Assessment, type AssessmentSettings } from './verdict/assessment.ts';
 import { freshSources } from './verdict/preflight/coverage.ts';
 import type { Preflight } from './verdict/preflight/preflight.ts';
@@ -180,11 +177,7 @@ export class App {
 
   /** Reads an address that is not a configured target. @throws SourceError if probing it is not allowed */
   async probe(source: string, address: string, module: string, deadline: MonotonicMs): Promise<Buffer[]> {
-    const view = await this.#pool.probe(source, address, module, deadline);
-    const buffer = new SampleBuffer();
-    emitTarget(buffer.emit, view);
-    emitTimeZone(buffer.emit, this.#now());
-    return expose([buffer.seal(), ...exposedTexts(view.snapshot)]);
+    return renderProbe(await this.#pool.probe(source, address, module, deadline), this.#now());
   }
 
   /** Addresses for the service discovery of Prometheus. */
@@ -330,30 +323,12 @@ export class App {
     const evaluation = includesSelf ? this.#updates.run(() => this.#assessment.update(allViews, nowMs)) : undefined;
     const scraped = includesSelf ? undefined : [...new Set([...filter.sources, ...views.map(({ source }) => source)])];
     const alerts = this.#assessment.alerts.report(this.#pool.sources, scraped);
-    const conclusions = evaluation && {
-      verdict: evaluation.verdict,
-      ownCertificates: evaluation.input.ownCertificates,
-      rebootReadiness: await this.#assessment.rebootAnswers.recent(evaluation),
-      emitExpectations: (emit: Emit) => this.#assessment.emitExpectations(emit),
+    const own = {
+      reload: this.#reloader.state,
+      isDemo: this.demo !== undefined,
+      processErrors: this.#options.processErrors?.(),
     };
-    const insights = evaluation ? await this.#assessment.deriveInsights(evaluation) : [];
-    await yieldIfNeeded();
-    const processErrors = this.#options.processErrors?.();
-    const isDemo = this.demo !== undefined;
-    const chunks = expose([
-      renderSelfMetrics({
-        views,
-        insights,
-        reload: this.#reloader.state,
-        isDemo,
-        processErrors,
-        conclusions,
-        alerts,
-        nowMs,
-      }),
-      ...views.flatMap(({ snapshot }) => exposedTexts(snapshot)),
-      ...insights.flatMap(({ text }) => text ?? []),
-    ]);
+    const chunks = await renderScrape({ ...own, views, alerts, nowMs }, this.#assessment, evaluation);
     return includesSelf ? [...chunks, Buffer.from(await this.registry.metrics())] : chunks;
   }
 }

@@ -1,36 +1,34 @@
-import type { z } from 'zod';
 import type { CheckInput } from '../checks/check.ts';
-import { advanceCounts } from '../checks/counts.ts';
-import { counters, findFaults } from '../checks/index.ts';
-import type { Limits } from '../checks/template.ts';
-import { toWatchedTarget } from '../checks/watching/targets.ts';
+import { findFaults } from '../checks/index.ts';
 import type { ExpectationsConfig } from '../config/expectations.ts';
-import type { ConfiguredInsight } from '../config/load.ts';
-import type { LayerName } from '../config/not-monitored.ts';
-import type { SourceProfile } from '../engine/cluster-part.ts';
 import { SourceError } from '../engine/errors.ts';
 import { yieldIfNeeded } from '../engine/event-loop.ts';
-import { type FactsView, factsView, type Insight, type InsightInput } from '../engine/insight.ts';
+import { type FactsView, factsView, type InsightInput } from '../engine/insight.ts';
 import { merge } from '../engine/merge.ts';
 import type { Emit } from '../engine/metric.ts';
 import type { TargetView } from '../engine/target.ts';
-import { redundancy } from '../insights/redundancy.ts';
-import { routes } from '../insights/routes.ts';
 import { type InsightResult, runInsight } from '../insights/run-insight.ts';
-import { configuredServices } from '../insights/services.ts';
 import { survival } from '../insights/survival.ts';
 import { withHangingStarts } from '../model/hanging-starts.ts';
 import { membersByName } from '../model/index-of-members.ts';
 import { lastingStore } from '../model/lasting/lasting.ts';
-import { listLayers } from '../model/layers.ts';
 import type { FailureImpact } from '../model/next-failure/next-failure.ts';
-import { routeFaults, withoutRequests } from '../model/routes.ts';
+import { withoutRequests } from '../model/routes.ts';
 import type { ServerMembers } from '../model/survival/server-members.ts';
 import { osdLosses } from '../model/survival/storage.ts';
 import { listLosses } from '../model/survival.ts';
 import { samplesOf } from '../usage/samples.ts';
 import { settle } from './acceptances/settle.ts';
 import { Alerts } from './alerts/alerts.ts';
+import {
+  configOf,
+  configsOf,
+  createCheckInput,
+  deriveRouteFaults,
+  deriveServices,
+  type InputSettings,
+  serverMembersOf,
+} from './check-input.ts';
 import { Continuity } from './continuity.ts';
 import { listUnread } from './evidence/after-restart.ts';
 import { EvidenceOfReads } from './evidence/evidence.ts';
@@ -47,25 +45,13 @@ import { RebootAnswers } from './reboot-answers.ts';
 import { type Evaluation, Records } from './records.ts';
 import { allFindingsOf, computeVerdict, findingsOf, type Verdict } from './verdict.ts';
 
-export interface AssessmentSettings {
-  readonly insights: readonly ConfiguredInsight[];
+export interface AssessmentSettings extends InputSettings {
   readonly expectations: ExpectationsConfig;
-  readonly limits: Limits;
-  readonly notMonitored: readonly LayerName[];
-  readonly setup?: CheckInput['setup'];
-  readonly delivery?: {
-    readonly state: CheckInput['delivery'];
-    readonly alerts: CheckInput['activeAlerts'];
-    readonly files?: CheckInput['runningFiles'];
-  };
-  readonly ownCertificates?: CheckInput['ownCertificates'];
   /**
    * Digest of the settings of each configured source. Targets that disappear when the digest changes were removed
    * from the configuration, so they are not reported as missing.
    */
   readonly digests: Readonly<Record<string, string>>;
-  /** The profiles of all sources, by source name. */
-  readonly profiles: ReadonlyMap<string, SourceProfile>;
 }
 
 type InsightFacts = Pick<InsightInput, 'facts' | 'nowMs'>;
@@ -217,11 +203,14 @@ export class Assessment {
     const { hasSeen, missing } = this.#stores.expectations.preview(this.#observation(views, nowMs));
     const assumed = withoutRequests(this.factsOf(views, nowMs));
     const facts = withReachabilityOf(input.facts, assumed);
-    return { ...input, facts, missing, ...this.#services(facts, nowMs, hasSeen), ...this.#routeFaults(facts) };
-  }
-
-  #routeFaults(facts: FactsView) {
-    return this.#withConfig(routes, (config) => routeFaults(facts, config)) ?? { missingRoutes: [] };
+    const { insights } = this.#settings;
+    return {
+      ...input,
+      facts,
+      missing,
+      ...deriveServices(insights, { facts, nowMs, hasSeen }),
+      ...deriveRouteFaults(insights, facts),
+    };
   }
 
   #observation(views: readonly TargetView[], nowMs: number): Observation {
@@ -236,44 +225,8 @@ export class Assessment {
     stateErrors = this.#folder.errors,
   ): CheckInput {
     const facts = this.factsOf(views, nowMs);
-    const { countedSinceMs, findings } = past;
-    return {
-      facts,
-      nowMs,
-      limits: this.#settings.limits,
-      setup: this.#settings.setup,
-      ownCertificates: this.#settings.ownCertificates ?? [],
-      ...known,
-      remembered: this.remembered,
-      reportError: this.weeklyReport.error,
-      delivery: this.#settings.delivery?.state,
-      runningFiles: this.#settings.delivery?.files,
-      activeAlerts: this.#settings.delivery?.alerts,
-      stateErrors,
-      targets: views.map(toWatchedTarget(this.#settings.profiles)),
-      layers: listLayers(facts, {
-        sources: views.map(({ source }) => source),
-        notMonitored: this.#settings.notMonitored,
-      }),
-      countedSinceMs,
-      counts: advanceCounts(past.counts, counters, { facts, findings, nowMs, samples: samplesOf(views) }),
-      ...this.#services(facts, nowMs, known.hasSeen),
-      servers: this.serverMembers,
-      ...this.#routeFaults(facts),
-    };
-  }
-
-  get #configs(): Readonly<Record<string, unknown>> {
-    return Object.fromEntries(this.#settings.insights.map(({ config, insight }) => [insight.name, config]));
-  }
-
-  #services(
-    facts: FactsView,
-    nowMs: number,
-    hasSeen = this.#stores.expectations.hasSeen,
-  ): Pick<CheckInput, 'services' | 'rows'> {
-    const services = configuredServices({ facts, nowMs, hasSeen, configs: this.#configs });
-    return { services, rows: this.#withConfig(redundancy, () => services.rows) ?? [] };
+    const stored = { ...known, remembered: this.remembered, reportError: this.weeklyReport.error, stateErrors };
+    return createCheckInput(this.#settings, views, { facts, nowMs, ...stored }, past);
   }
 
   /**
@@ -297,30 +250,28 @@ export class Assessment {
 
   /** The configured member of each OVN database server, by address. */
   get serverMembers(): ServerMembers {
-    return this.#withConfig(survival, ({ servers }) => servers) ?? {};
+    return serverMembersOf(this.#settings.insights);
   }
 
   /** The redundancy of the cluster, and the effects of losing each member and each OSD. */
   failureImpact({ facts, nowMs }: InsightFacts): FailureImpact {
-    const { rows, services } = this.#services(facts, nowMs);
-    const impact = this.#withConfig(survival, (config) => ({
+    const { insights } = this.#settings;
+    const { rows, services } = deriveServices(insights, { facts, nowMs, hasSeen: this.#stores.expectations.hasSeen });
+    const config = configOf(insights, survival);
+    if (!config) return { rows, losses: [], osds: [] };
+    return {
+      rows,
       losses: listLosses(facts, services, config.usable_ratio),
       osds: osdLosses(facts, config.usable_ratio),
-    }));
-    return { rows, ...(impact ?? { losses: [], osds: [] }) };
+    };
   }
 
   /** Runs the insights. Yields after each one, so that a large cluster does not block the event loop. */
   async deriveInsights({ input: { facts, nowMs }, verdict }: Evaluation): Promise<InsightResult[]> {
-    const input = { facts, nowMs, pathFaults: verdict.states.pathFaults };
+    const input = { facts, nowMs, pathFaults: verdict.states.pathFaults, configs: configsOf(this.#settings.insights) };
     const results: InsightResult[] = [];
     for (const { config, insight } of this.#settings.insights) {
-      results.push(
-        runInsight(
-          insight,
-          merge(input, { hasSeen: this.#stores.expectations.hasSeen, config, configs: this.#configs }),
-        ),
-      );
+      results.push(runInsight(insight, merge(input, { hasSeen: this.#stores.expectations.hasSeen, config })));
       await yieldIfNeeded();
     }
     return results;
@@ -332,11 +283,5 @@ export class Assessment {
 
   async close(): Promise<void> {
     this.#folder.close(this.#continuity?.toStored());
-  }
-
-  /** Calls `use` with the configuration of an insight. Returns undefined if the insight is disabled. */
-  #withConfig<S extends z.ZodObject, T>(insight: Insight<S>, use: (config: z.output<S>) => T): T | undefined {
-    const configured = this.#settings.insights.find((candidate) => (candidate.insight as unknown) === insight);
-    return configured && use(configured.config as z.output<S>);
   }
 }
