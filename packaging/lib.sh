@@ -13,6 +13,18 @@ trap 'rm -rf "$work"' EXIT
 
 refuse_node() { echo "cannot include this Node: $1. Pass an archive for Linux from nodejs.org" >&2; exit 1; }
 
+# warn_of_old_node PROGRAM: takes the version from the address of its sources, because it may be of another architecture.
+warn_of_old_node() {
+  local included wanted
+  included=$({ grep -aom 1 'release/v[0-9][0-9.]*/' "$1" || true; } | sed -n '1s/[^0-9.]//gp')
+  wanted=$(<"$checkout/.nvmrc")
+  printf '%s\n' "$wanted" "$included" | sort -CV || cat >&2 <<END
+warning: the packages include Node ${included:-of an unknown version}, which may lack the security fixes of $wanted. Node 20 gets none any more.
+It runs with the keys of your cluster, and updates of the system do not replace it.
+Run "nvm install" and build again, or pass an archive from nodejs.org: npm run package -- FOLDER ARCHIVE
+END
+}
+
 architecture_of() { # PROGRAM
   case $(readelf --file-header "$1") in
     *X86-64*) echo amd64 ;;
