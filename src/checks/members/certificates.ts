@@ -95,7 +95,7 @@ const certificateExpiring = defineFault({
     thingLabels: ['kind', 'name', 'fingerprint'],
     otherLabels: ['member'],
     summary:
-      'Certificate {{ if eq $labels.kind "cluster" }}API{{ else }}{{ $labels.kind }}{{ end }} {{ with $labels.name }}{{ . }} {{ end }}({{ $labels.fingerprint }}) expires in {{ $value | humanizeDuration }}',
+      'Certificate {{ if eq $labels.kind "cluster" }}API{{ else }}{{ $labels.kind }}{{ end }} {{ with $labels.name }}{{ . }} {{ end }}({{ $labels.fingerprint }}) {{ if lt $value 0.0 }}has expired{{ else }}expires in {{ $value | humanizeDuration }}{{ end }}',
     description: template`
       When the certificate of the API expires, nothing can connect to LXD or Incus over the network. Other kinds
       affect only the user of the certificate. Renew it before it expires; the runbook has the commands.
@@ -122,7 +122,7 @@ const certificateExpiresSoon = defineFault({
     for: ['10m', 'time to correct a wrong clock on the host of rackwatch'],
     thingLabels: ['kind', 'name', 'fingerprint'],
     summary:
-      'Certificate {{ if eq $labels.kind "cluster" }}API{{ else }}{{ $labels.kind }}{{ end }} ({{ $labels.fingerprint }}) expires in {{ $value | humanizeDuration }}',
+      'Certificate {{ if eq $labels.kind "cluster" }}API{{ else }}{{ $labels.kind }}{{ end }} ({{ $labels.fingerprint }}) {{ if lt $value 0.0 }}has expired{{ else }}expires in {{ $value | humanizeDuration }}{{ end }}',
     description: template`
       The certificate expires very soon, or has expired. When that of the API or of a server expires,
       connections to LXD or Incus fail at once. With the kind own, rackwatch loses its access. Renew it today; the runbook has

@@ -123,6 +123,19 @@ describeLab('promtool', () => {
     expect(`${first?.annotations['summary']}: ${first?.annotations['description']}`).toMatch(text);
   });
 
+  test.each(['CertificateExpiring', 'CertificateExpiresSoon'])('%s says when it is too late', async (name) => {
+    const file = testFiles.find(({ tests }) => tests.some((one) => one.name === name)) as TestFile;
+    const valid = file.tests.filter((one) => one.name === name);
+    const expired = valid.map((one) => ({
+      ...one,
+      input_series: one.input_series.map(({ series, values }) => ({ series, values: values.replace(' 2x', ' -660x') })),
+    }));
+    const summaries = (await renderAlerts({ ...file, tests: [...valid, ...expired] })).map(
+      ({ annotations }) => annotations['summary']?.split(') ')[1],
+    );
+    expect(summaries).toEqual(['expires in 2s', 'has expired']);
+  });
+
   test('texts with branches and values are as reviewed', async () => {
     // The other cases have no real values. The scenarios of the demo render their texts.
     const withPromql = alerts.filter(({ alert }) => ruleTests.some(({ name }) => name === alert));
