@@ -188,6 +188,46 @@ describe('layers', () => {
   });
 });
 
+/** Each entry is a special case in the life of a finding. Use `lacksInput`, `settles` or a counter instead of adding one. */
+describe('what may only shrink', () => {
+  test('the files of checks that read the previous findings', () => {
+    const readers = sources.filter((file) => layerOf(file) === 'checks' && read(file).includes('previousFindings'));
+    expect(readers.toSorted()).toEqual(
+      [
+        'check',
+        'confirmation',
+        'hardware/event-log',
+        'index',
+        'instances/addresses',
+        'instances/port-faults',
+        'instances/stopped',
+        'members/cpu',
+        'members/earlier-faults',
+        'network/forwards',
+        'network/links',
+        'network/ovn-controllers',
+        'network/ovn-northd',
+        'probes/causes',
+        'probes/faults',
+        'routing/sessions',
+        'routing/withdrawn-prefixes',
+        'storage/daemons',
+        'storage/evictions',
+        'storage/flags',
+        'storage/freshness',
+        'storage/osd-work',
+        'storage/stalled',
+        'watching/silent-servers',
+      ].map((name) => `src/checks/${name}.ts`),
+    );
+  });
+
+  test('the fields of a fault', () => {
+    const [fault] = /^export interface Fault \{.*?^\}/ms.exec(read('src/checks/finding.ts')) ?? [];
+    expect(fault?.match(/^ {2}readonly /gm)).toHaveLength(38);
+  });
+});
+
 const pages = [
   'README.md',
   'CONTRIBUTING.md',
