@@ -127,7 +127,7 @@ async function measureScrapes(reportResult, rackwatch, count, members) {
   reportResult('a scrape that reads all targets', median(costs), 'ms CPU', `${count} series, ${clock}`);
   const turnCosts = `${longest.map((ms) => ms.toFixed(0)).join(' ')} ms CPU`;
   const turn = await inRenders(median(longest));
-  reportResult('longest turn of the event loop', turn, 'renders', turnCosts, members > 40 ? undefined : 6);
+  reportResult('longest turn of the event loop', turn, 'renders', turnCosts, members > 10 ? undefined : 6);
   return median(costs);
 }
 

@@ -10,15 +10,15 @@ import { median } from './cost.mjs';
 import { exactCpuMsOf, freePort, megabytesOf } from './process.mjs';
 import { scaled } from './short.mjs';
 
-const INTERVAL_MS = 15_000;
-const WARM_UP_SCRAPES = scaled(8, 1);
-const SCRAPES = scaled(4 * Number(process.env.BENCH_MINUTES ?? 4), 1);
+export const INTERVAL_MS = 15_000;
+export const WARM_UP_SCRAPES = scaled(8, 1);
+export const SCRAPES = scaled(4 * Number(process.env.BENCH_MINUTES ?? 4), 1);
 
 /**
  * Runs the programs side by side in real time. Each reads its own simulated cluster, is scraped every 15 s, and has one
  * viewer of the overview. Their scrapes are spread over the interval, so that they do not compete for the cores.
- * @param {Record<string, { command: string[], env?: object, size?: object, unknownSources?: string[] }>} programs
- * `size` is that of its cluster. An older release does not get the sources that it would reject.
+ * @param {Record<string, { command: string[], env?: object, size?: object }>} programs
+ * `size` is that of its cluster.
  */
 export async function measureServers(programs) {
   const entries = Object.entries(programs);
@@ -39,11 +39,10 @@ export async function measureServers(programs) {
   }
 }
 
-async function simulate({ size = {}, unknownSources = [] }, stops) {
+export async function simulate({ size = {} }, stops) {
   const rack = fork(join(import.meta.dirname, 'fleet-rack.mjs'), [JSON.stringify(size)]);
   stops.push(() => rack.disconnect());
   const [config] = await once(rack, 'message');
-  for (const name of unknownSources) delete config.sources[name];
   return config;
 }
 
@@ -79,14 +78,14 @@ async function openPage(url) {
   return viewer;
 }
 
-async function get(url) {
+export async function get(url) {
   const { body, headers, statusCode } = await request(url, { headers: { 'accept-encoding': 'gzip' } });
   if (statusCode !== 200) throw new Error(`${url} answered ${statusCode}`);
   const bytes = Buffer.from(await body.arrayBuffer());
   return String(headers['content-encoding'] === 'gzip' ? gunzipSync(bytes) : bytes);
 }
 
-async function serve({ command: [program, ...args], env }, config, stops) {
+export async function serve({ command: [program, ...args], env }, config, stops) {
   const home = mkdtempSync(join(tmpdir(), 'rackwatch-bench-serve-'));
   const [file, listen] = [join(home, 'rackwatch.yaml'), `127.0.0.1:${await freePort()}`];
   writeFileSync(file, JSON.stringify({ ...config, listen, expectations: { state_file: join(home, 'state.json') } }));
@@ -102,5 +101,5 @@ async function serve({ command: [program, ...args], env }, config, stops) {
   const [firstLine] = await once(child.stderr, 'data');
   if (!String(firstLine).includes('"listening"')) throw new Error(`${program}: ${firstLine}`);
   child.stderr.resume();
-  return { pid: child.pid, url: `http://${listen}` };
+  return { pid: child.pid, url: `http://${listen}`, file };
 }

@@ -6,8 +6,8 @@ import { measureServers } from './serve-load.mjs';
 import { installTarball, programOfImage } from './shipped.mjs';
 import { scaled } from './short.mjs';
 
-const RELEASE = '7193db1';
-const BASE = 'image of 0.5.0';
+const RELEASE = '31d271f';
+const BASE = 'image of 0.6.0';
 /** No more than that release, plus the difference between two runs of the same program. */
 const MAX_RATIO = 1.1;
 
@@ -21,8 +21,8 @@ export async function run(report) {
       const time = `${cpuMs.toFixed(0)} ms per interval; ${series} series, ${views} updates of the page`;
       const size = `median ${megabytes.toFixed(0)} MB, peak ${peakMegabytes.toFixed(0)} MB`;
       const limit = name === 'package' || name === 'image' ? MAX_RATIO : undefined;
-      report(`${name}: CPU time`, cpuMs / base.cpuMs, 'of 0.5.0', time, limit);
-      report(`${name}: RSS`, megabytes / base.megabytes, 'of 0.5.0', size, limit);
+      report(`${name}: CPU time`, cpuMs / base.cpuMs, 'of 0.6.0', time, limit);
+      report(`${name}: RSS`, megabytes / base.megabytes, 'of 0.6.0', size, limit);
     }
   } finally {
     rmSync(folder, { recursive: true });
@@ -33,7 +33,7 @@ function listPrograms(folder) {
   const image = programOfImage();
   const byNode = ({ env, flags, main, node }) => ({ command: [node, ...flags, main], env });
   const command = [installTarball(folder, image.node)];
-  const released = { ...byNode(programOfImage(requireRelease(RELEASE))), unknownSources: ['node'] };
+  const released = byNode(programOfImage(requireRelease(RELEASE)));
   return {
     package: { command },
     [BASE]: released,
