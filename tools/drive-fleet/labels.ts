@@ -2,7 +2,7 @@ import type { Sample } from './smartctl-text.ts';
 
 /*
  * What the output of smartctl shows at face value, for all vendors alike. These labels use no code or table of rackwatch,
- * and are wrong for some models: docs/disks.md explains the differences. Undefined if a label does not apply.
+ * and are wrong for some models: README.md explains the differences. Undefined if a label does not apply.
  */
 
 const MAX_USED = 90;

@@ -7,7 +7,7 @@ import { inputOf } from '../../test/checks/judging.ts';
 import { labels } from './labels.ts';
 import { convertSmartctl, type Sample } from './smartctl-text.ts';
 
-/* Counts missed and false findings for a folder with outputs of `smartctl -x`. docs/disks.md has the method. */
+/* Counts missed and false findings for a folder with outputs of `smartctl -x`. README.md has the method. */
 
 function* readSamples(folder: string): Generator<Sample> {
   for (const entry of readdirSync(folder, { recursive: true, withFileTypes: true })) {
