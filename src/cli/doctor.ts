@@ -11,7 +11,7 @@ import { isOk } from './doctor/report.ts';
 import { askService } from './doctor/service.ts';
 import { renderReport } from './doctor/text.ts';
 import { shouldUseColour } from './layout.ts';
-import { openApp, pickSources } from './open-app.ts';
+import { openApp, pickSourcesAndStateFile } from './open-app.ts';
 import { describeOpenPort } from './open-port.ts';
 import type { CliOptions } from './options.ts';
 
@@ -23,7 +23,7 @@ export async function doctor({
 }: CliOptions): Promise<number> {
   const { config, problems, warnings } = checkAsService(file);
   const app = openApp(file, {
-    config: pickSources(config, sourceNames, file),
+    config: pickSourcesAndStateFile(config, sourceNames, file),
     log: createLogger('silent'),
     compareFiles: compareRunningFiles(file),
   });

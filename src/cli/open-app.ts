@@ -17,7 +17,7 @@ export function openApp(configFile: string, options: Omit<AppOptions, 'sources' 
   }
 }
 
-/** For `serve --source`: processes that share a configuration each need their own state file. */
+/** Processes that share a configuration each need their own state file. With a common one, they would miss the other sources. */
 export function pickSourcesAndStateFile(config: Config, names: readonly string[], configFile: string): Config {
   const pickedConfig = pickSources(config, names, configFile);
   const { expectations } = config;

@@ -205,3 +205,11 @@ test('--source only reads and reports one source', async () => {
   const wrong = await runCommand('doctor', '--config', file, '--source', 'ovn');
   expect([wrong.code, wrong.stderr]).toEqual([1, `rackwatch: source ovn is not configured in ${file}\n`]);
 });
+
+test('--source does not miss the other sources that serve has read', async () => {
+  const things = [{ source: 'rackwatch', target: '', kind: 'source', name: 'ceph', sinceMs: 0 }];
+  const expectations = { state_file: configFile(JSON.stringify({ version: 1, sources: {}, things })) };
+  const file = configFile(JSON.stringify({ ...oneBmc({}), expectations }));
+  expect((await rackwatch('doctor', '--config', file)).stdout).toContain('ceph is gone');
+  expect((await rackwatch('doctor', '--config', file, '--source', 'bmc')).stdout).not.toContain('ceph');
+});
