@@ -406,7 +406,7 @@ groups:
 
       - alert: CephOsdFlapping
         expr: ceph:rackwatch_alert:merged{alertname="CephOsdFlapping"}
-        for: 1m # the range of the query already delays the alert
+        for: 1m # the count already delays the alert
         keep_firing_for: 3m
         labels: { severity: warning, component: ceph }
         annotations:

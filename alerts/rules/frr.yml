@@ -232,7 +232,7 @@ groups:
 
       - alert: BgpSessionFlapping
         expr: frr:rackwatch_alert:merged{alertname="BgpSessionFlapping"}
-        for: 1m # the range of the query already delays the alert
+        for: 1m # the count already delays the alert
         keep_firing_for: 3m
         labels: { severity: warning, component: frr }
         annotations:
@@ -449,7 +449,7 @@ groups:
 
       - alert: BfdSessionFlapping
         expr: frr:rackwatch_alert:merged{alertname="BfdSessionFlapping"}
-        for: 1m # the range of the query already delays the alert
+        for: 1m # the count already delays the alert
         keep_firing_for: 3m
         labels: { severity: warning, component: frr }
         annotations:
@@ -495,7 +495,7 @@ groups:
 
       - alert: VrrpFlapping
         expr: frr:rackwatch_alert:merged{alertname="VrrpFlapping"}
-        for: 1m # the range of the query already delays the alert
+        for: 1m # the count already delays the alert
         keep_firing_for: 3m
         labels: { severity: warning, component: frr }
         annotations:

@@ -417,7 +417,7 @@ groups:
 
       - alert: OvnNorthdCrashing
         expr: ovn:rackwatch_alert:merged{alertname="OvnNorthdCrashing"}
-        for: 1m # the range of the query already delays the alert
+        for: 1m # the count already delays the alert
         keep_firing_for: 3m
         labels: { severity: warning, component: ovn }
         annotations:
@@ -463,7 +463,7 @@ groups:
 
       - alert: OvnTunnelFlapping
         expr: ovn:rackwatch_alert:merged{alertname="OvnTunnelFlapping"}
-        for: 1m # the range of the query already delays the alert
+        for: 1m # the count already delays the alert
         keep_firing_for: 3m
         labels: { severity: warning, component: ovn }
         annotations:

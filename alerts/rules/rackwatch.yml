@@ -662,7 +662,7 @@ groups:
           description: >-
             {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='RackwatchOverloaded', cluster=%q, thing=%q})" $labels.cluster $labels.thing | query -}}
             {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
-            For five minutes, reads have timed out because rackwatch could not process their answers. It may miss faults.
+            For five minutes, reads have timed out because rackwatch could not process their answers.
             Raise the CPU limit of its instance or service, or move it to a host with less load.
           runbook_url: /runbooks/RackwatchOverloaded.md
           dashboard_url: /d/rackwatch-cluster

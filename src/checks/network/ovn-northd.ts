@@ -135,7 +135,7 @@ const ovnNorthdCrashing = defineFault({
     file: 'ovn',
     component: 'ovn',
     severity: 'warning',
-    for: ['1m', 'the range of the query already delays the alert'],
+    for: ['1m', 'the count already delays the alert'],
     thingLabels: [],
     summary: 'ovn-northd restarts repeatedly',
     description: template`

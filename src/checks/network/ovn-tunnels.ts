@@ -157,7 +157,7 @@ const ovnTunnelFlapping = defineFault({
     file: 'ovn',
     component: 'ovn',
     severity: 'warning',
-    for: ['1m', 'the range of the query already delays the alert'],
+    for: ['1m', 'the count already delays the alert'],
     thingLabels: ['member', 'peer'],
     otherLabels: ['interface'],
     reports: findingsOfChecks('OvnTunnelDown'),

@@ -86,7 +86,7 @@ const bfdSessionFlapping = defineFault({
     file: 'frr',
     component: 'frr',
     severity: 'warning',
-    for: ['1m', 'the range of the query already delays the alert'],
+    for: ['1m', 'the count already delays the alert'],
     thingLabels: ['router', 'vrf', 'peer', 'interface'],
     otherLabels: ['local', 'multihop', 'bfd_name'],
     reports: findingsOfChecks('BfdSessionDown'),

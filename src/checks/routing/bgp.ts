@@ -69,7 +69,7 @@ const bgpSessionFlapping = defineFault({
     file: 'frr',
     component: 'frr',
     severity: 'warning',
-    for: ['1m', 'the range of the query already delays the alert'],
+    for: ['1m', 'the count already delays the alert'],
     thingLabels: ['router', 'vrf', 'peer'],
     otherLabels: ['local_as', 'peer_as'],
     reports: findingsOfChecks('BgpSessionDown', 'BgpTransitSessionDown'),

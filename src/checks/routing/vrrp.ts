@@ -73,7 +73,7 @@ const vrrpFlapping = defineFault({
     file: 'frr',
     component: 'frr',
     severity: 'warning',
-    for: ['1m', 'the range of the query already delays the alert'],
+    for: ['1m', 'the count already delays the alert'],
     thingLabels: ['router', 'vrid'],
     otherLabels: ['proto', 'interface', 'subinterface'],
     summary: 'Virtual router {{ $labels.vrid }} moves repeatedly between routers',

@@ -129,7 +129,7 @@ const cephOsdFlapping = defineFault({
     file: 'ceph',
     component: 'ceph',
     severity: 'warning',
-    for: ['1m', 'the range of the query already delays the alert'],
+    for: ['1m', 'the count already delays the alert'],
     thingLabels: ['osd'],
     otherLabels: ['member', 'device_class'],
     reports: findingsOfChecks('CephOsdDown'),

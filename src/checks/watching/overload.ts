@@ -53,7 +53,7 @@ export const rackwatchOverloaded = defineFault({
     for: ['5m', 'a host is busy while it boots, or takes the instances of another'],
     summary: 'rackwatch is short of CPU time',
     description: template`
-      For ${delay}, reads have timed out because rackwatch could not process their answers. It may miss faults.
+      For ${delay}, reads have timed out because rackwatch could not process their answers.
       Raise the CPU limit of its instance or service, or move it to a host with less load.
     `,
     dashboard: ['rackwatch-cluster', 'Faults'],
