@@ -164,6 +164,28 @@ test('an edited file that keeps an old secret is a fault, also after its .new wa
   expect(await look()).toEqual([]);
 });
 
+test('so is an old secret within the edited file of Alertmanager 0.25, also with the new digest', async () => {
+  const { app, folder, installation, load, look } = await setUp();
+  const root = createDebianRoot('0.25.0');
+  const file = join(root, 'etc/prometheus/alertmanager.yml');
+  const configure = () => {
+    rmSync(`${file}.new`, { force: true });
+    const { outcomes } = configureDebian(app.config, root, installation.file);
+    load(dirname(file));
+    return outcomes.get('prometheus/alertmanager.yml');
+  };
+  configure();
+  appendFileSync(file, '# mine\n');
+  writeFileSync(join(folder, 'secrets/webhook'), 'http://127.0.0.1:1/new');
+  configure();
+  expect([configure(), await look()]).toEqual(['stale', [ALERTMANAGER]]);
+  const merged = `${readFileSync(`${file}.new`, 'utf8')}# mine\n`;
+  writeFileSync(file, merged.replace(':1/new', ':1/old'));
+  expect([configure(), await look()]).toEqual(['stale', [ALERTMANAGER]]);
+  writeFileSync(file, merged);
+  expect([configure(), await look()]).toEqual(['edited', []]);
+});
+
 test('a change that waits in a file without the digest is a fault', async () => {
   const { change, folder, load, look, run } = await setUp();
   appendFileSync(join(folder, 'alerts/prometheus.yml'), '# mine\n');

@@ -1,6 +1,7 @@
 import { parse } from 'yaml';
 import { describeError } from '../../engine/errors.ts';
 import { formatDigest } from './digest.ts';
+import { hasOtherSecret } from './inline-secrets.ts';
 import { type IntegrationContext, listVersionNeeds, renderIntegration } from './integrations.ts';
 import type { Receiver } from './receivers.ts';
 import {
@@ -38,20 +39,20 @@ export interface AlertmanagerTarget {
 
 function renderReceiver(channel: Channel, shipped: AlertmanagerConfig, site: Site, target: AlertmanagerTarget) {
   const secretFiles: GeneratedFile[] = [];
-  let hasInlineSecret = false;
+  const inlineSecrets: string[] = [];
   const context: IntegrationContext = {
     severity: channel.severities[0] ?? 'info',
     isReport: channel.shippedRoute === WEEKLY,
     url: site.url,
     shipped: (name) => shippedIntegration(shipped, name),
     inline(url) {
-      hasInlineSecret ||= url.hasSecret;
+      if (url.hasSecret) inlineSecrets.push(url.reveal());
       return url.reveal();
     },
     secret(key, value, minorVersion) {
       if (value.trim() === '') throw new Error('a file with a secret is empty');
       if ((target.minorVersion ?? minorVersion) < minorVersion) {
-        hasInlineSecret = true;
+        inlineSecrets.push(value);
         return { [key]: value };
       }
       const path = `secrets/${channel.name}.${key}`;
@@ -61,7 +62,7 @@ function renderReceiver(channel: Channel, shipped: AlertmanagerConfig, site: Sit
   };
   try {
     const receiver = { name: channel.name, ...renderIntegration(channel.receiver, context) };
-    return { receiver, secretFiles, hasInlineSecret };
+    return { receiver, secretFiles, inlineSecrets };
   } catch (error) {
     throw new Error(`notify: ${channel.receiver.name}: ${describeError(error)}`);
   }
@@ -89,9 +90,15 @@ export function renderAlertmanager(receivers: readonly Receiver[], site: Site, t
     ...(intervals.length > 0 && { time_intervals: intervals }),
     receivers: [{ name: NOBODY }, ...rendered.map(({ receiver }) => receiver), ...ofDigest],
   };
-  const hasInlineSecrets = rendered.some(({ hasInlineSecret }) => hasInlineSecret);
+  const inlineSecrets = rendered.flatMap((one) => one.inlineSecrets);
+  const hasInlineSecrets = inlineSecrets.length > 0;
   const files: readonly GeneratedFile[] = [
-    { path: 'alertmanager.yml', text: toYamlFile(config), isSecret: hasInlineSecrets },
+    {
+      path: 'alertmanager.yml',
+      text: toYamlFile(config),
+      isSecret: hasInlineSecrets,
+      hasOtherSecret: (edited) => hasOtherSecret(edited, config, inlineSecrets),
+    },
     ...renderTemplates(site, target),
     ...rendered.flatMap(({ secretFiles }) => secretFiles),
   ];

@@ -76,7 +76,9 @@ export function recordOutcomes(config: Config, configFile: string, outcomes: Out
   const edited = alertingPrograms
     .filter((program) => has(filesOf[program].withDigest, 'edited'))
     .map((program) => formatDigest(digests[program]));
-  const incomplete = alertingPrograms.filter((program) => has(filesOf[program].others, 'conflict', 'unused'));
+  const incomplete = alertingPrograms.filter(
+    (program) => has(filesOf[program].others, 'conflict', 'unused') || has(filesOf[program].withDigest, 'stale'),
+  );
   saveRecord(configFile, { ...record, cluster: clusterLabelOf(config), edited, incomplete, isDebian });
 }
 

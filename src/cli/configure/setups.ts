@@ -39,7 +39,8 @@ function writeFolder(file: string, config: Config, isShared: boolean) {
   return { folder, notes, outcomes: configureFolder(file, config, isShared) };
 }
 
-export const hasConflict = (outcomes: Outcomes): boolean => [...outcomes.values()].includes('conflict');
+export const hasConflict = (outcomes: Outcomes): boolean =>
+  [...outcomes.values()].some((outcome) => outcome === 'conflict' || outcome === 'stale');
 
 /** The written jobs only know the login that `init` creates. */
 function describeMissingAccess({ web_config_file: file }: Config): readonly string[] {

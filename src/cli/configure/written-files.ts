@@ -18,6 +18,8 @@ export interface GeneratedFile {
   readonly path: string;
   readonly text: string;
   readonly isSecret?: boolean;
+  /** For a file that contains secrets: whether an edited version has another value for one. */
+  readonly hasOtherSecret?: (edited: string) => boolean;
 }
 
 export interface Destination extends ChecksumLocation {
@@ -30,10 +32,20 @@ export interface Destination extends ChecksumLocation {
 /**
  * `edited`: the user's version is kept. `conflict`: so it is, and a changed version waits in `PATH.new`. `copied`: this
  * is the copy of a foreign file that was replaced. `abandoned`: an edited file is no longer generated. `unused`: a
- * secret has changed, and an edited file still names its old copy.
+ * secret has changed, and an edited file still names its old copy. `stale`: a conflict in which the edited file
+ * contains another secret. Deleting `PATH.new` does not end it.
  */
 export type Outcome =
-  'written' | 'unchanged' | 'removed' | 'edited' | 'conflict' | 'unreadable' | 'copied' | 'abandoned' | 'unused';
+  | 'written'
+  | 'unchanged'
+  | 'removed'
+  | 'edited'
+  | 'conflict'
+  | 'stale'
+  | 'unreadable'
+  | 'copied'
+  | 'abandoned'
+  | 'unused';
 export type Outcomes = ReadonlyMap<string, Outcome>;
 
 /**
@@ -159,9 +171,10 @@ function updateFile(file: GeneratedFile, before: Checksums, destination: Destina
     return 'written';
   }
   const isSame = checksumOf(withoutDigests(file.text)) === (before[contentKey(file.path)] ?? lastChecksum);
-  if (isSame && !existsSync(`${path}.new`)) return 'edited';
+  const isStale = file.hasOtherSecret?.(readFileSync(path, 'utf8'));
+  if (isSame && !isStale && !existsSync(`${path}.new`)) return 'edited';
   write({ ...file, path: `${file.path}.new` }, destination);
-  return 'conflict';
+  return isStale ? 'stale' : 'conflict';
 }
 
 /** Ignores the umask, because Prometheus, Alertmanager and Grafana run as other users. */
@@ -214,7 +227,8 @@ export function describeOutcomes(outcomes: Outcomes, folder: string): readonly s
         `! ${path} was edited and is kept, but the generated files no longer use it. Load it yourself, or delete it.`,
     ),
     ...pathsWith('unused').map((path) => `! Your edited file still names an old secret. The new one is ${path}.`),
-    ...pathsWith('conflict').map(
+    ...pathsWith('stale').map((path) => `! A receiver in ${path} has another secret than its entry in notify.`),
+    ...pathsWith('conflict', 'stale').map(
       (path) => `! ${path} was edited and is kept. Take over the changes of ${path}.new, and then delete that file.`,
     ),
   ];

@@ -262,6 +262,21 @@ describe('the packages of Debian', () => {
     expect(readFileSync(join(root, 'etc/default/prometheus'), 'utf8')).toMatch(/^ARGS=".*for-grace-period=1m.*"$/m);
   });
 
+  test.each([
+    ['another secret', SECRET, 'other', 'stale'],
+    ['another priority of ntfy', 'priority=urgent', 'priority=high', 'edited'],
+    ['a renamed receiver', 'ntfy-critical', 'phone', 'edited'],
+    ['its own file for a secret', 'bot_token: ', 'bot_token_file: /', 'edited'],
+    ['invalid YAML', 'receivers:', 'receivers: [', 'edited'],
+  ])('compares the secrets in an alertmanager.yml with %s', (_name, from, to, outcome) => {
+    const root = createDebianRoot('0.25.0');
+    configureDebian(config(), root);
+    const file = join(root, 'etc/prometheus/alertmanager.yml');
+    writeFileSync(file, readFileSync(file, 'utf8').replaceAll(from, to));
+    expect(configureDebian(config(), root).outcomes.get('prometheus/alertmanager.yml')).toBe(outcome);
+    expect(existsSync(`${file}.new`)).toBe(outcome === 'stale');
+  });
+
   test('a copy of each replaced file is kept, and a second run adds none', () => {
     const root = createDebianRoot('0.28.1');
     const read = (path: string) => readFileSync(join(root, path), 'utf8');
