@@ -28,7 +28,7 @@ export function describeUpgrade(folder: string, config: Config, isShared = false
   const written = new Set(renderRules(ruleSettingsOf(config)).map(({ alert }) => alert));
   const released = faults.filter(({ name }) => name !== 'RackwatchLabelConflict');
   const lines = [
-    '! These alerts no longer fire for the series of your other exporters. If you rely on that, see "From 0.6 to 0.7" in docs/upgrading.md:',
+    '! These alerts no longer fire for the series of your other exporters. If you rely on that, see "What behaves differently in 0.7" in docs/upgrading.md:',
   ];
   for (const [exporter, pattern] of Object.entries(exporters)) {
     const readers = released.filter((fault) => pattern.test(expressionsOf(fault).join('\n')));

@@ -1,4 +1,4 @@
-/** Maps alert names of release 0.1.0 to their current names, as listed in docs/upgrading.md. */
+/** Maps alert names of release 0.1.0 to their current names, as listed in CHANGELOG.md. */
 export const renamedAlerts: Readonly<Record<string, string>> = {
   CephHealthReduced: 'CephHealthWarning',
   LxdEvacuatedMemberUnreachable: 'EvacuatedMemberUnreachable',
