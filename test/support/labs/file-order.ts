@@ -6,7 +6,7 @@ const FIRST = [
   ...['reads/lxd', 'reboot/lxd', 'incus/cluster', 'demo-scenarios/second-half', 'reboot/incus6', 'ceph/releases'],
   ...['reboot/incus7', 'reads/others', 'first-steps/lxd', 'e2e/rack', 'alerts/incidents', 'probes/outages'],
   ...['outages/first-half', 'outages/second-half', 'outages/pairs', 'alerts/outage-law'],
-  ...['incus/ordinary-work', 'lxd/ordinary-work'],
+  ...['incus/ordinary-work', 'lxd/ordinary-work', 'packaging/upgrade-from-0.6'],
   ...['restarts/first-half', 'restarts/second-half', 'restarts/sample'],
   ...['services/servers', 'first-steps/two-commands', 'alerts/disturbed-scrapes'],
   ...['packaging/debian-package', 'ceph/drills', 'lxd/cluster', 'frr/newer', 'incus/rights', 'frr/cluster'],

@@ -10,9 +10,15 @@ const scripts = fileURLToPath(new URL('../../support/labs/debian/', import.meta.
 const environment = ['env', '-i', 'PATH=/usr/local/bin:/usr/sbin:/usr/bin', 'DEBIAN_FRONTEND=noninteractive'];
 
 /** Boots a tree of newer/tree.sh without a network. Commands run in /root, which gets these files. */
-export async function bootDebian(tree: string, ...files: readonly string[]) {
+export const bootDebian = (tree: string, ...files: readonly string[]) => boot(tree, files, {});
+
+/** The system and the test reach each other's servers on 127.0.0.1. */
+export const bootDebianOnLoopback = (tree: string, ...files: readonly string[]) =>
+  boot(tree, files, { SHARE_NETWORK: '1' });
+
+async function boot(tree: string, files: readonly string[], env: Readonly<Record<string, string>>) {
   const folder = temporaryFolder();
-  const pid = (await run('bash', [`${scripts}boot.sh`, treeOf(tree), folder])).trim();
+  const pid = (await run('bash', [`${scripts}boot.sh`, treeOf(tree), folder], { env })).trim();
   const hostPath = (path: string) => `/proc/${pid}/root${path}`;
   const inside = (commands: string) =>
     run('nsenter', ['--target', pid, '--all', '--root', '--wd', ...environment, 'sh', '-ec', `cd /root\n${commands}`]);

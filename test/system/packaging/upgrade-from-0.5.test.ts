@@ -1,5 +1,4 @@
 import { writeFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { startDemoRack } from '../../../src/demo/index.ts';
 import { instances } from '../../../src/demo/rack.ts';
@@ -19,9 +18,9 @@ import {
   folder,
   install,
   read,
+  readArchive,
   readFolder,
   reconfigure,
-  stateFolder,
   watch,
   watchFaults,
 } from './upgrade.ts';
@@ -33,12 +32,6 @@ async function readErrors({ get, scrape }: Server) {
     .filter(({ name }) => name === FAILED_INSTANCE)
     .map(({ firstAtMs, text, thing }) => ({ firstAtMs, text, thing }));
 }
-
-/** The lines of the files that only grow. */
-const readArchive = (): readonly string[] =>
-  Object.entries(readFolder(join(stateFolder, 'state.json.archive')))
-    .filter(([file]) => file.endsWith('.jsonl'))
-    .flatMap(([file, text]) => text.split('\n').map((line) => `${file}: ${line}`));
 
 test('0.5.0 upgrades, rolls back and upgrades again with its archive, events, edits and acceptances', async () => {
   const released = buildCommit('7193db1', temporaryFolder());

@@ -66,7 +66,14 @@ async function readFindings({ get, scrape }: Server) {
     .map(({ acceptedUntilMs, check, sinceMs, thing }) => ({ check, thing, sinceMs, acceptedUntilMs }));
 }
 
-const readHistory = (): readonly Fields[] => JSON.parse(read(join(stateFolder, 'state.json.history'))).entries;
+/** The lines of the files that only grow. */
+export const readArchive = (path = stateFolder): readonly string[] =>
+  Object.entries(readFolder(join(path, 'state.json.archive')))
+    .filter(([file]) => file.endsWith('.jsonl'))
+    .flatMap(([file, text]) => text.split('\n').map((line) => `${file}: ${line}`));
+
+export const readHistory = (path = stateFolder): readonly Fields[] =>
+  JSON.parse(read(join(path, 'state.json.history'))).entries;
 
 /** Reads the file, because the API shows a fault before it is recorded. */
 function untilIncident({ scrape }: Server, id: string, event: 'begins' | 'ends') {

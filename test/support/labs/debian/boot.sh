@@ -1,9 +1,11 @@
 #!/bin/bash
 # boot.sh TREE FOLDER: boots a Debian tree with its own systemd, without network, and prints the id of that systemd.
 # Changes are written to FOLDER. Everything stops with the process in FOLDER/pid.
+# With SHARE_NETWORK=1, it has the isolated network of its caller instead.
 . "$(dirname "${BASH_SOURCE[0]}")/../isolation/require.sh" || exit 2
 set -euo pipefail
-tree=$1 folder=$2
+tree=$1 folder=$2 network=(--net)
+[ -z "${SHARE_NETWORK:-}" ] || network=()
 mkdir -p "$folder"/{upper,work,root}
 boot='
   root=$2/root
@@ -28,7 +30,7 @@ boot='
 cgroup=$(findmnt -nf -t cgroup2 -o TARGET)/rackwatch-lab-$$
 mkdir -p "$cgroup"
 setsid sh -ec 'echo $$ >"$0/cgroup.procs"; exec "$@"' "$cgroup" \
-  unshare --mount --propagation private --pid --fork --kill-child --uts --ipc --net --cgroup \
+  unshare --mount --propagation private --pid --fork --kill-child --uts --ipc "${network[@]}" --cgroup \
   bash -euc "$boot" boot "$tree" "$folder" <"/dev/null" >"$folder/log" 2>&1 &
 echo $! >"$folder/pid"
 for _ in $(seq 600); do

@@ -1,0 +1,59 @@
+import { copyFileSync, writeFileSync } from 'node:fs';
+import { basename } from 'node:path';
+import { onTestFinished } from 'vitest';
+import { parse, stringify } from 'yaml';
+import { type DemoRack, startDemoRack } from '../../../src/demo/index.ts';
+import type { VerdictResponse } from '../../../src/http/responses/verdict.ts';
+import { editFile, openSink } from '../../cli/configure/installation.ts';
+import { adapt, block } from '../../docs/recipes.ts';
+import { type BootedDebian, bootDebianOnLoopback } from './booted-debian.ts';
+
+interface SentAlert {
+  readonly status: 'firing' | 'resolved';
+  readonly labels: Readonly<Record<string, string>>;
+}
+
+const limits = { 'InstanceDown.for': '1s', 'InstanceEndedByItself.for': '1s', 'MemberOffline.for': '1s' };
+
+/** Runs `init`, keeps only the source `lxd`, and adds the receivers. ntfy uses the templates, and the webhook shows the labels. */
+async function initialize({ hostPath, inside }: BootedDebian, rack: DemoRack, sinkUrl: string): Promise<void> {
+  const lxd = rack.sources.lxd as { certificate: string; endpoints: string[]; key_file: string };
+  copyFileSync(lxd.certificate, hostPath('/srv/client.crt'));
+  copyFileSync(lxd.key_file, hostPath('/srv/client.key'));
+  await inside(`chmod 644 /srv/client.*
+    rackwatch init --yes --endpoint ${lxd.endpoints[0]} --certificate /srv/client.crt --key /srv/client.key`);
+  const notify = ['ntfy', 'webhook'].map((kind) => {
+    writeFileSync(hostPath(`/etc/rackwatch/${kind}.url`), `${sinkUrl}/${kind}`, { mode: 0o640 });
+    return { [kind]: { url_file: `${kind}.url` } };
+  });
+  editFile(hostPath('/etc/rackwatch/rackwatch.yaml'), (text) => {
+    const config = parse(text) as { sources: { lxd: object } };
+    return stringify({ ...config, sources: { lxd: config.sources.lxd }, limits, notify });
+  });
+  await inside('rackwatch configure --for debian');
+}
+
+/** Debian 12 with a package of rackwatch, Prometheus and Alertmanager, set up for the demo. The services need a restart. */
+export async function installSite(installed: string, ...otherPackages: readonly string[]) {
+  const debian = await bootDebianOnLoopback('bare12', installed, ...otherPackages);
+  onTestFinished(debian.stop);
+  const rack = await startDemoRack();
+  onTestFinished(rack.close);
+  const sink = await openSink();
+  const install = block('sh', /^sudo apt install .*rackwatch_.* prometheus /m);
+  await debian.inside(`echo "127.0.0.1 localhost $(hostname)" >/etc/hosts
+    echo 'APT::Get::Assume-Yes "true";' >/etc/apt/apt.conf.d/yes
+    ${adapt(install, { 'rackwatch_*.deb': basename(installed) })}`);
+  await initialize(debian, rack, sink.url);
+  return {
+    ...debian,
+    state: rack.state,
+    readVerdict: async () => JSON.parse(await debian.get('/api/verdict')) as VerdictResponse,
+    forgetMessages: () => void sink.requests.splice(0),
+    listTitles: () =>
+      sink.bodiesOf('ntfy').map((body) => (JSON.parse(body) as { embeds: [{ title: string }] }).embeds[0].title),
+    listAlerts: () => sink.bodiesOf('webhook').flatMap((body) => (JSON.parse(body) as { alerts: SentAlert[] }).alerts),
+  };
+}
+
+export type Site = Awaited<ReturnType<typeof installSite>>;

@@ -1,0 +1,178 @@
+import { basename } from 'node:path';
+import { expect, test } from 'vitest';
+import { crash, start } from '../../alerts/messages/play.ts';
+import { listFiles } from '../../cli/configure/folder.ts';
+import { editFile } from '../../cli/configure/installation.ts';
+import { adapt, block } from '../../docs/recipes.ts';
+import { eventually } from '../../support/eventually.ts';
+import { describeLab } from '../../support/labs/lab.ts';
+import { installSite, type Site } from './notified-site.ts';
+import { buildPackages, buildReleasedPackage } from './packages.ts';
+import { read, readArchive, readHistory } from './upgrade.ts';
+
+// The commands of docs/upgrading.md with both Debian packages, while a member is dead.
+
+const [INSTALL = '', CONFIGURE = ''] = block('sh', /^sudo apt install \.\/rackwatch_0\.7/).split('\n');
+const [REPLACE_FILE = '', APPLY = ''] = block('sh', /^sudo mv \S+alertmanager\.yml\.new /).split('\n');
+const WRITE_OLD_FILES = block('sh', /^dpkg-deb --extract rackwatch_0\.6/).trim();
+const [RESTART = '', DOWNGRADE = ''] = block('sh', /--allow-downgrades \.\/rackwatch_0\.6/).split('\n');
+
+const ALERTMANAGER_FILE = '/etc/prometheus/alertmanager.yml';
+const STATE_FOLDER = '/var/lib/rackwatch';
+const DEAD_MEMBER = 'langara';
+const [ACCEPTED, ACCEPTED_UNTIL_END, PLANNED] = ['home/photos', 'games/factorio', 'chat/matrix'];
+const POLL_MS = 1000;
+
+/** The edit of the operator. It also repeats the message about the open outage in each state. */
+const edit = (text: string): string => text.replaceAll(/(?<=(group_wait|group_interval|repeat_interval): )\w+/g, '2s');
+
+async function findFault(site: Site, name: string) {
+  const findings = (await site.readVerdict()).parts.flatMap((part) => part.findings);
+  const found = findings.find(
+    (one) => one.name === name && /^(MemberOffline|InstanceDown|InstanceEnded)/.test(one.check),
+  );
+  if (!found || found.isPending || found.isUnconfirmed) throw new Error(`${name} has no confirmed fault`);
+  return { sinceMs: found.sinceMs, acceptedUntilMs: found.acceptedUntilMs };
+}
+
+async function crashAndAccept(site: Site, instance: string, until: string): Promise<void> {
+  crash(instance)(site.state);
+  await eventually(() => findFault(site, instance), POLL_MS);
+  await eventually(() => site.inside(`rackwatch accept ${instance} --until ${until}`), POLL_MS);
+  await eventually(async () => expect((await findFault(site, instance)).acceptedUntilMs).toBeDefined(), POLL_MS);
+}
+
+async function readStored(site: Site) {
+  const folder = site.hostPath(STATE_FOLDER);
+  return {
+    faults: [await findFault(site, DEAD_MEMBER), await findFault(site, ACCEPTED)],
+    archive: readArchive(folder),
+    history: readHistory(folder).flatMap(({ check, fromMs, thing, toMs }) =>
+      toMs ? { check, thing, fromMs, toMs } : [],
+    ),
+  };
+}
+
+/** An open alert keeps firing for minutes without its series, so only a new fault proves that the chain works. */
+async function expectNewFaultSent(site: Site, instance: string): Promise<void> {
+  crash(instance)(site.state);
+  await eventually(() => expect(site.listTitles().join('\n')).toContain(basename(instance)));
+  start(instance)(site.state);
+}
+
+/** Also checks the messages since the last call: none ends the outage, and none is about the accepted fault. */
+async function expectOutageSent(site: Site, alertname: string): Promise<void> {
+  const ofOutage = (name: string, status: string) =>
+    expect.objectContaining({ status, labels: expect.objectContaining({ alertname: name, member: DEAD_MEMBER }) });
+  for (const name of ['MemberOffline', 'Outage'])
+    expect(site.listAlerts()).not.toContainEqual(ofOutage(name, 'resolved'));
+  expect(JSON.stringify(site.listAlerts().map(({ labels }) => labels))).not.toContain(basename(ACCEPTED));
+  site.forgetMessages();
+  await eventually(() => {
+    expect(site.listAlerts()).toContainEqual(ofOutage(alertname, 'firing'));
+    expect(site.listTitles()).toContainEqual(expect.stringMatching(`^(?!Resolved).*${DEAD_MEMBER} is `));
+  });
+}
+
+/** Makes a change, and expects the messages and all that was stored before. */
+async function step(site: Site, change: () => Promise<unknown>, alertname: string, newFault?: string): Promise<void> {
+  const before = await readStored(site);
+  await change();
+  if (newFault) await expectNewFaultSent(site, newFault);
+  await expectOutageSent(site, alertname);
+  const now = await eventually(() => readStored(site), POLL_MS);
+  expect(now.faults).toEqual(before.faults);
+  expect(now.archive).toEqual(expect.arrayContaining([...before.archive]));
+  expect(now.history).toEqual(expect.arrayContaining(before.history));
+  expect(listFiles(site.hostPath(STATE_FOLDER)).join()).not.toContain('.unreadable-');
+  expect(read(site.hostPath(ALERTMANAGER_FILE))).toContain('repeat_interval: 2s');
+}
+
+async function configureWithConflict({ hostPath, inside }: Site, commands: string): Promise<void> {
+  const edited = read(hostPath(ALERTMANAGER_FILE));
+  expect(await inside(`${commands} || echo "exit $?"`)).toMatch(/^[^✗]*alertmanager\.yml\.new[^✗]*exit 1\n$/);
+  expect(read(hostPath(ALERTMANAGER_FILE))).toBe(edited);
+}
+
+async function mergeEdit({ hostPath, inside }: Site, next: string): Promise<void> {
+  editFile(hostPath(`${ALERTMANAGER_FILE}.new`), edit);
+  await inside(`${REPLACE_FILE}\n${next}`);
+}
+
+async function runOldRelease(site: Site): Promise<void> {
+  editFile(site.hostPath(ALERTMANAGER_FILE), edit);
+  await site.inside('systemctl stop prometheus; systemctl restart rackwatch');
+  await site.expectPages();
+  await crashAndAccept(site, ACCEPTED, '2999-12-31');
+  await site.inside(RESTART);
+  site.state.kill(DEAD_MEMBER);
+  await expectNewFaultSent(site, 'web/blog');
+  await expectOutageSent(site, 'MemberOffline');
+  await eventually(async () => expect(JSON.stringify((await readStored(site)).history)).toContain('blog'), POLL_MS);
+  // The archive is written at the exit.
+  await site.inside('systemctl restart rackwatch');
+  await eventually(async () => expect((await readStored(site)).archive.join()).toContain('blog'), POLL_MS);
+}
+
+const expectApplied = (site: Site, isApplied: boolean) =>
+  eventually(async () => {
+    const checks = (await site.readVerdict()).parts.flatMap(({ findings }) => findings.map(({ check }) => check));
+    expect(checks.includes('ConfigurationNotApplied')).toBe(!isApplied);
+  }, POLL_MS);
+
+async function upgrade(site: Site, install: string): Promise<void> {
+  await step(site, () => site.inside(install), 'MemberOffline', 'web/wiki');
+  await expectApplied(site, false);
+  await step(site, () => configureWithConflict(site, CONFIGURE), 'Outage', 'db/mariadb');
+  await step(site, () => mergeEdit(site, APPLY), 'Outage', 'infra/vault');
+  await expectApplied(site, true);
+}
+
+async function rollBack(site: Site): Promise<void> {
+  await configureWithConflict(site, WRITE_OLD_FILES);
+  await mergeEdit(site, `${RESTART}\n${DOWNGRADE}`);
+}
+
+async function upgradeAtOnce(site: Site, install: string): Promise<void> {
+  await configureWithConflict(site, `${install}\n${CONFIGURE}`);
+  await mergeEdit(site, APPLY);
+}
+
+const listChecksums = ({ inside }: Site) =>
+  inside('find /etc/prometheus /etc/default/prometheus* -type f ! -name "*checksums.json" | sort | xargs md5sum');
+
+describeLab(['monitoring host', 'debian package'], () => {
+  test('0.6.0 upgrades, rolls back and upgrades again with nothing lost, and notifies in each state', {
+    timeout: 1_800_000,
+  }, async () => {
+    const [old, { deb }] = await Promise.all([buildReleasedPackage('31d271f'), buildPackages()]);
+    const install = adapt(INSTALL, { 'rackwatch_0.7.*.deb': basename(deb) });
+    const site = await installSite(old, deb);
+    await runOldRelease(site);
+    const oldFiles = await listChecksums(site);
+
+    await upgrade(site, install);
+    await site.inside(`rackwatch accept --planned ${PLANNED} --until 2h`);
+    await crashAndAccept(site, ACCEPTED_UNTIL_END, 'end');
+    const acceptedUntilEnd = await findFault(site, ACCEPTED_UNTIL_END);
+
+    // Release 0.6 ignores planned work.
+    await step(site, () => rollBack(site), 'MemberOffline', PLANNED);
+    expect(await site.get('/metrics')).toMatch(/^rackwatch_build_info\{.*version="0\.6\.0"/m);
+    expect(await listChecksums(site)).toBe(oldFiles);
+    expect(await findFault(site, ACCEPTED_UNTIL_END)).toEqual(acceptedUntilEnd);
+    expect(JSON.stringify((await site.readVerdict()).parts)).not.toContain('ExpectedMissing');
+
+    await step(site, () => upgradeAtOnce(site, install), 'Outage', 'infra/netbox');
+    await expectApplied(site, true);
+    expect(await findFault(site, ACCEPTED_UNTIL_END)).toEqual(acceptedUntilEnd);
+    expect((await site.readVerdict()).plannedWork).toMatchObject([{ name: PLANNED }]);
+
+    // The old program with the new rules reports no new fault, so the manual avoids this state.
+    await step(site, () => site.inside(DOWNGRADE), 'Outage');
+    const readAlerts = () => site.inside('curl -fsS 127.0.0.1:9090/api/v1/alerts');
+    await eventually(async () => expect(await readAlerts()).toContain('"RackwatchTooOld"'), POLL_MS);
+    await expectOutageSent(site, 'Outage');
+    expect(await site.inside('journalctl -u rackwatch')).not.toMatch(/cannot read the|cannot be read|skipping records/);
+  });
+});
