@@ -143,6 +143,11 @@ export class App {
     return chunks;
   }
 
+  /** Records a scrape from outside. `scrape` does not, because commands call it too. */
+  recordScrape(isFromPrometheus: boolean): void {
+    this.delivery.recordScrape(isFromPrometheus);
+  }
+
   /** Reads all targets once. Unlike a scrape, it neither updates the state nor suspends `readUnscraped`. */
   async read(deadline: MonotonicMs): Promise<void> {
     await this.#pool.read(deadline);

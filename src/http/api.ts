@@ -30,7 +30,7 @@ export function probeRoute(server: FastifyInstance, app: App): void {
     if (typeof source !== 'string' || typeof target !== 'string' || typeof module !== 'string') {
       return reply.code(400).send('probe needs one source and one target\n');
     }
-    app.delivery.recordScrape(scrapeTimeoutMs(request) !== undefined);
+    app.recordScrape(scrapeTimeoutMs(request) !== undefined);
     try {
       const chunks = await app.probe(source, target, module, app.deadline(scrapeTimeoutMs(request)));
       return await sendMetrics(request, reply, chunks);

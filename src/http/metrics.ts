@@ -18,7 +18,7 @@ export function metricsRoute(server: FastifyInstance, app: App): void {
       const names = unknown.join(', ');
       return reply.code(400).send(`source ${names} is not configured; configured are: ${configured.join(', ')}\n`);
     }
-    app.delivery.recordScrape(scrapeTimeoutMs(request) !== undefined);
+    app.recordScrape(scrapeTimeoutMs(request) !== undefined);
     const chunks = await app.scrape(app.deadline(scrapeTimeoutMs(request)), filter, () => request.socket.destroyed);
     return sendMetrics(request, reply, chunks);
   });

@@ -45,7 +45,7 @@ export async function examine(
   const alerts = readShippedAlerts();
   const panels = readShippedPanels();
   const usedMetrics = unionOfNames([...alerts, ...panels].map(({ metrics }) => metrics));
-  if (isScraped) app.delivery.recordScrape(true);
+  if (isScraped) app.recordScrape(true);
   const { incidents, layers, notVerified, sentence, state } = app.verdict();
   const input: DoctorInput = { config, sources, insights, views, facts, alerts, nowMs: Date.now() };
   const alertsThatCannotFire = [...listAlertsThatCannotFire(input), ...alertsOnDroppedFamilies(input)];
