@@ -44,7 +44,8 @@ async function reloadAll(
   const stopped = [...reloads.keys()].filter((unit) => reloads.get(unit) === 'stopped');
   if (stopped.length > 0)
     print(`! Not running: ${stopped.join(', ')}. Next: ${sudo}systemctl start ${stopped.join(' ')}`);
-  if (!reloads.has('rackwatch')) print('If you run rackwatch serve yourself, restart it or send it SIGHUP.');
+  if (!reloads.has('rackwatch'))
+    print('If you run rackwatch serve yourself, restart it or send it SIGHUP. A new release needs the restart.');
   return ![...reloads.values()].includes('failed');
 }
 
