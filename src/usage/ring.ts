@@ -25,16 +25,20 @@ export interface Trace {
 }
 
 /** A step is unknown if no trace has a value. The sum has the breaks that all traces with a value share. */
-export function sumTraces(traces: readonly Trace[], steps: number): Trace {
+export function sumTraces(traces: Iterable<Trace>, steps: number): Trace {
   const sums = new Float32Array(steps).fill(Number.NaN);
-  for (const { values } of traces)
+  const allBreaks = new Set<number>();
+  const isJoined = new Uint8Array(steps);
+  for (const { breaks, values } of traces) {
+    for (const step of breaks) allBreaks.add(step);
     for (let step = 0; step < steps; step++) {
       const value = values[step] as number;
-      if (!Number.isNaN(value)) sums[step] = (sums[step] || 0) + value;
+      if (Number.isNaN(value)) continue;
+      sums[step] = (sums[step] || 0) + value;
+      if (!isJoined[step] && !breaks.includes(step)) isJoined[step] = 1;
     }
-  const isShared = (step: number) =>
-    traces.every(({ breaks, values }) => breaks.includes(step) || Number.isNaN(values[step]));
-  return { values: sums, breaks: [...new Set(traces.flatMap(({ breaks }) => breaks))].filter(isShared) };
+  }
+  return { values: sums, breaks: [...allBreaks].filter((step) => !isJoined[step]) };
 }
 
 /** The last hour of one value by minute, and its last day as means of ten minutes. Its size never changes. */
@@ -60,11 +64,11 @@ export class Ring {
   }
 
   /** @param current the value that still applies after the last write; NaN if there is none */
-  read(range: RangeInMemory, nowMs: number, current: number): Trace {
+  read(range: RangeInMemory, nowMs: number, current: number, buffer?: Float32Array): Trace {
     const { stepMs, steps } = ranges[range];
     const [offset, newest] = range === 'hour' ? [0, this.#minute] : [hour.steps, stepOf(this.#minute)];
     const first = Math.floor(nowMs / stepMs) - steps + 1;
-    const values = new Float32Array(steps);
+    const values = buffer ?? new Float32Array(steps);
     for (let i = 0; i < steps; i++) {
       const step = first + i;
       if (step > newest) values[i] = current;

@@ -66,8 +66,8 @@ export class Series {
     this.#newer = undefined;
   }
 
-  trace(range: RangeInMemory, nowMs: number): Trace | undefined {
-    return this.#ring?.read(range, nowMs, this.current);
+  trace(range: RangeInMemory, nowMs: number, buffer?: Float32Array): Trace | undefined {
+    return this.#ring?.read(range, nowMs, this.current, buffer);
   }
 
   /** Replaces the past by the values of earlier minutes, oldest first. The last one is that of the last reading. */

@@ -74,8 +74,16 @@ export class Usage {
   }
 
   sum(measure: Measure, ids: readonly string[], range: RangeInMemory, nowMs: number): Trace {
-    const traces = ids.map((id) => this.trace(measure, id, range, nowMs)).filter((trace) => trace !== undefined);
-    return sumTraces(traces, ranges[range].steps);
+    return sumTraces(this.#traces(measure, ids, range, nowMs), ranges[range].steps);
+  }
+
+  /** Each trace overwrites the previous one, because a new typed array costs more than its sum. */
+  *#traces(measure: Measure, ids: readonly string[], range: RangeInMemory, nowMs: number): Iterable<Trace> {
+    const buffer = new Float32Array(ranges[range].steps);
+    for (const id of ids) {
+      const trace = this.#series.get(measure)?.get(id)?.trace(range, nowMs, buffer);
+      if (trace) yield trace;
+    }
   }
 
   has(measure: Measure, id: string): boolean {

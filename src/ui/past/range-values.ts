@@ -9,6 +9,7 @@ import { ranges, sumTraces, type Trace } from '../../usage/ring.ts';
 import { type Page, rangeLabels, rangeOf } from '../context.ts';
 
 const lastKnownByPage = new WeakMap<Page, ReadonlyMap<string, InstanceFacts>>();
+const hostedByPage = new WeakMap<Page, ReadonlyMap<string, readonly InstanceFacts[]>>();
 
 /** The last known instances stand in while the list cannot be read. */
 export function instancesById(page: Page): ReadonlyMap<string, InstanceFacts> {
@@ -47,7 +48,8 @@ export function readSum(page: Page, measure: Measure, server: string | undefined
   const { steps } = ranges[range];
   const placement = instancesById(page);
   const idsByServer = groupBy(usage.ids(measure), (id) => placement.get(id)?.member ?? NO_SERVER);
-  const hosted = groupBy(placement.values(), ({ member }) => member);
+  const hosted = hostedByPage.get(page) ?? groupBy(placement.values(), ({ member }) => member);
+  hostedByPage.set(page, hosted);
   const parts = (server === undefined ? [...hosted.keys(), NO_SERVER] : [server]).map((name) => {
     const ids = idsByServer.get(name) ?? [];
     return {
