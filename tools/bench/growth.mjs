@@ -19,6 +19,7 @@ const CONFIRMATIONS = { warmUp: 0, rounds: scaled(1, 0) };
 
 /** An address for each page that has parameters. */
 const examples = {
+  '/faults/:alert': '/faults/Outage?outage=server.abydos',
   '/servers/:name': '/servers/abydos',
   '/instances/:project/:name': '/instances/web/blog',
   '/pools/:name': '/pools/ssd',
