@@ -2,12 +2,12 @@ import { BaseSequencer, type TestSpecification } from 'vitest/node';
 
 /** The longest files with labs, in the order in which they start. Those that compute alternate with those that wait. */
 const FIRST = [
+  ...['restarts/first-half', 'restarts/second-half'],
   ...['e2e/rolling-reboot', 'demo-scenarios/first-half', 'alerts/mesh', 'first-steps/incus', 'ceph/preflight'],
   ...['reads/lxd', 'reboot/lxd', 'incus/cluster', 'demo-scenarios/second-half', 'reboot/incus6', 'ceph/releases'],
   ...['reboot/incus7', 'reads/others', 'first-steps/lxd', 'e2e/rack', 'alerts/incidents', 'probes/outages'],
   ...['outages/first-half', 'outages/second-half', 'outages/pairs', 'alerts/outage-law'],
-  ...['incus/ordinary-work', 'lxd/ordinary-work', 'packaging/upgrade-from-0.6'],
-  ...['restarts/first-half', 'restarts/second-half', 'restarts/sample'],
+  ...['incus/ordinary-work', 'lxd/ordinary-work', 'packaging/upgrade-from-0.6', 'restarts/sample'],
   ...['services/servers', 'first-steps/two-commands', 'alerts/disturbed-scrapes'],
   ...['packaging/debian-package', 'ceph/drills', 'lxd/cluster', 'frr/newer', 'incus/rights', 'frr/cluster'],
   ...['insights/redundancy', 'ovn/failover', 'packaging/lxd-instance', 'frr/large-router', 'lxd/maintenance'],
