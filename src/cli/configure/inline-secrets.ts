@@ -14,10 +14,10 @@ function listTexts(value: unknown, key = ''): readonly Entry[] {
   return Object.entries(value ?? {}).flatMap(([name, inner]) => listTexts(inner, name));
 }
 
-function readReceiver(text: string, name: string): readonly Entry[] {
+function readReceivers(text: string): AlertmanagerConfig['receivers'] {
   try {
     const { receivers } = parse(text, { merge: true, logLevel: 'error' }) as AlertmanagerConfig;
-    return listTexts(receivers.find((receiver) => receiver.name === name));
+    return receivers.filter(Boolean);
   } catch {
     // The reload reports an invalid file. The error of the parser could quote a secret.
     return [];
@@ -27,8 +27,9 @@ function readReceiver(text: string, name: string): readonly Entry[] {
 /** Whether an edited alertmanager.yml has another value for one of these secrets. A removed receiver or key has none. */
 export function hasOtherSecret(edited: string, wanted: AlertmanagerConfig, secrets: readonly string[]): boolean {
   const secretOf = (text: string) => text.replaceAll(ntfyParameters, '');
+  const receivers = readReceivers(edited);
   return wanted.receivers.some((receiver) => {
-    const present = readReceiver(edited, receiver.name);
+    const present = listTexts(receivers.find(({ name }) => name === receiver.name));
     return listTexts(receiver).some(([key, text]) => {
       const values = present.filter(([other]) => other === key).map(([, value]) => secretOf(value));
       return secrets.includes(text) && values.length > 0 && !values.includes(secretOf(text));
