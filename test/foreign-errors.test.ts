@@ -45,9 +45,8 @@ test.each([...ofCertificates, ...ofHandshakes, ...ofTls1, ...ofClients, 'EPROTO'
   },
 );
 
-/** Errors of undici that servers cause. The others are bugs of the caller and have a clear message. */
-const ofCallers =
-  /INVALID|NOT_SUPPORTED|REQ_|BPL_MISSING|MAX_ORIGINS|INFO|SOCKS5|PRX_TLS|WS_MESSAGE|^UND_ERR(_ABORT)?$/;
+/** Errors of undici that no server causes: bugs of the caller, and those of agents that rackwatch does not use. */
+const ofCallers = /INVALID|NOT_SUPPORTED|REQ_|BPL_MISSING|MAX_ORIGINS|INFO|SOCKS5|PRX_|WS_MESSAGE|^UND_ERR(_ABORT)?$/;
 
 test('every error of undici that a server can cause has a description', () => {
   const codes = Object.values(errors)
