@@ -14,19 +14,21 @@ export interface ServerSummary {
   /** As on the pages. */
   readonly state: VerdictState;
   readonly isMaintenance: boolean;
-  /** Absent while the instances are unknown. */
+  /** Absent while its instances are unknown. */
   readonly instances?: InstanceCounts;
 }
 
 /** The members of the cluster, each with its state. Empty while their list is unknown. */
 export function summariseServers(facts: FactsView, verdict: Verdict): readonly ServerSummary[] {
   const { states } = verdict;
-  const current = states.of(thingOf('instance')) === 'unknown' ? undefined : knownInstances(facts);
+  const current = states.isUnread(thingOf('instance')) ? undefined : knownInstances(facts);
+  const unknown = states.findingsOf(thingOf('instance')).filter(({ state }) => state === 'unknown');
+  const membersInDoubt = new Set(unknown.map(({ member }) => member));
   return [...membersByName(facts).values()].map(({ answers, name, status }) => {
     const look = states.of(thingOf('server', name));
     const isMaintenance = look === 'maintenance';
     const state = verdictStates.find((candidate) => candidate === look) ?? (answers ? 'ok' : 'unknown');
-    const instances = current?.filter(({ member }) => member === name);
+    const instances = membersInDoubt.has(name) ? undefined : current?.filter(({ member }) => member === name);
     return {
       name,
       status,

@@ -54,6 +54,11 @@ export class States {
     for (const { id } of things) this.#unread.add(id);
   }
 
+  /** Whether a thing has no current data, whatever its findings are. */
+  isUnread(thing: Thing): boolean {
+    return idsOfWholes(thing).some((id) => this.#unread.has(id));
+  }
+
   /** False if no thing can have a fault, which spares the pages of a large cluster the search for one. */
   get hasFaults(): boolean {
     return this.#findings.length > 0;
@@ -141,7 +146,7 @@ export class States {
   /** The look of a thing without a fault. */
   #read(thing: Thing): Look {
     const facts = this.#facts;
-    if (idsOfWholes(thing).some((id) => this.#unread.has(id))) return 'unknown';
+    if (this.isUnread(thing)) return 'unknown';
     if (thing.kind === 'server') return readServer(facts, thing.keys.join()).look;
     const instance = thing.kind === 'instance' ? instancesByName(facts).get(thing.keys.join('/')) : undefined;
     if (!instance && thing.kind === 'instance' && !viewCluster(facts).instances) return 'unknown';
