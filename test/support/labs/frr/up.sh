@@ -96,4 +96,8 @@ count_established() {
   vtysh --vty_socket "$LAB/run/r1" -c 'show bgp vrf all neighbors json' 2>/dev/null | grep -c '"bgpState": *"Established"' || true
 }
 has_all() { [ "$(count_established)" -ge $sessions ]; }
-retry 90 "r1 has $sessions sessions" has_all
+retry 90 "r1 has $sessions sessions" has_all || {
+  tail -n 20 "$LAB"/log/{r1,r2,r3,p1,p2}/*.log >&2 || true
+  vtysh --vty_socket "$LAB/run/r1" -c 'show bgp summary failed' -c 'show bfd peers brief' >&2
+  exit 1
+}
