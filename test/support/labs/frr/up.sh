@@ -76,6 +76,8 @@ bgpd=yes
 bfdd=yes
 vrrpd=$vrrpd
 vtysh_enable=yes
+# By default, watchfrr kills a start after 20 s, which leaves the daemons of a busy machine without a configuration.
+watchfrr_options="--restart-timeout 300"
 zebra_options="-A 127.0.0.1 -s 90000000"
 mgmtd_options="-A 127.0.0.1"
 bgpd_options="-A 127.0.0.1"
