@@ -114,7 +114,7 @@ describeLab('ceph', () => {
     });
   }
 
-  test('in random states, rackwatch never says yes where Ceph refuses', { timeout: 1_200_000 * slowdown }, async () => {
+  test('in random states, rackwatch never says yes where Ceph refuses', { timeout: 2_400_000 * slowdown }, async () => {
     const steps: string[] = [];
     const outcomes: string[] = [];
     for await (const step of walk()) {

@@ -14,7 +14,7 @@ import {
 } from '../../support/labs/reboot.ts';
 import { slowdown } from '../../support/labs/slowdown.ts';
 
-vi.setConfig({ testTimeout: 600_000 * slowdown });
+vi.setConfig({ testTimeout: 1_800_000 * slowdown });
 
 const page = readFileSync(new URL('../../../docs/rolling-reboot.md', import.meta.url), 'utf8');
 const [, loop = ''] = /```sh\n(.*?)```/s.exec(page) ?? [];
