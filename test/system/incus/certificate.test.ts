@@ -70,7 +70,7 @@ describeLab(['incus6', 'key tools'], () => {
     await replaceCertificate(await issue(DOMAIN));
     await expectUp(0);
     const { incidents, state } = JSON.parse(await fetchText(`http://${address}/api/verdict`));
-    expect([state, incidents[0].cause.thing]).toEqual(['unknown', 'target.incus.cluster']);
+    expect([state, incidents[0].cause.thing]).toEqual(['unknown', 'program.rackwatch.pin']);
     const { environment } = JSON.parse(await lab.incus('m2', 'query', '/1.0'));
     expect(await runTrust(file, ['y'])).toContain(environment.certificate_fingerprint);
     child.kill('SIGHUP');
