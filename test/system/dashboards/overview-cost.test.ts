@@ -79,13 +79,21 @@ describeLab('prometheus', () => {
         (title === BUSIEST) === isBusiest ? targets.map(({ expr }) => expr) : [],
       );
     const others = [...queriesOf(false), ...overview.annotations.list.flatMap(({ expr }) => expr ?? [])];
-    const [small = 0, large = 0] = await Promise.all(SIZES.map((size) => samplesOf(others, size)));
+    // After a scrape that has timed out, most series are stale, and cost nothing.
+    const readBoth = async () => {
+      const counts = await Promise.all(SIZES.map((size) => samplesOf(others, size)));
+      return counts.every((count) => count > 200) && counts;
+    };
+    const [small = 0, large = 0] = await until(readBoth, {
+      what: 'both racks are current',
+      everyMs: 1000,
+      timeoutMs: 400_000,
+    });
     const [smallTop = 0, largeTop = 0] = await Promise.all(SIZES.map((size) => samplesOf(queriesOf(true), size)));
     process.stdout.write(
       `samples per step with 63 and 1,000 instances: ${small} and ${large}; ${BUSIEST}: ${smallTop} and ${largeTop}\n`,
     );
     expect(largeTop).toBeGreaterThan(10 * smallTop);
-    expect(small).toBeGreaterThan(200);
     expect(large).toBeLessThan(1.5 * small);
   });
 });

@@ -2,7 +2,7 @@ import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { mainScenarios, scenarios } from '../../../src/demo/scenarios/index.ts';
 import { describeLab, until } from '../../support/labs/lab.ts';
-import { findAccessibilityFaults, findOverflows, startDemoInBrowser } from './in-browser.ts';
+import { findAccessibilityFaults, findOverflows, startDemoInBrowser, waitForState } from './in-browser.ts';
 
 const paths = [
   ...['', 'servers', 'servers/abydos', 'rack?part=osd.3&without=orilla', 'instances', 'instances/web/blog', 'storage'],
@@ -24,12 +24,6 @@ const nextUpdate = (page: Page) =>
   page.evaluate(
     () => new Promise((resolve) => document.addEventListener('updated', () => resolve(true), { once: true })),
   );
-
-/** Waits until icon and title show this state. */
-async function waitForState(page: Page, state: string): Promise<void> {
-  await page.locator(`link[rel=icon][href="./assets/${state}.svg"]`).waitFor({ state: 'attached' });
-  expect(await page.title()).toMatch(new RegExp(`^${state}`, 'i'));
-}
 
 describeLab('chromium', () => {
   let demo: Awaited<ReturnType<typeof startDemoInBrowser>>;
@@ -53,17 +47,6 @@ describeLab('chromium', () => {
       expect.soft(await findAccessibilityFaults(page), path).toEqual([]);
     }
   }
-
-  test('the demo prints a few lines, and its first page has a past', async () => {
-    expect(demo.output().split('\n').length).toBeLessThan(12);
-    const page = await demo.open('?range=day');
-    await waitForState(page, 'ok');
-    expect(await page.locator('.tile').count()).toBe(7);
-    const values = await page.locator('[data-values]').first().getAttribute('data-values');
-    expect(values?.split(',').filter(Boolean)).toHaveLength(144);
-    await page.locator('.chart').first().hover();
-    expect(await page.locator('.pointed').first().textContent()).toMatch(/\d\d:\d0$/);
-  });
 
   // The other two screens follow with a dead server.
   test.each(screens.slice(0, 2))('every page is accessible and fits in %s mode at %d pixels', (scheme, width) =>

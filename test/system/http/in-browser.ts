@@ -102,3 +102,9 @@ export const findOverflows = (page: Page): Promise<string[]> =>
       one.scrollWidth > one.clientWidth ? (one.querySelector('table')?.ariaLabel ?? 'page') + one.localName : [],
     ),
   );
+
+/** Waits until icon and title show this state. */
+export async function waitForState(page: Page, state: string): Promise<void> {
+  await page.locator(`link[rel=icon][href="./assets/${state}.svg"]`).waitFor({ state: 'attached' });
+  expect(await page.title()).toMatch(new RegExp(`^${state}`, 'i'));
+}

@@ -114,21 +114,20 @@ describeLab('lxd', () => {
     try {
       await disrupt();
       const page = await watch(rackwatch, {
-        what: `${lostMember} is reported as offline`,
+        what: `only ${lostMember} is reported as offline`,
         always: (current) => expectComplete(current, expected, ['cluster', ...otherMembers]),
         done: (current) =>
           current.value('rackwatch_target_up', { target: lostMember }) === 0 &&
           current.value('lxd_cluster_member_status', { member: lostMember, status: 'offline' }) === 1 &&
+          // The leader sends the heartbeats. Until its successor does, those of the others expire too.
+          otherMembers.every((member) => current.value('lxd_cluster_member_status', { member, status: 'online' })) &&
           current.value('lxd_instance_state', { name: `a${lostMember.slice(1)}`, state: 'error' }) === 1,
       });
       expect(page.value('lxd_cluster_member_status', { member: lostMember, status: 'online' })).toBe(0);
       expect(page.labelValues('rackwatch_collector_errors_total', 'code', { target: lostMember }).join()).toMatch(
         codes,
       );
-      for (const member of otherMembers) {
-        expect(page.value('rackwatch_target_up', { target: member })).toBe(1);
-        expect(page.value('lxd_cluster_member_status', { member, status: 'online' })).toBe(1);
-      }
+      for (const member of otherMembers) expect(page.value('rackwatch_target_up', { target: member })).toBe(1);
     } finally {
       await recover();
     }

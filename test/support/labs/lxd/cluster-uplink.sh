@@ -13,7 +13,8 @@ for member in m1 m2 m3; do
 done
 peers=()
 for i in 1 2 3; do peers+=("bgp.peers.r$i.address=198.51.100.1$i" "bgp.peers.r$i.asn=64512"); done
-on m1 lxc network set lxdbr8 ipv4.routes=10.20.9.0/24 "${peers[@]}"
+# LXD restarts dnsmasq, and fails if the old one still has the port.
+retry 60 'the bridge has its peers' on m1 lxc network set lxdbr8 ipv4.routes=10.20.9.0/24 "${peers[@]}"
 # Changes the database directly, because LXD 5.0.2 fails to notify the other members of this setting.
 on m1 lxd sql global "INSERT INTO config (key, value) VALUES ('core.bgp_asn', '64513')"
 # LXD 5.0.2 only listens on a new address after a restart. Restarting one member at a time keeps the quorum.
