@@ -19,7 +19,7 @@ permissions:
 jobs:
   test:
     runs-on: ubuntu-latest
-    timeout-minutes: 180
+    timeout-minutes: 360
     container:
       image: node:20-bookworm
       # The labs create namespaces and mounts, and their daemons need an init process and a real file system.
