@@ -213,8 +213,8 @@ test('clients that do not read are disconnected for others', async () => {
   });
   for (const socket of sockets) {
     socket.write('GET /metrics HTTP/1.1\r\nhost: a\r\n\r\n');
-    // One after the other, so that at most forty are pending.
-    await fetch(`http://127.0.0.1:${port}/-/healthy`);
+    // One after the other, so that at most forty are pending. The socket only reads until its buffer is full.
+    await once(socket, 'readable');
   }
   const page = await fetch(`http://127.0.0.1:${port}/metrics`);
   expect(page.status).toBe(200);
