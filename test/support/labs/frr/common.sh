@@ -3,6 +3,7 @@
 # host), 10 (10.3 of Debian 13) or 107 (10.7 of sid), the last two from trees of newer/tree.sh. State is in $LAB, and
 # namespaces are named frr8-* etc.
 . "$(dirname "${BASH_SOURCE[0]}")/../isolation/require.sh" || exit 2
+. "$(dirname "${BASH_SOURCE[0]}")/../retry.sh"
 set -eu
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 version=${1:-8}
@@ -18,16 +19,6 @@ case $version in
   10) root=${TREE_FRR103:-$trees/frr103} ;;
   107) root=${TREE_FRR107:-$trees/frr107} ;;
 esac
-
-# retry SECONDS WHAT COMMAND…: until it succeeds
-retry() {
-  local end=$((SECONDS + $1)) what=$2
-  shift 2
-  until "$@"; do
-    [ $SECONDS -lt $end ] || { echo "gave up waiting: $what" >&2; return 1; }
-    sleep 0.2
-  done
-}
 
 # kill_netns NAME: stops all processes of the namespace, watchfrr first, because it restarts the others
 kill_netns() {

@@ -7,6 +7,7 @@
 # With DEBIAN=13, uses LXD of Debian 13 from a tree of newer/tree.sh: a cluster of two with separate addresses and names, which can
 # run at the same time.
 . "$(dirname "${BASH_SOURCE[0]}")/../isolation/require.sh" || exit 2
+. "$(dirname "${BASH_SOURCE[0]}")/../retry.sh"
 set -eu
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 if [ "${DEBIAN:-12}" = 13 ]; then
@@ -30,16 +31,6 @@ name_of() {
   set -- "${1#m}" ${MEMBER_NAMES:-m1 m2 m3}
   shift "$1"
   echo "$1"
-}
-
-# retry SECONDS WHAT COMMAND…: until it succeeds
-retry() {
-  local end=$((SECONDS + $1)) what=$2
-  shift 2
-  until "$@"; do
-    [ $SECONDS -lt $end ] || { echo "gave up waiting: $what" >&2; return 1; }
-    sleep 0.1
-  done
 }
 
 # Pid of a running daemon of this lab. Checks the command line, because pids are reused.

@@ -2,6 +2,7 @@
 # Sourced by the other scripts. State is in $LAB, which is also visible to daemons in Debian 13's tree.
 set -eu
 . "$(dirname "${BASH_SOURCE[0]}")/../newer/lib.sh"
+. "$(dirname "${BASH_SOURCE[0]}")/../retry.sh"
 LAB=$RW/services
 
 # start PROGRAM N ARGUMENT…: starts a daemon in the background, with N=3 from the newer tree. Its pid is in
@@ -23,14 +24,4 @@ write_zone() {
     for i in $(seq 60); do echo "big A 10.53.1.$i"; done
     for i in $(seq 60); do echo "big A 10.53.2.$i"; done
   } >"$LAB/zones/$1.zone"
-}
-
-# retry SECONDS WHAT COMMAND…: until it succeeds
-retry() {
-  local end=$((SECONDS + $1)) what=$2
-  shift 2
-  until "$@"; do
-    [ $SECONDS -lt $end ] || { echo "gave up waiting: $what" >&2; return 1; }
-    sleep 0.1
-  done
 }
