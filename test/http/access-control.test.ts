@@ -3,7 +3,7 @@ import { type AddressInfo, connect, type Socket } from 'node:net';
 import { hostname } from 'node:os';
 import { Readable } from 'node:stream';
 import { buffer } from 'node:stream/consumers';
-import Fastify from 'fastify';
+import Fastify, { type FastifyInstance } from 'fastify';
 import pino from 'pino';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { isKnownHost } from '../../src/http/access-control.ts';
@@ -196,16 +196,14 @@ test('handles 40 requests at a time, rejects further ones with a retry time, and
   });
 });
 
-test('clients that do not read are disconnected for others', async () => {
+test('clients that do not read do not block a scrape', async () => {
   // One scrape is enough: only the size of the responses matters.
   const app = appOf({ things: 40_000, minAgeMs: 3_600_000 });
   const port = await listening(app);
-  const closed: number[] = [];
-  const sockets = Array.from({ length: 120 }, (_, index) => {
+  const sockets = Array.from({ length: 120 }, () => {
     const socket = connect(port, '127.0.0.1');
     socket.pause();
     socket.on('error', () => undefined);
-    socket.on('close', () => closed.push(index));
     return socket;
   });
   onTestFinished(() => {
@@ -224,13 +222,17 @@ test('clients that do not read are disconnected for others', async () => {
 describe('a large response', () => {
   const bytes = 32 * 1024 * 1024;
 
-  /** Requests the response. Returns the sockets of both ends. */
-  async function request(idleMs: number): Promise<{ readonly client: Socket; readonly served: Socket }> {
+  async function serve(idleMs: number): Promise<FastifyInstance> {
     const server = Fastify();
     limitRequests(server, idleMs);
     server.get('/', (_request, reply) => reply.send(Readable.from(pieces(bytes), { objectMode: false })));
     await server.listen({ port: 0, host: '127.0.0.1' });
     onTestFinished(() => server.close());
+    return server;
+  }
+
+  /** Requests the response. Returns the sockets of both ends. */
+  async function request(server: FastifyInstance): Promise<{ readonly client: Socket; readonly served: Socket }> {
     const client = connect((server.server.address() as AddressInfo).port, '127.0.0.1');
     onTestFinished(() => void client.destroy());
     client.on('error', () => undefined).write('GET / HTTP/1.1\r\nhost: a\r\nconnection: close\r\n\r\n');
@@ -239,14 +241,25 @@ describe('a large response', () => {
   }
 
   test('is sent completely to a slow client, because the limit is the idle timeout of its socket', async () => {
-    const { client, served } = await request(600_000);
+    const { client, served } = await request(await serve(600_000));
     await until(() => served.writableNeedDrain, { what: 'the server waits for the client' });
     expect(served.timeout).toBe(600_000);
     expect((await buffer(client)).length).toBeGreaterThan(bytes);
   });
 
+  test('is aborted if it is the oldest of 65 that their clients do not read', async () => {
+    const server = await serve(600_000);
+    const sockets: Socket[] = [];
+    while (sockets.length < 65) {
+      const { client, served } = await request(server);
+      await once(client, 'readable');
+      sockets.push(served);
+    }
+    expect(sockets.flatMap(({ destroyed }, index) => (destroyed ? [index] : []))).toEqual([0]);
+  });
+
   test('is aborted if the client does not read', async () => {
-    const { served } = await request(100);
+    const { served } = await request(await serve(100));
     await once(served, 'close');
     expect(served.bytesWritten).toBeLessThan(bytes);
   });

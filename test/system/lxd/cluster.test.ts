@@ -100,6 +100,9 @@ describeLab('lxd', () => {
     }
   });
 
+  const listLeaders = async () =>
+    (await rackwatch.scrape()).labelValues('lxd_cluster_member_role', 'member', { role: 'database-leader' });
+
   /**
    * A member disappears: the others stay complete, it is reported as offline, and everything works after it returns.
    */
@@ -111,6 +114,9 @@ describeLab('lxd', () => {
   ): Promise<void> {
     const otherMembers = clusterMembers.filter((member) => member !== lostMember);
     const expected = seriesOfMembers(healthy, otherMembers);
+    const isLeader = (await listLeaders()).includes(lostMember);
+    const areOthersOnline = (page: Page) =>
+      otherMembers.every((member) => page.value('lxd_cluster_member_status', { member, status: 'online' }));
     try {
       await disrupt();
       const page = await watch(rackwatch, {
@@ -120,13 +126,14 @@ describeLab('lxd', () => {
           current.value('rackwatch_target_up', { target: lostMember }) === 0 &&
           current.value('lxd_cluster_member_status', { member: lostMember, status: 'offline' }) === 1 &&
           // The leader sends the heartbeats. Until its successor does, those of the others expire too.
-          otherMembers.every((member) => current.value('lxd_cluster_member_status', { member, status: 'online' })) &&
+          (!isLeader || areOthersOnline(current)) &&
           current.value('lxd_instance_state', { name: `a${lostMember.slice(1)}`, state: 'error' }) === 1,
       });
       expect(page.value('lxd_cluster_member_status', { member: lostMember, status: 'online' })).toBe(0);
       expect(page.labelValues('rackwatch_collector_errors_total', 'code', { target: lostMember }).join()).toMatch(
         codes,
       );
+      expect(areOthersOnline(page)).toBe(true);
       for (const member of otherMembers) expect(page.value('rackwatch_target_up', { target: member })).toBe(1);
     } finally {
       await recover();
@@ -144,8 +151,7 @@ describeLab('lxd', () => {
 
   /** A member that is not the database leader. If the leader is lost, all others wait for an election. */
   async function findFollower(): Promise<Server> {
-    const page = await rackwatch.scrape();
-    const leader = page.labelValues('lxd_cluster_member_role', 'member', { role: 'database-leader' });
+    const leader = await listLeaders();
     return clusterMembers.find((member) => !leader.includes(member)) ?? 'm3';
   }
 
