@@ -93,7 +93,7 @@ describeLab('guest', () => {
 
   test('healthy: doctor reads everything, and lists what Incus 6.0.4 cannot report', async () => {
     const { code, report } = await doctor(guestConfig, rackNamespace);
-    expect(report).toMatchObject({ ok: true, missing: [], verdict: { state: 'ok' } });
+    expect(report, report.verdict.sentence).toMatchObject({ ok: true, missing: [], verdict: { state: 'ok' } });
     expect(code).toBe(0);
     expect(report.not_verified.flatMap(({ alerts }) => alerts)).toEqual(
       expect.arrayContaining(['MeshBondLegLost', 'MemberMemoryFull', 'OvnNorthdStuck']),
