@@ -62,7 +62,7 @@ export interface CheckInput {
   readonly layers: readonly Layer[];
   readonly setup?: Setup | undefined;
   readonly counts: Counts;
-  /** For the labels of alerts. A check decides by `facts`. */
+  /** For the labels of alerts, with the kept samples of failed collectors. A check decides by `facts`. */
   readonly samples?: CounterInput['samples'];
   /** Set if the counts have begun anew at this time, because the stored verdict had none. */
   readonly countedSinceMs?: number | undefined;

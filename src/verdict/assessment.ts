@@ -6,6 +6,7 @@ import { yieldIfNeeded } from '../engine/event-loop.ts';
 import { type FactsView, factsView, type InsightInput } from '../engine/insight.ts';
 import { merge } from '../engine/merge.ts';
 import type { Emit } from '../engine/metric.ts';
+import { exposedTexts } from '../engine/snapshot.ts';
 import type { TargetView } from '../engine/target.ts';
 import { type InsightResult, runInsight } from '../insights/run-insight.ts';
 import { survival } from '../insights/survival.ts';
@@ -173,7 +174,7 @@ export class Assessment {
   /** Computes the verdict, and the lines that it adds to the acceptances. */
   #judge(stored: CheckInput, views: readonly TargetView[], past: Continuity) {
     // The input of the last result stays in memory, and must not hold the samples.
-    const input = { ...stored, samples: samplesOf(views) };
+    const input = { ...stored, samples: samplesOf(views, exposedTexts) };
     const { nowMs, targets, undiscovered = [] } = input;
     const { state_file } = this.#settings.expectations;
     const { findings: previousFindings, sightings, unread, verdict: previous } = past;

@@ -138,3 +138,22 @@ test('an instance that stops while the list is old does not look like a fault of
   expect(finding('OvnPortDown')).toBeUndefined();
   expect(finding('InstanceDown')?.state).toBe('broken');
 });
+
+test('an alert keeps its labels if the read of its samples fails', async () => {
+  const { play, read } = await watch('lxd');
+  await read();
+  play('disk-fills');
+  const [series] = /^rackwatch_alert\{alert="InstanceDiskNearlyFull".*\}/m.exec(await read(undefined, 2)) ?? [];
+  expect(series).toContain('device="/dev/rbd');
+  expect(await read('GET /1.0/metrics')).toContain(series);
+});
+
+test('the last voters have no message of their own, before and after a failed list of members', async () => {
+  const { play, read } = await watch('lxd', 'bmc');
+  const explained = /^rackwatch_alert\{alert="RedundancyExhausted"(?=.*part="lxd_voter").*explained_by="\w/m;
+  await read();
+  play('member-dies');
+  expect(await read(undefined, 5)).toMatch(explained);
+  await read('GET /1.0/cluster/members recursion=1');
+  expect(await read()).toMatch(explained);
+});
