@@ -19,8 +19,8 @@ export function forEachSample({ texts }: Texts, family: string, labelNames: read
 }
 
 /** Returns `forEachSample` for all targets that are up. */
-export function samplesOf(views: readonly TargetView[], select = (snapshot: Snapshot) => snapshot.texts) {
-  const texts = views.flatMap(({ snapshot, up }) => (up && snapshot ? select(snapshot) : []));
+export function samplesOf(views: readonly TargetView[], select = (snapshot?: Snapshot) => snapshot?.texts ?? []) {
+  const texts = views.filter(({ up }) => up).flatMap(({ snapshot }) => select(snapshot));
   return (family: string, labelNames: readonly string[], visit: Visit) =>
     forEachSample({ texts }, family, labelNames, visit);
 }
