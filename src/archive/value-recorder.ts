@@ -108,7 +108,7 @@ export class ValueRecorder {
     return [...this.#summaries].some(([key, reader]) => key.startsWith(range) && !reader.summary);
   }
 
-  /** The sum of the instances of a server. @param ids those that are on it now */
+  /** The sum of the instances of a server. @param ids those of them that `Usage` has */
   sum(measure: Measure, server: string, ids: readonly string[], scope: Scope): Trace {
     const { nowMs, range } = scope;
     const summary = this.#summary(scope);

@@ -9,7 +9,7 @@ import { ranges, sumTraces, type Trace } from '../../usage/ring.ts';
 import { type Page, rangeLabels, rangeOf } from '../context.ts';
 
 const lastKnownByPage = new WeakMap<Page, ReadonlyMap<string, InstanceFacts>>();
-const hostedByPage = new WeakMap<Page, ReadonlyMap<string, readonly (readonly [string, InstanceFacts])[]>>();
+const hostedByPage = new WeakMap<Page, ReadonlyMap<string, readonly InstanceFacts[]>>();
 
 /** The last known instances stand in while the list cannot be read. */
 export function instancesById(page: Page): ReadonlyMap<string, InstanceFacts> {
@@ -47,18 +47,17 @@ export function readSum(page: Page, measure: Measure, server: string | undefined
   const range = rangeOf(page);
   const { steps } = ranges[range];
   const placement = instancesById(page);
-  const hosted = hostedByPage.get(page) ?? groupBy(placement, ([, { member }]) => member);
+  const idsByServer = groupBy(usage.ids(measure), (id) => placement.get(id)?.member ?? NO_SERVER);
+  const hosted = hostedByPage.get(page) ?? groupBy(placement.values(), ({ member }) => member);
   hostedByPage.set(page, hosted);
   const parts = (server === undefined ? [...hosted.keys(), NO_SERVER] : [server]).map((name) => {
-    const instances = hosted.get(name) ?? [];
-    const ids =
-      name === NO_SERVER ? [...usage.ids(measure)].filter((id) => !placement.has(id)) : instances.map(([id]) => id);
+    const ids = idsByServer.get(name) ?? [];
     return {
       trace:
         records.archive?.values.sum(measure, name, ids, { range, nowMs: atMs, placement }) ??
         usage.sum(measure, ids, range === 'hour' ? range : 'day', atMs),
       currents: ids.map((id) => usage.now(measure, id)).filter((value) => value !== undefined),
-      isExpected: instances.some(([, one]) => isRunning(one) || one.configUnknown),
+      isExpected: hosted.get(name)?.some((one) => isRunning(one) || one.configUnknown),
     };
   });
   const expected = parts.filter(({ isExpected }) => isExpected);
