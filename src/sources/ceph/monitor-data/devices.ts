@@ -16,7 +16,7 @@ import { KEYRING_REMEDY } from '../facts.ts';
 import type { MonitorData } from './reader.ts';
 
 type Answers = Pick<MonitorData['answers'], 'devices' | 'monMetadata' | 'osdMetadata'>;
-type Device = DriveReport & { readonly host: string | undefined };
+export type Device = DriveReport & { readonly host: string | undefined };
 
 /** Ceph takes a sample once a day, and rackwatch reads it up to a day later. */
 const MAX_SAMPLE_DAYS = 3;
