@@ -43,6 +43,8 @@ export interface FaultDefinition {
   readonly settles?: readonly Settling[];
   /** Lesser faults of the same thing. This one is their cause, and an acceptance of this one covers them. */
   readonly explains?: FaultName | readonly FaultName[];
+  /** Its findings stay for a fixed time after an event, so they don't show that their cause is still there. */
+  readonly reportsPastEvents?: true;
   /** Why `limits:` cannot switch it off. */
   readonly isRequiredBecause?: string;
   /** The keys `user.rackwatch.` of an instance, which tenants can set, may switch it off or raise its threshold there. */

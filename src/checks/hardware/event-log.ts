@@ -99,6 +99,7 @@ const bmcLogCritical = defineFault({
   name: 'BmcLogCritical',
   action: 'Repair the part that the event log names',
   stableText: 'the BMC has logged a fault',
+  reportsPastEvents: true,
   check: {
     part: 'hardware',
     lacksInput: forItsHour,
@@ -136,6 +137,7 @@ const bmcMemoryErrors = defineFault({
   name: 'BmcMemoryErrors',
   action: 'Replace the memory module',
   stableText: 'the BMC has logged memory errors',
+  reportsPastEvents: true,
   check: {
     // IPMI reports memory errors only in the event log.
     part: 'hardware',

@@ -1,5 +1,6 @@
 import { unite } from '../../archive/calendar.ts';
 import { type DatedFinding, findingKey, isAbsence, isWorse } from '../../checks/finding.ts';
+import { faultsByName } from '../../checks/index.ts';
 import { groupBy } from '../../engine/list-at.ts';
 import { DAY_MS } from '../../engine/units.ts';
 import { type Incident, mergeIncidents } from '../incidents.ts';
@@ -103,6 +104,8 @@ export class IncidentLog {
   /** Finds or opens the entry of each incident. */
   #assign(incidents: readonly Incident[]): ReadonlyMap<OpenEntry, readonly Incident[]> {
     const owners = new Map(this.#open.flatMap((open) => [...open.keys].map((key) => [key, open] as const)));
+    // Otherwise a repaired part would look faulty for as long as its log entry is reported.
+    for (const { cause, key } of incidents) if (faultsByName.get(cause.check)?.reportsPastEvents) owners.delete(key);
     for (const open of this.#open) for (const key of open.entry.causeKeys ?? []) owners.set(key, open);
     const assigned = new Map<OpenEntry, Incident[]>();
     for (const incident of incidents) {

@@ -154,3 +154,12 @@ test('an outage stays on record if its cause becomes known and continues another
   };
   expect(play(story).history.entries).toMatchObject([{ outages: [{ fromMs: MINUTE, toMs: 2 * MINUTE }] }]);
 });
+
+test.each(['BmcLogCritical', 'BmcMemoryErrors'])('%s does not keep the line of a repaired part open', (check) => {
+  const part = fault('BmcPartUnhealthy', 'part.a', 10);
+  const story = { 10: [part, fault(check, 'sensors.a', 10, { cause: part })], 20: [fault(check, 'sensors.a', 10)] };
+  expect(linesOf(play(story)).map((line) => line.slice(0, 3))).toEqual([
+    [10, undefined, `sensors.a: ${check}`],
+    [10, 20, 'part.a: BmcPartUnhealthy'],
+  ]);
+});
