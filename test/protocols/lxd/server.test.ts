@@ -1,5 +1,5 @@
 import type { RequestListener } from 'node:http';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { codeOf } from '../../../src/engine/errors.ts';
 import { LxdServer } from '../../../src/protocols/lxd/server.ts';
 import { generousTimeout } from '../../support/eventually.ts';
@@ -31,6 +31,28 @@ test('returns the metadata of a response, and encodes the query', async () => {
     a: [1],
   });
   expect(http.requests).toEqual(['/1.0/x?project=a+b%26c&recursion=1']);
+  await server.close();
+  await http.close();
+});
+
+test('reuses a connection between scrapes, and replaces it before LXD would close it after 30 s', async () => {
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
+  onTestFinished(() => void vi.useRealTimers());
+  const connections = new Set<unknown>();
+  const http = await httpOnSocket(({ socket }, response) => {
+    connections.add(socket);
+    // Like LXD, this server announces no idle timeout, and Node's own must not end the connection.
+    socket.setTimeout = () => socket;
+    response.setHeader('Connection', 'keep-alive').end(successBody('here'));
+  });
+  const server = new LxdServer({ endpoint: http.endpoint, maxBodyBytes: 1000 });
+  const counts: number[] = [];
+  for (const pauseMs of [0, 15_000, 29_000]) {
+    await vi.advanceTimersByTimeAsync(pauseMs);
+    expect(await server.get('/1.0', generousTimeout())).toBe('here');
+    counts.push(connections.size);
+  }
+  expect(counts).toEqual([1, 1, 2]);
   await server.close();
   await http.close();
 });
