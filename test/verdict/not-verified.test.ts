@@ -124,4 +124,4 @@ test('the page, the API and doctor agree, and list Prometheus only while it does
   const clock = vi.spyOn(systemClock, 'monotonic').mockReturnValue(later);
   onTestFinished(() => clock.mockRestore());
   expect(app.delivery.isScraped).toBe(false);
-}, 60_000);
+});

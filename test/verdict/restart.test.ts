@@ -17,7 +17,7 @@ const describe = (verdict: Verdict): readonly string[] =>
     .map(({ cause, key, sinceMs, state }) => `${key} is ${state} since ${sinceMs}, because of ${cause?.thing}`)
     .toSorted();
 
-test('the findings are the same after a restart, with their start', { timeout: 120_000 }, async () => {
+test('the findings are the same after a restart, with their start', async () => {
   const property = fc.asyncProperty(fc.gen(), async (value) => {
     const file = temporaryFile('state.json');
     const dice = anyKind(value);

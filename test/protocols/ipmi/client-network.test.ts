@@ -1,6 +1,7 @@
-import { describe, expect, test } from 'vitest';
+import { beforeEach, describe, expect, test } from 'vitest';
 import { failure } from '../../sources/bmc/hardware/failure.ts';
 import { deadline, useSimulated } from '../../support/fakes/bmc/simulated.ts';
+import { startFastTimers } from '../../support/fast-timers.ts';
 
 const deviceId = { netFn: 6, command: 0x01 };
 const readingOf = (number: number) => ({ netFn: 4, command: 0x2d, data: [number] });
@@ -8,6 +9,9 @@ const readingOf = (number: number) => ({ netFn: 4, command: 0x2d, data: [number]
 const start = useSimulated();
 
 describe('an unreliable network', () => {
+  // With real timers, a busy machine would cause further retries.
+  beforeEach(startFastTimers);
+
   test('a lost request is sent again, and gets the response', async () => {
     const { client, loopback } = start();
     await client.request(deviceId, deadline());

@@ -167,4 +167,4 @@ test('a reload changes a threshold and a switch, also for a scrape of one source
   await app.reload();
   expect(await alertsOf('ceph')).toEqual(['CephOsdDown', 'CephOsdNearlyFull']);
   expect(await alertsOf('frr')).not.toContain('CephOsdNearlyFull');
-}, 60_000);
+});
