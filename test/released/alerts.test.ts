@@ -4,22 +4,20 @@ import type { RuleGroup } from '../../src/rules/rule.ts';
 import { readShippedRules } from '../alerts/rule-files.ts';
 import { readRules, rules } from '../alerts/shipped.ts';
 import { runCommand } from '../cli/run-command.ts';
-import { linesOf, pathOf, releases } from './releases.ts';
+import { linesOf, pathOf, releases, releasesWith } from './releases.ts';
 
 const alertsOf = (release: string) =>
   readShippedRules(pathOf(release, 'rules'))
     .flatMap(({ rules }) => rules)
     .flatMap(({ alert, ...rule }) => (alert ? [{ ...rule, alert }] : []));
 
-test('the alerts of 0.6.0 keep their files, their delays and the labels of their rules', () => {
+test.each(releasesWith('shipped-rules'))('the alerts of %s keep their files, delays and rule labels', (release) => {
   const describeAll = (all: typeof rules) =>
     all
       .filter(({ alert }) => alert)
       .map(({ alert, file, for: delay, labels }) => JSON.stringify({ alert, file, delay, labels }));
   const current = describeAll(rules);
-  expect(describeAll(readRules(pathOf('31d271f', 'shipped-rules'))).filter((one) => !current.includes(one))).toEqual(
-    [],
-  );
+  expect(describeAll(readRules(pathOf(release, 'shipped-rules'))).filter((one) => !current.includes(one))).toEqual([]);
 });
 
 /** As in the released `rackwatch rules`: the expression compares with exactly one number other than 0. */

@@ -32,3 +32,9 @@ const childrenOf = (node: SchemaNode, path: string): readonly (readonly [SchemaN
   ...(typeof node.additionalProperties === 'object' ? [[node.additionalProperties, `${path}.*`] as const] : []),
   ...(node.anyOf ?? []).map((alternative) => [alternative, path] as const),
 ];
+
+/** JSON with one key per line. */
+export function formatKeys(keys: ReturnType<typeof listKeys>): string {
+  const lines = Object.entries(keys).map(([key, value]) => `${JSON.stringify(key)}: ${JSON.stringify(value)}`);
+  return `{\n${lines.join(',\n')}\n}\n`;
+}

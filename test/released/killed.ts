@@ -1,7 +1,7 @@
 import { cpSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
-import { MINUTE_MS } from '../../src/engine/units.ts';
+import { HOUR_MS, MINUTE_MS } from '../../src/engine/units.ts';
 import type { PreflightResponse } from '../../src/http/responses/preflight.ts';
 import type { VerdictResponse } from '../../src/http/responses/verdict.ts';
 import { temporaryFolder } from '../support/temporary.ts';
@@ -18,7 +18,9 @@ const PAUSED_INSTANCE = 'lab/old';
 async function causeFaults({ instance, state }: Site, wait: (minutes: number) => unknown): Promise<void> {
   await wait(6);
   // The demo has no fault for a lost address. The restart makes rackwatch read the changed one.
-  for (const one of WITHOUT_ADDRESS.map(instance)) state.stop(Object.assign(one, { ipv4: one.ipv6 }));
+  // After a requested stop, 0.7.0 would no longer expect the address.
+  for (const one of WITHOUT_ADDRESS.map(instance))
+    state.stop(Object.assign(one, { ipv4: one.ipv6 }), { hasCrashed: true });
   await wait(1);
   for (const one of WITHOUT_ADDRESS.map(instance)) state.start(one);
   state.stop(instance(CRASHED_INSTANCE), { hasCrashed: true });
@@ -53,6 +55,15 @@ async function addPause({ instance, load, time }: Site, stateFile: string): Prom
   (await load('verdict/events/file')).writeStops(stateFile, [...stops, pause]);
 }
 
+/** Planned work and `--until end` expire within a month, so only a recording with a simulated clock can have them. */
+async function planAndAccept({ load, stateFile, time }: Site): Promise<void> {
+  const untilMs = time.nowMs + HOUR_MS;
+  const work = { thing: 'server.langara', name: 'langara', untilMs };
+  (await load('verdict/planned-work/file')).appendPlannedWork(stateFile, work);
+  const acceptance = { check: 'HostDiskReadOnly', thing: 'disk.abydos./', untilMs, endsWithFault: true };
+  (await load('verdict/acceptances/files')).appendAcceptances(stateFile, [acceptance]);
+}
+
 /** Copies the state folder of the running application. A placeholder replaces the host name in the lock. */
 export async function recordKilled(tree: string, destination: string): Promise<void> {
   const [folder, copy] = [temporaryFolder(), join(destination, 'state.json')];
@@ -61,6 +72,7 @@ export async function recordKilled(tree: string, destination: string): Promise<v
     const [stored, taken] = WITHOUT_ADDRESS.map((key) => [{ name: `${key} eth0 ipv4` }]);
     await causeFaults(site, (minutes) => pass(site, minutes));
     appendAcceptances(site.stateFile, stored);
+    await planAndAccept(site);
     await pass(site, 3);
     cpSync(folder, destination, { recursive: true });
     appendAcceptances(copy, taken);

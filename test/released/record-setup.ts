@@ -20,8 +20,14 @@ const answers = [
   ...['yes', 'y', 'y'],
 ];
 
+/**
+ * A private key does not belong in the repository. One dashboard is enough to test the checksums, because the UIDs and
+ * queries of all dashboards are recorded separately.
+ */
+const isRecorded = (file: string): boolean => !/\.key$|\/dashboards\/(?!fleet\.)[^/]+\.json$/.test(file);
+
 /** Replaces temporary paths with those of an installation, and updates the checksums of the changed files. */
-function replacePaths(destination: string, paths: Readonly<Record<string, string>>): void {
+export function replacePaths(destination: string, paths: Readonly<Record<string, string>>): void {
   const files = listFiles(resolve(destination)).map((file) => join(destination, file));
   const replace = (pairs: readonly (readonly [string, string])[]) =>
     files.flatMap((file) => {
@@ -57,16 +63,15 @@ export async function recordSetup(tree: string, rack: DemoRack, destination: str
     writeFileSync(join(folder, 'secrets/web.password'), 'hunter2\n', { mode: 0o600 });
     const lookups = { ...fakeLookups({}, folder), hasNodeExporter: async () => true };
     await setUp(options, prompt, lookups, hostWithoutSystemd);
-    configureDebian(loadConfig(config, sources, insights), root);
-    // A private key does not belong in the repository.
-    cpSync(folder, join(destination, 'setup'), { recursive: true, filter: (file) => !file.endsWith('.key') });
+    configureDebian(loadConfig(config, sources, insights), root, config);
+    cpSync(folder, join(destination, 'setup'), { recursive: true, filter: isRecorded });
     cpSync(join(root, 'etc'), join(destination, 'etc'), {
       recursive: true,
       filter: (file) => !file.endsWith('/group'),
     });
     await interruptConfigure(load, config, loadConfig(config, sources, insights), join(destination, 'interrupted'));
     await interruptEnrolment(load, join(destination, 'interrupted'));
-    replacePaths(destination, { [tree]: '/opt/rackwatch', [root]: '' });
+    replacePaths(destination, { [tree]: '/opt/rackwatch', [folder]: '/etc/rackwatch', [root]: '' });
   } finally {
     prompt.close();
     for (const path of [folder, root]) rmSync(path, { recursive: true });

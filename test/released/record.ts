@@ -14,13 +14,13 @@ import { join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { parse, stringify } from 'yaml';
 import { buildCommit } from './build-commit.ts';
-import { listKeys } from './config-keys.ts';
+import { formatKeys, listKeys } from './config-keys.ts';
 import { withRack } from './installation.ts';
 import { recordKilled, restartKilled } from './killed.ts';
 import { parseMetrics } from './metrics.ts';
 import { modulesOf } from './modules.ts';
 import { recordReboot } from './record-reboot.ts';
-import { recordSetup } from './record-setup.ts';
+import { recordSetup, replacePaths } from './record-setup.ts';
 import { restart, watchFaults, watchHealthy } from './situations.ts';
 import { listFieldsAfterYear, readWeek, reopenWeek, watchWeek } from './week.ts';
 
@@ -108,7 +108,10 @@ async function writeSituations(): Promise<void> {
   const { startDemoRack } = await importBuilt('dist/demo/index.js');
   const build = { main: join(tree, 'dist/main.js'), startDemoRack };
   const stateFolder = join(folder, 'state');
-  for (const path of [stateFolder, join(folder, 'json')]) mkdirSync(path);
+  const runtimeFolder = join(folder, 'run/rackwatch');
+  for (const path of [stateFolder, runtimeFolder, join(folder, 'json')]) mkdirSync(path, { recursive: true });
+  // `serve` inherits this variable, as it does from systemd.
+  process.env.RUNTIME_DIRECTORY = runtimeFolder;
   await withRack(build, (rack) => recordSetup(tree, rack, folder));
   await watchHealthy(build, stateFolder);
   copyFileSync(join(stateFolder, 'state.json'), join(folder, 'state.json'));
@@ -157,7 +160,7 @@ try {
   writeRules();
   cpSync(join(tree, 'alerts/rules'), join(folder, 'shipped-rules'), { recursive: true });
   write('rackwatch.yaml', withoutComments(read('rackwatch.example.yaml')));
-  write('keys.json', `${JSON.stringify(listKeys(JSON.parse(read('src/config/rackwatch.schema.json'))), null, 1)}\n`);
+  write('keys.json', formatKeys(listKeys(JSON.parse(read('src/config/rackwatch.schema.json')))));
   for (const file of ['alertmanager.yml', 'prometheus.yml']) write(file, withoutComments(read(`alerts/${file}`)));
   const dashboards = listFiles('dashboards', '.json').map((file) => JSON.parse(read(`dashboards/${file}`)));
   write('queries.txt', joinLines(listQueries(dashboards)));
@@ -171,6 +174,8 @@ try {
   await writeWeek();
   await writeKilled();
   await writeSituations();
+  // The state files name the sockets of the demo.
+  replacePaths(folder, { [`${tmpdir()}/`]: '/run/' });
 } finally {
   rmSync(tree, { recursive: true, force: true });
 }

@@ -10,6 +10,7 @@ import { readShippedRules } from '../alerts/rule-files.ts';
 import {
   alerts,
   alertsInMaintenance,
+  conditionOf,
   rules as currentRules,
   type InhibitRule,
   isMuted,
@@ -45,7 +46,9 @@ const OLD_KEYS = ['sources.frr.lxd.socket', 'sources.frr.routers[].lxd.socket'];
 const LABELS_OF_EXPRESSIONS = ['CephHealthReduced maintenance=expected'];
 
 test('each released commit has its files', () => {
-  expect(releases).toEqual(expect.arrayContaining(['50d1b83', 'c88e6a2', 'aac7411', 'cb10dc5', '7193db1', '31d271f']));
+  expect(releases).toEqual(
+    expect.arrayContaining(['50d1b83', 'c88e6a2', 'aac7411', 'cb10dc5', '7193db1', '31d271f', '0985e58']),
+  );
 });
 
 describe.each(releases)('files of %s', (release) => {
@@ -117,7 +120,7 @@ test.each(releasesWith('shipped-rules'))('the alert expressions of %s use existi
     .flatMap((group) => group.rules)
     .filter(({ alert }) => alert);
   expect(rules.length).toBeGreaterThan(100);
-  expect(rules.flatMap(({ expr }) => labelsOf(expr, catalogue).problems)).toEqual([]);
+  expect(rules.flatMap(({ expr }) => labelsOf(conditionOf(expr), catalogue).problems)).toEqual([]);
 });
 
 test.each(releasesWith('dashboards.txt'))('the dashboards of %s keep their UIDs', (release) => {

@@ -28,6 +28,7 @@ const routes = [
   ...['/week', '/week?week=last', '/week?week=2026-W51', '/probes', '/disks', '/instances?show=uptime'],
   ...['/api/events', '/api/report', '/api/report?week=last', '/api/report?week=2026-W51', '/api/report?week=no-such'],
   ...['/servers/abydos?range=week', '/servers/abydos?range=month', '/servers/abydos?range=year'],
+  ...['/faults/CephOsdDown?osd=5', '/faults/Outage?outage=no-such', '/faults/no-such'],
 ];
 
 /** Scrapes until the number of known things is stable, because some collectors continue where the last cycle stopped. */

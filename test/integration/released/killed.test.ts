@@ -2,20 +2,20 @@ import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { beforeAll, describe, expect, test } from 'vitest';
-import { createLogger } from '../../src/telemetry/logger.ts';
-import { readSeenFaults } from '../../src/verdict/acceptances/seen-faults.ts';
-import { readStops } from '../../src/verdict/events/file.ts';
-import { readMissingPeriods, readState } from '../../src/verdict/expectations/state-file.ts';
-import { LastVerdict } from '../../src/verdict/files/last-verdict.ts';
-import { StateLock } from '../../src/verdict/files/state-lock.ts';
-import { HistoryFile } from '../../src/verdict/history/history-file.ts';
-import { listFiles } from '../cli/configure/folder.ts';
-import { temporaryFolder } from '../support/temporary.ts';
-import { listFields } from './fields.ts';
-import { CRASHED_INSTANCE, restartKilled, WITHOUT_ADDRESS } from './killed.ts';
-import { pathOf, read, releasesWith } from './releases.ts';
+import { createLogger } from '../../../src/telemetry/logger.ts';
+import { readSeenFaults } from '../../../src/verdict/acceptances/seen-faults.ts';
+import { readStops } from '../../../src/verdict/events/file.ts';
+import { readMissingPeriods, readState } from '../../../src/verdict/expectations/state-file.ts';
+import { LastVerdict } from '../../../src/verdict/files/last-verdict.ts';
+import { StateLock } from '../../../src/verdict/files/state-lock.ts';
+import { HistoryFile } from '../../../src/verdict/history/history-file.ts';
+import { listFiles } from '../../cli/configure/folder.ts';
+import { listFields } from '../../released/fields.ts';
+import { CRASHED_INSTANCE, restartKilled, WITHOUT_ADDRESS } from '../../released/killed.ts';
+import { pathOf, read, releasesWith } from '../../released/releases.ts';
+import { temporaryFolder } from '../../support/temporary.ts';
 
-const root = fileURLToPath(new URL('../..', import.meta.url));
+const root = fileURLToPath(new URL('../../..', import.meta.url));
 const log = createLogger('silent');
 const STATE = 'killed/state';
 
@@ -48,8 +48,8 @@ describe.each(releasesWith(STATE))('the files of a killed process of %s', (relea
     expect(new HistoryFile(log).read(stateFile)).toMatchObject(stored('.history'));
   });
 
-  test('the findings are read whole', () => {
-    const { atMs, verdict } = stored('.verdict');
+  test('the findings, counts and outages are read whole', () => {
+    const { verdict, version, ...rest } = stored('.verdict');
     const parts = verdict.parts.map((part: { findings: Record<string, unknown>[] }) => ({
       ...part,
       findings: part.findings.map(({ isAbsent, lost, many, ...fields }) => ({
@@ -59,7 +59,10 @@ describe.each(releasesWith(STATE))('the files of a killed process of %s', (relea
         ...(many !== undefined && { plural: many }),
       })),
     }));
-    expect(new LastVerdict(log).read(copyState(), atMs)?.verdict).toMatchObject({ ...verdict, parts });
+    expect(new LastVerdict(log).read(copyState(), rest.atMs)).toMatchObject({
+      ...rest,
+      verdict: { ...verdict, parts },
+    });
   });
 
   test('the lock only counts while its holder renews it', () => {
@@ -91,9 +94,23 @@ describe.each(releasesWith(STATE))('the files of a killed process of %s', (relea
       const select = (responses: Restart['responses']) =>
         findingsIn(responses)
           .filter((finding) => finding.check === check)
-          .map(({ lastReadAtMs, sinceMs, state, thing }) => ({ lastReadAtMs, sinceMs, state, thing }));
+          .map(({ acceptedUntilMs, lastReadAtMs, sinceMs, state, thing }) => ({
+            acceptedUntilMs,
+            lastReadAtMs,
+            sinceMs,
+            state,
+            thing,
+          }));
       expect(select(released)[0]?.sinceMs).toBeLessThan(stored('.verdict').atMs);
       expect(select(current.responses)).toEqual(select(released));
+    });
+
+    test('planned work and outages continue', () => {
+      expect(current.responses.verdict.plannedWork ?? []).toMatchObject(released.verdict.plannedWork ?? []);
+      for (const { id, isCritical, sinceMs } of stored('.verdict').outages?.list ?? [])
+        expect(readCurrent('.verdict').outages.list).toContainEqual(
+          expect.objectContaining({ id, isCritical, sinceMs }),
+        );
     });
 
     test('the stops are kept, and preflight reports the crash', () => {

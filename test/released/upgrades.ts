@@ -1,5 +1,5 @@
 import { copyFileSync, existsSync, readdirSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { startDemoRack } from '../../src/demo/index.ts';
 import { main } from '../cli/program.ts';
@@ -29,7 +29,9 @@ const readJson = (file: string) => JSON.parse(readFileSync(file, 'utf8'));
 function thingsIn(file: string): Record<string, Pick<Thing, 'sinceMs'>> {
   const entries = (readJson(file).things as readonly Thing[]).map(({ kind, name, source, target, ...thing }) => {
     // Old names of virtual addresses contain their interface, which is not part of their identity.
-    const id = kind === 'vrrp_address' ? name.replace(/%.*/, '') : name;
+    let id = kind === 'vrrp_address' ? name.replace(/%.*/, '') : name;
+    // Each demo has its sockets in a new folder.
+    if (kind === 'answered_socket') id = basename(name);
     return [[source, target, kind, id].join(' '), { sinceMs: thing.sinceMs, missingSinceMs: thing.missingSinceMs }];
   });
   return Object.fromEntries(entries);
@@ -42,7 +44,10 @@ const renamed: Readonly<Record<string, string>> = {
 
 /** The fields of each finding that come from stored files. */
 function storedFieldsIn(verdict: unknown): Record<string, object> {
-  const findings = (verdict as Verdict).parts.flatMap((part) => part.findings);
+  const findings = (verdict as Verdict).parts
+    .flatMap((part) => part.findings)
+    // No situation causes this note. The CPU counters jump from one demo to the next, depending on the time of day.
+    .filter(({ check }) => check !== 'HostCpuSaturated');
   return Object.fromEntries(
     findings.map(({ acceptedUntilMs, check, sinceMs, thing }) => [
       renamed[`${check} ${thing}`] ?? `${check} ${thing}`,
@@ -64,16 +69,24 @@ const summarizeFault = ({ check, endedMs, fromMs, thing, toMs }: StoredFault) =>
   hasEnded: (toMs ?? endedMs) !== undefined,
 });
 
-test.each(releasesWith('state.json'))('the things of the state file of %s are recognised', async (release) => {
+export function testUpgrades(isSelected: (release: string) => boolean): void {
+  test.each(releasesWith('state.json').filter(isSelected))(
+    'the things of the state file of %s are recognised',
+    expectKnownThings,
+  );
+  describe.each(releasesWith('state').filter(isSelected))('after an upgrade from %s during faults', testDuringFaults);
+}
+
+async function expectKnownThings(release: string): Promise<void> {
   const folder = temporaryFolder();
   copyFileSync(pathOf(release, 'state.json'), join(folder, 'state.json'));
   await watchHealthy(build, folder);
   const released = thingsIn(pathOf(release, 'state.json'));
   expect(Object.keys(released).length).toBeGreaterThan(100);
   expect(thingsIn(join(folder, 'state.json'))).toMatchObject(released);
-});
+}
 
-describe.each(releasesWith('state'))('after an upgrade from %s during faults', (release) => {
+function testDuringFaults(release: string): void {
   let current: Restart;
 
   beforeAll(async () => {
@@ -126,4 +139,4 @@ describe.each(releasesWith('state'))('after an upgrade from %s during faults', (
   test('routes have the released status and media type', () => {
     expect(current.routes).toEqual(expect.arrayContaining([...linesOf(release, 'routes.txt')]));
   });
-});
+}

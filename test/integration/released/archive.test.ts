@@ -2,19 +2,18 @@ import { cpSync, readFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { Journal } from '../../src/archive/journal.ts';
-import { keyOfSubject } from '../../src/archive/uptime.ts';
-import { type SeriesId, ValueFiles } from '../../src/archive/values.ts';
-import { SentWeeks } from '../../src/cli/weekly/sent-weeks.ts';
-import type { ReportResponse } from '../../src/http/responses/report.ts';
-import { weekAt } from '../../src/report/weeks.ts';
-import { createLogger } from '../../src/telemetry/logger.ts';
-import { PARTIAL } from '../../src/usage/measures.ts';
-import { readEvents } from '../../src/verdict/events/file.ts';
-import { listFiles } from '../cli/configure/folder.ts';
-import { temporaryFolder } from '../support/temporary.ts';
-import { listFields } from './fields.ts';
-import { linesOf, pathOf, read, releasesWith } from './releases.ts';
+import { Journal } from '../../../src/archive/journal.ts';
+import { keyOfSubject } from '../../../src/archive/uptime.ts';
+import { type SeriesId, ValueFiles } from '../../../src/archive/values.ts';
+import { SentWeeks } from '../../../src/cli/weekly/sent-weeks.ts';
+import type { ReportResponse } from '../../../src/http/responses/report.ts';
+import { weekAt } from '../../../src/report/weeks.ts';
+import { createLogger } from '../../../src/telemetry/logger.ts';
+import { PARTIAL } from '../../../src/usage/measures.ts';
+import { readEvents } from '../../../src/verdict/events/file.ts';
+import { listFiles } from '../../cli/configure/folder.ts';
+import { listFields } from '../../released/fields.ts';
+import { linesOf, pathOf, read, releasesWith } from '../../released/releases.ts';
 import {
   FAILED_INSTANCE,
   listFieldsAfterYear,
@@ -24,9 +23,10 @@ import {
   reopenWeek,
   type Site,
   sendReport,
-} from './week.ts';
+} from '../../released/week.ts';
+import { temporaryFolder } from '../../support/temporary.ts';
 
-const root = fileURLToPath(new URL('../..', import.meta.url));
+const root = fileURLToPath(new URL('../../..', import.meta.url));
 const log = createLogger('silent');
 const ARCHIVE = 'week/state.json.archive';
 

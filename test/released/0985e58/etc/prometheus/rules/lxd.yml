@@ -1,0 +1,875 @@
+# Written by `rackwatch configure` from rackwatch.yaml. If you edit this file, it is no longer updated.
+groups:
+  - name: lxd-history
+    interval: 4m
+    rules:
+      - record: name:instance_agent_up:seen1d
+        expr: max_over_time(lxd_instance_agent_up[1d]) == 1 or max_over_time(incus_instance_agent_up[1d]) == 1
+  - name: lxd
+    rules:
+      - record: lxd:rackwatch_alert:held
+        expr: label_replace(rackwatch_alert{rule_file="lxd"} unless (rackwatch_alert{alert="EvacuatedMemberUnreachable"} and on (cluster, instance) instance:rackwatch_answers:cut_off), "alertname", "$1", "alert", "(.*)") or (lxd:rackwatch_alert:held and on (cluster, job, instance) last_over_time(rackwatch_replica_rank[5m]) or lxd:rackwatch_alert:held and on (cluster, alertname, description, device, fingerprint, kind, member, name, network, peer, pool, project, resource, thing, volume, warning) ALERTS{alertstate="firing"}) and on (cluster, job, instance) up unless on (cluster, job, instance) rackwatch_replica_rank > 0 unless on (cluster, sources) rackwatch_replica_rank > 0
+      - record: member:rackwatch_alert:away
+        expr: group by (cluster, away) (label_replace(ALERTS{alertname=~"MemberInMaintenance|MemberOffline|MemberHealedAway", alertstate="firing"}, "away", "$1", "member", "(.*)") or label_replace(ALERTS{alertname=~"MemberInMaintenance|MemberOffline|MemberHealedAway", alertstate="firing"}, "away", "*", "", ""))
+      - record: lxd:rackwatch_alert:merged
+        expr: label_replace(max without (instance, replica, job, alert, rule_file, sources, explained_by, away) (lxd:rackwatch_alert:held) and on (cluster, alertname, description, device, fingerprint, kind, member, name, network, peer, pool, project, resource, thing, volume, warning) ( lxd:rackwatch_alert:held{explained_by="maintenance"} or lxd:rackwatch_alert:held{explained_by="cause"} unless on (cluster, instance) instance:rackwatch_answers:cut_off or lxd:rackwatch_alert:held{explained_by!=""} and on (cluster, job, instance) (instance:rackwatch_replica_rank:speaker or rackwatch_outage_info and on (cluster, outage) ALERTS{alertname="Outage"}) or lxd:rackwatch_alert:held and on (cluster, away) member:rackwatch_alert:away ) unless on (cluster, alertname, description, device, fingerprint, kind, member, name, network, peer, pool, project, resource, thing, volume, warning) ALERTS{alertstate="firing", explained=""}, "explained", "true", "", "") or ignoring (explained) max without (instance, replica, job, alert, rule_file, sources, explained_by, away) (lxd:rackwatch_alert:held)
+      - record: lxd:rackwatch_utc_offset_seconds:last
+        expr: topk by (cluster) (1, max by (cluster, utc_offset) (rackwatch_utc_offset_seconds)) or on (cluster) lxd:rackwatch_utc_offset_seconds:last and on (cluster) up
+      - record: rackwatch_scrapes:lxd_period
+        expr: max without (instance, replica, job) ((rackwatch_alert_last_seen_timestamp_seconds{rule_file="lxd"} + clamp_max(idelta(rackwatch_alert_last_seen_timestamp_seconds{rule_file="lxd"}[5m]), 120) or rackwatch_alert_last_seen_timestamp_seconds{rule_file="lxd"}) + on (cluster) group_left (utc_offset) lxd:rackwatch_utc_offset_seconds:last) or on (cluster, alert) rackwatch_scrapes:lxd_period and on (cluster, alert) lxd:rackwatch_alert:held
+      - record: lxd:rackwatch_scrapes:lost
+        expr: group by (cluster) (last_over_time({__name__=~"rackwatch_build_info|rackwatch_target_up"}[5m])) unless on (cluster) {__name__=~"rackwatch_build_info|rackwatch_target_up"}
+      - record: lxd:rackwatch_scrapes:down
+        expr: max by (cluster) (up{exporter="rackwatch"} or up{job="rackwatch"} or up and on (cluster, job, instance) instance:rackwatch_scrapes:success_ratio2m) == 0 unless on (cluster) (last_over_time(rackwatch_build_info[6m]) or last_over_time(lxd:rackwatch_scrapes:down[2m30s]))
+      - record: rackwatch_scrapes:member_maintenance
+        expr: max without (instance, replica, job) (rackwatch_member_maintenance) or rackwatch_scrapes:member_maintenance and on (cluster) lxd:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:member_maintenance[5m]) and on (cluster) lxd:rackwatch_scrapes:down
+      - record: rackwatch_scrapes:lxd_accepted
+        expr: max without (instance, replica, job) (rackwatch_alert_accepted_info) or rackwatch_scrapes:lxd_accepted and on (cluster) lxd:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:lxd_accepted[5m]) and on (cluster) lxd:rackwatch_scrapes:down
+      - record: rackwatch_scrapes:instance_agent_up
+        expr: max without (instance, replica, job) ({__name__=~"(lxd|incus)_instance_agent_up"}) or rackwatch_scrapes:instance_agent_up and on (cluster) lxd:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:instance_agent_up[5m]) and on (cluster) lxd:rackwatch_scrapes:down
+      - record: rackwatch_scrapes:instance_agent_seen
+        expr: max without (instance, replica, job) (name:instance_agent_up:seen1d) or rackwatch_scrapes:instance_agent_seen and on (cluster) lxd:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:instance_agent_seen[5m]) and on (cluster) lxd:rackwatch_scrapes:down
+      - record: rackwatch_scrapes:member_software_info
+        expr: max without (instance, replica, job) ({__name__=~"(lxd|incus)_cluster_member_software_info"}) or rackwatch_scrapes:member_software_info and on (cluster) lxd:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:member_software_info[5m]) and on (cluster) lxd:rackwatch_scrapes:down
+      - record: rackwatch_scrapes:member_architecture
+        expr: max without (instance, replica, job) (max without (failure_domain) ({__name__=~"(lxd|incus)_cluster_member_info"})) or rackwatch_scrapes:member_architecture and on (cluster) lxd:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:member_architecture[5m]) and on (cluster) lxd:rackwatch_scrapes:down
+      - record: member_device:link_utilization:ratio5m
+        expr: max without (instance, replica, job) ( rate(lxd_link_receive_bytes_total[5m]) > rate(lxd_link_transmit_bytes_total[5m]) or rate(lxd_link_transmit_bytes_total[5m]) or rate(incus_link_receive_bytes_total[5m]) > rate(incus_link_transmit_bytes_total[5m]) or rate(incus_link_transmit_bytes_total[5m]) ) / max without (instance, replica, job) (last_over_time({__name__=~"(lxd|incus)_link_speed_bytes_per_second"}[5m]) > 0)
+      - record: rackwatch_scrapes:link_utilization
+        expr: max without (instance, replica, job) (member_device:link_utilization:ratio5m and on (cluster, member, device) {__name__=~"(lxd|incus)_link_speed_bytes_per_second"}) or rackwatch_scrapes:link_utilization and on (cluster) lxd:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:link_utilization[5m]) and on (cluster) lxd:rackwatch_scrapes:down
+      - record: lxd:rackwatch_alert_explained_info:speaker
+        expr: (rackwatch_alert_explained_info{rule_file="lxd"} or lxd:rackwatch_alert_explained_info:speaker unless on (cluster, job, instance) rackwatch_replica_rank > 0) and on (cluster, job, instance) instance:rackwatch_replica_rank:speaker
+      - alert: MemberOffline
+        expr: lxd:rackwatch_alert:merged{alertname="MemberOffline"}
+        for: 1m
+        keep_firing_for: 3m
+        labels:
+          severity: critical
+          component: lxd
+          absent: "{{ $labels.member }}"
+        annotations:
+          summary: Member {{ $labels.member }} is offline
+          description: "{{ range printf \"topk(1, rackwatch_alert_diagnosis_info{alert='MemberOffline', cluster=%q, member=%q})\" $labels.cluster $labels.member | query -}} {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}} {{ $labels.member }} has not responded to the other members for over a minute, and was not evacuated. Its instances are down or disconnected, and the cluster has less redundancy. {{ with printf \"rackwatch_finding{cluster=%q, check='BmcPoweredOff', member=%q}\" $labels.cluster $labels.member | query -}} Read its events before you switch it on{{ else }}Check ipmitool chassis status first, then the console of the server{{ end }}."
+          card_url: http://rackwatch.example.org:9947/faults/MemberOffline?member={{ $labels.member | urlquery }}
+          runbook_url: http://rackwatch.example.org:9947/runbooks/MemberOffline.md
+          dashboard_url: http://rackwatch.example.org:9947/
+          dashboard_panel: "86611"
+          verdict: "{{ $cluster := $labels.cluster }}{{ range printf \"topk(1, rackwatch_verdict{cluster=%q, part='cluster'} == 1)\" $cluster | query -}} {{ if eq .Labels.state \"ok\" }}rackwatch finds no outage{{ else if eq .Labels.state \"unknown\" }}The overall state is unknown{{ else }}The overall state is {{ .Labels.state }} {{- range printf \"max(rackwatch_verdict_instances_down{cluster=%q}) > 0\" $cluster | query }}, with {{ .Value }} instance{{ if ne .Value 1.0 }}s{{ end }} down{{ end }} {{- range printf \"topk(1, count by (cause_thing) (rackwatch_finding_cause_info{cluster=%q, cause_thing=~'(server|instance|osd|link|supply)[.].+'} and on (cluster, check, thing) rackwatch_finding{state=%q}))\" $cluster .Labels.state | query }} {{- range printf \"topk(1, rackwatch_finding{cluster=%q, thing=%q})\" $cluster .Labels.cause_thing | query }}, mainly because of {{ if match \"Maintenance|Evacuated\" .Labels.check }}the maintenance of {{ end }}{{ reReplaceAll \"^default/\" \"\" .Labels.name }}{{ end }}{{ end }}{{ end }}. {{- end }}"
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + lxd:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: "{{ with printf \"rackwatch_scrapes:lxd_period{alert='MemberOffline', cluster=%q, member=%q}\" $labels.cluster $labels.member | query -}} {{ with sortByLabel \"since\" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}"
+      - alert: HealedMemberStillPowered
+        expr: lxd:rackwatch_alert:merged{alertname="HealedMemberStillPowered"}
+        keep_firing_for: 3m
+        labels:
+          severity: critical
+          component: lxd
+        annotations:
+          summary: "{{ $labels.member }} was replaced by healing, and is still powered on"
+          description: "{{ range printf \"topk(1, rackwatch_alert_diagnosis_info{alert='HealedMemberStillPowered', cluster=%q, member=%q})\" $labels.cluster $labels.member | query -}} {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}} The cluster has started the instances of {{ $labels.member }} on other members, but according to its BMC the server has power. Both may write to the same volumes. Switch it off now with ipmitool chassis power off, then check the data."
+          card_url: http://rackwatch.example.org:9947/faults/HealedMemberStillPowered?member={{ $labels.member | urlquery }}
+          runbook_url: http://rackwatch.example.org:9947/runbooks/HealedMemberStillPowered.md
+          dashboard_url: http://rackwatch.example.org:9947/
+          dashboard_panel: "86611"
+          verdict: "{{ $cluster := $labels.cluster }}{{ range printf \"topk(1, rackwatch_verdict{cluster=%q, part='cluster'} == 1)\" $cluster | query -}} {{ if eq .Labels.state \"ok\" }}rackwatch finds no outage{{ else if eq .Labels.state \"unknown\" }}The overall state is unknown{{ else }}The overall state is {{ .Labels.state }} {{- range printf \"max(rackwatch_verdict_instances_down{cluster=%q}) > 0\" $cluster | query }}, with {{ .Value }} instance{{ if ne .Value 1.0 }}s{{ end }} down{{ end }} {{- range printf \"topk(1, count by (cause_thing) (rackwatch_finding_cause_info{cluster=%q, cause_thing=~'(server|instance|osd|link|supply)[.].+'} and on (cluster, check, thing) rackwatch_finding{state=%q}))\" $cluster .Labels.state | query }} {{- range printf \"topk(1, rackwatch_finding{cluster=%q, thing=%q})\" $cluster .Labels.cause_thing | query }}, mainly because of {{ if match \"Maintenance|Evacuated\" .Labels.check }}the maintenance of {{ end }}{{ reReplaceAll \"^default/\" \"\" .Labels.name }}{{ end }}{{ end }}{{ end }}. {{- end }}"
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + lxd:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: "{{ with printf \"rackwatch_scrapes:lxd_period{alert='HealedMemberStillPowered', cluster=%q, member=%q}\" $labels.cluster $labels.member | query -}} {{ with sortByLabel \"since\" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}"
+      - alert: MemberHealedAway
+        expr: lxd:rackwatch_alert:merged{alertname="MemberHealedAway"}
+        keep_firing_for: 3m
+        labels:
+          severity: critical
+          component: lxd
+          absent: "{{ $labels.member }}"
+        annotations:
+          summary: "{{ $labels.member }} has failed, and its instances were started on other members"
+          description: "{{ range printf \"topk(1, rackwatch_alert_diagnosis_info{alert='MemberHealedAway', cluster=%q, member=%q})\" $labels.cluster $labels.member | query -}} {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}} The cluster has started the instances of {{ $labels.member }} on other members. Until this member is repaired and restored, the cluster has less redundancy. Check through its BMC that it is off. After the repair, run lxc cluster restore {{ $labels.member }}."
+          card_url: http://rackwatch.example.org:9947/faults/MemberHealedAway?member={{ $labels.member | urlquery }}
+          runbook_url: http://rackwatch.example.org:9947/runbooks/MemberHealedAway.md
+          dashboard_url: http://rackwatch.example.org:9947/
+          dashboard_panel: "86611"
+          verdict: "{{ $cluster := $labels.cluster }}{{ range printf \"topk(1, rackwatch_verdict{cluster=%q, part='cluster'} == 1)\" $cluster | query -}} {{ if eq .Labels.state \"ok\" }}rackwatch finds no outage{{ else if eq .Labels.state \"unknown\" }}The overall state is unknown{{ else }}The overall state is {{ .Labels.state }} {{- range printf \"max(rackwatch_verdict_instances_down{cluster=%q}) > 0\" $cluster | query }}, with {{ .Value }} instance{{ if ne .Value 1.0 }}s{{ end }} down{{ end }} {{- range printf \"topk(1, count by (cause_thing) (rackwatch_finding_cause_info{cluster=%q, cause_thing=~'(server|instance|osd|link|supply)[.].+'} and on (cluster, check, thing) rackwatch_finding{state=%q}))\" $cluster .Labels.state | query }} {{- range printf \"topk(1, rackwatch_finding{cluster=%q, thing=%q})\" $cluster .Labels.cause_thing | query }}, mainly because of {{ if match \"Maintenance|Evacuated\" .Labels.check }}the maintenance of {{ end }}{{ reReplaceAll \"^default/\" \"\" .Labels.name }}{{ end }}{{ end }}{{ end }}. {{- end }}"
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + lxd:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: "{{ with printf \"rackwatch_scrapes:lxd_period{alert='MemberHealedAway', cluster=%q, member=%q}\" $labels.cluster $labels.member | query -}} {{ with sortByLabel \"since\" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}"
+      - alert: MemberBlocked
+        expr: lxd:rackwatch_alert:merged{alertname="MemberBlocked"}
+        for: 30m
+        keep_firing_for: 3m
+        labels:
+          severity: warning
+          component: lxd
+        annotations:
+          summary: "{{ $labels.member }} is blocked"
+          description: "{{ range printf \"topk(1, rackwatch_alert_diagnosis_info{alert='MemberBlocked', cluster=%q, member=%q})\" $labels.cluster $labels.member | query -}} {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}} {{ $labels.member }} has had a different version than other members for half an hour. Upgraded members wait for the older ones, and their API does not work until then. Incus and LXD 5.0 only mark the older members as blocked. Later LXD marks both sides, and lxc cluster list says which one is older. Upgrade the older members."
+          card_url: http://rackwatch.example.org:9947/faults/MemberBlocked?member={{ $labels.member | urlquery }}
+          runbook_url: http://rackwatch.example.org:9947/runbooks/MemberBlocked.md
+          dashboard_url: http://rackwatch.example.org:9947/
+          dashboard_panel: "86611"
+          verdict: "{{ $cluster := $labels.cluster }}{{ range printf \"topk(1, rackwatch_verdict{cluster=%q, part='cluster'} == 1)\" $cluster | query -}} {{ if eq .Labels.state \"ok\" }}rackwatch finds no outage{{ else if eq .Labels.state \"unknown\" }}The overall state is unknown{{ else }}The overall state is {{ .Labels.state }} {{- range printf \"max(rackwatch_verdict_instances_down{cluster=%q}) > 0\" $cluster | query }}, with {{ .Value }} instance{{ if ne .Value 1.0 }}s{{ end }} down{{ end }} {{- range printf \"topk(1, count by (cause_thing) (rackwatch_finding_cause_info{cluster=%q, cause_thing=~'(server|instance|osd|link|supply)[.].+'} and on (cluster, check, thing) rackwatch_finding{state=%q}))\" $cluster .Labels.state | query }} {{- range printf \"topk(1, rackwatch_finding{cluster=%q, thing=%q})\" $cluster .Labels.cause_thing | query }}, mainly because of {{ if match \"Maintenance|Evacuated\" .Labels.check }}the maintenance of {{ end }}{{ reReplaceAll \"^default/\" \"\" .Labels.name }}{{ end }}{{ end }}{{ end }}. {{- end }}"
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + lxd:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: "{{ with printf \"rackwatch_scrapes:lxd_period{alert='MemberBlocked', cluster=%q, member=%q}\" $labels.cluster $labels.member | query -}} {{ with sortByLabel \"since\" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}"
+      - alert: EvacuatedMemberUnreachable
+        expr: lxd:rackwatch_alert:merged{alertname="EvacuatedMemberUnreachable"}
+        for: 30m
+        keep_firing_for: 3m
+        labels:
+          severity: critical
+          component: lxd
+        annotations:
+          summary: "{{ $labels.member }} has not returned from maintenance"
+          description: "{{ range printf \"topk(1, rackwatch_alert_diagnosis_info{alert='EvacuatedMemberUnreachable', cluster=%q, member=%q})\" $labels.cluster $labels.member | query -}} {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}} {{ $labels.member }} was evacuated and has not responded for half an hour. The cluster still shows it as evacuated. Check its console through the BMC, and do not continue with the next member."
+          card_url: http://rackwatch.example.org:9947/faults/EvacuatedMemberUnreachable?member={{ $labels.member | urlquery }}
+          runbook_url: http://rackwatch.example.org:9947/runbooks/EvacuatedMemberUnreachable.md
+          dashboard_url: http://rackwatch.example.org:9947/
+          dashboard_panel: "86611"
+          verdict: "{{ $cluster := $labels.cluster }}{{ range printf \"topk(1, rackwatch_verdict{cluster=%q, part='cluster'} == 1)\" $cluster | query -}} {{ if eq .Labels.state \"ok\" }}rackwatch finds no outage{{ else if eq .Labels.state \"unknown\" }}The overall state is unknown{{ else }}The overall state is {{ .Labels.state }} {{- range printf \"max(rackwatch_verdict_instances_down{cluster=%q}) > 0\" $cluster | query }}, with {{ .Value }} instance{{ if ne .Value 1.0 }}s{{ end }} down{{ end }} {{- range printf \"topk(1, count by (cause_thing) (rackwatch_finding_cause_info{cluster=%q, cause_thing=~'(server|instance|osd|link|supply)[.].+'} and on (cluster, check, thing) rackwatch_finding{state=%q}))\" $cluster .Labels.state | query }} {{- range printf \"topk(1, rackwatch_finding{cluster=%q, thing=%q})\" $cluster .Labels.cause_thing | query }}, mainly because of {{ if match \"Maintenance|Evacuated\" .Labels.check }}the maintenance of {{ end }}{{ reReplaceAll \"^default/\" \"\" .Labels.name }}{{ end }}{{ end }}{{ end }}. {{- end }}"
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + lxd:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: "{{ with printf \"rackwatch_scrapes:lxd_period{alert='EvacuatedMemberUnreachable', cluster=%q, member=%q}\" $labels.cluster $labels.member | query -}} {{ with sortByLabel \"since\" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}"
+      - alert: MemberInMaintenance
+        expr: max without (alertname, explained) (lxd:rackwatch_alert:merged{alertname=~"MemberOffline|MemberHealedAway"} offset 1m) unless on (cluster, member) lxd:rackwatch_alert:merged{alertname=~"MemberOffline|MemberHealedAway"} and on (cluster, member) ALERTS{alertname=~"MemberOffline|MemberHealedAway", alertstate="firing"} or on (cluster, member) lxd:rackwatch_alert:merged{alertname="MemberInMaintenance"}
+        keep_firing_for: 12m
+        labels:
+          severity: none
+          component: lxd
+          absent: "{{ $labels.member }}"
+        annotations:
+          summary: "{{ $labels.member }} is in maintenance or recovering"
+          description: "{{ range printf \"topk(1, rackwatch_alert_diagnosis_info{alert='MemberInMaintenance', cluster=%q, member=%q})\" $labels.cluster $labels.member | query -}} {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}} An evacuation of {{ $labels.member }} has started, and its restore has not ended, or it has just returned after a failure. Expected alerts are muted, all others are not."
+          card_url: http://rackwatch.example.org:9947/faults/MemberInMaintenance?member={{ $labels.member | urlquery }}
+          runbook_url: http://rackwatch.example.org:9947/runbooks/MemberInMaintenance.md
+          dashboard_url: http://rackwatch.example.org:9947/
+          dashboard_panel: "86611"
+          verdict: "{{ $cluster := $labels.cluster }}{{ range printf \"topk(1, rackwatch_verdict{cluster=%q, part='cluster'} == 1)\" $cluster | query -}} {{ if eq .Labels.state \"ok\" }}rackwatch finds no outage{{ else if eq .Labels.state \"unknown\" }}The overall state is unknown{{ else }}The overall state is {{ .Labels.state }} {{- range printf \"max(rackwatch_verdict_instances_down{cluster=%q}) > 0\" $cluster | query }}, with {{ .Value }} instance{{ if ne .Value 1.0 }}s{{ end }} down{{ end }} {{- range printf \"topk(1, count by (cause_thing) (rackwatch_finding_cause_info{cluster=%q, cause_thing=~'(server|instance|osd|link|supply)[.].+'} and on (cluster, check, thing) rackwatch_finding{state=%q}))\" $cluster .Labels.state | query }} {{- range printf \"topk(1, rackwatch_finding{cluster=%q, thing=%q})\" $cluster .Labels.cause_thing | query }}, mainly because of {{ if match \"Maintenance|Evacuated\" .Labels.check }}the maintenance of {{ end }}{{ reReplaceAll \"^default/\" \"\" .Labels.name }}{{ end }}{{ end }}{{ end }}. {{- end }}"
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + lxd:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: "{{ with printf \"rackwatch_scrapes:lxd_period{alert='MemberInMaintenance', cluster=%q, member=%q}\" $labels.cluster $labels.member | query -}} {{ with sortByLabel \"since\" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}"
+      - alert: MaintenanceOverrun
+        expr: ((rackwatch_scrapes:member_maintenance == 1) unless on (cluster, member) rackwatch_scrapes:lxd_accepted{alert="MaintenanceOverrun"}) * on (cluster, member) group_left (explained) topk by (cluster, member) (1, lxd:rackwatch_alert_explained_info:speaker{alert="MaintenanceOverrun"}) unless on (cluster, member) ALERTS{alertname="MaintenanceOverrun", alertstate="firing", explained=""} or ignoring (explained) ((rackwatch_scrapes:member_maintenance == 1) unless on (cluster, member) rackwatch_scrapes:lxd_accepted{alert="MaintenanceOverrun"})
+        for: 2h
+        keep_firing_for: 3m
+        labels:
+          severity: warning
+          component: lxd
+        annotations:
+          summary: "{{ $labels.member }} has been in maintenance for over two hours"
+          description: "{{ range printf \"topk(1, rackwatch_alert_diagnosis_info{alert='MaintenanceOverrun', cluster=%q, member=%q})\" $labels.cluster $labels.member | query -}} {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}} The evacuation of {{ $labels.member }} started more than two hours ago, and its restore has not ended. Until then, the next failure may cause an outage, and alerts are muted. If the work is finished, run lxc cluster restore {{ $labels.member }}."
+          runbook_url: http://rackwatch.example.org:9947/runbooks/MaintenanceOverrun.md
+          dashboard_url: http://rackwatch.example.org:9947/
+          dashboard_panel: "86611"
+          verdict: "{{ $cluster := $labels.cluster }}{{ range printf \"topk(1, rackwatch_verdict{cluster=%q, part='cluster'} == 1)\" $cluster | query -}} {{ if eq .Labels.state \"ok\" }}rackwatch finds no outage{{ else if eq .Labels.state \"unknown\" }}The overall state is unknown{{ else }}The overall state is {{ .Labels.state }} {{- range printf \"max(rackwatch_verdict_instances_down{cluster=%q}) > 0\" $cluster | query }}, with {{ .Value }} instance{{ if ne .Value 1.0 }}s{{ end }} down{{ end }} {{- range printf \"topk(1, count by (cause_thing) (rackwatch_finding_cause_info{cluster=%q, cause_thing=~'(server|instance|osd|link|supply)[.].+'} and on (cluster, check, thing) rackwatch_finding{state=%q}))\" $cluster .Labels.state | query }} {{- range printf \"topk(1, rackwatch_finding{cluster=%q, thing=%q})\" $cluster .Labels.cause_thing | query }}, mainly because of {{ if match \"Maintenance|Evacuated\" .Labels.check }}the maintenance of {{ end }}{{ reReplaceAll \"^default/\" \"\" .Labels.name }}{{ end }}{{ end }}{{ end }}. {{- end }}"
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + lxd:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+      - alert: SeveralMembersInMaintenance
+        expr: lxd:rackwatch_alert:merged{alertname="SeveralMembersInMaintenance"}
+        for: 2m
+        keep_firing_for: 3m
+        labels:
+          severity: critical
+          component: lxd
+        annotations:
+          summary: "{{ $value }} members are in maintenance at the same time, and redundancy is exhausted"
+          description: "{{ range printf \"topk(1, rackwatch_alert_diagnosis_info{alert='SeveralMembersInMaintenance', cluster=%q})\" $labels.cluster | query -}} {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}} With {{ $value }} evacuated members, a quorum, a pool or a gateway is lost, or would be after the next failure. Stop, and restore one of the members before you reboot the next one. The dashboard about redundancy shows the affected components."
+          card_url: http://rackwatch.example.org:9947/faults/SeveralMembersInMaintenance
+          runbook_url: http://rackwatch.example.org:9947/runbooks/SeveralMembersInMaintenance.md
+          dashboard_url: http://rackwatch.example.org:9947/
+          dashboard_panel: "86611"
+          verdict: "{{ $cluster := $labels.cluster }}{{ range printf \"topk(1, rackwatch_verdict{cluster=%q, part='cluster'} == 1)\" $cluster | query -}} {{ if eq .Labels.state \"ok\" }}rackwatch finds no outage{{ else if eq .Labels.state \"unknown\" }}The overall state is unknown{{ else }}The overall state is {{ .Labels.state }} {{- range printf \"max(rackwatch_verdict_instances_down{cluster=%q}) > 0\" $cluster | query }}, with {{ .Value }} instance{{ if ne .Value 1.0 }}s{{ end }} down{{ end }} {{- range printf \"topk(1, count by (cause_thing) (rackwatch_finding_cause_info{cluster=%q, cause_thing=~'(server|instance|osd|link|supply)[.].+'} and on (cluster, check, thing) rackwatch_finding{state=%q}))\" $cluster .Labels.state | query }} {{- range printf \"topk(1, rackwatch_finding{cluster=%q, thing=%q})\" $cluster .Labels.cause_thing | query }}, mainly because of {{ if match \"Maintenance|Evacuated\" .Labels.check }}the maintenance of {{ end }}{{ reReplaceAll \"^default/\" \"\" .Labels.name }}{{ end }}{{ end }}{{ end }}. {{- end }}"
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + lxd:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: "{{ with printf \"rackwatch_scrapes:lxd_period{alert='SeveralMembersInMaintenance', cluster=%q}\" $labels.cluster | query -}} {{ with sortByLabel \"since\" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}"
+      - alert: StoragePoolUnavailable
+        expr: lxd:rackwatch_alert:merged{alertname="StoragePoolUnavailable"}
+        for: 5m
+        keep_firing_for: 3m
+        labels:
+          severity: critical
+          component: lxd
+        annotations:
+          summary: Storage pool {{ $labels.pool }}{{ with $labels.member }} on {{ . }}{{ end }} cannot be used
+          description: "{{ range printf \"topk(1, rackwatch_alert_diagnosis_info{alert='StoragePoolUnavailable', cluster=%q, member=%q, pool=%q})\" $labels.cluster $labels.member $labels.pool | query -}} {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}} The server has not been able to read pool {{ $labels.pool }} ({{ $labels.driver }}) for five minutes. Instances on it hang at their next read, or do not start. lxc storage info {{ $labels.pool }} shows the reason."
+          card_url: http://rackwatch.example.org:9947/faults/StoragePoolUnavailable?member={{ $labels.member | urlquery }}&pool={{ $labels.pool | urlquery }}
+          runbook_url: http://rackwatch.example.org:9947/runbooks/StoragePoolUnavailable.md
+          dashboard_url: http://rackwatch.example.org:9947/
+          dashboard_panel: "11430"
+          verdict: "{{ $cluster := $labels.cluster }}{{ range printf \"topk(1, rackwatch_verdict{cluster=%q, part='cluster'} == 1)\" $cluster | query -}} {{ if eq .Labels.state \"ok\" }}rackwatch finds no outage{{ else if eq .Labels.state \"unknown\" }}The overall state is unknown{{ else }}The overall state is {{ .Labels.state }} {{- range printf \"max(rackwatch_verdict_instances_down{cluster=%q}) > 0\" $cluster | query }}, with {{ .Value }} instance{{ if ne .Value 1.0 }}s{{ end }} down{{ end }} {{- range printf \"topk(1, count by (cause_thing) (rackwatch_finding_cause_info{cluster=%q, cause_thing=~'(server|instance|osd|link|supply)[.].+'} and on (cluster, check, thing) rackwatch_finding{state=%q}))\" $cluster .Labels.state | query }} {{- range printf \"topk(1, rackwatch_finding{cluster=%q, thing=%q})\" $cluster .Labels.cause_thing | query }}, mainly because of {{ if match \"Maintenance|Evacuated\" .Labels.check }}the maintenance of {{ end }}{{ reReplaceAll \"^default/\" \"\" .Labels.name }}{{ end }}{{ end }}{{ end }}. {{- end }}"
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + lxd:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: "{{ with printf \"rackwatch_scrapes:lxd_period{alert='StoragePoolUnavailable', cluster=%q, member=%q, pool=%q}\" $labels.cluster $labels.member $labels.pool | query -}} {{ with sortByLabel \"since\" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}"
+      - alert: StoragePoolNearlyFull
+        expr: lxd:rackwatch_alert:merged{alertname="StoragePoolNearlyFull"}
+        for: 30m
+        keep_firing_for: 3m
+        labels:
+          severity: warning
+          component: lxd
+        annotations:
+          summary: Storage pool {{ $labels.pool }} on {{ $labels.member }} is {{ $value | humanizePercentage }} full
+          description: "{{ range printf \"topk(1, rackwatch_alert_diagnosis_info{alert='StoragePoolNearlyFull', cluster=%q, member=%q, pool=%q})\" $labels.cluster $labels.member $labels.pool | query -}} {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}} Pool {{ $labels.pool }} ({{ $labels.driver }}) on {{ $labels.member }} uses {{ $value | humanizePercentage }} of its space or inodes. When it is full, its instances hang at their next write. Run lxc storage info {{ $labels.pool }} on that server."
+          card_url: http://rackwatch.example.org:9947/faults/StoragePoolNearlyFull?member={{ $labels.member | urlquery }}&pool={{ $labels.pool | urlquery }}
+          runbook_url: http://rackwatch.example.org:9947/runbooks/StoragePoolNearlyFull.md
+          dashboard_url: http://rackwatch.example.org:9947/
+          dashboard_panel: "99688"
+          verdict: "{{ $cluster := $labels.cluster }}{{ range printf \"topk(1, rackwatch_verdict{cluster=%q, part='cluster'} == 1)\" $cluster | query -}} {{ if eq .Labels.state \"ok\" }}rackwatch finds no outage{{ else if eq .Labels.state \"unknown\" }}The overall state is unknown{{ else }}The overall state is {{ .Labels.state }} {{- range printf \"max(rackwatch_verdict_instances_down{cluster=%q}) > 0\" $cluster | query }}, with {{ .Value }} instance{{ if ne .Value 1.0 }}s{{ end }} down{{ end }} {{- range printf \"topk(1, count by (cause_thing) (rackwatch_finding_cause_info{cluster=%q, cause_thing=~'(server|instance|osd|link|supply)[.].+'} and on (cluster, check, thing) rackwatch_finding{state=%q}))\" $cluster .Labels.state | query }} {{- range printf \"topk(1, rackwatch_finding{cluster=%q, thing=%q})\" $cluster .Labels.cause_thing | query }}, mainly because of {{ if match \"Maintenance|Evacuated\" .Labels.check }}the maintenance of {{ end }}{{ reReplaceAll \"^default/\" \"\" .Labels.name }}{{ end }}{{ end }}{{ end }}. {{- end }}"
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + lxd:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: "{{ with printf \"rackwatch_scrapes:lxd_period{alert='StoragePoolNearlyFull', cluster=%q, member=%q, pool=%q}\" $labels.cluster $labels.member $labels.pool | query -}} {{ with sortByLabel \"since\" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}"
+      - alert: StoragePoolFull
+        expr: lxd:rackwatch_alert:merged{alertname="StoragePoolFull"}
+        for: 2m
+        keep_firing_for: 3m
+        labels:
+          severity: critical
+          component: lxd
+        annotations:
+          summary: Storage pool {{ $labels.pool }} on {{ $labels.member }} is full ({{ $value | humanizePercentage }})
+          description: "{{ range printf \"topk(1, rackwatch_alert_diagnosis_info{alert='StoragePoolFull', cluster=%q, member=%q, pool=%q})\" $labels.cluster $labels.member $labels.pool | query -}} {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}} Pool {{ $labels.pool }} ({{ $labels.driver }}) on {{ $labels.member }} uses {{ $value | humanizePercentage }} of its space or inodes. Its instances hang, or will at their next write. Delete snapshots or enlarge the pool now, and check lxc storage info {{ $labels.pool }} on that server."
+          card_url: http://rackwatch.example.org:9947/faults/StoragePoolFull?member={{ $labels.member | urlquery }}&pool={{ $labels.pool | urlquery }}
+          runbook_url: http://rackwatch.example.org:9947/runbooks/StoragePoolFull.md
+          dashboard_url: http://rackwatch.example.org:9947/
+          dashboard_panel: "99688"
+          verdict: "{{ $cluster := $labels.cluster }}{{ range printf \"topk(1, rackwatch_verdict{cluster=%q, part='cluster'} == 1)\" $cluster | query -}} {{ if eq .Labels.state \"ok\" }}rackwatch finds no outage{{ else if eq .Labels.state \"unknown\" }}The overall state is unknown{{ else }}The overall state is {{ .Labels.state }} {{- range printf \"max(rackwatch_verdict_instances_down{cluster=%q}) > 0\" $cluster | query }}, with {{ .Value }} instance{{ if ne .Value 1.0 }}s{{ end }} down{{ end }} {{- range printf \"topk(1, count by (cause_thing) (rackwatch_finding_cause_info{cluster=%q, cause_thing=~'(server|instance|osd|link|supply)[.].+'} and on (cluster, check, thing) rackwatch_finding{state=%q}))\" $cluster .Labels.state | query }} {{- range printf \"topk(1, rackwatch_finding{cluster=%q, thing=%q})\" $cluster .Labels.cause_thing | query }}, mainly because of {{ if match \"Maintenance|Evacuated\" .Labels.check }}the maintenance of {{ end }}{{ reReplaceAll \"^default/\" \"\" .Labels.name }}{{ end }}{{ end }}{{ end }}. {{- end }}"
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + lxd:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: "{{ with printf \"rackwatch_scrapes:lxd_period{alert='StoragePoolFull', cluster=%q, member=%q, pool=%q}\" $labels.cluster $labels.member $labels.pool | query -}} {{ with sortByLabel \"since\" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}"
+      - alert: InstanceDown
+        expr: lxd:rackwatch_alert:merged{alertname="InstanceDown"}
+        for: 1m
+        keep_firing_for: 3m
+        labels:
+          severity: warning
+          component: instances
+          absent: "{{ $labels.member }}"
+          scope: member
+        annotations:
+          summary: '{{ $labels.name }}{{ with $labels.project }}{{ if ne . "default" }} ({{ . }}){{ end }}{{ end }} is down'
+          description: "{{ range printf \"topk(1, rackwatch_alert_diagnosis_info{alert='InstanceDown', cluster=%q, project=%q, name=%q})\" $labels.cluster $labels.project $labels.name | query -}} {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}} {{ $labels.name }}{{ with $labels.project }}{{ if ne . \"default\" }} in project {{ . }}{{ end }}{{ end }} on {{ $labels.member }} should run, but does not. Run lxc info --show-log {{ $labels.name }}{{ with $labels.project }}{{ if ne . \"default\" }} --project {{ . }}{{ end }}{{ end }}."
+          card_url: http://rackwatch.example.org:9947/faults/InstanceDown?project={{ $labels.project | urlquery }}&name={{ $labels.name | urlquery }}
+          runbook_url: http://rackwatch.example.org:9947/runbooks/InstanceDown.md
+          dashboard_url: http://rackwatch.example.org:9947/
+          dashboard_panel: "57250"
+          verdict: "{{ $cluster := $labels.cluster }}{{ range printf \"topk(1, rackwatch_verdict{cluster=%q, part='cluster'} == 1)\" $cluster | query -}} {{ if eq .Labels.state \"ok\" }}rackwatch finds no outage{{ else if eq .Labels.state \"unknown\" }}The overall state is unknown{{ else }}The overall state is {{ .Labels.state }} {{- range printf \"max(rackwatch_verdict_instances_down{cluster=%q}) > 0\" $cluster | query }}, with {{ .Value }} instance{{ if ne .Value 1.0 }}s{{ end }} down{{ end }} {{- range printf \"topk(1, count by (cause_thing) (rackwatch_finding_cause_info{cluster=%q, cause_thing=~'(server|instance|osd|link|supply)[.].+'} and on (cluster, check, thing) rackwatch_finding{state=%q}))\" $cluster .Labels.state | query }} {{- range printf \"topk(1, rackwatch_finding{cluster=%q, thing=%q})\" $cluster .Labels.cause_thing | query }}, mainly because of {{ if match \"Maintenance|Evacuated\" .Labels.check }}the maintenance of {{ end }}{{ reReplaceAll \"^default/\" \"\" .Labels.name }}{{ end }}{{ end }}{{ end }}. {{- end }}"
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + lxd:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: "{{ with printf \"rackwatch_scrapes:lxd_period{alert='InstanceDown', cluster=%q, project=%q, name=%q}\" $labels.cluster $labels.project $labels.name | query -}} {{ with sortByLabel \"since\" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}"
+      - alert: InstanceDisplaced
+        expr: lxd:rackwatch_alert:merged{alertname="InstanceDisplaced"}
+        for: 2h
+        keep_firing_for: 3m
+        labels:
+          severity: info
+          component: instances
+          absent: "{{ $labels.origin }}"
+          maintenance: expected
+        annotations:
+          summary: '{{ $labels.name }}{{ with $labels.project }}{{ if ne . "default" }} ({{ . }}){{ end }}{{ end }} has not returned to its member'
+          description: "{{ range printf \"topk(1, rackwatch_alert_diagnosis_info{alert='InstanceDisplaced', cluster=%q, project=%q, name=%q})\" $labels.cluster $labels.project $labels.name | query -}} {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}} {{ $labels.name }} is still on {{ $labels.member }}, although {{ $labels.origin }}, from which it was evacuated, returned two hours ago. To move it back, run lxc move {{ $labels.name }} --target {{ $labels.origin }}{{ with $labels.project }}{{ if ne . \"default\" }} --project {{ . }}{{ end }}{{ end }}."
+          card_url: http://rackwatch.example.org:9947/faults/InstanceDisplaced?project={{ $labels.project | urlquery }}&name={{ $labels.name | urlquery }}
+          runbook_url: http://rackwatch.example.org:9947/runbooks/InstanceDisplaced.md
+          dashboard_url: http://rackwatch.example.org:9947/
+          dashboard_panel: "16763"
+          verdict: "{{ $cluster := $labels.cluster }}{{ range printf \"topk(1, rackwatch_verdict{cluster=%q, part='cluster'} == 1)\" $cluster | query -}} {{ if eq .Labels.state \"ok\" }}rackwatch finds no outage{{ else if eq .Labels.state \"unknown\" }}The overall state is unknown{{ else }}The overall state is {{ .Labels.state }} {{- range printf \"max(rackwatch_verdict_instances_down{cluster=%q}) > 0\" $cluster | query }}, with {{ .Value }} instance{{ if ne .Value 1.0 }}s{{ end }} down{{ end }} {{- range printf \"topk(1, count by (cause_thing) (rackwatch_finding_cause_info{cluster=%q, cause_thing=~'(server|instance|osd|link|supply)[.].+'} and on (cluster, check, thing) rackwatch_finding{state=%q}))\" $cluster .Labels.state | query }} {{- range printf \"topk(1, rackwatch_finding{cluster=%q, thing=%q})\" $cluster .Labels.cause_thing | query }}, mainly because of {{ if match \"Maintenance|Evacuated\" .Labels.check }}the maintenance of {{ end }}{{ reReplaceAll \"^default/\" \"\" .Labels.name }}{{ end }}{{ end }}{{ end }}. {{- end }}"
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + lxd:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: "{{ with printf \"rackwatch_scrapes:lxd_period{alert='InstanceDisplaced', cluster=%q, project=%q, name=%q}\" $labels.cluster $labels.project $labels.name | query -}} {{ with sortByLabel \"since\" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}"
+      - alert: InstanceWithoutDestination
+        expr: lxd:rackwatch_alert:merged{alertname="InstanceWithoutDestination"}
+        for: 60m
+        keep_firing_for: 3m
+        labels:
+          severity: info
+          component: instances
+          absent: "{{ $labels.member }}"
+          scope: member
+        annotations:
+          summary: '{{ reReplaceAll "(^| )default/" "$1" $labels.name }} can only run on {{ $labels.member }}'
+          description: "{{ range printf \"topk(1, rackwatch_alert_diagnosis_info{alert='InstanceWithoutDestination', cluster=%q, thing=%q})\" $labels.cluster $labels.thing | query -}} {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}} If {{ $labels.member }} fails or is evacuated, {{ reReplaceAll \"(^| )default/\" \"$1\" $labels.name }} stays down, even if other members have enough memory. Compare its architecture, cluster group and project with lxc cluster list."
+          card_url: http://rackwatch.example.org:9947/faults/InstanceWithoutDestination?thing={{ $labels.thing | urlquery }}
+          runbook_url: http://rackwatch.example.org:9947/runbooks/InstanceWithoutDestination.md
+          dashboard_url: http://rackwatch.example.org:9947/
+          dashboard_panel: "59633"
+          verdict: "{{ $cluster := $labels.cluster }}{{ range printf \"topk(1, rackwatch_verdict{cluster=%q, part='cluster'} == 1)\" $cluster | query -}} {{ if eq .Labels.state \"ok\" }}rackwatch finds no outage{{ else if eq .Labels.state \"unknown\" }}The overall state is unknown{{ else }}The overall state is {{ .Labels.state }} {{- range printf \"max(rackwatch_verdict_instances_down{cluster=%q}) > 0\" $cluster | query }}, with {{ .Value }} instance{{ if ne .Value 1.0 }}s{{ end }} down{{ end }} {{- range printf \"topk(1, count by (cause_thing) (rackwatch_finding_cause_info{cluster=%q, cause_thing=~'(server|instance|osd|link|supply)[.].+'} and on (cluster, check, thing) rackwatch_finding{state=%q}))\" $cluster .Labels.state | query }} {{- range printf \"topk(1, rackwatch_finding{cluster=%q, thing=%q})\" $cluster .Labels.cause_thing | query }}, mainly because of {{ if match \"Maintenance|Evacuated\" .Labels.check }}the maintenance of {{ end }}{{ reReplaceAll \"^default/\" \"\" .Labels.name }}{{ end }}{{ end }}{{ end }}. {{- end }}"
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + lxd:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: "{{ with printf \"rackwatch_scrapes:lxd_period{alert='InstanceWithoutDestination', cluster=%q, thing=%q}\" $labels.cluster $labels.thing | query -}} {{ with sortByLabel \"since\" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}"
+      - alert: InstanceEndedByItself
+        expr: lxd:rackwatch_alert:merged{alertname="InstanceEndedByItself"}
+        for: 1m
+        keep_firing_for: 3m
+        labels:
+          severity: warning
+          component: instances
+          absent: "{{ $labels.member }}"
+          scope: member
+        annotations:
+          summary: '{{ $labels.name }}{{ with $labels.project }}{{ if ne . "default" }} ({{ . }}){{ end }}{{ end }} has stopped by itself'
+          description: "{{ range printf \"topk(1, rackwatch_alert_diagnosis_info{alert='InstanceEndedByItself', cluster=%q, project=%q, name=%q})\" $labels.cluster $labels.project $labels.name | query -}} {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}} {{ $labels.name }}{{ with $labels.project }}{{ if ne . \"default\" }} in project {{ . }}{{ end }}{{ end }} on {{ $labels.member }} has stopped without a request: it was shut down from inside, or its first process ended. The server does not start it again. Run lxc start {{ $labels.name }}{{ with $labels.project }}{{ if ne . \"default\" }} --project {{ . }}{{ end }}{{ end }}."
+          card_url: http://rackwatch.example.org:9947/faults/InstanceEndedByItself?project={{ $labels.project | urlquery }}&name={{ $labels.name | urlquery }}
+          runbook_url: http://rackwatch.example.org:9947/runbooks/InstanceEndedByItself.md
+          dashboard_url: http://rackwatch.example.org:9947/
+          dashboard_panel: "54048"
+          verdict: "{{ $cluster := $labels.cluster }}{{ range printf \"topk(1, rackwatch_verdict{cluster=%q, part='cluster'} == 1)\" $cluster | query -}} {{ if eq .Labels.state \"ok\" }}rackwatch finds no outage{{ else if eq .Labels.state \"unknown\" }}The overall state is unknown{{ else }}The overall state is {{ .Labels.state }} {{- range printf \"max(rackwatch_verdict_instances_down{cluster=%q}) > 0\" $cluster | query }}, with {{ .Value }} instance{{ if ne .Value 1.0 }}s{{ end }} down{{ end }} {{- range printf \"topk(1, count by (cause_thing) (rackwatch_finding_cause_info{cluster=%q, cause_thing=~'(server|instance|osd|link|supply)[.].+'} and on (cluster, check, thing) rackwatch_finding{state=%q}))\" $cluster .Labels.state | query }} {{- range printf \"topk(1, rackwatch_finding{cluster=%q, thing=%q})\" $cluster .Labels.cause_thing | query }}, mainly because of {{ if match \"Maintenance|Evacuated\" .Labels.check }}the maintenance of {{ end }}{{ reReplaceAll \"^default/\" \"\" .Labels.name }}{{ end }}{{ end }}{{ end }}. {{- end }}"
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + lxd:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: "{{ with printf \"rackwatch_scrapes:lxd_period{alert='InstanceEndedByItself', cluster=%q, project=%q, name=%q}\" $labels.cluster $labels.project $labels.name | query -}} {{ with sortByLabel \"since\" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}"
+      - alert: InstanceStartsAtBoot
+        expr: lxd:rackwatch_alert:merged{alertname="InstanceStartsAtBoot"}
+        for: 30m
+        keep_firing_for: 3m
+        labels:
+          severity: none
+          component: instances
+        annotations:
+          summary: '{{ reReplaceAll "(^| )default/" "$1" $labels.name }} is stopped, but would start with its server'
+          description: "{{ range printf \"topk(1, rackwatch_alert_diagnosis_info{alert='InstanceStartsAtBoot', cluster=%q, thing=%q})\" $labels.cluster $labels.thing | query -}} {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}} An imported backup or a restored snapshot has the power state of its original. If the instance is only a spare copy, set boot.autostart=false, or it starts at the next boot with the addresses of its original."
+          card_url: http://rackwatch.example.org:9947/faults/InstanceStartsAtBoot?thing={{ $labels.thing | urlquery }}
+          runbook_url: http://rackwatch.example.org:9947/runbooks/InstanceStartsAtBoot.md
+          dashboard_url: http://rackwatch.example.org:9947/
+          dashboard_panel: "59633"
+          verdict: "{{ $cluster := $labels.cluster }}{{ range printf \"topk(1, rackwatch_verdict{cluster=%q, part='cluster'} == 1)\" $cluster | query -}} {{ if eq .Labels.state \"ok\" }}rackwatch finds no outage{{ else if eq .Labels.state \"unknown\" }}The overall state is unknown{{ else }}The overall state is {{ .Labels.state }} {{- range printf \"max(rackwatch_verdict_instances_down{cluster=%q}) > 0\" $cluster | query }}, with {{ .Value }} instance{{ if ne .Value 1.0 }}s{{ end }} down{{ end }} {{- range printf \"topk(1, count by (cause_thing) (rackwatch_finding_cause_info{cluster=%q, cause_thing=~'(server|instance|osd|link|supply)[.].+'} and on (cluster, check, thing) rackwatch_finding{state=%q}))\" $cluster .Labels.state | query }} {{- range printf \"topk(1, rackwatch_finding{cluster=%q, thing=%q})\" $cluster .Labels.cause_thing | query }}, mainly because of {{ if match \"Maintenance|Evacuated\" .Labels.check }}the maintenance of {{ end }}{{ reReplaceAll \"^default/\" \"\" .Labels.name }}{{ end }}{{ end }}{{ end }}. {{- end }}"
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + lxd:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: "{{ with printf \"rackwatch_scrapes:lxd_period{alert='InstanceStartsAtBoot', cluster=%q, thing=%q}\" $labels.cluster $labels.thing | query -}} {{ with sortByLabel \"since\" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}"
+      - alert: InstanceAgentGone
+        expr: rackwatch_scrapes:instance_agent_up == 0 and rackwatch_scrapes:instance_agent_seen
+        for: 30m
+        keep_firing_for: 5m
+        labels:
+          severity: info
+          component: instances
+        annotations:
+          summary: The agent in {{ $labels.name }}{{ with $labels.project }}{{ if ne . "default" }} ({{ . }}){{ end }}{{ end }} does not respond any more
+          description: The agent of the virtual machine {{ $labels.name }}{{ with $labels.project }}{{ if ne . "default" }} in project {{ . }}{{ end }}{{ end }} responded within the last day, but not for half an hour. The virtual machine runs, but its memory, file systems and addresses are unknown, and alerts about them cannot fire. Start the agent in it with systemctl start lxd-agent (or incus-agent).
+          runbook_url: http://rackwatch.example.org:9947/runbooks/InstanceAgentGone.md
+          dashboard_url: http://rackwatch.example.org:9947/
+          dashboard_panel: "38982"
+          verdict: "{{ $cluster := $labels.cluster }}{{ range printf \"topk(1, rackwatch_verdict{cluster=%q, part='cluster'} == 1)\" $cluster | query -}} {{ if eq .Labels.state \"ok\" }}rackwatch finds no outage{{ else if eq .Labels.state \"unknown\" }}The overall state is unknown{{ else }}The overall state is {{ .Labels.state }} {{- range printf \"max(rackwatch_verdict_instances_down{cluster=%q}) > 0\" $cluster | query }}, with {{ .Value }} instance{{ if ne .Value 1.0 }}s{{ end }} down{{ end }} {{- range printf \"topk(1, count by (cause_thing) (rackwatch_finding_cause_info{cluster=%q, cause_thing=~'(server|instance|osd|link|supply)[.].+'} and on (cluster, check, thing) rackwatch_finding{state=%q}))\" $cluster .Labels.state | query }} {{- range printf \"topk(1, rackwatch_finding{cluster=%q, thing=%q})\" $cluster .Labels.cause_thing | query }}, mainly because of {{ if match \"Maintenance|Evacuated\" .Labels.check }}the maintenance of {{ end }}{{ reReplaceAll \"^default/\" \"\" .Labels.name }}{{ end }}{{ end }}{{ end }}. {{- end }}"
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + lxd:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+      - alert: InstanceAddressLost
+        expr: lxd:rackwatch_alert:merged{alertname="InstanceAddressLost"}
+        for: 7m
+        keep_firing_for: 3m
+        labels:
+          severity: warning
+          component: instances
+          absent: "{{ $labels.member }}"
+          scope: member
+        annotations:
+          summary: '{{ if match "^network" $labels.thing }}Instances get no address from a network{{ else }}A running instance has no address{{ end }}: {{ reReplaceAll "(^| )default/" "$1" $labels.name }}'
+          description: "{{ range printf \"topk(1, rackwatch_alert_diagnosis_info{alert='InstanceAddressLost', cluster=%q, thing=%q})\" $labels.cluster $labels.thing | query -}} {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}} The instance has lost its address, or has not got one from DHCP. If other instances of the network are affected, its DHCP server does not run or has no free address. Otherwise check the network service in the instance."
+          card_url: http://rackwatch.example.org:9947/faults/InstanceAddressLost?thing={{ $labels.thing | urlquery }}
+          runbook_url: http://rackwatch.example.org:9947/runbooks/InstanceAddressLost.md
+          dashboard_url: http://rackwatch.example.org:9947/
+          dashboard_panel: "59633"
+          verdict: "{{ $cluster := $labels.cluster }}{{ range printf \"topk(1, rackwatch_verdict{cluster=%q, part='cluster'} == 1)\" $cluster | query -}} {{ if eq .Labels.state \"ok\" }}rackwatch finds no outage{{ else if eq .Labels.state \"unknown\" }}The overall state is unknown{{ else }}The overall state is {{ .Labels.state }} {{- range printf \"max(rackwatch_verdict_instances_down{cluster=%q}) > 0\" $cluster | query }}, with {{ .Value }} instance{{ if ne .Value 1.0 }}s{{ end }} down{{ end }} {{- range printf \"topk(1, count by (cause_thing) (rackwatch_finding_cause_info{cluster=%q, cause_thing=~'(server|instance|osd|link|supply)[.].+'} and on (cluster, check, thing) rackwatch_finding{state=%q}))\" $cluster .Labels.state | query }} {{- range printf \"topk(1, rackwatch_finding{cluster=%q, thing=%q})\" $cluster .Labels.cause_thing | query }}, mainly because of {{ if match \"Maintenance|Evacuated\" .Labels.check }}the maintenance of {{ end }}{{ reReplaceAll \"^default/\" \"\" .Labels.name }}{{ end }}{{ end }}{{ end }}. {{- end }}"
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + lxd:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: "{{ with printf \"rackwatch_scrapes:lxd_period{alert='InstanceAddressLost', cluster=%q, thing=%q}\" $labels.cluster $labels.thing | query -}} {{ with sortByLabel \"since\" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}"
+      - alert: InstanceAddressDuplicate
+        expr: lxd:rackwatch_alert:merged{alertname="InstanceAddressDuplicate"}
+        for: 7m
+        keep_firing_for: 3m
+        labels:
+          severity: warning
+          component: instances
+          absent: "{{ $labels.member }}"
+          scope: member
+        annotations:
+          summary: The address of {{ reReplaceAll "(^| )default/" "$1" $labels.name }} is in use twice
+          description: "{{ range printf \"topk(1, rackwatch_alert_diagnosis_info{alert='InstanceAddressDuplicate', cluster=%q, thing=%q})\" $labels.cluster $labels.thing | query -}} {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}} Another instance, the gateway or another network on the uplink has the same address, so connections reach either of them. A copy of an instance may have kept the static address or the machine id of its original: stop it, and change that. For a network, change volatile.network.ipv4.address or its IPv6 counterpart."
+          card_url: http://rackwatch.example.org:9947/faults/InstanceAddressDuplicate?thing={{ $labels.thing | urlquery }}
+          runbook_url: http://rackwatch.example.org:9947/runbooks/InstanceAddressDuplicate.md
+          dashboard_url: http://rackwatch.example.org:9947/
+          dashboard_panel: "59633"
+          verdict: "{{ $cluster := $labels.cluster }}{{ range printf \"topk(1, rackwatch_verdict{cluster=%q, part='cluster'} == 1)\" $cluster | query -}} {{ if eq .Labels.state \"ok\" }}rackwatch finds no outage{{ else if eq .Labels.state \"unknown\" }}The overall state is unknown{{ else }}The overall state is {{ .Labels.state }} {{- range printf \"max(rackwatch_verdict_instances_down{cluster=%q}) > 0\" $cluster | query }}, with {{ .Value }} instance{{ if ne .Value 1.0 }}s{{ end }} down{{ end }} {{- range printf \"topk(1, count by (cause_thing) (rackwatch_finding_cause_info{cluster=%q, cause_thing=~'(server|instance|osd|link|supply)[.].+'} and on (cluster, check, thing) rackwatch_finding{state=%q}))\" $cluster .Labels.state | query }} {{- range printf \"topk(1, rackwatch_finding{cluster=%q, thing=%q})\" $cluster .Labels.cause_thing | query }}, mainly because of {{ if match \"Maintenance|Evacuated\" .Labels.check }}the maintenance of {{ end }}{{ reReplaceAll \"^default/\" \"\" .Labels.name }}{{ end }}{{ end }}{{ end }}. {{- end }}"
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + lxd:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: "{{ with printf \"rackwatch_scrapes:lxd_period{alert='InstanceAddressDuplicate', cluster=%q, thing=%q}\" $labels.cluster $labels.thing | query -}} {{ with sortByLabel \"since\" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}"
+      - alert: InstanceOutsideBridge
+        expr: lxd:rackwatch_alert:merged{alertname="InstanceOutsideBridge"}
+        for: 3m
+        keep_firing_for: 3m
+        labels:
+          severity: warning
+          component: instances
+          absent: "{{ $labels.member }}"
+          scope: member
+        annotations:
+          summary: '{{ if match "^network" $labels.thing }}A bridge has lost ports{{ else }}A running instance is cut off from its bridge{{ end }}: {{ reReplaceAll "(^| )default/" "$1" $labels.name }}'
+          description: "{{ range printf \"topk(1, rackwatch_alert_diagnosis_info{alert='InstanceOutsideBridge', cluster=%q, thing=%q})\" $labels.cluster $labels.thing | query -}} {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}} Its interface on {{ $labels.member }} is not a port of the bridge, so it keeps its address but reaches nothing. A restart of the network of the host can do that. Restart the instance, or add the interface with ip link."
+          card_url: http://rackwatch.example.org:9947/faults/InstanceOutsideBridge?thing={{ $labels.thing | urlquery }}
+          runbook_url: http://rackwatch.example.org:9947/runbooks/InstanceOutsideBridge.md
+          dashboard_url: http://rackwatch.example.org:9947/
+          dashboard_panel: "59633"
+          verdict: "{{ $cluster := $labels.cluster }}{{ range printf \"topk(1, rackwatch_verdict{cluster=%q, part='cluster'} == 1)\" $cluster | query -}} {{ if eq .Labels.state \"ok\" }}rackwatch finds no outage{{ else if eq .Labels.state \"unknown\" }}The overall state is unknown{{ else }}The overall state is {{ .Labels.state }} {{- range printf \"max(rackwatch_verdict_instances_down{cluster=%q}) > 0\" $cluster | query }}, with {{ .Value }} instance{{ if ne .Value 1.0 }}s{{ end }} down{{ end }} {{- range printf \"topk(1, count by (cause_thing) (rackwatch_finding_cause_info{cluster=%q, cause_thing=~'(server|instance|osd|link|supply)[.].+'} and on (cluster, check, thing) rackwatch_finding{state=%q}))\" $cluster .Labels.state | query }} {{- range printf \"topk(1, rackwatch_finding{cluster=%q, thing=%q})\" $cluster .Labels.cause_thing | query }}, mainly because of {{ if match \"Maintenance|Evacuated\" .Labels.check }}the maintenance of {{ end }}{{ reReplaceAll \"^default/\" \"\" .Labels.name }}{{ end }}{{ end }}{{ end }}. {{- end }}"
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + lxd:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: "{{ with printf \"rackwatch_scrapes:lxd_period{alert='InstanceOutsideBridge', cluster=%q, thing=%q}\" $labels.cluster $labels.thing | query -}} {{ with sortByLabel \"since\" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}"
+      - alert: InstanceMemoryExhausted
+        expr: lxd:rackwatch_alert:merged{alertname="InstanceMemoryExhausted"}
+        for: 5m
+        keep_firing_for: 3m
+        labels:
+          severity: warning
+          component: instances
+        annotations:
+          summary: '{{ reReplaceAll "(^| )default/" "$1" $labels.name }} is at its memory limit'
+          description: "{{ range printf \"topk(1, rackwatch_alert_diagnosis_info{alert='InstanceMemoryExhausted', cluster=%q, thing=%q})\" $labels.cluster $labels.thing | query -}} {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}} No memory is left for the page cache, so the kernel keeps dropping and rereading the programs of the instance. It can stall like this for hours without an OOM kill. Raise limits.memory, or restart the service that has grown."
+          card_url: http://rackwatch.example.org:9947/faults/InstanceMemoryExhausted?thing={{ $labels.thing | urlquery }}
+          runbook_url: http://rackwatch.example.org:9947/runbooks/InstanceMemoryExhausted.md
+          dashboard_url: http://rackwatch.example.org:9947/
+          dashboard_panel: "59633"
+          verdict: "{{ $cluster := $labels.cluster }}{{ range printf \"topk(1, rackwatch_verdict{cluster=%q, part='cluster'} == 1)\" $cluster | query -}} {{ if eq .Labels.state \"ok\" }}rackwatch finds no outage{{ else if eq .Labels.state \"unknown\" }}The overall state is unknown{{ else }}The overall state is {{ .Labels.state }} {{- range printf \"max(rackwatch_verdict_instances_down{cluster=%q}) > 0\" $cluster | query }}, with {{ .Value }} instance{{ if ne .Value 1.0 }}s{{ end }} down{{ end }} {{- range printf \"topk(1, count by (cause_thing) (rackwatch_finding_cause_info{cluster=%q, cause_thing=~'(server|instance|osd|link|supply)[.].+'} and on (cluster, check, thing) rackwatch_finding{state=%q}))\" $cluster .Labels.state | query }} {{- range printf \"topk(1, rackwatch_finding{cluster=%q, thing=%q})\" $cluster .Labels.cause_thing | query }}, mainly because of {{ if match \"Maintenance|Evacuated\" .Labels.check }}the maintenance of {{ end }}{{ reReplaceAll \"^default/\" \"\" .Labels.name }}{{ end }}{{ end }}{{ end }}. {{- end }}"
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + lxd:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: "{{ with printf \"rackwatch_scrapes:lxd_period{alert='InstanceMemoryExhausted', cluster=%q, thing=%q}\" $labels.cluster $labels.thing | query -}} {{ with sortByLabel \"since\" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}"
+      - alert: InstanceOutOfMemory
+        expr: lxd:rackwatch_alert:merged{alertname="InstanceOutOfMemory"}
+        keep_firing_for: 3m
+        labels:
+          severity: warning
+          component: instances
+        annotations:
+          summary: '{{ $labels.name }}{{ with $labels.project }}{{ if ne . "default" }} ({{ . }}){{ end }}{{ end }} ran out of memory'
+          description: "{{ range printf \"topk(1, rackwatch_alert_diagnosis_info{alert='InstanceOutOfMemory', cluster=%q, project=%q, name=%q})\" $labels.cluster $labels.project $labels.name | query -}} {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}} The kernel has killed processes in {{ $labels.name }}{{ with $labels.project }}{{ if ne . \"default\" }} in project {{ . }}{{ end }}{{ end }} within the last 15 minutes, because the instance reached its memory limit. Check which services are missing there, then lxc config get {{ $labels.name }} limits.memory{{ with $labels.project }}{{ if ne . \"default\" }} --project {{ . }}{{ end }}{{ end }}."
+          card_url: http://rackwatch.example.org:9947/faults/InstanceOutOfMemory?project={{ $labels.project | urlquery }}&name={{ $labels.name | urlquery }}
+          runbook_url: http://rackwatch.example.org:9947/runbooks/InstanceOutOfMemory.md
+          dashboard_url: http://rackwatch.example.org:9947/
+          dashboard_panel: "54048"
+          verdict: "{{ $cluster := $labels.cluster }}{{ range printf \"topk(1, rackwatch_verdict{cluster=%q, part='cluster'} == 1)\" $cluster | query -}} {{ if eq .Labels.state \"ok\" }}rackwatch finds no outage{{ else if eq .Labels.state \"unknown\" }}The overall state is unknown{{ else }}The overall state is {{ .Labels.state }} {{- range printf \"max(rackwatch_verdict_instances_down{cluster=%q}) > 0\" $cluster | query }}, with {{ .Value }} instance{{ if ne .Value 1.0 }}s{{ end }} down{{ end }} {{- range printf \"topk(1, count by (cause_thing) (rackwatch_finding_cause_info{cluster=%q, cause_thing=~'(server|instance|osd|link|supply)[.].+'} and on (cluster, check, thing) rackwatch_finding{state=%q}))\" $cluster .Labels.state | query }} {{- range printf \"topk(1, rackwatch_finding{cluster=%q, thing=%q})\" $cluster .Labels.cause_thing | query }}, mainly because of {{ if match \"Maintenance|Evacuated\" .Labels.check }}the maintenance of {{ end }}{{ reReplaceAll \"^default/\" \"\" .Labels.name }}{{ end }}{{ end }}{{ end }}. {{- end }}"
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + lxd:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: "{{ with printf \"rackwatch_scrapes:lxd_period{alert='InstanceOutOfMemory', cluster=%q, project=%q, name=%q}\" $labels.cluster $labels.project $labels.name | query -}} {{ with sortByLabel \"since\" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}"
+      - alert: InstanceRestartLoop
+        expr: lxd:rackwatch_alert:merged{alertname="InstanceRestartLoop"}
+        for: 2m
+        keep_firing_for: 3m
+        labels:
+          severity: warning
+          component: instances
+          absent: "{{ $labels.member }}"
+          scope: member
+        annotations:
+          summary: '{{ reReplaceAll "(^| )default/" "$1" $labels.name }} restarts again and again'
+          description: "{{ range printf \"topk(1, rackwatch_alert_diagnosis_info{alert='InstanceRestartLoop', cluster=%q, thing=%q})\" $labels.cluster $labels.thing | query -}} {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}} The instance crashes or reboots soon after each start, and the server starts it again. It is listed as running, but its services are interrupted. lxc console --show-log shows its last messages."
+          card_url: http://rackwatch.example.org:9947/faults/InstanceRestartLoop?thing={{ $labels.thing | urlquery }}
+          runbook_url: http://rackwatch.example.org:9947/runbooks/InstanceRestartLoop.md
+          dashboard_url: http://rackwatch.example.org:9947/
+          dashboard_panel: "59633"
+          verdict: "{{ $cluster := $labels.cluster }}{{ range printf \"topk(1, rackwatch_verdict{cluster=%q, part='cluster'} == 1)\" $cluster | query -}} {{ if eq .Labels.state \"ok\" }}rackwatch finds no outage{{ else if eq .Labels.state \"unknown\" }}The overall state is unknown{{ else }}The overall state is {{ .Labels.state }} {{- range printf \"max(rackwatch_verdict_instances_down{cluster=%q}) > 0\" $cluster | query }}, with {{ .Value }} instance{{ if ne .Value 1.0 }}s{{ end }} down{{ end }} {{- range printf \"topk(1, count by (cause_thing) (rackwatch_finding_cause_info{cluster=%q, cause_thing=~'(server|instance|osd|link|supply)[.].+'} and on (cluster, check, thing) rackwatch_finding{state=%q}))\" $cluster .Labels.state | query }} {{- range printf \"topk(1, rackwatch_finding{cluster=%q, thing=%q})\" $cluster .Labels.cause_thing | query }}, mainly because of {{ if match \"Maintenance|Evacuated\" .Labels.check }}the maintenance of {{ end }}{{ reReplaceAll \"^default/\" \"\" .Labels.name }}{{ end }}{{ end }}{{ end }}. {{- end }}"
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + lxd:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: "{{ with printf \"rackwatch_scrapes:lxd_period{alert='InstanceRestartLoop', cluster=%q, thing=%q}\" $labels.cluster $labels.thing | query -}} {{ with sortByLabel \"since\" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}"
+      - alert: InstanceProcessesExhausted
+        expr: lxd:rackwatch_alert:merged{alertname="InstanceProcessesExhausted"}
+        for: 7m
+        keep_firing_for: 3m
+        labels:
+          severity: warning
+          component: instances
+          absent: "{{ $labels.member }}"
+          scope: member
+        annotations:
+          summary: '{{ reReplaceAll "(^| )default/" "$1" $labels.name }} is at its limit of processes'
+          description: "{{ range printf \"topk(1, rackwatch_alert_diagnosis_info{alert='InstanceProcessesExhausted', cluster=%q, thing=%q})\" $labels.cluster $labels.thing | query -}} {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}} At the limit, its programs cannot start processes or threads, and logins fail too. Raise limits.processes, which needs no restart, and then look for the program that has too many."
+          card_url: http://rackwatch.example.org:9947/faults/InstanceProcessesExhausted?thing={{ $labels.thing | urlquery }}
+          runbook_url: http://rackwatch.example.org:9947/runbooks/InstanceProcessesExhausted.md
+          dashboard_url: http://rackwatch.example.org:9947/
+          dashboard_panel: "59633"
+          verdict: "{{ $cluster := $labels.cluster }}{{ range printf \"topk(1, rackwatch_verdict{cluster=%q, part='cluster'} == 1)\" $cluster | query -}} {{ if eq .Labels.state \"ok\" }}rackwatch finds no outage{{ else if eq .Labels.state \"unknown\" }}The overall state is unknown{{ else }}The overall state is {{ .Labels.state }} {{- range printf \"max(rackwatch_verdict_instances_down{cluster=%q}) > 0\" $cluster | query }}, with {{ .Value }} instance{{ if ne .Value 1.0 }}s{{ end }} down{{ end }} {{- range printf \"topk(1, count by (cause_thing) (rackwatch_finding_cause_info{cluster=%q, cause_thing=~'(server|instance|osd|link|supply)[.].+'} and on (cluster, check, thing) rackwatch_finding{state=%q}))\" $cluster .Labels.state | query }} {{- range printf \"topk(1, rackwatch_finding{cluster=%q, thing=%q})\" $cluster .Labels.cause_thing | query }}, mainly because of {{ if match \"Maintenance|Evacuated\" .Labels.check }}the maintenance of {{ end }}{{ reReplaceAll \"^default/\" \"\" .Labels.name }}{{ end }}{{ end }}{{ end }}. {{- end }}"
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + lxd:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: "{{ with printf \"rackwatch_scrapes:lxd_period{alert='InstanceProcessesExhausted', cluster=%q, thing=%q}\" $labels.cluster $labels.thing | query -}} {{ with sortByLabel \"since\" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}"
+      - alert: MemberMemoryFull
+        expr: lxd:rackwatch_alert:merged{alertname="MemberMemoryFull"}
+        for: 10m
+        keep_firing_for: 3m
+        labels:
+          severity: warning
+          component: lxd
+        annotations:
+          summary: "{{ $labels.member }} has {{ $value | humanizePercentage }} of its memory in use"
+          description: "{{ range printf \"topk(1, rackwatch_alert_diagnosis_info{alert='MemberMemoryFull', cluster=%q, member=%q})\" $labels.cluster $labels.member | query -}} {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}} {{ $labels.member }} uses {{ $value | humanizePercentage }} of its memory, without the page cache and the cache that ZFS can release. If that grows, the kernel kills processes. lxc list --all-projects -c nm shows how much each instance uses."
+          card_url: http://rackwatch.example.org:9947/faults/MemberMemoryFull?member={{ $labels.member | urlquery }}
+          runbook_url: http://rackwatch.example.org:9947/runbooks/MemberMemoryFull.md
+          dashboard_url: http://rackwatch.example.org:9947/
+          dashboard_panel: "22308"
+          verdict: "{{ $cluster := $labels.cluster }}{{ range printf \"topk(1, rackwatch_verdict{cluster=%q, part='cluster'} == 1)\" $cluster | query -}} {{ if eq .Labels.state \"ok\" }}rackwatch finds no outage{{ else if eq .Labels.state \"unknown\" }}The overall state is unknown{{ else }}The overall state is {{ .Labels.state }} {{- range printf \"max(rackwatch_verdict_instances_down{cluster=%q}) > 0\" $cluster | query }}, with {{ .Value }} instance{{ if ne .Value 1.0 }}s{{ end }} down{{ end }} {{- range printf \"topk(1, count by (cause_thing) (rackwatch_finding_cause_info{cluster=%q, cause_thing=~'(server|instance|osd|link|supply)[.].+'} and on (cluster, check, thing) rackwatch_finding{state=%q}))\" $cluster .Labels.state | query }} {{- range printf \"topk(1, rackwatch_finding{cluster=%q, thing=%q})\" $cluster .Labels.cause_thing | query }}, mainly because of {{ if match \"Maintenance|Evacuated\" .Labels.check }}the maintenance of {{ end }}{{ reReplaceAll \"^default/\" \"\" .Labels.name }}{{ end }}{{ end }}{{ end }}. {{- end }}"
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + lxd:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: "{{ with printf \"rackwatch_scrapes:lxd_period{alert='MemberMemoryFull', cluster=%q, member=%q}\" $labels.cluster $labels.member | query -}} {{ with sortByLabel \"since\" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}"
+      - alert: MemberClockOff
+        expr: lxd:rackwatch_alert:merged{alertname="MemberClockOff"}
+        for: 5m
+        keep_firing_for: 3m
+        labels:
+          severity: warning
+          component: lxd
+          absent: "{{ $labels.member }}"
+          scope: member
+        annotations:
+          summary: The clock of {{ $labels.member }} is wrong by {{ $value | humanizeDuration }}
+          description: "{{ range printf \"topk(1, rackwatch_alert_diagnosis_info{alert='MemberClockOff', cluster=%q, member=%q})\" $labels.cluster $labels.member | query -}} {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}} The clock of {{ $labels.member }} differs from the median of all members by {{ $value | humanizeDuration }}. At an offset of 5 s, the others treat it as offline, and its Ceph monitor leaves the quorum much earlier. chronyc tracking on the member shows whether it has a time server."
+          card_url: http://rackwatch.example.org:9947/faults/MemberClockOff?member={{ $labels.member | urlquery }}
+          runbook_url: http://rackwatch.example.org:9947/runbooks/MemberClockOff.md
+          dashboard_url: http://rackwatch.example.org:9947/
+          dashboard_panel: "89763"
+          verdict: "{{ $cluster := $labels.cluster }}{{ range printf \"topk(1, rackwatch_verdict{cluster=%q, part='cluster'} == 1)\" $cluster | query -}} {{ if eq .Labels.state \"ok\" }}rackwatch finds no outage{{ else if eq .Labels.state \"unknown\" }}The overall state is unknown{{ else }}The overall state is {{ .Labels.state }} {{- range printf \"max(rackwatch_verdict_instances_down{cluster=%q}) > 0\" $cluster | query }}, with {{ .Value }} instance{{ if ne .Value 1.0 }}s{{ end }} down{{ end }} {{- range printf \"topk(1, count by (cause_thing) (rackwatch_finding_cause_info{cluster=%q, cause_thing=~'(server|instance|osd|link|supply)[.].+'} and on (cluster, check, thing) rackwatch_finding{state=%q}))\" $cluster .Labels.state | query }} {{- range printf \"topk(1, rackwatch_finding{cluster=%q, thing=%q})\" $cluster .Labels.cause_thing | query }}, mainly because of {{ if match \"Maintenance|Evacuated\" .Labels.check }}the maintenance of {{ end }}{{ reReplaceAll \"^default/\" \"\" .Labels.name }}{{ end }}{{ end }}{{ end }}. {{- end }}"
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + lxd:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: "{{ with printf \"rackwatch_scrapes:lxd_period{alert='MemberClockOff', cluster=%q, member=%q}\" $labels.cluster $labels.member | query -}} {{ with sortByLabel \"since\" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}"
+      - alert: MemberVersionsDiffer
+        expr: max by (cluster) (count by (cluster, architecture) (count by (cluster, architecture, version, kernel, os) ( rackwatch_scrapes:member_software_info * on (cluster, member) group_left (architecture) topk by (cluster, member) (1, rackwatch_scrapes:member_architecture) or ignoring (architecture) rackwatch_scrapes:member_software_info ))) > 1
+        for: 2d
+        keep_firing_for: 5m
+        labels:
+          severity: info
+          component: lxd
+        annotations:
+          summary: The members have {{ $value }} different sets of versions
+          description: Members have had different versions of the server, the kernel or the operating system for two days. One of them was not upgraded, or not rebooted afterwards. The table of versions on the dashboard about maintenance shows which.
+          runbook_url: http://rackwatch.example.org:9947/runbooks/MemberVersionsDiffer.md
+          dashboard_url: http://rackwatch.example.org:9947/
+          dashboard_panel: "89763"
+          verdict: "{{ $cluster := $labels.cluster }}{{ range printf \"topk(1, rackwatch_verdict{cluster=%q, part='cluster'} == 1)\" $cluster | query -}} {{ if eq .Labels.state \"ok\" }}rackwatch finds no outage{{ else if eq .Labels.state \"unknown\" }}The overall state is unknown{{ else }}The overall state is {{ .Labels.state }} {{- range printf \"max(rackwatch_verdict_instances_down{cluster=%q}) > 0\" $cluster | query }}, with {{ .Value }} instance{{ if ne .Value 1.0 }}s{{ end }} down{{ end }} {{- range printf \"topk(1, count by (cause_thing) (rackwatch_finding_cause_info{cluster=%q, cause_thing=~'(server|instance|osd|link|supply)[.].+'} and on (cluster, check, thing) rackwatch_finding{state=%q}))\" $cluster .Labels.state | query }} {{- range printf \"topk(1, rackwatch_finding{cluster=%q, thing=%q})\" $cluster .Labels.cause_thing | query }}, mainly because of {{ if match \"Maintenance|Evacuated\" .Labels.check }}the maintenance of {{ end }}{{ reReplaceAll \"^default/\" \"\" .Labels.name }}{{ end }}{{ end }}{{ end }}. {{- end }}"
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + lxd:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+      - alert: CertificateExpiring
+        expr: lxd:rackwatch_alert:merged{alertname="CertificateExpiring"}
+        for: 1h
+        keep_firing_for: 3m
+        labels:
+          severity: warning
+          component: lxd
+        annotations:
+          summary: Certificate {{ if eq $labels.kind "cluster" }}API{{ else }}{{ $labels.kind }}{{ end }} {{ with $labels.name }}{{ . }} {{ end }}({{ $labels.fingerprint }}) {{ if lt $value 0.0 }}has expired{{ else }}expires in {{ $value | humanizeDuration }}{{ end }}
+          description: "{{ range printf \"topk(1, rackwatch_alert_diagnosis_info{alert='CertificateExpiring', cluster=%q, kind=%q, name=%q, fingerprint=%q})\" $labels.cluster $labels.kind $labels.name $labels.fingerprint | query -}} {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}} When the certificate of the API expires, nothing can connect to LXD or Incus over the network. Other kinds affect only the user of the certificate. Renew it before it expires; the runbook has the commands."
+          card_url: http://rackwatch.example.org:9947/faults/CertificateExpiring?kind={{ $labels.kind | urlquery }}&name={{ $labels.name | urlquery }}&fingerprint={{ $labels.fingerprint | urlquery }}
+          runbook_url: http://rackwatch.example.org:9947/runbooks/CertificateExpiring.md
+          dashboard_url: http://rackwatch.example.org:9947/
+          dashboard_panel: "50871"
+          verdict: "{{ $cluster := $labels.cluster }}{{ range printf \"topk(1, rackwatch_verdict{cluster=%q, part='cluster'} == 1)\" $cluster | query -}} {{ if eq .Labels.state \"ok\" }}rackwatch finds no outage{{ else if eq .Labels.state \"unknown\" }}The overall state is unknown{{ else }}The overall state is {{ .Labels.state }} {{- range printf \"max(rackwatch_verdict_instances_down{cluster=%q}) > 0\" $cluster | query }}, with {{ .Value }} instance{{ if ne .Value 1.0 }}s{{ end }} down{{ end }} {{- range printf \"topk(1, count by (cause_thing) (rackwatch_finding_cause_info{cluster=%q, cause_thing=~'(server|instance|osd|link|supply)[.].+'} and on (cluster, check, thing) rackwatch_finding{state=%q}))\" $cluster .Labels.state | query }} {{- range printf \"topk(1, rackwatch_finding{cluster=%q, thing=%q})\" $cluster .Labels.cause_thing | query }}, mainly because of {{ if match \"Maintenance|Evacuated\" .Labels.check }}the maintenance of {{ end }}{{ reReplaceAll \"^default/\" \"\" .Labels.name }}{{ end }}{{ end }}{{ end }}. {{- end }}"
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + lxd:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: "{{ with printf \"rackwatch_scrapes:lxd_period{alert='CertificateExpiring', cluster=%q, kind=%q, name=%q, fingerprint=%q}\" $labels.cluster $labels.kind $labels.name $labels.fingerprint | query -}} {{ with sortByLabel \"since\" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}"
+      - alert: CertificateExpiresSoon
+        expr: lxd:rackwatch_alert:merged{alertname="CertificateExpiresSoon"}
+        for: 10m
+        keep_firing_for: 3m
+        labels:
+          severity: critical
+          component: lxd
+        annotations:
+          summary: Certificate {{ if eq $labels.kind "cluster" }}API{{ else }}{{ $labels.kind }}{{ end }} ({{ $labels.fingerprint }}) {{ if lt $value 0.0 }}has expired{{ else }}expires in {{ $value | humanizeDuration }}{{ end }}
+          description: "{{ range printf \"topk(1, rackwatch_alert_diagnosis_info{alert='CertificateExpiresSoon', cluster=%q, kind=%q, name=%q, fingerprint=%q})\" $labels.cluster $labels.kind $labels.name $labels.fingerprint | query -}} {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}} The certificate expires very soon, or has expired. When that of the API or of a server expires, connections to LXD or Incus fail at once. With the kind own, rackwatch loses its access. Renew it today; the runbook has the commands."
+          card_url: http://rackwatch.example.org:9947/faults/CertificateExpiresSoon?kind={{ $labels.kind | urlquery }}&name={{ $labels.name | urlquery }}&fingerprint={{ $labels.fingerprint | urlquery }}
+          runbook_url: http://rackwatch.example.org:9947/runbooks/CertificateExpiresSoon.md
+          dashboard_url: http://rackwatch.example.org:9947/
+          dashboard_panel: "50871"
+          verdict: "{{ $cluster := $labels.cluster }}{{ range printf \"topk(1, rackwatch_verdict{cluster=%q, part='cluster'} == 1)\" $cluster | query -}} {{ if eq .Labels.state \"ok\" }}rackwatch finds no outage{{ else if eq .Labels.state \"unknown\" }}The overall state is unknown{{ else }}The overall state is {{ .Labels.state }} {{- range printf \"max(rackwatch_verdict_instances_down{cluster=%q}) > 0\" $cluster | query }}, with {{ .Value }} instance{{ if ne .Value 1.0 }}s{{ end }} down{{ end }} {{- range printf \"topk(1, count by (cause_thing) (rackwatch_finding_cause_info{cluster=%q, cause_thing=~'(server|instance|osd|link|supply)[.].+'} and on (cluster, check, thing) rackwatch_finding{state=%q}))\" $cluster .Labels.state | query }} {{- range printf \"topk(1, rackwatch_finding{cluster=%q, thing=%q})\" $cluster .Labels.cause_thing | query }}, mainly because of {{ if match \"Maintenance|Evacuated\" .Labels.check }}the maintenance of {{ end }}{{ reReplaceAll \"^default/\" \"\" .Labels.name }}{{ end }}{{ end }}{{ end }}. {{- end }}"
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + lxd:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: "{{ with printf \"rackwatch_scrapes:lxd_period{alert='CertificateExpiresSoon', cluster=%q, kind=%q, name=%q, fingerprint=%q}\" $labels.cluster $labels.kind $labels.name $labels.fingerprint | query -}} {{ with sortByLabel \"since\" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}"
+      - alert: OperationHangs
+        expr: lxd:rackwatch_alert:merged{alertname="OperationHangs"}
+        keep_firing_for: 3m
+        labels:
+          severity: warning
+          component: lxd
+        annotations:
+          summary: "An operation on {{ $labels.member }} has not ended: {{ $labels.description }}"
+          description: "{{ range printf \"topk(1, rackwatch_alert_diagnosis_info{alert='OperationHangs', cluster=%q, member=%q, description=%q})\" $labels.cluster $labels.member $labels.description | query -}} {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}} The operation \"{{ $labels.description }}\" on {{ $labels.member }} has been running for {{ $value | humanizeDuration }}. It blocks other operations on the same instance or volume, such as a stop or a snapshot. lxc operation list shows it."
+          card_url: http://rackwatch.example.org:9947/faults/OperationHangs?member={{ $labels.member | urlquery }}&description={{ $labels.description | urlquery }}
+          runbook_url: http://rackwatch.example.org:9947/runbooks/OperationHangs.md
+          dashboard_url: http://rackwatch.example.org:9947/
+          dashboard_panel: "13108"
+          verdict: "{{ $cluster := $labels.cluster }}{{ range printf \"topk(1, rackwatch_verdict{cluster=%q, part='cluster'} == 1)\" $cluster | query -}} {{ if eq .Labels.state \"ok\" }}rackwatch finds no outage{{ else if eq .Labels.state \"unknown\" }}The overall state is unknown{{ else }}The overall state is {{ .Labels.state }} {{- range printf \"max(rackwatch_verdict_instances_down{cluster=%q}) > 0\" $cluster | query }}, with {{ .Value }} instance{{ if ne .Value 1.0 }}s{{ end }} down{{ end }} {{- range printf \"topk(1, count by (cause_thing) (rackwatch_finding_cause_info{cluster=%q, cause_thing=~'(server|instance|osd|link|supply)[.].+'} and on (cluster, check, thing) rackwatch_finding{state=%q}))\" $cluster .Labels.state | query }} {{- range printf \"topk(1, rackwatch_finding{cluster=%q, thing=%q})\" $cluster .Labels.cause_thing | query }}, mainly because of {{ if match \"Maintenance|Evacuated\" .Labels.check }}the maintenance of {{ end }}{{ reReplaceAll \"^default/\" \"\" .Labels.name }}{{ end }}{{ end }}{{ end }}. {{- end }}"
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + lxd:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: "{{ with printf \"rackwatch_scrapes:lxd_period{alert='OperationHangs', cluster=%q, member=%q, description=%q}\" $labels.cluster $labels.member $labels.description | query -}} {{ with sortByLabel \"since\" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}"
+      - alert: ServerWarningActive
+        expr: lxd:rackwatch_alert:merged{alertname="ServerWarningActive"}
+        for: 15m
+        keep_firing_for: 3m
+        labels:
+          severity: warning
+          component: lxd
+          maintenance: expected
+        annotations:
+          summary: "The server warns{{ with $labels.member }} on {{ . }}{{ end }}: {{ $labels.warning }}"
+          description: "{{ range printf \"topk(1, rackwatch_alert_diagnosis_info{alert='ServerWarningActive', cluster=%q, member=%q, warning=%q})\" $labels.cluster $labels.member $labels.warning | query -}} {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}} The server has had the warning \"{{ $labels.warning }}\" for 15 minutes. lxc warning list shows them. Acknowledge them there when you know the cause."
+          card_url: http://rackwatch.example.org:9947/faults/ServerWarningActive?member={{ $labels.member | urlquery }}&warning={{ $labels.warning | urlquery }}
+          runbook_url: http://rackwatch.example.org:9947/runbooks/ServerWarningActive.md
+          dashboard_url: http://rackwatch.example.org:9947/
+          dashboard_panel: "40740"
+          verdict: "{{ $cluster := $labels.cluster }}{{ range printf \"topk(1, rackwatch_verdict{cluster=%q, part='cluster'} == 1)\" $cluster | query -}} {{ if eq .Labels.state \"ok\" }}rackwatch finds no outage{{ else if eq .Labels.state \"unknown\" }}The overall state is unknown{{ else }}The overall state is {{ .Labels.state }} {{- range printf \"max(rackwatch_verdict_instances_down{cluster=%q}) > 0\" $cluster | query }}, with {{ .Value }} instance{{ if ne .Value 1.0 }}s{{ end }} down{{ end }} {{- range printf \"topk(1, count by (cause_thing) (rackwatch_finding_cause_info{cluster=%q, cause_thing=~'(server|instance|osd|link|supply)[.].+'} and on (cluster, check, thing) rackwatch_finding{state=%q}))\" $cluster .Labels.state | query }} {{- range printf \"topk(1, rackwatch_finding{cluster=%q, thing=%q})\" $cluster .Labels.cause_thing | query }}, mainly because of {{ if match \"Maintenance|Evacuated\" .Labels.check }}the maintenance of {{ end }}{{ reReplaceAll \"^default/\" \"\" .Labels.name }}{{ end }}{{ end }}{{ end }}. {{- end }}"
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + lxd:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: "{{ with printf \"rackwatch_scrapes:lxd_period{alert='ServerWarningActive', cluster=%q, member=%q, warning=%q}\" $labels.cluster $labels.member $labels.warning | query -}} {{ with sortByLabel \"since\" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}"
+      - alert: ImagesNotUpdated
+        expr: lxd:rackwatch_alert:merged{alertname="ImagesNotUpdated"}
+        keep_firing_for: 3m
+        labels:
+          severity: info
+          component: lxd
+        annotations:
+          summary: Images{{ with $labels.project }}{{ if ne . "default" }} in project {{ . }}{{ end }}{{ end }} have not been updated for {{ $value | humanizeDuration }}
+          description: "{{ range printf \"topk(1, rackwatch_alert_diagnosis_info{alert='ImagesNotUpdated', cluster=%q, project=%q})\" $labels.cluster $labels.project | query -}} {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}} The server searches for new images every few hours, but has stored none for {{ $value | humanizeDuration }}. New instances start with old packages and their vulnerabilities. Check in the log whether the server reaches the image server: journalctl -u snap.lxd.daemon (or incus)."
+          card_url: http://rackwatch.example.org:9947/faults/ImagesNotUpdated?project={{ $labels.project | urlquery }}
+          runbook_url: http://rackwatch.example.org:9947/runbooks/ImagesNotUpdated.md
+          dashboard_url: http://rackwatch.example.org:9947/
+          dashboard_panel: "92477"
+          verdict: "{{ $cluster := $labels.cluster }}{{ range printf \"topk(1, rackwatch_verdict{cluster=%q, part='cluster'} == 1)\" $cluster | query -}} {{ if eq .Labels.state \"ok\" }}rackwatch finds no outage{{ else if eq .Labels.state \"unknown\" }}The overall state is unknown{{ else }}The overall state is {{ .Labels.state }} {{- range printf \"max(rackwatch_verdict_instances_down{cluster=%q}) > 0\" $cluster | query }}, with {{ .Value }} instance{{ if ne .Value 1.0 }}s{{ end }} down{{ end }} {{- range printf \"topk(1, count by (cause_thing) (rackwatch_finding_cause_info{cluster=%q, cause_thing=~'(server|instance|osd|link|supply)[.].+'} and on (cluster, check, thing) rackwatch_finding{state=%q}))\" $cluster .Labels.state | query }} {{- range printf \"topk(1, rackwatch_finding{cluster=%q, thing=%q})\" $cluster .Labels.cause_thing | query }}, mainly because of {{ if match \"Maintenance|Evacuated\" .Labels.check }}the maintenance of {{ end }}{{ reReplaceAll \"^default/\" \"\" .Labels.name }}{{ end }}{{ end }}{{ end }}. {{- end }}"
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + lxd:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: "{{ with printf \"rackwatch_scrapes:lxd_period{alert='ImagesNotUpdated', cluster=%q, project=%q}\" $labels.cluster $labels.project | query -}} {{ with sortByLabel \"since\" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}"
+      - alert: ProjectQuotaNear
+        expr: lxd:rackwatch_alert:merged{alertname="ProjectQuotaNear"}
+        for: 30m
+        keep_firing_for: 3m
+        labels:
+          severity: info
+          component: instances
+        annotations:
+          summary: Project {{ $labels.project }} uses {{ $value | humanizePercentage }} of its {{ $labels.resource }}
+          description: "{{ range printf \"topk(1, rackwatch_alert_diagnosis_info{alert='ProjectQuotaNear', cluster=%q, project=%q, resource=%q})\" $labels.cluster $labels.project $labels.resource | query -}} {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}} Project {{ $labels.project }} uses {{ $value | humanizePercentage }} of its limit for {{ $labels.resource }}. The server rejects anything above the limit. lxc project info {{ $labels.project }} shows all limits."
+          card_url: http://rackwatch.example.org:9947/faults/ProjectQuotaNear?project={{ $labels.project | urlquery }}&resource={{ $labels.resource | urlquery }}
+          runbook_url: http://rackwatch.example.org:9947/runbooks/ProjectQuotaNear.md
+          dashboard_url: http://rackwatch.example.org:9947/
+          dashboard_panel: "66827"
+          verdict: "{{ $cluster := $labels.cluster }}{{ range printf \"topk(1, rackwatch_verdict{cluster=%q, part='cluster'} == 1)\" $cluster | query -}} {{ if eq .Labels.state \"ok\" }}rackwatch finds no outage{{ else if eq .Labels.state \"unknown\" }}The overall state is unknown{{ else }}The overall state is {{ .Labels.state }} {{- range printf \"max(rackwatch_verdict_instances_down{cluster=%q}) > 0\" $cluster | query }}, with {{ .Value }} instance{{ if ne .Value 1.0 }}s{{ end }} down{{ end }} {{- range printf \"topk(1, count by (cause_thing) (rackwatch_finding_cause_info{cluster=%q, cause_thing=~'(server|instance|osd|link|supply)[.].+'} and on (cluster, check, thing) rackwatch_finding{state=%q}))\" $cluster .Labels.state | query }} {{- range printf \"topk(1, rackwatch_finding{cluster=%q, thing=%q})\" $cluster .Labels.cause_thing | query }}, mainly because of {{ if match \"Maintenance|Evacuated\" .Labels.check }}the maintenance of {{ end }}{{ reReplaceAll \"^default/\" \"\" .Labels.name }}{{ end }}{{ end }}{{ end }}. {{- end }}"
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + lxd:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: "{{ with printf \"rackwatch_scrapes:lxd_period{alert='ProjectQuotaNear', cluster=%q, project=%q, resource=%q}\" $labels.cluster $labels.project $labels.resource | query -}} {{ with sortByLabel \"since\" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}"
+      - alert: SnapshotOverdue
+        expr: lxd:rackwatch_alert:merged{alertname="SnapshotOverdue"}
+        for: 1h
+        keep_firing_for: 3m
+        labels:
+          severity: warning
+          component: instances
+        annotations:
+          summary: Snapshots of {{ $labels.name }}{{ $labels.volume }}{{ with $labels.project }}{{ if ne . "default" }} ({{ . }}){{ end }}{{ end }} are overdue
+          description: "{{ range printf \"topk(1, rackwatch_alert_diagnosis_info{alert='SnapshotOverdue', cluster=%q, project=%q, name=%q, pool=%q, volume=%q})\" $labels.cluster $labels.project $labels.name $labels.pool $labels.volume | query -}} {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}} According to the schedule, {{ with $labels.name }}instance {{ . }}{{ end }}{{ with $labels.volume }}volume {{ . }}{{ end }}{{ with $labels.project }}{{ if ne . \"default\" }} in project {{ . }}{{ end }}{{ end }} has missed two snapshots. Changes since the last snapshot are not protected. The log of the server shows the reason."
+          card_url: http://rackwatch.example.org:9947/faults/SnapshotOverdue?project={{ $labels.project | urlquery }}&name={{ $labels.name | urlquery }}&pool={{ $labels.pool | urlquery }}&volume={{ $labels.volume | urlquery }}
+          runbook_url: http://rackwatch.example.org:9947/runbooks/SnapshotOverdue.md
+          dashboard_url: http://rackwatch.example.org:9947/
+          dashboard_panel: "95012"
+          verdict: "{{ $cluster := $labels.cluster }}{{ range printf \"topk(1, rackwatch_verdict{cluster=%q, part='cluster'} == 1)\" $cluster | query -}} {{ if eq .Labels.state \"ok\" }}rackwatch finds no outage{{ else if eq .Labels.state \"unknown\" }}The overall state is unknown{{ else }}The overall state is {{ .Labels.state }} {{- range printf \"max(rackwatch_verdict_instances_down{cluster=%q}) > 0\" $cluster | query }}, with {{ .Value }} instance{{ if ne .Value 1.0 }}s{{ end }} down{{ end }} {{- range printf \"topk(1, count by (cause_thing) (rackwatch_finding_cause_info{cluster=%q, cause_thing=~'(server|instance|osd|link|supply)[.].+'} and on (cluster, check, thing) rackwatch_finding{state=%q}))\" $cluster .Labels.state | query }} {{- range printf \"topk(1, rackwatch_finding{cluster=%q, thing=%q})\" $cluster .Labels.cause_thing | query }}, mainly because of {{ if match \"Maintenance|Evacuated\" .Labels.check }}the maintenance of {{ end }}{{ reReplaceAll \"^default/\" \"\" .Labels.name }}{{ end }}{{ end }}{{ end }}. {{- end }}"
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + lxd:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: "{{ with printf \"rackwatch_scrapes:lxd_period{alert='SnapshotOverdue', cluster=%q, project=%q, name=%q, pool=%q, volume=%q}\" $labels.cluster $labels.project $labels.name $labels.pool $labels.volume | query -}} {{ with sortByLabel \"since\" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}"
+      - alert: InstanceDiskNearlyFull
+        expr: lxd:rackwatch_alert:merged{alertname="InstanceDiskNearlyFull"}
+        for: 30m
+        keep_firing_for: 3m
+        labels:
+          severity: warning
+          component: instances
+        annotations:
+          summary: '{{ $labels.name }}{{ with $labels.project }}{{ if ne . "default" }} ({{ . }}){{ end }}{{ end }} uses {{ $value | humanizePercentage }} of a disk'
+          description: "{{ range printf \"topk(1, rackwatch_alert_diagnosis_info{alert='InstanceDiskNearlyFull', cluster=%q, project=%q, name=%q})\" $labels.cluster $labels.project $labels.name | query -}} {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}} {{ $labels.name }}{{ with $labels.project }}{{ if ne . \"default\" }} in project {{ . }}{{ end }}{{ end }} uses {{ $value | humanizePercentage }} of a disk ({{ or $labels.mountpoint $labels.device }}). When it is full, programs in the instance fail at their next write. Run df there, then lxc config device show {{ $labels.name }}{{ with $labels.project }}{{ if ne . \"default\" }} --project {{ . }}{{ end }}{{ end }}."
+          card_url: http://rackwatch.example.org:9947/faults/InstanceDiskNearlyFull?project={{ $labels.project | urlquery }}&name={{ $labels.name | urlquery }}
+          runbook_url: http://rackwatch.example.org:9947/runbooks/InstanceDiskNearlyFull.md
+          dashboard_url: http://rackwatch.example.org:9947/
+          dashboard_panel: "66429"
+          verdict: "{{ $cluster := $labels.cluster }}{{ range printf \"topk(1, rackwatch_verdict{cluster=%q, part='cluster'} == 1)\" $cluster | query -}} {{ if eq .Labels.state \"ok\" }}rackwatch finds no outage{{ else if eq .Labels.state \"unknown\" }}The overall state is unknown{{ else }}The overall state is {{ .Labels.state }} {{- range printf \"max(rackwatch_verdict_instances_down{cluster=%q}) > 0\" $cluster | query }}, with {{ .Value }} instance{{ if ne .Value 1.0 }}s{{ end }} down{{ end }} {{- range printf \"topk(1, count by (cause_thing) (rackwatch_finding_cause_info{cluster=%q, cause_thing=~'(server|instance|osd|link|supply)[.].+'} and on (cluster, check, thing) rackwatch_finding{state=%q}))\" $cluster .Labels.state | query }} {{- range printf \"topk(1, rackwatch_finding{cluster=%q, thing=%q})\" $cluster .Labels.cause_thing | query }}, mainly because of {{ if match \"Maintenance|Evacuated\" .Labels.check }}the maintenance of {{ end }}{{ reReplaceAll \"^default/\" \"\" .Labels.name }}{{ end }}{{ end }}{{ end }}. {{- end }}"
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + lxd:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: "{{ with printf \"rackwatch_scrapes:lxd_period{alert='InstanceDiskNearlyFull', cluster=%q, project=%q, name=%q}\" $labels.cluster $labels.project $labels.name | query -}} {{ with sortByLabel \"since\" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}"
+      - alert: NetworkUnavailable
+        expr: lxd:rackwatch_alert:merged{alertname="NetworkUnavailable"}
+        for: 10m
+        keep_firing_for: 3m
+        labels:
+          severity: warning
+          component: network
+          maintenance: expected
+        annotations:
+          summary: Network {{ $labels.network }}{{ with $labels.project }}{{ if ne . "default" }} ({{ . }}){{ end }}{{ end }} is not started{{ with $labels.member }} on {{ . }}{{ end }}
+          description: "{{ range printf \"topk(1, rackwatch_alert_diagnosis_info{alert='NetworkUnavailable', cluster=%q, project=%q, network=%q, member=%q})\" $labels.cluster $labels.project $labels.network $labels.member | query -}} {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}} The server has not been able to start network {{ $labels.network }}{{ with $labels.project }}{{ if ne . \"default\" }} in project {{ . }}{{ end }}{{ end }} for ten minutes, or its creation is incomplete. Its instances start without a network, or not at all. Run lxc network show {{ $labels.network }}{{ with $labels.project }}{{ if ne . \"default\" }} --project {{ . }}{{ end }}{{ end }}, and read the log of the server."
+          card_url: http://rackwatch.example.org:9947/faults/NetworkUnavailable?project={{ $labels.project | urlquery }}&network={{ $labels.network | urlquery }}&member={{ $labels.member | urlquery }}
+          runbook_url: http://rackwatch.example.org:9947/runbooks/NetworkUnavailable.md
+          dashboard_url: http://rackwatch.example.org:9947/
+          dashboard_panel: "19541"
+          verdict: "{{ $cluster := $labels.cluster }}{{ range printf \"topk(1, rackwatch_verdict{cluster=%q, part='cluster'} == 1)\" $cluster | query -}} {{ if eq .Labels.state \"ok\" }}rackwatch finds no outage{{ else if eq .Labels.state \"unknown\" }}The overall state is unknown{{ else }}The overall state is {{ .Labels.state }} {{- range printf \"max(rackwatch_verdict_instances_down{cluster=%q}) > 0\" $cluster | query }}, with {{ .Value }} instance{{ if ne .Value 1.0 }}s{{ end }} down{{ end }} {{- range printf \"topk(1, count by (cause_thing) (rackwatch_finding_cause_info{cluster=%q, cause_thing=~'(server|instance|osd|link|supply)[.].+'} and on (cluster, check, thing) rackwatch_finding{state=%q}))\" $cluster .Labels.state | query }} {{- range printf \"topk(1, rackwatch_finding{cluster=%q, thing=%q})\" $cluster .Labels.cause_thing | query }}, mainly because of {{ if match \"Maintenance|Evacuated\" .Labels.check }}the maintenance of {{ end }}{{ reReplaceAll \"^default/\" \"\" .Labels.name }}{{ end }}{{ end }}{{ end }}. {{- end }}"
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + lxd:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: "{{ with printf \"rackwatch_scrapes:lxd_period{alert='NetworkUnavailable', cluster=%q, project=%q, network=%q, member=%q}\" $labels.cluster $labels.project $labels.network $labels.member | query -}} {{ with sortByLabel \"since\" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}"
+      - alert: NetworkAddressesFew
+        expr: lxd:rackwatch_alert:merged{alertname="NetworkAddressesFew"}
+        for: 15m
+        keep_firing_for: 3m
+        labels:
+          severity: warning
+          component: network
+        annotations:
+          summary: "{{ range printf \"topk(1, ovn_network_info{cluster=%q, network=%q, project!=''})\" $labels.cluster $labels.network | query }}{{ if ne .Labels.project \"default\" }}{{ .Labels.project }}/{{ end }}{{ .Labels.lxd_network }}{{ else }}{{ $labels.network }}{{ end }}{{ with $labels.member }} on {{ . }}{{ end }} has {{ $value | humanizePercentage }} of its addresses left"
+          description: "{{ range printf \"topk(1, rackwatch_alert_diagnosis_info{alert='NetworkAddressesFew', cluster=%q, project=%q, network=%q, member=%q})\" $labels.cluster $labels.project $labels.network $labels.member | query -}} {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}} {{ $value | humanizePercentage }} of the IPv4 addresses of network {{ range printf \"topk(1, ovn_network_info{cluster=%q, network=%q, project!=''})\" $labels.cluster $labels.network | query }}{{ if ne .Labels.project \"default\" }}{{ .Labels.project }}/{{ end }}{{ .Labels.lxd_network }}{{ else }}{{ $labels.network }}{{ end }} are free. When none is left, new instances start without an address and without an error. Check for reserved ranges and for leases of deleted instances, then extend the range or the subnet."
+          card_url: http://rackwatch.example.org:9947/faults/NetworkAddressesFew?project={{ $labels.project | urlquery }}&network={{ $labels.network | urlquery }}&member={{ $labels.member | urlquery }}
+          runbook_url: http://rackwatch.example.org:9947/runbooks/NetworkAddressesFew.md
+          dashboard_url: http://rackwatch.example.org:9947/
+          dashboard_panel: "61773"
+          verdict: "{{ $cluster := $labels.cluster }}{{ range printf \"topk(1, rackwatch_verdict{cluster=%q, part='cluster'} == 1)\" $cluster | query -}} {{ if eq .Labels.state \"ok\" }}rackwatch finds no outage{{ else if eq .Labels.state \"unknown\" }}The overall state is unknown{{ else }}The overall state is {{ .Labels.state }} {{- range printf \"max(rackwatch_verdict_instances_down{cluster=%q}) > 0\" $cluster | query }}, with {{ .Value }} instance{{ if ne .Value 1.0 }}s{{ end }} down{{ end }} {{- range printf \"topk(1, count by (cause_thing) (rackwatch_finding_cause_info{cluster=%q, cause_thing=~'(server|instance|osd|link|supply)[.].+'} and on (cluster, check, thing) rackwatch_finding{state=%q}))\" $cluster .Labels.state | query }} {{- range printf \"topk(1, rackwatch_finding{cluster=%q, thing=%q})\" $cluster .Labels.cause_thing | query }}, mainly because of {{ if match \"Maintenance|Evacuated\" .Labels.check }}the maintenance of {{ end }}{{ reReplaceAll \"^default/\" \"\" .Labels.name }}{{ end }}{{ end }}{{ end }}. {{- end }}"
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + lxd:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: "{{ with printf \"rackwatch_scrapes:lxd_period{alert='NetworkAddressesFew', cluster=%q, project=%q, network=%q, member=%q}\" $labels.cluster $labels.project $labels.network $labels.member | query -}} {{ with sortByLabel \"since\" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}"
+      - alert: NetworkPeerDown
+        expr: lxd:rackwatch_alert:merged{alertname="NetworkPeerDown"}
+        for: 1h
+        keep_firing_for: 3m
+        labels:
+          severity: warning
+          component: network
+        annotations:
+          summary: Peer {{ $labels.peer }} of network {{ $labels.network }}{{ with $labels.project }}{{ if ne . "default" }} ({{ . }}){{ end }}{{ end }} is not connected
+          description: "{{ range printf \"topk(1, rackwatch_alert_diagnosis_info{alert='NetworkPeerDown', cluster=%q, project=%q, network=%q, peer=%q})\" $labels.cluster $labels.project $labels.network $labels.peer | query -}} {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}} The peer {{ $labels.peer }} of network {{ $labels.network }}{{ with $labels.project }}{{ if ne . \"default\" }} in project {{ . }}{{ end }}{{ end }} has been {{ $labels.state }} for an hour. The other network lacks the corresponding peer, so instances of the two networks cannot reach each other. Run lxc network peer list {{ $labels.network }}{{ with $labels.project }}{{ if ne . \"default\" }} --project {{ . }}{{ end }}{{ end }}."
+          card_url: http://rackwatch.example.org:9947/faults/NetworkPeerDown?project={{ $labels.project | urlquery }}&network={{ $labels.network | urlquery }}&peer={{ $labels.peer | urlquery }}
+          runbook_url: http://rackwatch.example.org:9947/runbooks/NetworkPeerDown.md
+          dashboard_url: http://rackwatch.example.org:9947/
+          dashboard_panel: "19541"
+          verdict: "{{ $cluster := $labels.cluster }}{{ range printf \"topk(1, rackwatch_verdict{cluster=%q, part='cluster'} == 1)\" $cluster | query -}} {{ if eq .Labels.state \"ok\" }}rackwatch finds no outage{{ else if eq .Labels.state \"unknown\" }}The overall state is unknown{{ else }}The overall state is {{ .Labels.state }} {{- range printf \"max(rackwatch_verdict_instances_down{cluster=%q}) > 0\" $cluster | query }}, with {{ .Value }} instance{{ if ne .Value 1.0 }}s{{ end }} down{{ end }} {{- range printf \"topk(1, count by (cause_thing) (rackwatch_finding_cause_info{cluster=%q, cause_thing=~'(server|instance|osd|link|supply)[.].+'} and on (cluster, check, thing) rackwatch_finding{state=%q}))\" $cluster .Labels.state | query }} {{- range printf \"topk(1, rackwatch_finding{cluster=%q, thing=%q})\" $cluster .Labels.cause_thing | query }}, mainly because of {{ if match \"Maintenance|Evacuated\" .Labels.check }}the maintenance of {{ end }}{{ reReplaceAll \"^default/\" \"\" .Labels.name }}{{ end }}{{ end }}{{ end }}. {{- end }}"
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + lxd:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: "{{ with printf \"rackwatch_scrapes:lxd_period{alert='NetworkPeerDown', cluster=%q, project=%q, network=%q, peer=%q}\" $labels.cluster $labels.project $labels.network $labels.peer | query -}} {{ with sortByLabel \"since\" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}"
+      - alert: LinkDown
+        expr: lxd:rackwatch_alert:merged{alertname="LinkDown"}
+        for: 2m
+        keep_firing_for: 3m
+        labels:
+          severity: warning
+          component: network
+          absent: "{{ $labels.member }}"
+          scope: member
+        annotations:
+          summary: "{{ $labels.device }} ({{ $labels.role }}) on {{ $labels.member }} is down"
+          description: "{{ range printf \"topk(1, rackwatch_alert_diagnosis_info{alert='LinkDown', cluster=%q, member=%q, device=%q})\" $labels.cluster $labels.member $labels.device | query -}} {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}} The {{ $labels.role }} link {{ $labels.device }} of {{ $labels.member }} has had no carrier for two minutes. Run ip -br link there, then check the port of the switch and the cable."
+          card_url: http://rackwatch.example.org:9947/faults/LinkDown?member={{ $labels.member | urlquery }}&device={{ $labels.device | urlquery }}
+          runbook_url: http://rackwatch.example.org:9947/runbooks/LinkDown.md
+          dashboard_url: http://rackwatch.example.org:9947/
+          dashboard_panel: "40867"
+          verdict: "{{ $cluster := $labels.cluster }}{{ range printf \"topk(1, rackwatch_verdict{cluster=%q, part='cluster'} == 1)\" $cluster | query -}} {{ if eq .Labels.state \"ok\" }}rackwatch finds no outage{{ else if eq .Labels.state \"unknown\" }}The overall state is unknown{{ else }}The overall state is {{ .Labels.state }} {{- range printf \"max(rackwatch_verdict_instances_down{cluster=%q}) > 0\" $cluster | query }}, with {{ .Value }} instance{{ if ne .Value 1.0 }}s{{ end }} down{{ end }} {{- range printf \"topk(1, count by (cause_thing) (rackwatch_finding_cause_info{cluster=%q, cause_thing=~'(server|instance|osd|link|supply)[.].+'} and on (cluster, check, thing) rackwatch_finding{state=%q}))\" $cluster .Labels.state | query }} {{- range printf \"topk(1, rackwatch_finding{cluster=%q, thing=%q})\" $cluster .Labels.cause_thing | query }}, mainly because of {{ if match \"Maintenance|Evacuated\" .Labels.check }}the maintenance of {{ end }}{{ reReplaceAll \"^default/\" \"\" .Labels.name }}{{ end }}{{ end }}{{ end }}. {{- end }}"
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + lxd:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: "{{ with printf \"rackwatch_scrapes:lxd_period{alert='LinkDown', cluster=%q, member=%q, device=%q}\" $labels.cluster $labels.member $labels.device | query -}} {{ with sortByLabel \"since\" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}"
+      - alert: MeshLinkDown
+        expr: lxd:rackwatch_alert:merged{alertname="MeshLinkDown"}
+        for: 2m
+        keep_firing_for: 3m
+        labels:
+          severity: warning
+          component: network
+          maintenance: expected
+        annotations:
+          summary: Mesh link {{ $labels.device }} on {{ $labels.member }} is down
+          description: "{{ range printf \"topk(1, rackwatch_alert_diagnosis_info{alert='MeshLinkDown', cluster=%q, member=%q, device=%q})\" $labels.cluster $labels.member $labels.device | query -}} {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}} The mesh bond {{ $labels.device }} of {{ $labels.member }} has had no carrier for two minutes. Traffic of Ceph and OVN uses a longer path, or is interrupted. Run ip -br link on both members, then check the cables."
+          card_url: http://rackwatch.example.org:9947/faults/MeshLinkDown?member={{ $labels.member | urlquery }}&device={{ $labels.device | urlquery }}
+          runbook_url: http://rackwatch.example.org:9947/runbooks/MeshLinkDown.md
+          dashboard_url: http://rackwatch.example.org:9947/
+          dashboard_panel: "40867"
+          verdict: "{{ $cluster := $labels.cluster }}{{ range printf \"topk(1, rackwatch_verdict{cluster=%q, part='cluster'} == 1)\" $cluster | query -}} {{ if eq .Labels.state \"ok\" }}rackwatch finds no outage{{ else if eq .Labels.state \"unknown\" }}The overall state is unknown{{ else }}The overall state is {{ .Labels.state }} {{- range printf \"max(rackwatch_verdict_instances_down{cluster=%q}) > 0\" $cluster | query }}, with {{ .Value }} instance{{ if ne .Value 1.0 }}s{{ end }} down{{ end }} {{- range printf \"topk(1, count by (cause_thing) (rackwatch_finding_cause_info{cluster=%q, cause_thing=~'(server|instance|osd|link|supply)[.].+'} and on (cluster, check, thing) rackwatch_finding{state=%q}))\" $cluster .Labels.state | query }} {{- range printf \"topk(1, rackwatch_finding{cluster=%q, thing=%q})\" $cluster .Labels.cause_thing | query }}, mainly because of {{ if match \"Maintenance|Evacuated\" .Labels.check }}the maintenance of {{ end }}{{ reReplaceAll \"^default/\" \"\" .Labels.name }}{{ end }}{{ end }}{{ end }}. {{- end }}"
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + lxd:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: "{{ with printf \"rackwatch_scrapes:lxd_period{alert='MeshLinkDown', cluster=%q, member=%q, device=%q}\" $labels.cluster $labels.member $labels.device | query -}} {{ with sortByLabel \"since\" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}"
+      - alert: BondLegLost
+        expr: lxd:rackwatch_alert:merged{alertname="BondLegLost"}
+        for: 2m
+        keep_firing_for: 3m
+        labels:
+          severity: warning
+          component: network
+          absent: "{{ $labels.member }}"
+          scope: member
+        annotations:
+          summary: "{{ $labels.device }} on {{ $labels.member }} has lost {{ $value }} of its legs"
+          description: "{{ range printf \"topk(1, rackwatch_alert_diagnosis_info{alert='BondLegLost', cluster=%q, member=%q, device=%q})\" $labels.cluster $labels.member $labels.device | query -}} {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}} The bond {{ $labels.device }} ({{ $labels.role }}) of {{ $labels.member }} lacks {{ $value }} of its legs, and may have no redundancy left. cat /proc/net/bonding/{{ $labels.device }} shows the port. Then check its cable."
+          card_url: http://rackwatch.example.org:9947/faults/BondLegLost?member={{ $labels.member | urlquery }}&device={{ $labels.device | urlquery }}
+          runbook_url: http://rackwatch.example.org:9947/runbooks/BondLegLost.md
+          dashboard_url: http://rackwatch.example.org:9947/
+          dashboard_panel: "40867"
+          verdict: "{{ $cluster := $labels.cluster }}{{ range printf \"topk(1, rackwatch_verdict{cluster=%q, part='cluster'} == 1)\" $cluster | query -}} {{ if eq .Labels.state \"ok\" }}rackwatch finds no outage{{ else if eq .Labels.state \"unknown\" }}The overall state is unknown{{ else }}The overall state is {{ .Labels.state }} {{- range printf \"max(rackwatch_verdict_instances_down{cluster=%q}) > 0\" $cluster | query }}, with {{ .Value }} instance{{ if ne .Value 1.0 }}s{{ end }} down{{ end }} {{- range printf \"topk(1, count by (cause_thing) (rackwatch_finding_cause_info{cluster=%q, cause_thing=~'(server|instance|osd|link|supply)[.].+'} and on (cluster, check, thing) rackwatch_finding{state=%q}))\" $cluster .Labels.state | query }} {{- range printf \"topk(1, rackwatch_finding{cluster=%q, thing=%q})\" $cluster .Labels.cause_thing | query }}, mainly because of {{ if match \"Maintenance|Evacuated\" .Labels.check }}the maintenance of {{ end }}{{ reReplaceAll \"^default/\" \"\" .Labels.name }}{{ end }}{{ end }}{{ end }}. {{- end }}"
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + lxd:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: "{{ with printf \"rackwatch_scrapes:lxd_period{alert='BondLegLost', cluster=%q, member=%q, device=%q}\" $labels.cluster $labels.member $labels.device | query -}} {{ with sortByLabel \"since\" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}"
+      - alert: MeshBondLegLost
+        expr: lxd:rackwatch_alert:merged{alertname="MeshBondLegLost"}
+        for: 2m
+        keep_firing_for: 3m
+        labels:
+          severity: warning
+          component: network
+          maintenance: expected
+        annotations:
+          summary: Mesh bond {{ $labels.device }} on {{ $labels.member }} has lost {{ $value }} of its legs
+          description: "{{ range printf \"topk(1, rackwatch_alert_diagnosis_info{alert='MeshBondLegLost', cluster=%q, member=%q, device=%q})\" $labels.cluster $labels.member $labels.device | query -}} {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}} The mesh bond {{ $labels.device }} of {{ $labels.member }} lacks {{ $value }} of its legs, which reduces Ceph's bandwidth. cat /proc/net/bonding/{{ $labels.device }} shows the port. Then check its cable."
+          card_url: http://rackwatch.example.org:9947/faults/MeshBondLegLost?member={{ $labels.member | urlquery }}&device={{ $labels.device | urlquery }}
+          runbook_url: http://rackwatch.example.org:9947/runbooks/MeshBondLegLost.md
+          dashboard_url: http://rackwatch.example.org:9947/
+          dashboard_panel: "40867"
+          verdict: "{{ $cluster := $labels.cluster }}{{ range printf \"topk(1, rackwatch_verdict{cluster=%q, part='cluster'} == 1)\" $cluster | query -}} {{ if eq .Labels.state \"ok\" }}rackwatch finds no outage{{ else if eq .Labels.state \"unknown\" }}The overall state is unknown{{ else }}The overall state is {{ .Labels.state }} {{- range printf \"max(rackwatch_verdict_instances_down{cluster=%q}) > 0\" $cluster | query }}, with {{ .Value }} instance{{ if ne .Value 1.0 }}s{{ end }} down{{ end }} {{- range printf \"topk(1, count by (cause_thing) (rackwatch_finding_cause_info{cluster=%q, cause_thing=~'(server|instance|osd|link|supply)[.].+'} and on (cluster, check, thing) rackwatch_finding{state=%q}))\" $cluster .Labels.state | query }} {{- range printf \"topk(1, rackwatch_finding{cluster=%q, thing=%q})\" $cluster .Labels.cause_thing | query }}, mainly because of {{ if match \"Maintenance|Evacuated\" .Labels.check }}the maintenance of {{ end }}{{ reReplaceAll \"^default/\" \"\" .Labels.name }}{{ end }}{{ end }}{{ end }}. {{- end }}"
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + lxd:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: "{{ with printf \"rackwatch_scrapes:lxd_period{alert='MeshBondLegLost', cluster=%q, member=%q, device=%q}\" $labels.cluster $labels.member $labels.device | query -}} {{ with sortByLabel \"since\" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}"
+      - alert: LinkBusy
+        expr: rackwatch_scrapes:link_utilization > 0.8
+        for: 15m
+        keep_firing_for: 5m
+        labels:
+          severity: warning
+          component: network
+          maintenance: expected
+        annotations:
+          summary: "{{ $labels.device }} ({{ $labels.role }}) on {{ $labels.member }} uses {{ $value | humanizePercentage }} of its speed"
+          description: The {{ $labels.role }} link {{ $labels.device }} of {{ $labels.member }} has used {{ $value | humanizePercentage }} of its speed for 15 minutes. The dashboard shows which project sends the traffic.
+          runbook_url: http://rackwatch.example.org:9947/runbooks/LinkBusy.md
+          dashboard_url: http://rackwatch.example.org:9947/
+          dashboard_panel: "12045"
+          verdict: "{{ $cluster := $labels.cluster }}{{ range printf \"topk(1, rackwatch_verdict{cluster=%q, part='cluster'} == 1)\" $cluster | query -}} {{ if eq .Labels.state \"ok\" }}rackwatch finds no outage{{ else if eq .Labels.state \"unknown\" }}The overall state is unknown{{ else }}The overall state is {{ .Labels.state }} {{- range printf \"max(rackwatch_verdict_instances_down{cluster=%q}) > 0\" $cluster | query }}, with {{ .Value }} instance{{ if ne .Value 1.0 }}s{{ end }} down{{ end }} {{- range printf \"topk(1, count by (cause_thing) (rackwatch_finding_cause_info{cluster=%q, cause_thing=~'(server|instance|osd|link|supply)[.].+'} and on (cluster, check, thing) rackwatch_finding{state=%q}))\" $cluster .Labels.state | query }} {{- range printf \"topk(1, rackwatch_finding{cluster=%q, thing=%q})\" $cluster .Labels.cause_thing | query }}, mainly because of {{ if match \"Maintenance|Evacuated\" .Labels.check }}the maintenance of {{ end }}{{ reReplaceAll \"^default/\" \"\" .Labels.name }}{{ end }}{{ end }}{{ end }}. {{- end }}"
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + lxd:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+      - alert: ForwardTargetMissing
+        expr: lxd:rackwatch_alert:merged{alertname="ForwardTargetMissing"}
+        for: 7m
+        keep_firing_for: 3m
+        labels:
+          severity: warning
+          component: network
+        annotations:
+          summary: The {{ reReplaceAll "(^| )default/" "$1" $labels.name }} has a target that no instance has
+          description: "{{ range printf \"topk(1, rackwatch_alert_diagnosis_info{alert='ForwardTargetMissing', cluster=%q, thing=%q})\" $labels.cluster $labels.thing | query -}} {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}} Connections to this target fail. Its instance has got another address, has left the bridge, or was deleted. Compare lxc list with the forward or load balancer, correct the target, and give the instance a fixed address."
+          card_url: http://rackwatch.example.org:9947/faults/ForwardTargetMissing?thing={{ $labels.thing | urlquery }}
+          runbook_url: http://rackwatch.example.org:9947/runbooks/ForwardTargetMissing.md
+          dashboard_url: http://rackwatch.example.org:9947/
+          dashboard_panel: "59633"
+          verdict: "{{ $cluster := $labels.cluster }}{{ range printf \"topk(1, rackwatch_verdict{cluster=%q, part='cluster'} == 1)\" $cluster | query -}} {{ if eq .Labels.state \"ok\" }}rackwatch finds no outage{{ else if eq .Labels.state \"unknown\" }}The overall state is unknown{{ else }}The overall state is {{ .Labels.state }} {{- range printf \"max(rackwatch_verdict_instances_down{cluster=%q}) > 0\" $cluster | query }}, with {{ .Value }} instance{{ if ne .Value 1.0 }}s{{ end }} down{{ end }} {{- range printf \"topk(1, count by (cause_thing) (rackwatch_finding_cause_info{cluster=%q, cause_thing=~'(server|instance|osd|link|supply)[.].+'} and on (cluster, check, thing) rackwatch_finding{state=%q}))\" $cluster .Labels.state | query }} {{- range printf \"topk(1, rackwatch_finding{cluster=%q, thing=%q})\" $cluster .Labels.cause_thing | query }}, mainly because of {{ if match \"Maintenance|Evacuated\" .Labels.check }}the maintenance of {{ end }}{{ reReplaceAll \"^default/\" \"\" .Labels.name }}{{ end }}{{ end }}{{ end }}. {{- end }}"
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + lxd:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: "{{ with printf \"rackwatch_scrapes:lxd_period{alert='ForwardTargetMissing', cluster=%q, thing=%q}\" $labels.cluster $labels.thing | query -}} {{ with sortByLabel \"since\" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}"
+  - name: traffic
+    rules:
+      - record: role:link_receive_bytes:rate5m
+        expr: sum by (cluster, role) (max without (instance, replica, job) (rate(lxd_link_receive_bytes_total[5m]) or rate(incus_link_receive_bytes_total[5m])))
+      - record: role:link_transmit_bytes:rate5m
+        expr: sum by (cluster, role) (max without (instance, replica, job) (rate(lxd_link_transmit_bytes_total[5m]) or rate(incus_link_transmit_bytes_total[5m])))
+      - record: project:network_receive_bytes:rate5m
+        expr: sum by (cluster, project) (max without (instance, replica, job) (rate(lxd_network_receive_bytes_total{device!="lo"}[5m]) or rate(incus_network_receive_bytes_total{device!="lo"}[5m])))
+      - record: project:network_transmit_bytes:rate5m
+        expr: sum by (cluster, project) (max without (instance, replica, job) (rate(lxd_network_transmit_bytes_total{device!="lo"}[5m]) or rate(incus_network_transmit_bytes_total{device!="lo"}[5m])))
+  - name: cpu
+    rules:
+      - record: member:node_cpu_used:ratio5m
+        expr: sum by (cluster, member) (max without (instance, replica, job) (rate(node_cpu_seconds_total{member!="", mode!~"idle|iowait"}[5m]))) / sum by (cluster, member) (max without (instance, replica, job) (rate(node_cpu_seconds_total{member!=""}[5m]))) and on (cluster, member) node_cpu_seconds_total{cpu="0", mode="idle"}
+      - record: member_project_name:cpu_seconds:rate5m
+        expr: sum by (cluster, member, project, name) (max without (instance, replica, job) (rate(lxd_cpu_seconds_total{mode!~"idle|iowait|steal"}[5m]) unless ignoring (cpu, mode) min_over_time(lxd_procs_total{type="virtual-machine"}[5m]) == 0 or rate(incus_cpu_seconds_total{mode!~"idle|iowait|steal"}[5m]) unless ignoring (cpu, mode) min_over_time(incus_procs_total{type="virtual-machine"}[5m]) == 0))
+      - record: member:instances_cpu_used:ratio5m
+        expr: (sum by (cluster, member) (member_project_name:cpu_seconds:rate5m) or 0 * max by (cluster, member) (rackwatch_member_reachable) unless on (cluster, member) {__name__=~"(lxd|incus)_procs_total", type="virtual-machine"} == 0) / max by (cluster, member) ({__name__=~"(lxd|incus)_cluster_member_cpus"}) and on (cluster, member) rackwatch_member_reachable == 1
+  - name: memory
+    rules:
+      - record: member:memory_used:bytes
+        expr: max by (cluster, member) (rackwatch_member_memory_used_bytes) or max by (cluster, member) ({__name__=~"(lxd|incus)_cluster_member_memory_used_bytes"}) or max by (cluster, member) (node_memory_MemTotal_bytes{member!=""} - node_memory_MemAvailable_bytes - (clamp_min(node_zfs_arc_size - node_zfs_arc_c_min, 0) or 0 * node_memory_MemTotal_bytes))
+      - record: member:instances_memory_used:bytes
+        expr: (sum by (cluster, member) (max without (instance, replica, job) ({__name__=~"(lxd|incus)_memory_Active_anon_bytes", type="container"} + {__name__=~"(lxd|incus)_memory_Inactive_anon_bytes", type="container"} + {__name__=~"(lxd|incus)_memory_Unevictable_bytes", type="container"} > 0 or {__name__=~"(lxd|incus)_memory_MemTotal_bytes"} - {__name__=~"(lxd|incus)_memory_MemAvailable_bytes"} >= 0 unless {__name__=~"(lxd|incus)_procs_total", type="virtual-machine"} == 0)) or 0 * max by (cluster, member) (rackwatch_member_reachable) unless on (cluster, member) {__name__=~"(lxd|incus)_procs_total", type="virtual-machine"} == 0) and on (cluster, member) rackwatch_member_reachable == 1
