@@ -19,14 +19,17 @@ const pathOf = (file: string): string => fileURLToPath(new URL(file, import.meta
 const setupFiles = [pathOf('support/set-up.ts')];
 const labSetupFiles = [pathOf('support/labs/set-up.ts'), ...setupFiles];
 
-/** A larger young generation needs fewer garbage collections. */
-const execArgv = ['--min-semi-space-size=32', '--max-semi-space-size=64'];
+/**
+ * A larger young generation needs fewer garbage collections, and most files end before inlining pays off.
+ * `--no-opt` would make the files that compute a lot, such as password hashes, up to ten times slower.
+ */
+const execArgv = ['--min-semi-space-size=32', '--max-semi-space-size=64', '--no-turbo-inlining'];
 
 /** Tests that only need Node. */
 const unit = {
   name: 'unit',
   include: ['test/**/*.test.ts'],
-  exclude: ['test/{labs,system,explore}/**', '**/node_modules/**'],
+  exclude: ['test/{integration,labs,system,explore}/**', '**/node_modules/**'],
   setupFiles,
   // Only for hanging tests. A busy machine can be a hundred times slower than an idle one.
   testTimeout: 600_000,
@@ -39,6 +42,9 @@ const unit = {
   // Some tests start npm, which would ask its registry for a new version.
   env: { TMPDIR: process.env.RACKWATCH_TEST_FOLDER, npm_config_update_notifier: 'false' },
 };
+
+/** Expensive end-to-end tests that also need only Node. */
+const integration = { ...unit, name: 'integration', include: ['test/integration/**/*.test.ts'], exclude: [] };
 
 /** Each of these areas needs both cores for QEMU, and would delay other labs. */
 const emulatedAreas = ['guest', 'vm'];
@@ -56,6 +62,21 @@ const generatedFaults = {
   env: { RACKWATCH_TEST_TIER: 'explore' },
   sequence: { groupOrder: 9 },
 };
+
+/** The long forms of the scenario replays. No release needs them, so only `test:replays` runs them. */
+const LONG_REPLAYS = 'test/explore/replays/**/*.test.ts';
+
+const longReplays = {
+  ...generatedFaults,
+  name: 'replays',
+  include: [LONG_REPLAYS],
+  execArgv,
+  maxWorkers: 3,
+  sequence: { groupOrder: 10 },
+};
+
+/** `.ci/run` sets the variable for a release, and if the area `reads` is named. */
+const omittedReads = process.env.RACKWATCH_READS === 'all' ? [] : ['test/system/reads/rest/**'];
 
 /**
  * Tests with other programs. Most of them wait, so more files than cores run concurrently. Files in a folder `scenarios`
@@ -81,10 +102,14 @@ function labProjects(tier: 'labs' | 'system' | 'explore', groupOrder: number, ot
       ...common,
       name: tier,
       include: [`test/${tier}/**/*.test.ts`, ...otherFiles],
-      exclude: [...scenarios, ...emulatedAreas.map(filesOf), GENERATED_FAULTS],
-      env: { ...common.env, RACKWATCH_TEST_LOGS: join(tmpdir(), 'rackwatch-lab/logs') },
+      exclude: [...scenarios, ...emulatedAreas.map(filesOf), GENERATED_FAULTS, LONG_REPLAYS, ...omittedReads],
+      env: {
+        ...common.env,
+        RACKWATCH_TEST_POOL: isolatedPool.name,
+        RACKWATCH_TEST_LOGS: join(tmpdir(), 'rackwatch-lab/logs'),
+      },
       pool: isolatedPool,
-      setupFiles: [...setupFiles, pathOf('support/labs/cpu-time.ts')],
+      setupFiles,
       maxWorkers: 5,
       sequence: { groupOrder },
     },
@@ -111,7 +136,7 @@ const withNewestPrograms = readdirSync(pathOf('system'), { recursive: true, enco
   .filter((file) => file.endsWith('.test.ts') && readFileSync(pathOf(`system/${file}`), 'utf8').includes("'newest "))
   .map((file) => `test/system/${file}`);
 
-/** The folder of a test decides its tier: test/labs, test/system and test/explore have their own scripts, and `npm test` the rest. */
+/** The folder of a test decides its tier: test/integration, test/labs, test/system and test/explore have their own scripts, and `npm test` the rest. */
 export default defineConfig({
   test: {
     root: pathOf('..'),
@@ -122,10 +147,12 @@ export default defineConfig({
     reporters: ['default', pathOf('support/labs/totals-reporter.ts')],
     projects: [
       unit,
+      integration,
       ...labProjects('labs', 1),
       ...labProjects('system', 3),
       ...labProjects('explore', 7, withNewestPrograms),
       generatedFaults,
+      longReplays,
     ].map((test) => ({ test })),
   },
 });

@@ -36,9 +36,12 @@ export const failuresOf = (app: App): readonly string[] =>
     );
 
 /** Returns a page without failed collectors. The OVN databases may still be loading at the first scrape. */
-export const scrapeWithoutFailures = (app: App): Promise<string> =>
+export const scrapeWithoutFailures = (
+  app: App,
+  scrape = async () => Buffer.concat(await app.scrape(app.deadline())).toString('utf8'),
+): Promise<string> =>
   eventually(async () => {
-    const page = Buffer.concat(await app.scrape(app.deadline())).toString('utf8');
+    const page = await scrape();
     expect(failuresOf(app)).toEqual([]);
     return page;
   });

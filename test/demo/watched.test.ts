@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { startDemoRack } from '../../src/demo/index.ts';
 import { factsView } from '../../src/engine/insight.ts';
+import { buildServer } from '../../src/http/server.ts';
 import { listCopies } from '../../src/model/upkeep.ts';
 import { listVolumes } from '../../src/model/volumes.ts';
 import { sources } from '../../src/sources/index.ts';
@@ -30,11 +31,13 @@ const countedByAlerts = alerts.flatMap(({ expr }) =>
   ),
 );
 
-test('every collector of every source succeeds on the rack', async () => {
+// This end-to-end test stays in `npm test`. The others are in test/integration.
+test('every collector of every source succeeds on the rack, and /metrics has their samples', async () => {
   const rack = await startDemoRack();
   const app = watch(rack.sources, '5m');
+  const server = buildServer(app);
   try {
-    const page = await scrapeWithoutFailures(app);
+    const page = await scrapeWithoutFailures(app, async () => (await server.inject('/metrics')).body);
     const outcomes = page.split('\n').filter((line) => line.startsWith('rackwatch_collector_success{'));
     expect(outcomes.length).toBeGreaterThan(0);
     expect(outcomes.filter((line) => !line.endsWith(' 1'))).toEqual([]);
@@ -51,6 +54,7 @@ test('every collector of every source succeeds on the rack', async () => {
     expect(countedByAlerts.filter((parts) => !isThere(parts))).toEqual([]);
     expect(page.match(/^lxd_link_up\{.*role="wan"\} 1$/gm)).toHaveLength(3);
   } finally {
+    await server.close();
     await app.close();
     await rack.close();
   }

@@ -1,5 +1,5 @@
 /*
- * `npm run mutants -- [--count N] [--seed N] [--since REF] [FILE…]`: changes the program in one place, runs the unit tests that
+ * `npm run mutants -- [--count N] [--seed N] [--since REF] [FILE…]`: changes the program in one place, runs the Node-only tests that
  * import that file, and reports whether they fail. By default it uses the files of `src/` that differ from REF (HEAD~1). It works
  * on a copy of the repository. Exits with 1 if the tests still pass: add a test, unless the change has no effect.
  */
@@ -56,8 +56,9 @@ function detectorOf(copy: string, file: string): 'types' | 'tests' | undefined {
   const fails = (...args: string[]) =>
     spawnSync(process.execPath, args, { cwd: copy, timeout: 300_000, stdio: 'ignore' }).status !== 0;
   if (fails('node_modules/typescript/bin/tsc', '-p', 'tsconfig.json', '--noEmit')) return 'types';
-  const vitest = ['node_modules/vitest/vitest.mjs', 'related', '--run', '--bail', '1', '--project', 'unit'];
-  return fails(...vitest, '--config', 'test/vitest.config.ts', file) ? 'tests' : undefined;
+  const vitest = ['node_modules/vitest/vitest.mjs', 'related', '--run', '--bail', '1'];
+  const projects = ['--project', 'unit', '--project', 'integration'];
+  return fails(...vitest, ...projects, '--config', 'test/vitest.config.ts', file) ? 'tests' : undefined;
 }
 
 const files = positionals.length > 0 ? positionals : changedFiles();

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import type { Scenario } from '../../../src/demo/scenario.ts';
 import { findScenario, scenarios } from '../../../src/demo/scenarios/index.ts';
 import { describeLab } from '../../support/labs/lab.ts';
-import { expectations } from '../../support/scenarios/expectations.ts';
+import { isOutage, isSimple } from '../../support/scenarios/expectations.ts';
 import { cheapLxd, type Setup, setupOf } from '../../support/scenarios/setups.ts';
 import { seed } from '../../support/seed.ts';
 import { stepsOfFault } from '../replay/recording.ts';
@@ -14,11 +14,6 @@ import { type Event, record } from './recording.ts';
 
 /** Longer than the delay of each alert that an outage can stand for. */
 const FAULT_SECONDS = 420;
-
-const isOutage = ({ name }: Scenario): boolean => Object.values(expectations[name]?.[1] ?? {}).includes('broken');
-
-/** Only OVN shows who loses the uplink of a server. */
-const furtherSources: Readonly<Record<string, Setup>> = { 'switch-lost': { ovn: {} } };
 
 /** A user stops its instances, so it is no outage. stories.ts has its messages. */
 const withoutStops = scenarios.filter(({ name }) => name !== 'balanced-lost');
@@ -40,11 +35,7 @@ async function expectLaw(played: readonly Scenario[], offset = 0): Promise<void>
   const steps = played.flatMap((one, index) => schedule(one, index * offset)).sort((a, b) => a.event[0] - b.event[0]);
   // Who is affected depends on the instances and their services.
   const ofClients = played.some(isOutage) ? { lxd: cheapLxd, probes: {} } : {};
-  const setup: Setup = Object.assign(
-    ofClients,
-    ...played.map(setupOf),
-    ...played.map(({ name }) => furtherSources[name]),
-  );
+  const setup: Setup = Object.assign(ofClients, ...played.map(setupOf));
   const recording = await record({ setup, events: steps.map(({ event }) => event) });
   const { scrapes } = recording;
   if (!played.some(isOutage) && scrapes.every(({ cards }) => cards.length === 0)) {
@@ -74,7 +65,8 @@ export const sampleOfScenarios = ['member-dies', 'copies-lost', 'tunnel-cut', 'i
   (name) => findScenario(name),
 );
 
-export const otherScenarios = withoutStops.filter((scenario) => !sampleOfScenarios.includes(scenario));
+/** labs/checks/demo-scenarios.ts already shows that the simple scenarios have no outage. */
+export const otherScenarios = withoutStops.filter((one) => !isSimple(one) && !sampleOfScenarios.includes(one));
 
 const simpleOutages = withoutStops.filter((scenario) => isOutage(scenario) && scenario.steps.length === 2);
 

@@ -1,36 +1,37 @@
+import { fileURLToPath } from 'node:url';
 import { expect } from 'vitest';
 import { faultsByName } from '../../../src/checks/index.ts';
-import { scenarios } from '../../../src/demo/scenarios/index.ts';
-import { expectations } from '../../support/scenarios/expectations.ts';
+import { expectations, isOutage } from '../../support/scenarios/expectations.ts';
 import { isMuted, type LabelSet } from '../shipped.ts';
 import { isOfProof, proofs } from '../triggers.ts';
-import { intendedDifferences } from './differences.ts';
 import { expectedMessages, otherMessages, renderTexts } from './messages.ts';
 import type { Outcome } from './outcomes.ts';
 import { findWrongStarts } from './times.ts';
 
 export function expectNoFault(outcome: Outcome): void {
-  expect(outcome).toMatchObject({ alerts: [], releasedAlerts: [], findings: [] });
-  const names = scenarios.map(({ name }) => name);
-  expect(intendedDifferences.flatMap(([, own]) => own).filter((name) => !names.includes(name))).toEqual([]);
+  expect(outcome).toMatchObject({ alerts: [], findings: [] });
 }
 
 /** `CephOsdDown{member="langara",osd="5"}`. If the label `absent` of a rule is empty, ALERTS has its template. */
-function describeAlert({ alertname, cluster: _, explained: __, ...labels }: LabelSet): string {
+function describeAlert({ alertname, cluster: _, ...labels }: LabelSet): string {
   const set = Object.entries(labels).filter(([, value]) => !value.includes('{{'));
   return `${alertname}{${set.map(([name, value]) => `${name}="${value}"`)}}`;
 }
 
-function expectReleasedAlerts(name: string, { alerts, releasedAlerts }: Outcome): void {
-  const now = alerts.filter(({ alertname }) => alertname !== 'Outage').map(describeAlert);
-  const before = releasedAlerts.map(describeAlert);
-  const differences = [
-    ...now.filter((alert) => !before.includes(alert)).map((alert) => `new ${alert}`),
-    ...before.filter((alert) => !now.includes(alert)).map((alert) => `gone ${alert}`),
-  ];
-  const rows = intendedDifferences.filter(([, names]) => names.includes(name));
-  expect(differences.filter((text) => !rows.some(([pattern]) => pattern.test(text)))).toEqual([]);
-  expect(rows.filter(([pattern]) => !differences.some((text) => pattern.test(text)))).toEqual([]);
+/** The demo has new ports and certificates in each run. */
+const RANDOM_VALUES = /(?<=127\.0\.0\.1:|fingerprint=")\w+/g;
+
+/** Names and labels of alerts are released, so review each line that `--update` changes. */
+async function expectStoredAlerts(name: string, { alerts }: Outcome): Promise<void> {
+  const lines = alerts.map((alert) => `${describeAlert(alert).replaceAll(RANDOM_VALUES, '*')}\n`);
+  const file = fileURLToPath(new URL(`golden/${name}.txt`, import.meta.url));
+  await expect(lines.sort().join('')).toMatchFileSnapshot(file);
+}
+
+function expectNoFalseOutage(name: string, { recording }: Outcome): void {
+  if (isOutage({ name })) return;
+  const outages = recording.scrapes.flatMap(({ text }) => text.match(/^rackwatch_outage_info.*/m) ?? []);
+  expect(outages, 'outages').toEqual([]);
 }
 
 /** The names of the alerts that the shipped routes send. */
@@ -40,10 +41,11 @@ function listSent({ alerts }: Outcome): readonly string[] {
   return [...new Set(sent.map(({ alertname = '' }) => alertname))].toSorted();
 }
 
-export function expectAlerts(name: string, outcome: Outcome): void {
+export async function expectAlerts(name: string, outcome: Outcome): Promise<void> {
   const { alerts, despiteAcceptance, recording } = outcome;
   const [main] = expectations[name] ?? [];
-  expectReleasedAlerts(name, outcome);
+  await expectStoredAlerts(name, outcome);
+  expectNoFalseOutage(name, outcome);
   const texts = renderTexts(alerts, recording);
   const hasOutage = alerts.some(({ alertname }) => alertname === 'Outage');
   expect(listSent(outcome), 'sent').toEqual(otherMessages[name] ?? [hasOutage ? 'Outage' : main]);

@@ -62,7 +62,7 @@ function withDependencies(first: Rule, all: readonly Rule[]): readonly Rule[] {
 const isOfExplanations = ({ name }: Series): boolean => /^rackwatch_(replica_rank|alert_explained_info)$/.test(name);
 
 /** Selects few of these rules, because promtool is slow. */
-export function indexRules(all: readonly Rule[]) {
+function indexRules(all: readonly Rule[]) {
   // Watchdog reports no fault: it fires while all is well.
   const byAlert = all.filter(({ alert }) => alert && alert !== 'Watchdog').map((rule) => withDependencies(rule, all));
   const select = (isWanted: (alert: Rule, needed: readonly Rule[]) => boolean) => {
@@ -89,6 +89,4 @@ export function indexRules(all: readonly Rule[]) {
   };
 }
 
-export const shippedRules = indexRules(rules);
-
-export const { familiesOfAlerts, rulesOf, rulesThatRead } = shippedRules;
+export const { familiesOfAlerts, rulesOf, rulesThatRead } = indexRules(rules);

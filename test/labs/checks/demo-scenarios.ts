@@ -7,7 +7,8 @@ import { expectAlerts, expectNoFault } from '../../alerts/replay/laws.ts';
 import { play } from '../../alerts/replay/outcomes.ts';
 import { describeLab } from '../../support/labs/lab.ts';
 import { sample } from '../../support/labs/sample.ts';
-import { expectations, type PartStates } from '../../support/scenarios/expectations.ts';
+import { expectations, isSimple, type PartStates } from '../../support/scenarios/expectations.ts';
+import { cheapLxd, type Setup, setupOf } from '../../support/scenarios/setups.ts';
 import { passTimeTo } from '../../support/scenarios/simulated-time.ts';
 import { type WatchedDemo, watchDemo } from '../../support/scenarios/watched-demo.ts';
 import { pictureOf } from '../../ui/render.ts';
@@ -17,8 +18,13 @@ import { expectOneStory } from './one-story.ts';
 /** Minutes before each read. Some values are read every five minutes, and some checks remember for an hour. */
 const pausesForRepair = [6, 2, 61];
 
-async function startDemo(): Promise<WatchedDemo> {
-  const demo = await watchDemo({ writesStateFile: true });
+/** Undefined means all sources. The stored alerts are the same for both forms, so a missing source fails the test. */
+const narrowSetupOf = (scenario: Scenario): Setup | undefined =>
+  isSimple(scenario) ? { lxd: cheapLxd, ...setupOf(scenario) } : undefined;
+
+async function startDemo(setup?: Setup): Promise<WatchedDemo> {
+  const keysOf = (source: string) => setup?.[source] ?? {};
+  const demo = await watchDemo({ writesStateFile: true, only: setup && Object.keys(setup), keysOf });
   onTestFinished(demo.close);
   return demo;
 }
@@ -60,8 +66,8 @@ async function expectRecovery(demo: WatchedDemo): Promise<void> {
 }
 
 /** Reads are expensive, so all laws share one run: the fault, its acceptance, and its repair. */
-async function expectLaws({ name, steps }: Scenario): Promise<void> {
-  const demo = await startDemo();
+async function expectLaws({ name, steps }: Scenario, setup: Setup | undefined): Promise<void> {
+  const demo = await startDemo(setup);
   const [, expected] = expectations[name] ?? [];
   let states: PartStates = {};
   let isReached = false;
@@ -73,7 +79,7 @@ async function expectLaws({ name, steps }: Scenario): Promise<void> {
     return isReached;
   });
   expect(states).toEqual(expected ? expect.objectContaining(expected) : {});
-  expectAlerts(name, outcome);
+  await expectAlerts(name, outcome);
   await expectRecovery(demo);
 }
 
@@ -96,9 +102,9 @@ export const shortScenarios = [...new Set([...mainScenarios, ...sample(interleav
 
 export const otherScenarios = scenarios.filter((scenario) => !shortScenarios.includes(scenario));
 
-export function testScenarios(selected: readonly Scenario[]): void {
+export function testScenarios(selected: readonly Scenario[], chooseSetup = narrowSetupOf): void {
   describeLab('promtool', () => {
-    for (const scenario of selected) test(scenario.name, () => expectLaws(scenario));
+    for (const scenario of selected) test(scenario.name, () => expectLaws(scenario, chooseSetup(scenario)));
   });
 }
 

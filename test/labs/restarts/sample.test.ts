@@ -1,3 +1,3 @@
-import { sampleOfScenarios, testRestarts } from '../../verdict/restarts/law.ts';
+import { sampleOfMixes, testRestarts } from '../../verdict/restarts/law.ts';
 
-testRestarts(sampleOfScenarios);
+testRestarts(sampleOfMixes);

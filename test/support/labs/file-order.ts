@@ -2,7 +2,7 @@ import { BaseSequencer, type TestSpecification } from 'vitest/node';
 
 /** The longest files with labs, in the order in which they start. Those that compute alternate with those that wait. */
 const FIRST = [
-  ...['restarts/first-half', 'restarts/second-half'],
+  ...['rest/lxd-first-half', 'rest/lxd-second-half', 'rest/others', 'restarts/first-half', 'restarts/second-half'],
   ...['e2e/rolling-reboot', 'demo-scenarios/first-half', 'alerts/mesh', 'first-steps/incus', 'ceph/preflight'],
   ...['reads/lxd', 'reboot/lxd', 'incus/cluster', 'demo-scenarios/second-half', 'reboot/incus6', 'ceph/releases'],
   ...['reboot/incus7', 'reads/others', 'first-steps/lxd', 'e2e/rack', 'alerts/incidents', 'probes/outages'],

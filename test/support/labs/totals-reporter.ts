@@ -1,15 +1,22 @@
 import type { Reporter, SerializedError, TestCase, TestModule } from 'vitest/node';
 import { seed } from '../seed.ts';
+import { checkBudget } from '../work/check.ts';
+import { kindsOfWork } from '../work/counts.ts';
 import { explainSkippedLabs } from './skipped-labs.ts';
 
-const SLOWEST_FILES = 10;
+/** Cheaper and quicker files are only counted in the sum of their area. */
+const MIN_LISTED_CPU_SECONDS = 1;
+const MIN_LISTED_WALL_SECONDS = 10;
 const CAUSE_LENGTH = 3000;
 
 /**
  * Prints a final line with the totals: `N passed, N failed`, and `, N skipped` if there are any. Before it, lists the
- * slowest files, skipped labs with the reason, and the seed of the property tests.
+ * cost of each file, skipped labs with the reason, and the seed of the property tests. A file that is outside of its
+ * work budget counts as a failure.
  */
 export default class TotalsReporter implements Reporter {
+  readonly #budgetFailures: string[] = [];
+
   /** Vitest only gives the causes at the end, which can be an hour later. */
   onTestModuleEnd(module: TestModule): void {
     const errors = [
@@ -18,24 +25,28 @@ export default class TotalsReporter implements Reporter {
     ];
     for (const { diff = '', message, stack = message } of errors)
       console.log(`Failure in ${module.relativeModuleId}: ${stack}\n${diff}`.slice(0, CAUSE_LENGTH));
+    const failure = checkBudget(module);
+    if (failure) this.#budgetFailures.push(failure);
   }
 
   onTestRunEnd(modules: readonly TestModule[], unhandled: readonly SerializedError[]): void {
     const suites = modules.flatMap((module) => [...module.children.allTests('skipped')].map(outermostSuite));
     const lines = [
-      ...listSlowest(modules),
+      ...listCosts(modules),
       ...listCpuTimes(modules),
       ...explainSkippedLabs(suites),
       `Property tests: RACKWATCH_SEED=${seed}`,
-      countTests(modules, unhandled),
+      ...this.#budgetFailures,
+      countTests(modules, unhandled.length + this.#budgetFailures.length),
     ];
+    if (this.#budgetFailures.length > 0) process.exitCode = 1;
     // At exit, so that it is printed after the summaries of other reporters.
     process.on('exit', () => console.log(lines.join('\n')));
   }
 }
 
-function countTests(modules: readonly TestModule[], unhandled: readonly SerializedError[]): string {
-  const counts = { passed: 0, failed: unhandled.length, skipped: 0 };
+function countTests(modules: readonly TestModule[], otherFailures: number): string {
+  const counts = { passed: 0, failed: otherFailures, skipped: 0 };
   for (const module of modules) {
     const failedBefore = counts.failed;
     for (const test of module.children.allTests()) {
@@ -49,24 +60,34 @@ function countTests(modules: readonly TestModule[], unhandled: readonly Serializ
   return `${counts.passed} passed, ${counts.failed} failed${skipped}`;
 }
 
-function listSlowest(modules: readonly TestModule[]): readonly string[] {
-  if (modules.length < 2) return [];
-  const lines = modules
-    .toSorted((a, b) => secondsOf(b) - secondsOf(a))
-    .slice(0, SLOWEST_FILES)
-    .map((module) => `${secondsOf(module).toFixed(0).padStart(6)} s  ${module.relativeModuleId}`);
-  return ['Slowest files:', ...lines, ''];
+/** The most expensive files come last, where the output ends. */
+function listCosts(modules: readonly TestModule[]): readonly string[] {
+  const formatRow = (cells: readonly string[], name: string) =>
+    `${cells.map((cell) => cell.padStart(11)).join('')}  ${name}`;
+  const rows = modules
+    .filter((module) => cpuSecondsOf(module) >= MIN_LISTED_CPU_SECONDS || secondsOf(module) >= MIN_LISTED_WALL_SECONDS)
+    .sort((a, b) => cpuSecondsOf(a) - cpuSecondsOf(b))
+    .map((module) => {
+      const counts = kindsOfWork.map((kind) => String(module.meta().work?.[kind] || ''));
+      return formatRow(
+        [cpuSecondsOf(module).toFixed(1), secondsOf(module).toFixed(1), ...counts],
+        module.relativeModuleId,
+      );
+    });
+  return rows.length === 0 ? [] : [formatRow(['CPU s', 'wall s', ...kindsOfWork], 'file'), ...rows, ''];
 }
+
+const cpuSecondsOf = (module: TestModule): number => module.meta().cpuSeconds ?? 0;
 
 const secondsOf = (module: TestModule): number =>
   (module.diagnostic().collectDuration + module.diagnostic().duration) / 1000;
 
-/** Only labs that run as root know their CPU time. */
 function listCpuTimes(modules: readonly TestModule[]): readonly string[] {
   const byArea = new Map<string, number>();
   for (const module of modules) {
     const { cpuSeconds } = module.meta();
-    const area = module.relativeModuleId.split('/')[2] ?? '';
+    const area =
+      /^test\/(?:(?:integration|labs|system|explore)\/)?([^/]+)\//.exec(module.relativeModuleId)?.[1] ?? 'other';
     if (cpuSeconds) byArea.set(area, (byArea.get(area) ?? 0) + cpuSeconds);
   }
   const times = [...byArea].sort(([, a], [, b]) => b - a).map(([area, seconds]) => `${area} ${seconds.toFixed(0)} s`);

@@ -1,4 +1,5 @@
 import type { VerdictState } from '../../../src/checks/finding.ts';
+import type { Scenario } from '../../../src/demo/scenario.ts';
 import type { ClusterPart } from '../../../src/engine/cluster-part.ts';
 
 export type PartStates = Readonly<Partial<Record<ClusterPart, VerdictState>>>;
@@ -146,3 +147,11 @@ export const expectations: Readonly<Record<string, Expectation>> = {
   'web-busy': ['HaproxySessionsNearLimit', { services: 'degraded' }],
   'large-packets-lost': ['ProbeFailing', { services: 'broken' }],
 };
+
+export const expectedStates = ({ name }: Pick<Scenario, 'name'>): readonly VerdictState[] =>
+  Object.values(expectations[name]?.[1] ?? {});
+
+export const isOutage = (scenario: Pick<Scenario, 'name'>): boolean => expectedStates(scenario).includes('broken');
+
+/** One fault and its repair, without an outage that would spread to other layers. */
+export const isSimple = (scenario: Scenario): boolean => scenario.steps.length <= 2 && !isOutage(scenario);

@@ -22,8 +22,16 @@ const setups: Readonly<Record<string, Setup>> = {
   Services: { lxd: cheapLxd, dns: {}, nsd: {}, unbound: {}, haproxy: {}, nginx: {}, probes: {} },
 };
 
+/** For faults that also show outside of their group. */
+const furtherSources: Readonly<Record<string, Setup>> = {
+  // Only OVN shows who loses the uplink of a server.
+  'switch-lost': { ovn: {} },
+  // Only node_exporter shows how much of the memory is the ZFS cache.
+  'memory-full': { node: {} },
+};
+
 export function setupOf(scenario: Scenario): Setup {
   const setup = setups[scenarioGroups.find((group) => group.scenarios.includes(scenario))?.title ?? ''];
   if (!setup) throw new Error(`the group of ${scenario.name} has no sources`);
-  return setup;
+  return { ...setup, ...furtherSources[scenario.name] };
 }

@@ -1,3 +1,3 @@
-import { casesOfFullTier, testFailedReads } from '../../verdict/failed-reads/cases.ts';
+import { seededCases, testFailedReads } from '../../verdict/failed-reads/cases.ts';
 
-testFailedReads(casesOfFullTier.filter(([source]) => source !== 'lxd'));
+testFailedReads(seededCases.filter(([source]) => source !== 'lxd'));

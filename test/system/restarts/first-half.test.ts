@@ -1,3 +1,3 @@
-import { otherScenarios, testRestarts } from '../../verdict/restarts/law.ts';
+import { otherMixes, testRestarts } from '../../verdict/restarts/law.ts';
 
-testRestarts(otherScenarios.filter((_, index) => index % 2 === 0));
+testRestarts(otherMixes.filter((_, index) => index % 2 === 0));

@@ -3,7 +3,7 @@ import type { Scenario } from '../../../src/demo/scenario.ts';
 import { findScenario, scenarioGroups } from '../../../src/demo/scenarios/index.ts';
 import { sources } from '../../../src/sources/index.ts';
 import { choose, type Selection } from '../../support/labs/sample.ts';
-import { expectations } from '../../support/scenarios/expectations.ts';
+import { expectedStates } from '../../support/scenarios/expectations.ts';
 import { isIntended } from './exceptions.ts';
 import { isFault } from './laws.ts';
 import { failures } from './requests.ts';
@@ -22,7 +22,7 @@ const mixable = scenarioGroups
   .filter(({ title }) => title !== 'Servers')
   .flatMap((group) => group.scenarios)
   .filter(({ name }) => {
-    const states = Object.values(expectations[name]?.[1] ?? {});
+    const states = expectedStates({ name });
     return states.length > 0 && !states.includes('unknown') && !expiring.includes(name);
   });
 
@@ -45,8 +45,9 @@ function chooseCases(): typeof cases {
   return cases.filter(([source, situation]) => situation === names[readSources.indexOf(source) % names.length]);
 }
 
-/** `.ci/run full reads` sets the variable. */
-export const casesOfFullTier = process.env.RACKWATCH_READS === 'all' ? cases : chooseCases();
+export const seededCases = chooseCases();
+
+export const otherCases = cases.filter((one) => !seededCases.includes(one));
 
 const kindsBySource = new Map<string, ReturnType<Run['listKinds']>>();
 

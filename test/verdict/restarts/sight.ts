@@ -45,6 +45,16 @@ function mayBeEarly(name: string, own: Item | undefined, steady: Item | undefine
 }
 
 /**
+ * A repair can be seen early while another fault is confirmed late: an IPMI event log takes two reads. The state is then
+ * unknown, which the steady twin never shows. The incidents themselves are still compared.
+ */
+function isStateOfLateIncidents({ items }: Sight): boolean {
+  const incidents = [...items].filter(([name]) => name.startsWith('incident '));
+  const isUnknown = (item: Item | undefined) => item?.value === 'unknown';
+  return isUnknown(items.get('state')) && incidents.length > 0 && incidents.every(([, item]) => isUnknown(item));
+}
+
+/**
  * The items in which the interrupted twin differs from the steady one. It may be late, so each earlier value counts.
  * @param allowed what the steady twin has shown within the allowed delay, and shows now
  * @param last what it shows at the end
@@ -71,6 +81,7 @@ export function listDifferences(
     const isEarly =
       own?.value === last.items.get(name)?.value && (own === undefined || own.value !== before.items.get(name)?.value);
     if (isEarly && mayBeEarly(name, own, steady)) continue;
+    if (name === 'state' && isStateOfLateIncidents(sight)) continue;
     if (!allowed.some(({ items }) => isSame(own, items.get(name))))
       differences.push(`${name}: ${describe(own)} instead of ${describe(steady)}`);
   }

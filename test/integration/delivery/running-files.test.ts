@@ -1,0 +1,210 @@
+import { appendFileSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { createServer } from 'node:http';
+import { dirname, join } from 'node:path';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { parse } from 'yaml';
+import { configureDebian } from '../../../src/cli/configure/debian.ts';
+import * as notify from '../../../src/config/notify.ts';
+import { listen } from '../../../src/demo/server.ts';
+import { createDebianRoot, createFolder, receiversOf } from '../../cli/configure/folder.ts';
+import { runCommand } from '../../cli/run-command.ts';
+import { createInstallation, startService } from '../../delivery/service.ts';
+
+const PROMETHEUS = 'Prometheus runs another configuration than rackwatch';
+const ALERTMANAGER = 'Alertmanager runs another configuration than rackwatch';
+const BOTH = 'Alertmanager and Prometheus run another configuration than rackwatch';
+
+function watchdogOf(folder: string, cluster: string) {
+  const { groups } = parse(readFileSync(join(folder, 'rules/rackwatch.yml'), 'utf8'), { maxAliasCount: -1 });
+  const rules = groups.flatMap((group: { rules: object[] }) => group.rules);
+  const { annotations, expr, labels } = rules.find((rule: { alert?: string }) => rule.alert === 'Watchdog');
+  const generatorURL = `/graph?g0.expr=${encodeURIComponent(expr).replaceAll('*', '%2A')}`;
+  return { labels: { ...labels, cluster, alertname: 'Watchdog' }, annotations, generatorURL, startsAt: '2026-01-01' };
+}
+
+/** Both programs run the files of `configure`, and only Alertmanager answers. two-commands.test.ts has the real ones. */
+async function setUp() {
+  const fake = { status: 200, alerts: [] as object[], original: '' };
+  const server = await listen(
+    createServer(({ url = '' }, response) =>
+      response
+        .writeHead(fake.status)
+        .end(JSON.stringify(url.includes('status') ? { config: { original: fake.original } } : fake.alerts)),
+    ),
+  );
+  onTestFinished(server.close);
+  const links = { alertmanager: `http://127.0.0.1:${server.port}`, cluster: 'rack1' };
+  for (const name of ['LOCAL_ALERTMANAGER', 'LOCAL_PROMETHEUS'] as const) {
+    const spy = vi.spyOn(notify, name, 'get').mockReturnValue(links.alertmanager as never);
+    onTestFinished(() => spy.mockRestore());
+  }
+  const installation = await createInstallation({ links });
+  const folder = dirname(installation.file);
+  const run = (...args: readonly string[]) => runCommand(...args, '--config', installation.file);
+  const load = (from = join(folder, 'alerts'), cluster = 'rack1') => {
+    fake.alerts = [watchdogOf(from, cluster)];
+    fake.original = readFileSync(join(from, 'alertmanager.yml'), 'utf8');
+  };
+  await run('configure');
+  load();
+  const service = await startService(installation);
+  const look = () => service.pass(20).then(service.faults);
+  const change = async (settings: { links?: object } & Record<string, unknown>) => {
+    installation.change({ ...settings, links: { ...links, ...settings.links } });
+    await service.app.reload();
+  };
+  return { ...service, change, fake, folder, installation, load, look, run };
+}
+
+test.each([
+  ['a receiver', { notify: receiversOf(['slack']) }, [BOTH]],
+  ['its severities', { notify: [{ ...receiversOf(['webhook'])[0], severities: ['critical'] }] }, [ALERTMANAGER]],
+  ['a delay', { limits: { 'RackwatchDown.for': '9m' } }, [PROMETHEUS]],
+  ['a threshold in PromQL', { limits: { AlertmanagerNotificationsFailing: 0.9 } }, [PROMETHEUS]],
+  ['the link to the pages', { links: { rackwatch: 'http://192.0.2.5' } }, [BOTH]],
+  ['a threshold that rackwatch applies itself', { limits: { MemberMemoryFull: 0.1 } }, []],
+])('a change of %s is a fault until the programs have loaded it', async (_name, settings, faults) => {
+  const { change, load, look, run } = await setUp();
+  expect(await look()).toEqual([]);
+  await change(settings);
+  expect(await look()).toEqual(faults);
+  await run('configure');
+  expect(await look()).toEqual(faults);
+  load();
+  expect(await look()).toEqual([]);
+});
+
+test('a new name of the cluster does not make the files foreign', async () => {
+  const { change, look } = await setUp();
+  await change({ links: { cluster: 'rack2' } });
+  expect(await look()).toEqual([BOTH]);
+});
+
+test('a new secret is on the overview and in doctor, with the command, and outlasts restarts', async () => {
+  const { fake, folder, installation, look, run, server, stop } = await setUp();
+  writeFileSync(join(folder, 'secrets/webhook'), 'http://127.0.0.1:1/new');
+  expect(await look()).toEqual([ALERTMANAGER]);
+  const command = `rackwatch configure --config ${installation.file}`;
+  expect((await server.inject('/')).body).toContain(command);
+  expect(await run('doctor')).toMatchObject({ code: 1, stdout: expect.stringContaining(command) });
+  await stop();
+  fake.status = 503;
+  expect((await startService(installation)).faults()).toEqual([ALERTMANAGER]);
+});
+
+test.each(['secrets/webhook', '.setup.v1.json'])('without access to %s, the rest is still compared', async (path) => {
+  const { change, folder, look } = await setUp();
+  rmSync(join(folder, path));
+  expect(await look()).toEqual([]);
+  await change({ notify: receiversOf(['slack']) });
+  expect(await look()).toEqual([BOTH]);
+});
+
+test('who knows the configuration and guesses the secret gets another digest', async () => {
+  const digestOf = async (base: string) => {
+    const { file, read } = createFolder({ notify: receiversOf(['ntfy']) }, base);
+    await runCommand('configure', '--config', file);
+    return /rackwatch-digest-(\w+-\w+)-(\w+)/.exec(read('alerts/alertmanager.yml')) ?? [];
+  };
+  const [own, right, wrong] = [await digestOf('http://a'), await digestOf('http://a'), await digestOf('http://b')];
+  expect([right[1], wrong[1]]).toEqual([own[1], own[1]]);
+  expect(right[2]).not.toBe(own[2]);
+});
+
+test.each([
+  ['test/released/31d271f/setup/alerts', [BOTH]],
+  ['test/released/7193db1/setup/alerts', [BOTH]],
+  ['alerts', []],
+])('the files in %s, which have no digest, give %j', async (path, faults) => {
+  const { load, look } = await setUp();
+  load(new URL(`../../../${path}`, import.meta.url).pathname);
+  expect(await look()).toEqual(faults);
+});
+
+test('the files of another cluster are no fault', async () => {
+  const { load, look } = await setUp();
+  const other = createFolder({ links: { cluster: 'rack2' } });
+  await runCommand('configure', '--config', other.file);
+  load(join(other.folder, 'alerts'), 'rack2');
+  expect(await look()).toEqual([]);
+});
+
+test('an edited file need not take over the digest, but a change of its content', async () => {
+  const { change, folder, load, look, run } = await setUp();
+  for (const path of ['alertmanager.yml', 'rules/rackwatch.yml'])
+    appendFileSync(join(folder, 'alerts', path), '# mine\n');
+  load();
+  expect(await look()).toEqual([]);
+  const listen = '127.0.0.1:1';
+  const links = {
+    rackwatch: /http:[^"\n]*?(?=\/runbooks)/.exec(
+      readFileSync(join(folder, 'alerts/rules/rackwatch.yml'), 'utf8'),
+    )?.[0],
+  };
+  await change({ listen, links });
+  expect([await look(), (await run('configure')).code, await look()]).toEqual([[PROMETHEUS], 0, []]);
+  await change({ listen, links, notify: [{ ...receiversOf(['webhook'])[0], severities: ['critical'] }] });
+  expect([(await run('configure')).code, await look()]).toEqual([1, [ALERTMANAGER]]);
+  rmSync(join(folder, 'alerts/alertmanager.yml.new'));
+  expect([(await run('configure')).code, await look()]).toEqual([0, []]);
+});
+
+test('an edited file that keeps an old secret is a fault, also after its .new was deleted', async () => {
+  const { folder, load, look, run } = await setUp();
+  const file = join(folder, 'alerts/alertmanager.yml');
+  appendFileSync(file, '# mine\n');
+  writeFileSync(join(folder, 'secrets/webhook'), 'http://127.0.0.1:1/new');
+  await run('configure');
+  rmSync(`${file}.new`);
+  expect((await run('configure')).stdout).toContain('The new one is alerts/secrets/webhook-critical.url.2');
+  expect(await look()).toEqual([ALERTMANAGER]);
+  writeFileSync(file, readFileSync(file, 'utf8').replaceAll(/\.url$/gm, '.url.2'));
+  await run('configure');
+  load();
+  expect(await look()).toEqual([]);
+});
+
+test('so is an old secret within the edited file of Alertmanager 0.25, also with the new digest', async () => {
+  const { app, folder, installation, load, look } = await setUp();
+  const root = createDebianRoot('0.25.0');
+  const file = join(root, 'etc/prometheus/alertmanager.yml');
+  const configure = () => {
+    rmSync(`${file}.new`, { force: true });
+    const { outcomes } = configureDebian(app.config, root, installation.file);
+    load(dirname(file));
+    return outcomes.get('prometheus/alertmanager.yml');
+  };
+  configure();
+  appendFileSync(file, '# mine\n');
+  writeFileSync(join(folder, 'secrets/webhook'), 'http://127.0.0.1:1/new');
+  configure();
+  expect([configure(), await look()]).toEqual(['stale', [ALERTMANAGER]]);
+  const merged = `${readFileSync(`${file}.new`, 'utf8')}# mine\n`;
+  writeFileSync(file, merged.replace(':1/new', ':1/old'));
+  expect([configure(), await look()]).toEqual(['stale', [ALERTMANAGER]]);
+  writeFileSync(file, merged);
+  expect([configure(), await look()]).toEqual(['edited', []]);
+});
+
+test('a change that waits in a file without the digest is a fault', async () => {
+  const { change, folder, load, look, run } = await setUp();
+  appendFileSync(join(folder, 'alerts/prometheus.yml'), '# mine\n');
+  await change({ listen: '127.0.0.1:1' });
+  await run('configure');
+  load();
+  expect(await look()).toEqual([PROMETHEUS]);
+  rmSync(join(folder, 'alerts/prometheus.yml.new'));
+  await run('configure');
+  expect(await look()).toEqual([]);
+});
+
+test('an edit in the folder does not excuse the packages of Debian', async () => {
+  const { app, change, folder, installation, look, run } = await setUp();
+  configureDebian(app.config, createDebianRoot('0.28.1'), installation.file);
+  appendFileSync(join(folder, 'alerts/rules/rackwatch.yml'), '# mine\n');
+  await change({ limits: { 'RackwatchDown.for': '11m' } });
+  await run('configure', '--for', 'compose');
+  rmSync(join(folder, 'alerts/rules/rackwatch.yml.new'));
+  await run('configure', '--for', 'compose');
+  expect(await look()).toEqual([PROMETHEUS]);
+});

@@ -1,0 +1,3 @@
+import { otherCases, testFailedReads } from '../../../verdict/failed-reads/cases.ts';
+
+testFailedReads(otherCases.filter(([source]) => source !== 'lxd'));
