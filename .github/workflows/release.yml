@@ -9,10 +9,23 @@ env:
   IMAGE: ghcr.io/${{ github.repository }}
 
 jobs:
+  areas:
+    runs-on: ubuntu-latest
+    permissions:
+      contents: read
+    outputs:
+      tiers: ${{ steps.list.outputs.tiers }}
+    steps:
+      - uses: actions/checkout@v4
+      - id: list
+        shell: bash
+        run: .ci/run release --list | jq -Rnr '"tiers=\(["release " + inputs])"' >>"$GITHUB_OUTPUT"
+
   test:
+    needs: areas
     uses: ./.github/workflows/test.yml
     with:
-      tiers: '["full", "full reads", "full guest", "full vm", "explore releases"]'
+      tiers: ${{ needs.areas.outputs.tiers }}
     permissions:
       contents: read
 

@@ -1,0 +1,48 @@
+import { execFileSync, spawnSync } from 'node:child_process';
+import { appendFileSync, cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { temporaryFolder } from '../support/temporary.ts';
+
+export const root = fileURLToPath(new URL('../..', import.meta.url));
+
+/** npm logs its arguments, and runs $ACTION if they contain $TRIGGER. */
+const mocks = {
+  id: 'echo 0',
+  shellcheck: '',
+  npm: 'echo "$*" >>"$HOME/calls"; case "$*" in *"$TRIGGER"*) eval "$ACTION" ;; esac',
+};
+
+/** A small repository with the real `.ci/run`, which installs nothing and runs no tests. */
+export function createCheckout() {
+  const [cwd, home] = [temporaryFolder(), temporaryFolder()];
+  const env = { HOME: home, TMPDIR: home, PATH: `${home}:${process.env.PATH}` };
+  const git = (...args: readonly string[]) => execFileSync('git', args, { cwd, env, stdio: 'pipe' });
+  const edit = (file: string, text = '# changed\n') => {
+    mkdirSync(dirname(join(cwd, file)), { recursive: true });
+    appendFileSync(join(cwd, file), text, { mode: 0o755 });
+  };
+  const commit = (...files: readonly string[]) => {
+    for (const file of files) edit(file);
+    git('add', '--all');
+    git('commit', '--message=change');
+  };
+  /** @param action a shell command that replaces the calls of npm whose arguments contain `trigger` */
+  const release = (args: readonly string[] = [], trigger = '', action = '') => {
+    writeFileSync(join(home, 'calls'), '');
+    const options = { cwd, env: { ...env, TRIGGER: trigger, ACTION: action }, encoding: 'utf8' } as const;
+    const { status, stderr, stdout } = spawnSync('bash', ['.ci/run', 'release', ...args], options);
+    const calls = readFileSync(join(home, 'calls'), 'utf8').split('\n').filter(Boolean);
+    return { status, output: stdout + stderr, calls };
+  };
+  for (const [name, text] of Object.entries(mocks))
+    writeFileSync(join(home, name), `#!/bin/sh\n${text}\n`, { mode: 0o755 });
+  writeFileSync(join(home, '.gitconfig'), '[user]\nname = test\nemail = test@example.org\n');
+  for (const file of ['.ci/run', '.ci/steps.sh', '.ci/release.sh', '.gitignore'])
+    cpSync(join(root, file), join(cwd, file));
+  edit('.ci/only-loopback.sh', '#!/bin/sh\nexec "$@"\n');
+  edit('Dockerfile', 'FROM node:24-slim\n');
+  git('init');
+  commit('test/support/labs/install.sh', 'test/system/ceph/a.test.ts', 'test/system/e2e/a.test.ts');
+  return { commit, edit, release };
+}
