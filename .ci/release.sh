@@ -11,7 +11,7 @@ list_release_areas() {
   echo releases
 }
 
-# The pages of the manual that an area reads. test/ci/release.test.ts compares them with the code of its tests.
+# The pages of the manual that an area reads. test/labs/ci/release.test.ts compares them with the code of its tests.
 pages_read_by() {
   case $1 in
     short | node | packaging | releases) git ls-files '*.md' ;;
@@ -31,13 +31,14 @@ inputs_of() {
 result_of() {
   [ -e "$record" ] || { echo 'not run'; return; }
   awk -F '\t' -v area="$1" -v inputs="$(inputs_of "$1")" '
+    { sub(/\r$/, "") }
     $1 != area || $2 != inputs { next }
     $3 == "started" {
       if (attempts++) earlier = earlier (earlier ? ", " : "") result
       result = "interrupted"; details = ""
       next
     }
-    { result = $3; details = sprintf(" at %s in %.1f min: %s", $4, $5 / 60, $6) }
+    $6 ~ / failed$/ { result = $3; details = sprintf(" at %s in %.1f min: %s", $4, $5 / 60, $6) }
     END {
       if (attempts > 1) result = result (result == "passed" ? " ONLY" : "") " on attempt " attempts " (earlier: " earlier ")"
       print attempts ? result details : "not run"
@@ -52,9 +53,14 @@ list_left() {
 
 # Fails if any area is left.
 print_release_status() {
-  local area all left
+  local area all left result repeated=()
   mapfile -t all < <(list_release_areas)
-  for area in "${all[@]}"; do printf '%-12s %s\n' "$area" "$(result_of "$area")"; done
+  for area in "${all[@]}"; do
+    result=$(result_of "$area")
+    printf '%-12s %s\n' "$area" "$result"
+    [[ $result != 'passed ONLY'* ]] || repeated+=("$area")
+  done
+  [ "${#repeated[@]}" -eq 0 ] || echo "Needed more than one attempt: ${repeated[*]}"
   mapfile -t left < <(list_left "${all[@]}")
   [ "${#left[@]}" -eq 0 ] || { echo "Left for a release: ${left[*]}"; return 1; }
   echo 'All areas have passed on this tree.'
@@ -80,22 +86,30 @@ attempt() {
     releases) step 'sid and experimental' npm run test:explore ;;
     *) step "test/system/$area" env RACKWATCH_READS=all npm run test:system -- "test/system/$area/" ;;
   esac
-  require_clean_tree
-  [ "$inputs" = "$(inputs_of "$area")" ] || refuse "The tree changed while $area was running, so its result doesn't count."
-  [ "$failed" -eq "$failed_before" ] || result=failed
+  if [ "$failed" -gt "$failed_before" ]; then
+    result=failed
+  else
+    require_clean_tree
+    [ "$inputs" = "$(inputs_of "$area")" ] || refuse "The tree changed while $area was running, so its result doesn't count."
+  fi
   append_record "$area" "$inputs" "$result" "$commit" $((SECONDS - began)) \
     "$((passed - passed_before)) passed, $((failed - failed_before)) failed"
 }
 
 append_record() {
   local IFS=$'\t'
+  # A full disk or an editor can leave the last line without its end.
+  [ -z "$(tail -c 1 "$record" 2>/dev/null)" ] || echo >>"$record"
   echo "$*" >>"$record" || refuse "cannot write $record"
 }
 
 # run_release AREA…: runs the areas that are left, in this order.
 run_release() {
   local area left
+  exec 8<.ci
+  flock --nonblock 8 || refuse 'Another .ci/run release is using this checkout.'
   require_clean_tree
+  [ "$(git rev-parse --is-shallow-repository)" = false ] || refuse 'The upgrade tests need the git history. Run: git fetch --unshallow'
   mapfile -t left < <(list_left "$@" | awk '!seen[$0]++')
   if [ "${#left[@]}" -gt 0 ]; then
     echo "=== areas to run: ${left[*]}"

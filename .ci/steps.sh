@@ -18,6 +18,9 @@ trap clean_up EXIT
 trap 'exit 130' INT
 trap 'exit 143' TERM HUP
 
+# Whether a command only passes if it reports at least one passed test.
+needs_tests() { [[ $* =~ npm\ (run\ )?test && $* != *--passWithNoTests* ]]; }
+
 # step NAME COMMAND…: runs a command in a separate process group, and returns its status. If it prints
 # `N passed, N failed[, N skipped]`, adds these numbers, and skipped tests count as failures. Otherwise it is one test.
 step() {
@@ -25,10 +28,11 @@ step() {
   shift
   echo "=== $name"
   : >"$work/output"
-  setsid setpriv --pdeathsig KILL "$@" >>"$work/output" 2>&1 &
+  # Descriptor 8 is the lock of release.sh, which must end with this script.
+  setsid setpriv --pdeathsig KILL "$@" >>"$work/output" 2>&1 8<&- &
   running=$!
   # Uses a file, because a pipe would stay open as long as any daemon has it.
-  tail -n +1 -s 0.2 -f --pid="$running" "$work/output" &
+  tail -n +1 -s 0.2 -f --pid="$running" "$work/output" 8<&- &
   wait "$running"
   status=$?
   wait $!
@@ -36,9 +40,10 @@ step() {
   line=$(grep -aE '^[0-9]+ passed, [0-9]+ failed' "$work/output" | tail -n 1)
   if [[ $line =~ ^([0-9]+)\ passed,\ ([0-9]+)\ failed(,\ ([0-9]+)\ skipped)?$ ]]; then
     ok=${BASH_REMATCH[1]} bad=$((BASH_REMATCH[2] + ${BASH_REMATCH[4]:-0}))
-  elif [ "$status" -eq 0 ]; then
+  elif [ "$status" -eq 0 ] && ! needs_tests "$@"; then
     ok=1
   fi
+  if [ "$ok" -eq 0 ] && needs_tests "$@"; then status=1; fi
   [ "$status" -eq 0 ] || [ "$bad" -gt 0 ] || bad=1
   passed=$((passed + ok)) failed=$((failed + bad))
   echo "=== $name: $((SECONDS - began)) s"

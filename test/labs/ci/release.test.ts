@@ -36,7 +36,10 @@ test('runs each area once, and after a change only the areas that depend on it',
 
 test.each([
   ['exit 1', 'failed', ['ci', CEPH, E2E]],
-  ['echo 1 passed, 0 failed, 1 skipped', 'failed', ['ci', CEPH, E2E]],
+  ['echo 1 passed, 0 failed, 1 skipped; exit', 'failed', ['ci', CEPH, E2E]],
+  ['exit 0', 'failed', ['ci', CEPH, E2E]],
+  ['echo 0 passed, 0 failed; exit', 'failed', ['ci', CEPH, E2E]],
+  ['truncate --size=-3 .ci/release-record.tsv; exit 1', 'failed', ['ci', CEPH, E2E]],
   ['kill $PPID', 'interrupted', ['ci', CEPH]],
 ])('does not retry after `%s`, and reports a pass on the second attempt', (action, result, calls) => {
   const { commit, release } = createCheckout();
@@ -46,6 +49,15 @@ test.each([
   expect(release(['ceph']).output).toContain(`passed ONLY on attempt 2 (earlier: ${result})`);
   commit('src/app.ts');
   expect(release(['--status']).output).toMatch(/^ceph +not run$/m);
+});
+
+test('refuses a second run in the same checkout', () => {
+  const result = createCheckout().release(['ceph'], CEPH, '.ci/run release e2e');
+  expect(result).toEqual({
+    status: 0,
+    calls: ['ci', CEPH],
+    output: expect.stringContaining('Another .ci/run release'),
+  });
 });
 
 test('a failed installation is not an attempt', () => {

@@ -2,15 +2,15 @@ import { execFileSync, spawnSync } from 'node:child_process';
 import { appendFileSync, cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { temporaryFolder } from '../support/temporary.ts';
+import { temporaryFolder } from '../../support/temporary.ts';
 
-export const root = fileURLToPath(new URL('../..', import.meta.url));
+export const root = fileURLToPath(new URL('../../..', import.meta.url));
 
 /** npm logs its arguments, and runs $ACTION if they contain $TRIGGER. */
 const mocks = {
   id: 'echo 0',
   shellcheck: '',
-  npm: 'echo "$*" >>"$HOME/calls"; case "$*" in *"$TRIGGER"*) eval "$ACTION" ;; esac',
+  npm: 'echo "$*" >>"$HOME/calls"; case "$*" in *"$TRIGGER"*) eval "$ACTION" ;; esac; echo 1 passed, 0 failed',
 };
 
 /** A small repository with the real `.ci/run`, which installs nothing and runs no tests. */
