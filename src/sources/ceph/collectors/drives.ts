@@ -1,5 +1,4 @@
 import type { Memory } from '../../../engine/memory.ts';
-import { notReadYet } from '../../../protocols/daily-reads.ts';
 import { memberOf } from '../config.ts';
 import type { Device } from '../monitor-data/devices.ts';
 import type { CephCollector } from './collector.ts';
@@ -25,6 +24,12 @@ function rememberDevices(memory: Memory, devices: readonly Device[]): void {
   memory.set(DEVICE_ID, entries);
 }
 
+const clusterNotRead: Device['unread'] = {
+  reason: 'Ceph has not reported its drives since rackwatch started',
+  remedy: 'check why Ceph does not answer',
+  isPending: true,
+};
+
 /**
  * If rackwatch starts while the cluster reports nothing, the drives keep their Ceph ids. Otherwise a fault that the BMC
  * also sees would alert a second time, under the serial number.
@@ -32,5 +37,5 @@ function rememberDevices(memory: Memory, devices: readonly Device[]): void {
 const recallDevices = (memory: Memory): readonly Device[] =>
   Array.from(memory.get(DEVICE_ID), ([name, serial]) => {
     const [host, id = ''] = name.split(/ (.*)/s);
-    return { id, host: host || undefined, serial: serial || undefined, unread: notReadYet };
+    return { id, host: host || undefined, serial: serial || undefined, unread: clusterNotRead };
   });
