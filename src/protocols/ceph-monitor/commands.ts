@@ -39,9 +39,9 @@ export const readCommands = {
   managers: { prefix: 'mgr stat', decode: decodeManagers },
   filesystems: { prefix: 'fs dump', decode: decodeFileSystems },
   versions: { prefix: 'versions', stable: true, decode: decodeVersions },
-  monMetadata: { prefix: 'mon metadata', stable: true, decode: decodeMetadata },
-  mgrMetadata: { prefix: 'mgr metadata', stable: true, decode: decodeMetadata },
-  mdsMetadata: { prefix: 'mds metadata', stable: true, decode: decodeMetadata },
+  monMetadata: { prefix: 'mon metadata', decode: decodeMetadata },
+  mgrMetadata: { prefix: 'mgr metadata', decode: decodeMetadata },
+  mdsMetadata: { prefix: 'mds metadata', decode: decodeMetadata },
   osdMetadata: { prefix: 'osd metadata', stable: true, decode: decodeMetadata },
   log: {
     prefix: 'log last',

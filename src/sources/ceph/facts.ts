@@ -134,6 +134,8 @@ export interface CephMonitorFacts {
   readonly name: string;
   readonly member: string;
   readonly host?: string;
+  /** Whether `host` comes from the monitors. A manager can report the host of another monitor. */
+  readonly isHostConfirmed?: boolean;
   /** IP address on the public network. */
   readonly address?: string | undefined;
   /** Whether the monitor answered rackwatch; undefined if it is not configured. */

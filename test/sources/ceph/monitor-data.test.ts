@@ -136,6 +136,24 @@ describe('with a manager', () => {
     expect(metadata).toContain('hostname="vm"');
   });
 
+  test.each([
+    ['mon', 'a'],
+    ['mgr', 'x'],
+    ['mds', 'm'],
+  ])('%s.%s has the host that the monitors report in this cycle', async (kind, name) => {
+    const { answers, watched } = await start('16.2.15', {}, pacific);
+    const readSeries = async () =>
+      (await watched.scrape())
+        .family(`ceph_${kind}_metadata`)
+        .find(([series]) => series.includes(`"${kind}.${name}"`))?.[0];
+    expect(await readSeries()).toContain('hostname="vm"');
+    answers[`${kind} metadata`] = [{ name, hostname: 'moved' }];
+    expect(await readSeries()).toContain('hostname="moved"');
+    // If the monitors know no host, the manager's line stays as it is.
+    answers[`${kind} metadata`] = [{ name }];
+    expect(pacific).toContain(await readSeries());
+  });
+
   test('another active manager than on the page is reported as a contradiction', async () => {
     const cluster = await start('16.2.15', {}, pacific);
     const conflict = 'rackwatch_ceph_witness_conflict_state{state="other_active"}';

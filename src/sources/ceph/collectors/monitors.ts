@@ -3,6 +3,7 @@ import { emitKnown, gauge } from '../../../engine/metric.ts';
 import { formatAddress } from '../../../protocols/ceph/monitor/address.ts';
 import type { Reading } from '../client.ts';
 import { memberOf } from '../config.ts';
+import { reportedHost } from '../monitor-data/native-daemons.ts';
 import { joinMonitors } from '../monitor-join.ts';
 import { type CephCollector, isHealthKnown } from './collector.ts';
 
@@ -46,6 +47,7 @@ export const monitors: CephCollector = {
         name,
         member,
         ...(host === undefined ? {} : { host }),
+        ...(reportedHost(reading.monitorData, `mon.${name}`) ? { isHostConfirmed: true } : {}),
         address: daemon?.address,
         reachable: isReachable,
         ...(probed?.hasTimedOut && !isReachable && { hasTimedOut: true }),

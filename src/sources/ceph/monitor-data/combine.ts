@@ -2,8 +2,8 @@ import { type Cluster, decodeCluster, isDecodedFamily } from '../../../protocols
 import { parseSamples, type Samples } from '../../../protocols/ceph/manager/samples.ts';
 import { wantedSections } from '../../../protocols/ceph/manager/sections.ts';
 import { healthFamilies } from '../native-families.ts';
-import { nativeDaemons } from './native-daemons.ts';
-import { renderNativeText } from './native-family.ts';
+import { nativeDaemons, reportedHost } from './native-daemons.ts';
+import { type NativeFamily, renderNativeText } from './native-family.ts';
 import { nativeOsds } from './native-osds.ts';
 import { nativePools } from './native-pools.ts';
 import type { MonitorData } from './reader.ts';
@@ -22,8 +22,9 @@ export interface ClusterMetrics {
 }
 
 /**
- * Combines the data of monitors and managers. Monitors have precedence for health, quorum and the state of OSDs, and
- * managers for the rest. If the managers' metrics are missing or outdated, monitors have precedence for everything.
+ * Combines the data of monitors and managers. Monitors have precedence for health, quorum, the state of OSDs and the
+ * hosts of all daemons, and managers for the rest. If the managers' metrics are missing or outdated, monitors have
+ * precedence for everything.
  * @param isFresh whether the managers' metrics are current
  * @param hasCurrentUsage whether a manager has recently sent capacity and IO to the monitors; if not, both are omitted
  */
@@ -39,10 +40,12 @@ export async function combineMetrics(
     ...nativeDaemons(monitorData),
     ...nativeOsds(monitorData),
     ...nativePools(monitorData, hasCurrentUsage),
-  ].filter(
-    ({ name, samples }) =>
-      samples.length > 0 && (areMonitorsPreferred(name, monitorData) || !isFresh || !managerFamilies.has(name)),
-  );
+  ].flatMap((family) => {
+    const { name } = family;
+    if (family.samples.length === 0) return [];
+    if (areMonitorsPreferred(name, monitorData) || !isFresh || !managerFamilies.has(name)) return family;
+    return /^ceph_(mon|mgr|mds|osd)_metadata$/.test(name) ? correctHosts(family, managerSamples, monitorData) : [];
+  });
   const bytes = renderNativeText(families);
   const samples = await parseSamples(bytes, isDecodedFamily);
   const replacedFamilies = new Set([...families.map(({ name }) => name), ...(isFresh ? [] : healthFamilies)]);
@@ -80,6 +83,24 @@ const areMonitorsPreferred = (family: string, { answers }: MonitorData): boolean
   family === 'ceph_health_detail' ||
   family.startsWith('ceph_osd_flag_') ||
   Object.values(comparedFamilies).includes(family);
+
+/**
+ * Returns the manager's metadata with the hosts that the monitors report. After `ceph mon remove`, the manager of
+ * 16.2.15 gives a monitor the host of the one that had its rank, until the next failover.
+ */
+function correctHosts(family: NativeFamily, managerSamples: Samples, monitorData: MonitorData): NativeFamily {
+  const byDaemon = new Map(managerSamples.get(family.name)?.map(({ labels }) => [labels['ceph_daemon'], labels]));
+  // The list of monitors must match the quorum, which is newer than the manager's data.
+  const daemons =
+    family.name === 'ceph_mon_metadata'
+      ? family.samples.map(([labels]) => byDaemon.get(labels['ceph_daemon']) ?? labels)
+      : [...byDaemon.values()];
+  const samples = daemons.map((labels) => {
+    const hostname = reportedHost(monitorData, labels['ceph_daemon'] ?? '');
+    return [hostname ? { ...labels, hostname } : labels, 1] as const;
+  });
+  return { ...family, samples };
+}
 
 /** A manager keeps the counters of a destroyed OSD. */
 function omitUnlistedOsds(cluster: Cluster, { answers: { osdMap } }: MonitorData): Cluster {

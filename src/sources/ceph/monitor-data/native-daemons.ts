@@ -60,3 +60,9 @@ function* mdsFamilies({ filesystems: fsMap, mdsMetadata }: MonitorData['answers'
   });
   yield nativeFamily('ceph_mds_metadata', 'untyped', 'MDS Metadata', metadata);
 }
+
+/** The host of a daemon such as `mon.a`, if the monitors were read and know it. */
+export function reportedHost(monitorData: MonitorData | undefined, daemon: string): string | undefined {
+  const kind = (['mon', 'mgr', 'mds', 'osd'] as const).find((one) => daemon.startsWith(`${one}.`));
+  return kind && monitorData?.answers[`${kind}Metadata`]?.get(daemon.slice(kind.length + 1))?.host;
+}
