@@ -3,6 +3,7 @@ import { isFresh } from '../../model/ceph-layout.ts';
 import type { OsdUnit } from '../../model/services/ceph.ts';
 import { thingId } from '../../model/things.ts';
 import { type CephFacts, cephFacts } from '../../sources/ceph/facts.ts';
+import { judgeMonitorHosts } from './monitor-hosts.ts';
 import { type Cluster, fateOf, isHostDown, isOff, type Reboot } from './reboot.ts';
 import { already, type Outcome, unknown } from './result.ts';
 
@@ -39,10 +40,11 @@ export function judgeCephState(reboot: Reboot): readonly Outcome[] {
     const remedy = 'enable or repair its collectors osds, pools, monitors, daemons and health';
     return [unknown({ check: 'RackwatchCollectorFailing', thing: thingId('ceph', 'data'), text, remedy })];
   }
-  const { osds } = reboot.services;
+  const { locate, osds } = reboot.services;
   const isAffected =
     reboot.moving.size > 0 || osds.some(({ host, works }) => works && fateOf(reboot, host) !== 'stays');
-  return isAffected ? [...judgeFlags(ceph), ...judgeHealth(reboot, ceph, osds)] : [];
+  const doubts = judgeMonitorHosts(ceph, locate);
+  return isAffected ? [...doubts, ...judgeFlags(ceph), ...judgeHealth(reboot, ceph, osds)] : doubts;
 }
 
 function judgeStaleData({ facts, member }: Reboot, { quorum, staleReasons = [] }: Ceph): readonly Outcome[] {

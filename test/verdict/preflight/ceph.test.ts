@@ -183,3 +183,27 @@ test('a host name can have a domain', () => {
   const osds = osdsOn(names.map((name) => `${name.toUpperCase()}.example.net`));
   expect(askCeph({ osds, pools: [pool({ minSize: 3 })] }).answer).toBe('no');
 });
+
+describe('the address of a monitor', () => {
+  const members = names.map((name, i) => member(name, { url: `https://10.0.0.${i}:8443` }));
+  const [cluster, storage, other] = ['10.0.0', '10.1.0', '10.2.0'];
+
+  // The monitors really run on a, b and c.
+  test.each([
+    ['belongs to its member', 'abc', cluster, storage, 'yes'],
+    ['is on a separate network', 'abc', storage, storage, 'yes'],
+    ['is not on the network of the OSDs', 'abc', other, storage, 'yes'],
+    ['belongs to a container with its own host name', 'xyz', storage, storage, 'yes'],
+    ['belongs to another member', 'acb', cluster, storage, 'unknown'],
+    ['belongs to the OSDs of another host', 'acb', storage, storage, 'unknown'],
+    ['differs from that of a monitor with the same host name', 'acc', other, storage, 'unknown'],
+  ])('%s', (_, hosts, monitorNetwork, osdNetwork, answer) => {
+    const mons = monitors(names).mons.map((mon, i) => ({
+      ...mon,
+      member: hosts[i],
+      address: `${monitorNetwork}.${i}`,
+    }));
+    const osds = names.map((name, i) => osd(i, name, { address: `${osdNetwork}.${i}` }));
+    expect(ask({ lxd: lxd({ members }), ceph: ceph({ osds, mons: { majority: 2, mons } }) }, 'b').answer).toBe(answer);
+  });
+});
