@@ -1,8 +1,8 @@
 import { defineInsight, type FactsView } from '../engine/insight.ts';
-import { gauge, info } from '../engine/metric.ts';
+import { emitKnown, gauge, info } from '../engine/metric.ts';
 import { isRunning } from '../model/cluster-view.ts';
-import { membersByName } from '../model/index-of-members.ts';
 import { knownInstancePorts, networkNames, portsByNetwork } from '../model/index-of-networks.ts';
+import { isMisplaced } from '../model/joins/port-locations.ts';
 import { knownList } from '../model/known-list.ts';
 import type { InstanceFacts } from '../sources/lxd/facts.ts';
 import { ovnFacts } from '../sources/ovn/facts.ts';
@@ -64,10 +64,7 @@ export const ports = defineInsight({
         member: member ?? expectedMemberOf(instance),
       };
       if (state !== undefined) emit(portUp, labels, Number(state === 'up'));
-      if (!instance || member === undefined) continue;
-      // The location `none` means a standalone server. It is the only member, whatever its name in Open vSwitch.
-      if (member === instance.member || port.location === 'none') emit(portMismatch, labels, 0);
-      else if (membersByName(facts).has(member)) emit(portMismatch, labels, 1);
+      emitKnown(emit, portMismatch, labels, isMisplaced(facts, port));
     }
   },
 });

@@ -63,7 +63,7 @@ test('without a northbound database, ports and gateways show the networks', () =
 });
 
 test('a port is up or down, and on the member that LXD reports or not; unknown values have no sample', () => {
-  expect(derive(ports, { lxd: { ...lxd, members: [{ name: 'abydos' }] }, ovn })).toEqual([
+  expect(derive(ports, { lxd: { ...lxd, members: [{ name: 'abydos' }, { name: 'langara' }] }, ovn })).toEqual([
     'ovn_port_location_mismatch{project="infra",name="dns1",device="eth0",network="anycast",member="abydos"} 0',
     'ovn_port_location_mismatch{project="web",name="www1",device="eth0",network="shared",member="abydos"} 1',
     'ovn_port_up{project="infra",name="dns1",device="eth0",network="anycast",member="abydos"} 1',

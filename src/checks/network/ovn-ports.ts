@@ -1,12 +1,12 @@
 import { isRunning } from '../../model/cluster-view.ts';
 import { instanceName, instancesByUuid } from '../../model/index-of-instances.ts';
-import { membersByName } from '../../model/index-of-members.ts';
 import { networkNames, networkProjectLookup } from '../../model/index-of-networks.ts';
+import { isMisplaced } from '../../model/joins/port-locations.ts';
 import { currentList } from '../../model/known-list.ts';
 import { thingId, thingOf } from '../../model/things.ts';
 import { missingThing } from '../../model/things-of-facts.ts';
 import { lxdFacts } from '../../sources/lxd/facts.ts';
-import { isMisplaced, type OvnFacts, ovnFacts, type PortFacts } from '../../sources/ovn/facts.ts';
+import { type OvnFacts, ovnFacts, type PortFacts } from '../../sources/ovn/facts.ts';
 import { type CheckInput, forEachTarget } from '../check.ts';
 import { defineFault, type FaultDefinition, mutedWithMember, projectSuffix } from '../definition.ts';
 import type { Fault } from '../finding.ts';
@@ -22,7 +22,7 @@ const ovnPortMisplaced = defineFault({
     part: 'network',
     find: forEachTarget(ovnFacts, ({ ports = [] }, input) =>
       describePorts(
-        ports.filter((port) => isMisplaced(port, membersByName(input.facts))),
+        ports.filter((port) => isMisplaced(input.facts, port)),
         input,
         {
           status: 'bound to another member than its instance',

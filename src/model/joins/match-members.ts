@@ -5,7 +5,8 @@ import { cephFacts } from '../../sources/ceph/facts.ts';
 import { lxdFacts } from '../../sources/lxd/facts.ts';
 import { type ChassisFacts, ovnFacts } from '../../sources/ovn/facts.ts';
 import { membersByName } from '../index-of-members.ts';
-import { knownList } from '../known-list.ts';
+import { knownInstancePorts } from '../index-of-networks.ts';
+import { currentList, knownList } from '../known-list.ts';
 import { createLocator } from '../survival/hosts.ts';
 import { listMemberAddresses } from '../survival/server-members.ts';
 
@@ -38,7 +39,7 @@ function memberByName(facts: FactsView, name: string): string | undefined {
   return unanimous(namesakes) ?? unanimous(boards.map(({ target }) => target));
 }
 
-const memberByAddress = (facts: FactsView, addresses: readonly (string | undefined)[]): string | undefined =>
+export const memberByAddress = (facts: FactsView, addresses: readonly (string | undefined)[]): string | undefined =>
   unanimous(
     listMemberAddresses(facts)
       .filter(({ address }) => addresses.includes(address) && !/^(127\.|::1$)/.test(address))
@@ -63,11 +64,14 @@ function matchChassis(facts: FactsView, earlier: Names | undefined): Names {
 
 function findMemberOfChassis(facts: FactsView, { chassis, encapAddresses, hostname = '' }: ChassisFacts) {
   const byInstances = () =>
-    unanimous(
-      (knownList(facts, ovnFacts, 'ports') ?? [])
-        .filter((port) => port.chassis === chassis)
-        .map((port) => port.location),
-    );
+    // Instances may have moved since LXD last answered.
+    currentList(facts, lxdFacts, 'instances').length === 0
+      ? undefined
+      : unanimous(
+          knownInstancePorts(facts)
+            .filter((port) => port.chassis === chassis)
+            .map(({ instance }) => instance?.member),
+        );
   const member =
     memberByName(facts, hostname) ??
     memberByName(facts, chassis) ??

@@ -238,23 +238,13 @@ export interface PortFacts {
   /** Chassis to which it is bound. */
   readonly chassis?: string;
   readonly member?: string;
-  /** Member on which LXD started the instance. */
+  /** Name of the member when LXD started the instance, or `none` without a cluster. A rename does not update it. */
   readonly location?: string | undefined;
 }
 
 export type PortState = 'up' | 'down' | 'disabled';
 
 export const ovnFacts = defineFacts<OvnFacts>('ovn');
-
-/**
- * Whether a port is bound to a different member than its instance. A standalone LXD reports the location `none`.
- * A chassis whose name is not among `members` may belong to any of them.
- */
-export const isMisplaced = (
-  { location, member }: Pick<PortFacts, 'location' | 'member'>,
-  members: { has(name: string): boolean },
-): boolean =>
-  location !== undefined && location !== 'none' && member !== undefined && location !== member && members.has(member);
 
 /** The network whose external router port or gateway has this name. Undefined unless LXD or Incus has created it. */
 export const networkOfExternalPort = (port: string): string | undefined =>

@@ -6,7 +6,7 @@ const BOARD = 'a8438da7-8e67-9f44-a5cf-f9e44ebacfbd';
 
 const members = [1, 2, 3].map((n) => ({ name: `m${n}`, url: `https://10.0.0.${n}:8443`, status: 'online', roles: [] }));
 const instance = (name: string, member: string, ...addresses: readonly string[]) => ({
-  ...{ project: 'internal', name, member, state: 'running', nics: [{ addresses }] },
+  ...{ project: 'internal', name, uuid: name, member, state: 'running', nics: [{ addresses }] },
 });
 
 function match(source: 'ovn' | 'ceph', facts: object, earlier: Record<string, string> = {}, boards = ['', BOARD]) {
@@ -61,11 +61,11 @@ test('a UUID that several boards have matches nothing', () => {
 
 test('a chassis is matched by its ports only if all their instances are on one member', () => {
   const ports = [
-    ['a', 'm1'],
-    ['a', 'm1'],
-    ['b', 'm2'],
-    ['b', 'm3'],
-  ].map(([id, location]) => ({ chassis: id, location }));
+    ['a', 'node'],
+    ['a', 'node'],
+    ['b', 'ceph-osd'],
+    ['b', 'node'],
+  ].map(([id, instanceUuid]) => ({ chassis: id, instanceUuid, location: 'name-before-a-rename' }));
   expect(match('ovn', { chassis: [chassis('a', 'x'), chassis('b', 'y')], ports })).toEqual({ a: 'm1' });
 });
 

@@ -1,7 +1,7 @@
 import { gauge } from '../../../engine/metric.ts';
 import type { OvnCollector } from '../client.ts';
 import type { OvnSettings } from '../config.ts';
-import { isMisplaced, type PortFacts, type PortState } from '../facts.ts';
+import type { PortFacts, PortState } from '../facts.ts';
 import { lxdExternalId, memberOf, parseInstancePort } from '../lxd-names.ts';
 import type { PortBinding, Southbound } from '../southbound.ts';
 import { withFqdnMembers } from './member-names.ts';
@@ -64,8 +64,8 @@ function readPorts(southbound: Southbound, disabled: ReadonlySet<string>, member
   // This source has no list of members. The names of LXD and OVN agree if one of the two occurs in both systems.
   const locations = new Set(portFacts.map(({ location }) => location));
   const withChassis = new Set([...southbound.table('Chassis').rows.values()].map((row) => memberOf(members, row)));
-  const isKnownMisplaced = (port: PortFacts) =>
-    isMisplaced(port, withChassis.has(port.location ?? '') ? withChassis : locations);
+  const isKnownMisplaced = ({ location = 'none', member = location }: PortFacts) =>
+    location !== 'none' && location !== member && (withChassis.has(location) || locations.has(member));
   for (const { network } of portFacts.filter(isKnownMisplaced)) {
     const counts = countsByNetwork.get(network);
     if (counts) counts.misplaced++;
