@@ -207,3 +207,30 @@ test('an OSD is full or nearly full at the limits of Ceph, if these are lower', 
   expect(causesOf(ceph(warned))).toEqual(['degraded CephOsdNearlyFull osd.1']);
   expect(causesOf(ceph({ osds, fullRatios: { nearfull: 0.7, full: 0.8 } }))).toEqual(['degraded CephOsdFull osd.1']);
 });
+
+test('after a restart without OSDs, the placement groups explain the MDS that cannot replay its journal', () => {
+  const replaying = { filesystems: ['fs'], mdss: [{ name: 'm', member: 'a', filesystem: 'fs' }] };
+  const unknownPgs = { inactivePgs: 8, pgStates: new Map([['unknown', 8]]) };
+  const stuck = {
+    ...health('warn', [['PG_AVAILABILITY']], unknownPgs),
+    pools: [pool({ inactivePgs: 8, filesystem: 'fs' })],
+  };
+  let previous = verdictOf(ceph({}));
+  const stateAt = (seconds: number, facts: object) => {
+    previous = verdictOf(ceph({ ...replaying, ...facts }), { previous, nowMs: 1000 * seconds });
+    return previous.state;
+  };
+  // The order and times are those of Ceph 16.2.15.
+  expect(stateAt(10, {})).not.toBe('broken');
+  for (const seconds of [30, 75]) expect(stateAt(seconds, health('ok', [], unknownPgs))).not.toBe('broken');
+  expect(stateAt(80, stuck)).toBe('broken');
+  expect(causesOf(ceph({ ...replaying, ...stuck }), previous)).toEqual(['broken CephPgsInactive cephpool.vms']);
+});
+
+test('a file system without any MDS is broken at once, and one whose MDS stays in replay after a minute', () => {
+  const healthy = verdictOf(ceph({}));
+  expect(verdictOf(ceph({ filesystems: ['fs'], mdss: [] }), { previous: healthy, nowMs: 60_000 }).state).toBe('broken');
+  const replaying = ceph({ filesystems: ['fs'], mdss: [{ name: 'm', member: 'a', filesystem: 'fs' }] });
+  const previous = verdictOf(replaying, { previous: healthy });
+  expect(verdictOf(replaying, { previous, nowMs: 60_000 }).state).toBe('broken');
+});

@@ -7,7 +7,7 @@ import type { TargetInput } from '../check.ts';
 import { defineFault, type FaultDefinition, mutedWithMember } from '../definition.ts';
 import { dependingOn, enumerate, type Fault, ofMember } from '../finding.ts';
 import { awaitedIf } from '../missing-input.ts';
-import { ifItRepeats } from '../settling.ts';
+import { ifItIsStuck, ifItRepeats } from '../settling.ts';
 import { delay, template } from '../template.ts';
 import { duringAnOutage, evenIfStale, ifFresh } from './freshness.ts';
 
@@ -182,6 +182,8 @@ function findDownMonitors(ceph: Partial<CephFacts>, { ageSeconds, target }: Targ
 const cephFilesystemDown = defineFault({
   name: 'CephFilesystemDown',
   action: 'Start an MDS for NAME',
+  // An MDS replays its journal after each start. Ceph needs half a minute to show that it lacks the OSDs for that.
+  settles: [ifItIsStuck(60)],
   metrics: ['rackwatch_ceph_filesystem_ranks'],
   check: {
     part: 'storage',
@@ -204,7 +206,10 @@ const cephFilesystemDown = defineFault({
   },
 });
 
-function findUnservedFilesystems({ filesystems = [], mdss = [] }: Partial<CephFacts>): readonly Fault[] {
+function findUnservedFilesystems(
+  { filesystems = [], mdss = [], pools = [] }: Partial<CephFacts>,
+  { target }: TargetInput,
+): readonly Fault[] {
   return filesystems
     .filter((name) => !mdss.some(({ filesystem, rank }) => filesystem === name && rank !== undefined))
     .map((name) => ({
@@ -214,6 +219,18 @@ function findUnservedFilesystems({ filesystems = [], mdss = [] }: Partial<CephFa
       name,
       text: `no MDS serves ${name}`,
       cuts: 'filesystem',
+      ...(mdss.some(({ filesystem }) => filesystem === name)
+        ? {
+            action: `Check the OSDs, then the log of the MDS of ${name}`,
+            hint: 'An MDS is running, but has not become active',
+            possibleCauses: [
+              thingId('ceph', target, 'pgs'),
+              ...pools.flatMap((pool) =>
+                pool.filesystem === name && pool.inactivePgs ? thingId('cephpool', pool.name) : [],
+              ),
+            ],
+          }
+        : { isCertain: true }),
     }));
 }
 

@@ -69,6 +69,19 @@ function lacksOsds(
   return states.reduce((sum, state) => sum + (pgStates?.get(state) ?? 0), 0) < inactivePgs;
 }
 
+/**
+ * If Ceph restarts without any OSD, nothing reports them as failed, so they stay `up` for `mon_osd_report_timeout`
+ * (15 minutes). All placement groups are then unknown. Once Ceph calls them stuck, there is no reason to wait longer.
+ */
+function describeSilentOsds(health: CephFacts['health'] | undefined): Pick<Fault, 'isCertain' | 'hint'> {
+  const states = [...(health?.pgStates ?? [])].flatMap(([state, count]) => (count > 0 ? state : []));
+  if (states.join() !== 'unknown') return {};
+  return {
+    hint: 'No OSD reports to the manager. Check that the OSDs are running, even if Ceph lists them as up',
+    ...(health?.checks.some(({ name }) => name === 'PG_AVAILABILITY') && { isCertain: true }),
+  };
+}
+
 const cephPgsInactive = defineFault({
   name: 'CephPgsInactive',
   action: 'Start the OSDs that are down',
@@ -135,6 +148,7 @@ function findInactivePgs(
         plural: 'pools do not serve all data',
         dependsOn,
         possibleCauses: dependsOn.length > 0 ? [] : failedOsds,
+        ...describeSilentOsds(health),
         ...listAffectedClients(facts, name),
       }),
     );
@@ -152,6 +166,7 @@ function findInactivePgs(
       affectsAll: true,
       cuts: 'cephPool',
       cutsOnly: poolsWithoutCounts.length > 0 ? [...poolsWithoutCounts, UNKNOWN_POOL] : undefined,
+      ...describeSilentOsds(health),
       ...listAffectedPools(facts, poolsWithoutCounts),
     },
   ];
