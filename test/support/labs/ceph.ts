@@ -25,6 +25,8 @@ export interface CephLab {
   write(pool: string, seconds: number): Promise<string>;
   /** Freezes a client of CephFS until it is evicted, which takes half a minute. */
   evictClient(): Promise<void>;
+  /** Replaces the monitor b with a monitor d on the same host. */
+  replaceMonitor(addresses: readonly string[]): Promise<string>;
   pid(daemon: string): number;
   kill(daemon: string, signal: NodeJS.Signals): Promise<void>;
   /** @param aheadBy clock offset in seconds, which requires libfaketime */
@@ -56,6 +58,7 @@ export function cephLab(release?: NewerCeph): CephLab {
       const client = readFileSync(new URL('ceph/frozen-client.py', import.meta.url), 'utf8');
       await bash('cli.sh', ['/usr/bin/python3', '-c', client], 200_000);
     },
+    replaceMonitor: (addresses) => bash('replace-monitor.sh', [`[${addresses.join()}]`], 200_000),
     pid,
     monitors: ['a', 'b', 'c'].map((name, i) => ({
       name,

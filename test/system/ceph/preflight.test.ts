@@ -21,9 +21,9 @@ const ROUNDS = 7;
 const CHANGES_PER_ROUND = 4;
 
 /** Whether Ceph allows to stop the OSDs and the monitor of each host. */
-async function askCeph(): Promise<readonly boolean[]> {
+async function askCeph(daemons: object = hosts): Promise<readonly boolean[]> {
   const program = fileURLToPath(new URL('../../support/labs/ceph/ok-to-stop.py', import.meta.url));
-  const output = await run('/usr/bin/python3', [program, lab.cephConf, JSON.stringify(hosts)]);
+  const output = await run('/usr/bin/python3', [program, lab.cephConf, JSON.stringify(daemons)]);
   return Object.values(JSON.parse(output.trim().split('\n').at(-1) ?? '') as Record<string, boolean>);
 }
 
@@ -48,9 +48,9 @@ describeLab('ceph', () => {
     });
 
   /** Without a keyring, the configuration has the true `min_size` of each pool. */
-  async function watchWithoutKey(): Promise<App> {
+  async function watchWithoutKey(settings: object = {}): Promise<App> {
     const pools = (await listPools()).map(({ min_size, pool_name }) => [pool_name, { min_size }]);
-    return watch({ pools: Object.fromEntries(pools), pool_defaults: { failure_domain: 'host' } });
+    return watch({ pools: Object.fromEntries(pools), pool_defaults: { failure_domain: 'host' }, ...settings });
   }
 
   beforeAll(async () => {
@@ -128,6 +128,59 @@ describeLab('ceph', () => {
     );
     process.stdout.write(`${steps.length} states: ${yes} yes, ${refused} refused by both, ${needless} needless noes\n`);
     expect(Math.min(yes, refused)).toBeGreaterThan(outcomes.length / 10);
+  });
+
+  // The remaining tests do not restore the cluster.
+  const added = { name: 'd', addresses: ['v2:127.0.0.4:10103', 'v1:127.0.0.4:10203'] };
+  const monitors = [...lab.monitors.filter(({ name }) => name !== 'b'), added];
+
+  test('a replaced monitor counts for the server that runs it', { timeout: 400_000 * slowdown }, async () => {
+    await lab.cephCommand('osd', 'pool', 'rm', 'archive', 'archive', '--yes-i-really-really-mean-it');
+    for (const { pool_name: pool } of await listPools()) await setCopies(pool, 3, 1);
+    await untilClean();
+    await lab.hostCeph.replaceMonitor(added.addresses);
+    await withKey.close();
+    withKey = watch({ monitors, monitor_keyring: keyring, min_age: '0s' });
+    await untilAllYes(withKey);
+    await lab.killDaemon('mon.a', 'SIGTERM');
+    const replaced = { ...hosts, langara: { ...hosts.langara, mon: 'd' } };
+    await until(async () => String(await askCeph(replaced)) === 'true,false,false', { what: 'Ceph needs c and d' });
+    expect((await askAll(withKey)).map(({ answer }) => answer)).toEqual(['yes', 'no', 'no']);
+    const withoutKey = await watchWithoutKey({ monitors });
+    const [, ...needed] = await askAll(withoutKey).finally(() => withoutKey.close());
+    expect(needed.map(({ answer }) => answer)).not.toContain('yes');
+    await lab.startDaemon('mon.a');
+  });
+
+  test('a restart without the OSDs is one outage, which does not blame the MDS', {
+    timeout: 400_000 * slowdown,
+  }, async () => {
+    await withKey.close();
+    // The managers hang without OSDs, so the timeout is the usual one.
+    const ceph = { managers: Object.values(lab.managerUrls), monitors, monitor_keyring: keyring, timeout: '10s' };
+    const others = ['mon.a', 'mon.c', 'mon.d', 'mgr.x', 'mgr.y', 'mds.m', 'mds.n'];
+    withKey = openApp({ sources: { ceph } });
+    const outages = new Set<string>();
+    const scrape = async () => {
+      const page = Buffer.concat(await withKey.scrape(withKey.deadline())).toString();
+      for (const line of page.match(/^rackwatch_outage_info.*/gm) ?? []) outages.add(line);
+    };
+    await until(() => scrape().then(() => ['ok', 'degraded'].includes(withKey.verdict().state)), {
+      what: 'Ceph works',
+    });
+    // The monitors die first, so that they never mark an OSD as down.
+    for (const daemon of [...others, ...Object.values(hosts).flatMap(({ osds }) => osds.map((id) => `osd.${id}`))])
+      await lab.killDaemon(daemon, 'SIGKILL');
+    for (const daemon of others) await lab.startDaemon(daemon);
+    expect(await lab.cephJson('osd', 'stat')).toMatchObject({ num_up_osds: 6 });
+    await until(() => scrape().then(() => outages.size > 0), { what: 'an outage', everyMs: 2000, timeoutMs: 300_000 });
+    expect([...outages]).toEqual([expect.stringContaining('action="Start the OSDs')]);
+    expect(withKey.verdict().parts.flatMap(({ findings }) => findings)).toContainEqual(
+      expect.objectContaining({
+        check: 'CephFilesystemDown',
+        cause: expect.objectContaining({ check: 'CephPgsInactive' }),
+      }),
+    );
   });
 });
 
