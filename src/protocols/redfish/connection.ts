@@ -196,7 +196,8 @@ function slashRedirect(path: string, { headers, status }: HttpResponse): string 
 function parse(path: string, body: string): Resource {
   let value: unknown;
   try {
-    value = parseJson(body);
+    // iLO 6 copies the LLDP text of a switch into a string without escaping its control characters.
+    value = parseJson(body.replace(/\p{Cc}/gu, ' '));
   } catch (error) {
     if (error instanceof SourceError) throw new SourceError(error.code, `GET ${path}: ${error.message}`);
     const description = /^\s*</.test(body) ? 'a web page' : 'not JSON';

@@ -20,7 +20,7 @@ const MAX_CALL_MS = 3000;
 
 /** True for logs with hardware events, false for audit, lifecycle and task logs. */
 const isEventLog = (service: Resource): boolean =>
-  /^(sel|log\d*$|event|system|iml|platformlog|activelog)/i.test(textOf(service, 'Id', 'Name') ?? '') &&
+  /^(sel|log\d*$|event|system|iml|(platform|active|standard)log)/i.test(textOf(service, 'Id', 'Name') ?? '') &&
   // Both logs of a Supermicro have the id `Log1`.
   !/maintenance|audit/i.test(textOf(service, 'Name') ?? '');
 

@@ -166,7 +166,15 @@ const minValidReadings: Readonly<Partial<Record<Quantity, number>>> = {
 };
 
 const isValidReading = (entry: Resource, quantity: Quantity, reading: number | undefined): reading is number =>
-  reading !== undefined && !isInactive(entry) && reading >= (minValidReadings[quantity] ?? Number.NEGATIVE_INFINITY);
+  reading !== undefined &&
+  !isInactive(entry) &&
+  isPossible(quantity, reading) &&
+  reading >= (minValidReadings[quantity] ?? Number.NEGATIVE_INFINITY);
+
+/** No server has such a voltage. iLO 6 reports unscaled values around 33,000 with a warning, and 65,535 for no limit. */
+const MAX_VOLTS = 1000;
+
+const isPossible = (quantity: Quantity, value = 0): boolean => quantity !== 'voltage' || Math.abs(value) <= MAX_VOLTS;
 
 function toReport(
   entry: Resource,
@@ -174,7 +182,7 @@ function toReport(
   reading: number | undefined,
   fallbackNumber: string,
 ): SensorReport {
-  const thresholds = isAbsent(entry) ? {} : thresholdsOf(entry, factor);
+  const thresholds = isAbsent(entry) ? {} : thresholdsOf(entry, quantity, factor);
   const reportedHealth = stateByHealth[(kind === 'fan' ? unitHealthOf(entry) : healthOf(entry)) ?? ''];
   const health = isFalseWarning(kind, reportedHealth, reading, thresholds) ? 'ok' : reportedHealth;
   const number = numberOf(entry, 'SensorNumber') ?? numberOf(entry, 'Number');
@@ -186,7 +194,7 @@ function toReport(
     ...(unit === undefined ? {} : { unit }),
     ...(isInlet(entry, quantity) ? { isInlet: true } : {}),
     ...(isValidReading(entry, quantity, reading) ? { value: reading * factor } : {}),
-    ...(isAbsent(entry) ? { health: 'absent' as const } : health ? { health } : {}),
+    ...(isAbsent(entry) ? { health: 'absent' as const } : health && isPossible(quantity, reading) ? { health } : {}),
     thresholds,
     states: [],
   };
@@ -204,10 +212,10 @@ const isInlet = (entry: Resource, quantity: Quantity): boolean =>
   quantity === 'temperature' &&
   (textOf(entry, 'PhysicalContext') === 'Intake' || isInletName(textOf(entry, 'Name') ?? ''));
 
-const thresholdsOf = (entry: Resource, factor: number): SensorReport['thresholds'] =>
+const thresholdsOf = (entry: Resource, quantity: Quantity, factor: number): SensorReport['thresholds'] =>
   Object.fromEntries(
     thresholdNames.flatMap(([label, older, newer]) => {
       const value = numberOf(objectOf(objectOf(entry, 'Thresholds'), newer), 'Reading') ?? numberOf(entry, older);
-      return value === undefined ? [] : [[label, value * factor]];
+      return value === undefined || !isPossible(quantity, value) ? [] : [[label, value * factor]];
     }),
   );

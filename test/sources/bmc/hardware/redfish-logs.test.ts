@@ -157,3 +157,27 @@ test('a full log that renumbers its entries counts a new critical one, although 
   };
   expect([await countFrom(0), await countFrom(1), await countFrom(2)]).toEqual([0, 1, 1]);
 });
+
+test.each(['StandardLog', 'PlatformLog'])(
+  "a critical entry in Lenovo's %s is a fault, and a login is not",
+  async (Id) => {
+    running = await startRedfish();
+    const { bmc, clock, resources } = running;
+    const services = `${V}/Systems/1/LogServices`;
+    const path = `${services}/${Id}/Entries`;
+    resources[`${V}/Systems/1`] = { Id: '1', LogServices: { '@odata.id': services } };
+    resources[services] = { Members: [{ Id, Entries: { '@odata.id': path } }] };
+    resources[path] = { Members: [] };
+    await bmc.eventLog(deadline());
+    resources[path] = {
+      Members: [
+        { Id: '1', Severity: 'OK', Message: 'Remote Login Successful.' },
+        { Id: '2', Severity: 'Critical', Message: 'Power Supply 1 has Failed.' },
+      ],
+    };
+    clock.time += 300_000;
+    expect((await bmc.eventLog(deadline()))?.recent).toMatchObject([
+      { fault: 'critical', text: expect.stringContaining('Power Supply 1') },
+    ]);
+  },
+);

@@ -69,3 +69,31 @@ test('a voltage within its limits has no warning, whatever iLO 6 reports', async
     ['without limits', 'noncritical'],
   ]);
 });
+
+test('impossible voltages and limits of iLO 6 are ignored', async () => {
+  const common = { LowerThresholdFatal: 65_535, Status: { State: 'Enabled', Health: 'Warning' } };
+  const { bmc } = await start({
+    [`${V}/Chassis/1`]: { Id: '1', Power: link(`${V}/Chassis/1/Power`) },
+    [`${V}/Chassis/1/Power`]: {
+      Voltages: [
+        { ...common, Name: '', ReadingVolts: 33_733, LowerThresholdNonCritical: 31_000 },
+        { ...common, Name: 'DC input', ReadingVolts: 410, UpperThresholdNonCritical: 400 },
+      ],
+    },
+  });
+  const { sensors } = await bmc.sensors(deadline());
+  expect(sensors.map(({ health, thresholds, value }) => [value, health, thresholds])).toEqual([
+    [undefined, undefined, {}],
+    [410, 'noncritical', { upper_noncritical: 400 }],
+  ]);
+});
+
+test.each(['\r', '\n', '\0'])('a resource with a raw %j in a string is read', async (character) => {
+  const path = `${V}/Chassis/1/Drives`;
+  const { bmc, faults } = await start({ [`${V}/Chassis/1`]: { Id: '1', Drives: link(path) } });
+  const drive = `{"@odata.id": "${path}/0", "Name": "Disk${character}0", "Status": {"Health": "Critical"}}`;
+  faults.set(path, (response) => void response.end(`{\r\n\t"Members": [${drive}]}`));
+  expect(await bmc.components(deadline())).toContainEqual(
+    expect.objectContaining({ name: 'Disk 0', health: 'critical' }),
+  );
+});
