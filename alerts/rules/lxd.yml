@@ -298,6 +298,29 @@ groups:
             {{ with printf "rackwatch_scrapes:lxd_period{alert='StoragePoolUnavailable', cluster=%q, member=%q, pool=%q}" $labels.cluster $labels.member $labels.pool | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
+      - alert: StoragePoolUnmanageable
+        expr: lxd:rackwatch_alert:merged{alertname="StoragePoolUnmanageable"}
+        for: 10m # ignores a reboot of the server that runs the storage controller
+        keep_firing_for: 3m
+        labels: { severity: warning, component: lxd, absent: "{{ $labels.member }}", scope: member }
+        annotations:
+          summary: Storage pool {{ reReplaceAll "(^| )default/" "$1" $labels.name }} cannot be managed
+          description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='StoragePoolUnmanageable', cluster=%q, thing=%q})" $labels.cluster $labels.thing | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
+            The server has not been able to get the size of the pool for ten minutes, usually because its management API is
+            down. Running instances do not need that API, but starts, moves and snapshots can fail. lxc (or incus) storage
+            info shows the reason.
+          runbook_url: /runbooks/StoragePoolUnmanageable.md
+          dashboard_url: /d/rackwatch-cluster
+          dashboard_panel: "59633" # Faults
+          verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + lxd:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: >-
+            {{ with printf "rackwatch_scrapes:lxd_period{alert='StoragePoolUnmanageable', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
+            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+
       - alert: StoragePoolNearlyFull
         expr: lxd:rackwatch_alert:merged{alertname="StoragePoolNearlyFull"}
         for: 30m # a backup temporarily needs space
@@ -309,8 +332,8 @@ groups:
             {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='StoragePoolNearlyFull', cluster=%q, member=%q, pool=%q})" $labels.cluster $labels.member $labels.pool | query -}}
             {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             Pool {{ $labels.pool }} ({{ $labels.driver }}) on {{ $labels.member }} uses {{ $value | humanizePercentage }} of
-            its space or inodes. When it is full, its instances hang at their next write. Run lxc (or incus) storage info
-            {{ $labels.pool }} on that server.
+            its space or inodes. When it is full, new volumes and snapshots fail, and so do writes to thin volumes. Run lxc
+            (or incus) storage info {{ $labels.pool }} on that server.
           runbook_url: /runbooks/StoragePoolNearlyFull.md
           dashboard_url: /d/rackwatch-storage
           dashboard_panel: "99688" # Storage pools over time

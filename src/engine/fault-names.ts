@@ -220,6 +220,7 @@ export type FaultName =
   | 'StoragePoolFull'
   | 'StoragePoolNearlyFull'
   | 'StoragePoolUnavailable'
+  | 'StoragePoolUnmanageable'
   | 'SwitchCableWrong'
   | 'SwitchDiscards'
   | 'SwitchDown'

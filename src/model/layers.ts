@@ -1,6 +1,6 @@
 import { type LayerName, layerNames } from '../config/not-monitored.ts';
 import type { FactsView } from '../engine/insight.ts';
-import { lxdFacts, type NetworkFacts, type StoragePoolFacts } from '../sources/lxd/facts.ts';
+import { driverOf, lxdFacts, type NetworkFacts, type StoragePoolFacts } from '../sources/lxd/facts.ts';
 import { knownList } from './known-list.ts';
 
 /** The source that can read each layer, and the name of the layer in sentences. */
@@ -72,9 +72,7 @@ function findEvidence(layer: LayerName, users: LayerUsers): string | undefined {
 
 /** Undefined for a pool on the disks of each member. */
 export function layerOfPool({ driver, shared }: Pick<StoragePoolFacts, 'driver' | 'shared'>): LayerName | undefined {
-  if (['ceph', 'cephfs', 'cephobject'].includes(driver)) return 'ceph';
-  if (driver === 'linstor') return 'linstor';
-  return shared ? 'external_storage' : undefined;
+  return driverOf({ driver }).layer ?? (shared ? 'external_storage' : undefined);
 }
 
 function describeUsers(noun: string, names: readonly string[]): string | undefined {

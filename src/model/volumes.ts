@@ -1,6 +1,6 @@
 import type { FactsView } from '../engine/insight.ts';
 import { groupBy } from '../engine/list-at.ts';
-import { type DiskFacts, type LxdFacts, lxdFacts } from '../sources/lxd/facts.ts';
+import { type DiskFacts, driverOf, type LxdFacts, lxdFacts } from '../sources/lxd/facts.ts';
 import { instanceName, instancesByName } from './index-of-instances.ts';
 import { instanceDisks } from './instance-disks.ts';
 import { currentList, knownList } from './known-list.ts';
@@ -88,7 +88,7 @@ function attachedVolumes(facts: FactsView) {
         isUpperBound: !path || undefined,
       });
     // These mounts can show the whole pool. In a virtual machine, they do not show their type.
-    if (['dir', 'btrfs'].includes(pool.driver) || device?.isUpperBound) continue;
+    if (driverOf(pool).mountsShowPool || device?.isUpperBound) continue;
     const mount = findDisk(mountsByInstance(facts).get(instance), path);
     if (mount) ofMounts.push({ ...key, usedBytes: mount.usedBytes, sizeBytes: ownSize(mount, device) });
   }

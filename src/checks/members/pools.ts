@@ -4,9 +4,9 @@ import { knownList } from '../../model/known-list.ts';
 import { type PoolUse, withReserve } from '../../model/storage-pools.ts';
 import { thingId, thingOf } from '../../model/things.ts';
 import { cephFacts } from '../../sources/ceph/facts.ts';
-import { type LxdFacts, lxdFacts } from '../../sources/lxd/facts.ts';
+import { driverOf, type LxdFacts, lxdFacts } from '../../sources/lxd/facts.ts';
 import { type FindOnTarget, forEachTarget } from '../check.ts';
-import { defineFault, type FaultDefinition } from '../definition.ts';
+import { defineFault, type FaultDefinition, mutedWithMember } from '../definition.ts';
 import { dependingOn, type Fault, ofMember } from '../finding.ts';
 import { ratioLimit } from '../limit.ts';
 import { afterAChange } from '../settling.ts';
@@ -34,10 +34,11 @@ const storagePoolUnavailable = defineFault({
       subject: 'the state of the storage pools',
     },
     find: forEachTarget(lxdFacts, ({ failedPools = [] }, { facts }) =>
-      failedPools.map((pool) => {
+      failedPools.flatMap((pool) => {
+        if (pool.managementError) return [];
         const fields = poolFields(pool);
         const isOnCeph = knownList(facts, lxdFacts, 'pools')?.some(
-          ({ driver, name }) => name === pool.name && driver.startsWith('ceph'),
+          ({ driver, name }) => name === pool.name && driverOf({ driver }).layer === 'ceph',
         );
         return {
           ...dependingOn(
@@ -70,6 +71,43 @@ const storagePoolUnavailable = defineFault({
   },
 });
 
+const storagePoolUnmanageable = defineFault({
+  name: 'StoragePoolUnmanageable',
+  action: 'Check the management API of the storage pool(s) NAME',
+  command: 'lxc storage info POOL',
+  settles: [afterAChange],
+  metrics: ['lxd_storage_pool_up'],
+  check: {
+    part: 'members',
+    find: forEachTarget(lxdFacts, ({ failedPools = [] }) =>
+      failedPools.flatMap((pool) => {
+        if (!pool.managementError) return [];
+        const fields = poolFields(pool);
+        return {
+          ...fields,
+          state: 'degraded',
+          text: `the storage pool ${fields.name} cannot be managed`,
+          details: [pool.managementError],
+        };
+      }),
+    ),
+  },
+  alert: {
+    file: 'lxd',
+    component: 'lxd',
+    severity: 'warning',
+    for: ['10m', 'ignores a reboot of the server that runs the storage controller'],
+    labels: mutedWithMember,
+    summary: 'Storage pool {{ $labels.name }} cannot be managed',
+    description: template`
+      The server has not been able to get the size of the pool for ${delay}, usually because its management API is
+      down. Running instances do not need that API, but starts, moves and snapshots can fail. lxc (or incus) storage
+      info shows the reason.
+    `,
+    dashboard: ['rackwatch-cluster', 'Faults'],
+  },
+});
+
 const nearlyFull = ratioLimit(0.85, 'Used space of a local storage pool, as a ratio.');
 
 const storagePoolNearlyFull = defineFault({
@@ -92,8 +130,8 @@ const storagePoolNearlyFull = defineFault({
     summary: 'Storage pool {{ $labels.pool }} on {{ $labels.member }} is {{ $value | humanizePercentage }} full',
     description: template`
       Pool {{ $labels.pool }} ({{ $labels.driver }}) on {{ $labels.member }} uses {{ $value | humanizePercentage }} of
-      its space or inodes. When it is full, its instances hang at their next write. Run lxc (or incus) storage info
-      {{ $labels.pool }} on that server.
+      its space or inodes. When it is full, new volumes and snapshots fail, and so do writes to thin volumes. Run lxc
+      (or incus) storage info {{ $labels.pool }} on that server.
     `,
     dashboard: ['rackwatch-storage', 'Storage pools over time'],
   },
@@ -116,7 +154,7 @@ const fullDirRatio = (limits: Limits): number =>
 function describeUse(pool: PoolUse, limit: Limit, limits: Limits): string | undefined {
   const { driver, spaceRatio, usedBytes, usedRatio } = pool;
   if (usedRatio > limits.of(limit)) {
-    if (spaceRatio === undefined) return `is ${percent(usedRatio)} full`;
+    if (spaceRatio === undefined) return `is ${percent(usedRatio)} ${pool.isThick ? 'allocated' : 'full'}`;
     return `${limit === full ? 'is out of' : 'is running out of'} inodes (${percent(usedRatio)} used, and ${percent(spaceRatio)} of its space)`;
   }
   const isReserveUnknown = driver === 'dir' && usedBytes === undefined;
@@ -126,12 +164,15 @@ function describeUse(pool: PoolUse, limit: Limit, limits: Limits): string | unde
     : undefined;
 }
 
+const stopsWritesWhenFull = (pool: PoolUse): boolean => driverOf(pool).provisioning === 'thin' && !pool.isThick;
+
 /** Excludes pools on Ceph, which the storage checks cover. */
 function findFullPools(limit: Limit, state: Fault['state']): FindOnTarget<LxdFacts> {
   return ({ poolUse = [] }, { facts, limits, target }) =>
     poolUse
+      .filter((pool) => driverOf(pool).layer !== 'ceph' && (state !== 'broken' || stopsWritesWhenFull(pool)))
       .map((pool) => withReserve(facts, pool))
-      .filter((pool) => !pool.driver.startsWith('ceph') && describeUse(pool, limit, limits))
+      .filter((pool) => describeUse(pool, limit, limits))
       .map((pool) => {
         // Drops `dependsOn`, because a member that is down or in maintenance is not the cause of a full pool.
         const { dependsOn: _, ...fields } = poolFields(pool);
@@ -176,6 +217,7 @@ const storagePoolFull = defineFault({
 
 export const localPoolFaults: readonly FaultDefinition[] = [
   storagePoolUnavailable,
+  storagePoolUnmanageable,
   storagePoolNearlyFull,
   storagePoolFull,
 ];

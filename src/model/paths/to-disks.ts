@@ -1,6 +1,6 @@
 import type { FactsView } from '../../engine/insight.ts';
 import { type CephFacts, type CephPoolFacts, cephFacts } from '../../sources/ceph/facts.ts';
-import { type InstanceFacts, lxdFacts, type StoragePoolFacts } from '../../sources/lxd/facts.ts';
+import { driverOf, type InstanceFacts, lxdFacts, type StoragePoolFacts } from '../../sources/lxd/facts.ts';
 import { isFresh, isOsdUp, mayHoldData, takesData } from '../ceph-layout.ts';
 import { knownList } from '../known-list.ts';
 import { thingOf } from '../things.ts';
@@ -46,7 +46,7 @@ type Pool = Pick<StoragePoolFacts, 'cephPool' | 'driver' | 'name'>;
 
 /** Empty for a pool outside of Ceph. */
 export const stepsInCeph = (facts: FactsView, pool: Pool, faults: PathFaults): readonly Step[] =>
-  pool.driver.startsWith('ceph')
+  driverOf(pool).layer === 'ceph'
     ? sharedSteps(faults, `${pool.driver} ${pool.cephPool ?? pool.name}`, () => cephSteps(facts, pool, faults))
     : [];
 

@@ -28,12 +28,10 @@ import type { LxdMember, MemberContext } from './member.ts';
 import { type ClusterOptions, decodeMembers, type MemberList, MemberSet, standaloneMember } from './member-set.ts';
 import { LxdServer } from './server.ts';
 import { ScheduleHistory } from './snapshot-schedule.ts';
+import { driverOf } from './storage-drivers.ts';
 import { canReadConfig, checkServerType, explainInvalidClient, explainUntrusted } from './trust.ts';
 
 const INFO_PATH = '/1.0';
-
-/** For drivers that the server does not list: https://documentation.ubuntu.com/lxd/latest/reference/storage_drivers/ */
-const sharedDrivers: readonly string[] = ['ceph', 'cephfs', 'cephobject', 'powerflex', 'pure', 'alletra'];
 
 /** Members of the cluster; a standalone server is its only member. */
 export interface Topology extends MemberList {
@@ -120,7 +118,7 @@ export class LxdCluster extends AnyServer implements MemberContext {
 
   isShared({ driver }: Pick<StoragePool, 'driver'>): boolean {
     const drivers = this.#info?.environment?.storage_supported_drivers;
-    return drivers?.find(({ Name }) => Name === driver)?.Remote ?? sharedDrivers.includes(driver);
+    return drivers?.find(({ Name }) => Name === driver)?.Remote ?? driverOf({ driver }).isShared ?? false;
   }
 
   get isClustered(): boolean {

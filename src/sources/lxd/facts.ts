@@ -22,6 +22,7 @@ export {
 export type { Entity } from '../../protocols/lxd/entity.ts';
 export { changesInstance } from '../../protocols/lxd/events/event.ts';
 export { type InstanceStop, stopReasons } from '../../protocols/lxd/events/instance-stops.ts';
+export { driverOf } from '../../protocols/lxd/storage-drivers.ts';
 export type { InstanceFacts, MemoryFacts, NicFacts } from './instance-facts.ts';
 export type { DiskFacts } from './limit-facts.ts';
 export {
@@ -199,6 +200,8 @@ export interface FailedPoolFacts {
   readonly name: string;
   /** Missing for shared pools. */
   readonly member?: string;
+  /** The error of the server, if it does not show that running instances are affected. */
+  readonly managementError?: string;
 }
 
 export interface HostFacts {

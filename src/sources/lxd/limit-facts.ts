@@ -39,6 +39,8 @@ export interface PoolUseFacts {
   readonly usedRatio: number;
   /** Usage of space, if that of inodes is higher. */
   readonly spaceRatio?: number;
+  /** The usage is the space allocated to volumes, however little they have written. */
+  readonly isThick?: true;
   readonly sizeBytes?: number;
 }
 

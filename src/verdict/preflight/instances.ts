@@ -98,11 +98,11 @@ function judgeStorageAndNetworks({ facts, moving }: Reboot, candidates: Readonly
   const pools = failedPools
     .filter(({ member }) => member === undefined || candidates.has(member))
     .filter(({ name }) => instances.some((instance) => instance.pools.includes(name)))
-    .map(({ member, name }) =>
+    .map(({ managementError, member, name }) =>
       already({
-        check: 'StoragePoolUnavailable',
+        check: managementError ? 'StoragePoolUnmanageable' : 'StoragePoolUnavailable',
         thing: thingId('pool', name, ...(member ? [member] : [])),
-        text: `moving instances need the storage pool ${name}, which is unavailable${member ? ` on ${member}` : ''}`,
+        text: `moving instances need the storage pool ${name}, which ${managementError ? 'cannot be managed' : 'is unavailable'}${member ? ` on ${member}` : ''}`,
         remedy: 'repair the pool',
       }),
     );

@@ -137,6 +137,7 @@ describe('instances', () => {
     ],
     [{ members: names.map((name) => member(name, { scheduling: 'manual' })) }, 'no other member may run p/www'],
     [{ hosts: onB({ failedPools: [{ name: 'local', member: 'b' }] }) }, 'pool local, which is unavailable on b'],
+    [{ hosts: onB({ failedPools: [{ name: 'local', managementError: 'refused' }] }) }, 'which cannot be managed'],
     [{ hosts: onB({ failedNetworks: [{ name: 'lan', project: 'p', member: 'b' }] }) }, 'is not started on b'],
   ])('no destination: %#', (change, text) => {
     const instances = [{ ...www, nics }];

@@ -1,5 +1,6 @@
 import { codeOf, describeError, OutOfServiceError, SourceError } from '../../../engine/errors.ts';
 import { type Emit, emitKnown, gauge } from '../../../engine/metric.ts';
+import { systemMessage } from '../../../engine/plain-text.ts';
 import type { CollectInput } from '../../../engine/source.ts';
 import { maxAge } from '../../../protocols/lxd/ages.ts';
 import type { FullStorageVolume, PoolResources, StoragePool } from '../../../protocols/lxd/api.ts';
@@ -7,6 +8,7 @@ import type { MemberContext } from '../../../protocols/lxd/member.ts';
 import { listPools, poolErrorTtlMs, withPerPoolFallback, withStatusOn } from '../../../protocols/lxd/pool-list.ts';
 import { readEach } from '../../../protocols/lxd/read-each.ts';
 import { newestCreatedAt } from '../../../protocols/lxd/snapshot-schedule.ts';
+import { errorStopsInstances, isThickPool } from '../../../protocols/lxd/storage-drivers.ts';
 import { fullVolumeExtension, listMemberVolumes, listSharedVolumes } from '../../../protocols/lxd/volume-list.ts';
 import { withTimeout } from '../../../protocols/with-timeout.ts';
 import type { LxdConfig } from '../config.ts';
@@ -159,7 +161,8 @@ async function emitUsage(
     timeoutMs: itemTimeoutMs(config),
     // Only the collector of shared pools has just had a response (`topology`). A member's pool list may be cached.
     hasAnswered: member === '',
-    async read({ driver, name: pool, status }, itemSignal) {
+    async read(item, itemSignal) {
+      const { driver, name: pool, status } = item;
       // For a directory that is not mounted, the server would report the size of the parent file system.
       if (status === 'Unavailable') throw new SourceError('unavailable', 'the server reports it as unavailable');
       // A pool that is not created on all members yet has no size, and no volumes.
@@ -169,25 +172,26 @@ async function emitUsage(
       // Some drivers without a size, such as cephobject, report 0.
       if (!resources?.space.total || status === UNREAD) return;
       emitPool(emit, { pool, driver, member }, resources);
-      const spaceRatio = usedRatioOf(resources.space);
-      const use = {
-        name: pool,
-        driver,
-        ...memberField,
-        sizeBytes: resources.space.total,
-        usedRatio: Math.max(spaceRatio, usedRatioOf(resources.inodes)),
-      };
-      poolUse.push(use.usedRatio > spaceRatio ? { ...use, spaceRatio } : use);
+      poolUse.push({ ...toPoolUse(item, resources), ...memberField });
     },
-    onFailure({ driver, name: pool }, error) {
-      if (isFaultOfPool(error)) {
-        emit(up, { pool, driver, member }, 0);
+    onFailure(item, error) {
+      const { driver, name: pool } = item;
+      if (!isFaultOfPool(error)) return reportItemError(`storage pool ${pool}`, error, ['failedPools', 'poolUse']);
+      emit(up, { pool, driver, member }, 0);
+      if (errorStopsInstances(item)) {
         failedPools.push({ name: pool, ...memberField });
         reportItemError(`storage pool ${pool}`, new OutOfServiceError(error));
-      } else reportItemError(`storage pool ${pool}`, error, ['failedPools', 'poolUse']);
+      } else failedPools.push({ name: pool, ...memberField, managementError: systemMessage(describeError(error)) });
     },
   });
   return { failedPools, poolUse };
+}
+
+function toPoolUse(pool: StoragePool, { inodes, space }: PoolResources): PoolUseFacts {
+  const spaceRatio = usedRatioOf(space);
+  const usedRatio = Math.max(spaceRatio, usedRatioOf(inodes));
+  const use = { name: pool.name, driver: pool.driver, sizeBytes: space.total, usedRatio };
+  return { ...use, ...(usedRatio > spaceRatio && { spaceRatio }), ...(isThickPool(pool) && { isThick: true }) };
 }
 
 /** A timeout, also one within the server, and a busy database say nothing about the pool. */
