@@ -67,12 +67,18 @@ function joinEqualCauses(
       if (other !== first && faultKey(other) === faultKey(first)) joined.set(other, first);
     }
   }
-  // Outages that cut the same step, such as the virtual routers of both address families, have no finding as their effect.
-  const cutting = faults.filter((fault) => fault.state === 'broken' && fault.cuts && firstOf(rootOf(fault)) === fault);
-  for (const [first, ...others] of groupBy(cutting, (fault) => `${fault.cuts} ${faultKey(fault)}`).values())
+  const roots = faults.filter((fault) => joinsWithoutEffect(fault) && firstOf(rootOf(fault)) === fault);
+  for (const [first, ...others] of groupBy(roots, (fault) => `${fault.cuts} ${faultKey(fault)}`).values())
     for (const other of others) joined.set(other, first as DatedFinding);
   return firstOf;
 }
+
+/**
+ * Equal faults that belong together even if no outage follows from them: those that cut the same step, such as the
+ * virtual routers of both address families, and the BGP sessions of a host that has none left.
+ */
+const joinsWithoutEffect = ({ brief, check, cuts, state }: DatedFinding): boolean =>
+  (state === 'broken' && cuts !== undefined) || (check === 'BgpSessionDown' && brief !== undefined);
 
 function toIncident(causes: Story['causes'], own: readonly DatedFinding[], losses: readonly Availability[]): Incident {
   const [cause] = causes;

@@ -31,7 +31,7 @@ const routeMissing = defineFault({
           thingId('prefix', prefix),
           ...listMovingMembers(facts, prefix).map((name) => thingId('server', name)),
         ],
-        possibleCauses: listCausesOfLoss({ facts, strayRoutes }, prefix, router),
+        possibleCauses: listCausesOfLoss({ facts, strayRoutes }, prefix, router, nexthop),
       })),
   },
   alert: {
@@ -97,8 +97,9 @@ function listCausesOfLoss(
   { facts, strayRoutes = [] }: { readonly facts: FactsView; readonly strayRoutes: CheckInput['strayRoutes'] },
   prefix: string,
   router?: string,
+  via?: string,
 ): readonly string[] {
-  const sessions = listAnnouncingSessions(facts, prefix).filter((one) => one.router === (router ?? one.router));
+  const sessions = listAnnouncingSessions(facts, prefix, via).filter((one) => one.router === (router ?? one.router));
   return [
     ...idsOfUnusableRoutes(facts, prefix, router),
     ...listLostSessions(sessions).map(({ thing }) => thing.id),

@@ -1,4 +1,7 @@
 import type { FactsView } from '../../engine/insight.ts';
+import { membersByName } from '../../model/index-of-members.ts';
+import { oncePerView } from '../../model/once-per-view.ts';
+import { listHostSessions } from '../../model/routes/sessions.ts';
 import { createPeerMemberLookup, findRouterOf, instancesOfRouters } from '../../model/survival/absences.ts';
 import { createMemberLookup } from '../../model/survival/server-members.ts';
 import { thingId } from '../../model/things.ts';
@@ -20,9 +23,49 @@ export const findFailedSessions = (isChecked: (peer: FrrPeer) => boolean): Find 
       const known = labelSetsOf(previous.get(sessionThing(router, peer).id) ?? {});
       if (peer.role === 'transit') return describeSession(peer, router, known);
       const { dependsOn, possibleCauses } = findPeerCauses(facts, router, peer);
-      return { ...dependingOn(describeSession(peer, router, known, memberOf(peer)), dependsOn), possibleCauses };
+      const session = describeSession(peer, router, known, memberOf(peer));
+      return {
+        ...dependingOn(session, dependsOn),
+        ...describeHostSessions(facts).get(session.thing.id),
+        possibleCauses,
+      };
     });
   });
+
+/**
+ * The texts for lost sessions with hosts, by the id of the session. They name the member instead of its address. Hosts
+ * that have lost all their sessions share one `brief`, which makes them one incident.
+ */
+const describeHostSessions = oncePerView((facts): ReadonlyMap<string, Partial<Fault>> => {
+  const sessions = listHostSessions(facts)
+    .filter(({ peer }) => !peer.adminDown)
+    .map((session) => ({ ...session, host: session.member ?? titleOf(session.peer) }));
+  const connected = new Set(sessions.filter(({ peer }) => peer.established).map(({ host }) => host));
+  // An absent member has an incident of its own.
+  const isolated = sessions.filter(
+    ({ host }) => !connected.has(host) && (membersByName(facts).get(host)?.status ?? 'online') === 'online',
+  );
+  const hosts = [...new Set(isolated.map(({ host }) => host))];
+  const routers = [...new Set(isolated.map(({ router }) => router))];
+  const shared = {
+    brief: `${enumerate(hosts)} ${hosts.length === 1 ? 'has' : 'have'} no BGP session with ${enumerate(routers)}`,
+    action: `Check the BGP daemon and the network of ${enumerate(hosts)}`,
+  };
+  const lost = sessions.filter(({ peer }) => !peer.established);
+  return new Map(
+    lost.map(({ host, member, peer, router }) => [
+      sessionThing(router, peer).id,
+      {
+        ...(member &&
+          !peer.description && {
+            title: `${router} with ${member}`,
+            text: `${router} has no session with ${member} (${peer.name})`,
+          }),
+        ...(isolated.length > 1 && hosts.includes(host) && shared),
+      },
+    ]),
+  );
+});
 
 /** Possible causes of a failed session on the peer's router: its bgpd, its instance and its end of the session. */
 function findPeerCauses(

@@ -1,7 +1,7 @@
 import type { FactsView } from '../../engine/insight.ts';
 import { groupBy, listAt } from '../../engine/list-at.ts';
 import { type InstanceFacts, lxdFacts, type NetworkFacts } from '../../sources/lxd/facts.ts';
-import { knownInstances, knowsAllDevices } from '../index-of-instances.ts';
+import { instanceName, knownInstances, knowsAllDevices } from '../index-of-instances.ts';
 import { apiHostOf, membersByName } from '../index-of-members.ts';
 import { knowsNetworks, networksByName } from '../index-of-networks.ts';
 import { knownList } from '../known-list.ts';
@@ -125,6 +125,14 @@ export const routesOfInstances = oncePerView((facts) => {
     ),
   );
 });
+
+const routesByInstance = oncePerView((facts) => groupBy(routesOfInstances(facts), instanceName));
+
+/** The next hops through which the routers should reach an external route of the instance. */
+export const nexthopsOfInstance = (facts: FactsView, instance: InstanceFacts, prefix: string): readonly string[] =>
+  (routesByInstance(facts).get(instanceName(instance)) ?? [])
+    .filter((route) => route.prefix === prefix)
+    .map(({ nexthop }) => nexthop);
 
 /** The instances that have each external route, except stopped ones. */
 export const instancesByPrefix = oncePerView((facts): ReadonlyMap<string, readonly InstanceFacts[]> => {

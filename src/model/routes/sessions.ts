@@ -6,7 +6,7 @@ import { createPeerMemberLookup, findRouterOf } from '../survival/absences.ts';
 import { createMemberLookup } from '../survival/server-members.ts';
 import type { Thing } from '../things.ts';
 import { sessionThing } from '../things-of-facts.ts';
-import { announcersByPrefix, instancesByPrefix } from './plan.ts';
+import { announcersByPrefix, instancesByPrefix, nexthopsOfInstance } from './plan.ts';
 import { familyOf } from './prefix.ts';
 
 /** A session in which a router should receive a prefix. */
@@ -22,7 +22,7 @@ interface RouterPeer {
 }
 
 /** The sessions of the responding routers with the members, and with other peers that have the role `host`. */
-const listHostSessions = oncePerView((facts) =>
+export const listHostSessions = oncePerView((facts) =>
   facts.of(frrFacts).flatMap(({ facts: { peers = [] }, target: router, up }) => {
     if (!up) return [];
     const memberOf = createPeerMemberLookup(facts, createMemberLookup(facts, {}));
@@ -33,9 +33,18 @@ const listHostSessions = oncePerView((facts) =>
   }),
 );
 
-/** A member announces the routes of its instances and the forwards of its bridges. All members announce the rest. */
-export function listAnnouncingSessions(facts: FactsView, prefix: string): readonly AnnouncingSession[] {
-  const ofInstances = (instancesByPrefix(facts).get(prefix) ?? []).map(({ member }) => member);
+/**
+ * A member announces the routes of its instances and the forwards of its bridges. All members announce the rest.
+ * @param nexthop selects among the instances that share an anycast prefix
+ */
+export function listAnnouncingSessions(
+  facts: FactsView,
+  prefix: string,
+  nexthop?: string,
+): readonly AnnouncingSession[] {
+  const ofInstances = (instancesByPrefix(facts).get(prefix) ?? [])
+    .filter((instance) => !nexthop || nexthopsOfInstance(facts, instance, prefix).includes(nexthop))
+    .map(({ member }) => member);
   const announcers = [...ofInstances, ...(announcersByPrefix(facts).get(prefix) ?? [])];
   const sessions = listHostSessions(facts).filter(
     ({ member }) => member === undefined || announcers.length === 0 || announcers.includes(member),

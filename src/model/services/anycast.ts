@@ -1,5 +1,5 @@
 import type { FactsView } from '../../engine/insight.ts';
-import { groupBy, listAt } from '../../engine/list-at.ts';
+import { listAt } from '../../engine/list-at.ts';
 import { frrFacts } from '../../sources/frr/facts.ts';
 import type { InstanceFacts } from '../../sources/lxd/facts.ts';
 import { isRunning } from '../cluster-view.ts';
@@ -8,11 +8,11 @@ import { instanceName, knownInstances } from '../index-of-instances.ts';
 import { seemsToRun } from '../index-of-members.ts';
 import { isStoppedOnPurpose } from '../instances.ts';
 import { memberThatMoves } from '../maintenance.ts';
-import { oncePerView } from '../once-per-view.ts';
-import { routesOfInstances } from '../routes/plan.ts';
+import { nexthopsOfInstance } from '../routes/plan.ts';
 import { parsePrefix } from '../routes/prefix.ts';
+import { listAnnouncingSessions, listLostSessions } from '../routes/sessions.ts';
 import { hostOfInstance } from '../survival/hosts.ts';
-import { thingOf } from '../things.ts';
+import { type Thing, thingOf } from '../things.ts';
 import type { Service, ServiceKind, Survey } from './service.ts';
 
 const anycast: ServiceKind = {
@@ -29,6 +29,7 @@ export const listAnycastAddresses = ({ facts, nowMs }: Survey): readonly Service
   [...instancesByExternalRoute(facts)]
     .filter(([, instances]) => instances.length > 1)
     .map(([route, instances]) => {
+      const prefix = parsePrefix(route)?.text ?? route;
       const expected = instances.filter((instance) => !isStoppedOnPurpose(instance)).length;
       return {
         of: anycast,
@@ -40,11 +41,12 @@ export const listAnycastAddresses = ({ facts, nowMs }: Survey): readonly Service
           works:
             seemsToRun(facts, instance) &&
             servesDns(facts, instance, nowMs) !== false &&
-            !isWithdrawn(facts, instance, route),
+            !isWithdrawn(facts, instance, prefix),
           isUnproven: !isRunning(instance),
           needs: [
             ...['authoritative', 'resolver'].map((role) => thingOf('dns', role, instance.project, instance.name)),
             ...[memberThatMoves(facts, instance) ?? []].flat().map((member) => thingOf('server', member)),
+            ...listCausesOfWithdrawal(facts, instance, prefix),
           ],
         })),
         expected,
@@ -56,21 +58,22 @@ export const listAnycastAddresses = ({ facts, nowMs }: Survey): readonly Service
  * Whether routers have the route, but not through this instance. If no router has it, the insight `routes` decides
  * whether it is missing.
  */
-function isWithdrawn(facts: FactsView, instance: InstanceFacts, route: string): boolean {
-  const prefix = parsePrefix(route)?.text;
-  const nexthops = (routesByInstance(facts).get(instanceName(instance)) ?? [])
-    .filter((candidate) => candidate.prefix === prefix)
-    .map(({ nexthop }) => nexthop);
-  const paths = facts
-    .of(frrFacts)
-    .flatMap(({ facts: { routes }, up }) => (up && routes?.paths.get(prefix ?? '')) || []);
+function isWithdrawn(facts: FactsView, instance: InstanceFacts, prefix: string): boolean {
+  const nexthops = nexthopsOfInstance(facts, instance, prefix);
+  const paths = facts.of(frrFacts).flatMap(({ facts: { routes }, up }) => (up && routes?.paths.get(prefix)) || []);
   // Paths of a peer that has disconnected are kept for a while (RFC 4724).
   const announced = paths.filter(({ stale, valid }) => valid && !stale).flatMap((path) => path.nexthops);
   const isAnnounced = nexthops.some((nexthop) => nexthop === '' || announced.includes(nexthop));
   return nexthops.length > 0 && announced.length > 0 && !isAnnounced;
 }
 
-const routesByInstance = oncePerView((facts) => groupBy(routesOfInstances(facts), instanceName));
+/** The lost BGP sessions that would announce the route of a running instance. */
+function listCausesOfWithdrawal(facts: FactsView, instance: InstanceFacts, prefix: string): readonly Thing[] {
+  if (!isRunning(instance) || !isWithdrawn(facts, instance, prefix)) return [];
+  return nexthopsOfInstance(facts, instance, prefix)
+    .flatMap((nexthop) => listLostSessions(listAnnouncingSessions(facts, prefix, nexthop)))
+    .map(({ thing }) => thing);
+}
 
 function instancesByExternalRoute(facts: FactsView): ReadonlyMap<string, readonly InstanceFacts[]> {
   const byRoute = new Map<string, InstanceFacts[]>();
