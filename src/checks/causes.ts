@@ -1,6 +1,6 @@
 import { groupBy } from '../engine/list-at.ts';
 import type { ThingKind } from '../model/things.ts';
-import { type Finding, rankOf } from './finding.ts';
+import { type Finding, isLostClusterQuorum, rankOf } from './finding.ts';
 
 interface CauseOptions<F> {
   /** An accepted finding is only chosen as the cause if no other finding explains the fault. */
@@ -21,7 +21,7 @@ export function findDirectCauses<F extends Finding>(
   const byThing = groupBy(findings, ({ thing }) => thing);
   const findingsOf = (things: readonly string[] = []) => things.flatMap((thing) => byThing.get(thing) ?? []);
   const directCauses = new Map<F, F>();
-  const totalOutage = findings.find(({ silence }) => silence === 'total');
+  const wideOutage = findings.find((one) => one.silence === 'total' || isLostClusterQuorum(one));
   for (const finding of findings) {
     const outages = findingsOf(finding.dependsOn).filter(({ isOutOfService }) => isOutOfService);
     const worse = findingsOf([finding.thing]).filter(({ check }) => check === finding.supersededBy);
@@ -31,7 +31,7 @@ export function findDirectCauses<F extends Finding>(
       .filter(({ planned, thing }) => !planned || !predatesMaintenance(finding, thing))
       .toSorted((a, b) => Number(isAccepted(a)) - Number(isAccepted(b)) || rankOf(a.state) - rankOf(b.state));
     if (cause) directCauses.set(finding, cause);
-    else if (totalOutage && belongsTo(totalOutage, finding)) directCauses.set(finding, totalOutage);
+    else if (wideOutage && belongsTo(wideOutage, finding)) directCauses.set(finding, wideOutage);
   }
   return directCauses;
 }
@@ -44,8 +44,14 @@ function belongsTo(outage: Finding, finding: Finding): boolean {
   const { check, part, sinceMs = Number.POSITIVE_INFINITY, state, subject } = finding;
   if (finding === outage || state === 'info' || check === 'ProbeFailing') return false;
   if (sinceMs < (outage.sinceMs ?? 0) - MAX_LEAD_MS) return false;
+  if (isLostClusterQuorum(outage)) return needsLostDaemons(outage, finding);
   return !['hardware', 'watching'].includes(part) || ['server', 'target', 'collector'].includes(subject.kind);
 }
+
+/** Without a quorum, no member can be listed as offline, so the lost quorum explains what these members took along. */
+const needsLostDaemons = (quorum: Finding, { dependsOn = [], subject }: Finding): boolean =>
+  (subject.kind === 'collector' && subject.keys[0] === quorum.subject.keys[0]) ||
+  (subject.kind !== 'server' && dependsOn.some((thing) => quorum.dependsOn?.includes(thing)));
 
 /** The root cause of each finding that another one explains. */
 export function findCauses<F extends Finding>(findings: readonly F[], options?: CauseOptions<F>): ReadonlyMap<F, F> {
@@ -75,7 +81,14 @@ const canExplain = (cause: Finding, finding: Finding): boolean =>
   cause !== finding &&
   cause.state !== 'info' &&
   (cause.planned !== 'running' || !thingsOfHost.includes(finding.subject.kind)) &&
-  (cause.state !== 'unknown' || finding.state === 'unknown' || finding.part === 'watching');
+  (cause.state !== 'unknown' ||
+    finding.state === 'unknown' ||
+    finding.part === 'watching' ||
+    isSeenByPeer(cause, finding));
+
+/** If its peers have lost a silent router too, the router is down, and not just unreadable. */
+const isSeenByPeer = ({ check, isPending }: Finding, effect: Finding): boolean =>
+  check === 'FrrRouterSilent' && !isPending && effect.check === 'BgpSessionDown';
 
 /** The finding, its cause, and so on. Only the finding itself if the chain leads back to it. */
 export function chainOfCauses<F>(finding: F, directCauses: ReadonlyMap<F, F>): readonly F[] {

@@ -28,6 +28,8 @@ export interface WatchedTarget {
   readonly up: boolean;
   /** Whether any daemon, such as a Ceph monitor, responded. If so, a down target is left to the source's checks. */
   readonly hasAnswered?: boolean;
+  /** Set if the target is down and refused a connection, so its host runs but its daemon doesn't listen. */
+  readonly closedSocket?: 'tcp' | 'unix';
   /** Set if a TLS connection failed in the last cycle. `pin`: the certificate is not the pinned one. */
   readonly tlsError?: { readonly kind: 'pin' | 'other'; readonly message: string };
   /** Collectors that failed completely in the last cycle. */
@@ -49,9 +51,12 @@ export interface WatchedTarget {
   /** See `TargetView`. */
   readonly maxAgeMs: number;
   readonly watchedMs: number;
+  readonly isBeingRead?: true | undefined;
   readonly starvedAgeSeconds?: number | undefined;
   /** Age of the target's data. */
   readonly ageSeconds: number;
+  /** How long their cycle took. An answer from its beginning is this much older than `ageSeconds`. */
+  readonly cycleSeconds?: number | undefined;
 }
 
 export interface CheckInput {

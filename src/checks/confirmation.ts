@@ -33,7 +33,11 @@ export function beginWait(
   if (settles.length === 0 || !mayWait(finding, past) || lacksCollector(finding)) return finding;
   const { nowMs } = past.input;
   const { sinceMs = nowMs, wait: previous } = past.previous.get(findingKey(finding)) ?? {};
-  const circumstances = merge(past.input, { previous, hasPast: past.isComplete || previous?.includesEffects === true });
+  const circumstances = merge(past.input, {
+    previous,
+    hasPast: past.isComplete || previous?.includesEffects === true,
+    isFirstVerdict: !past.input.previousFindings,
+  });
   const wait = settles
     .flatMap((settling) => settling(finding, circumstances) ?? [])
     .filter(({ isForChange }) => isForChange || !finding.isCertain)

@@ -36,9 +36,9 @@ export function keepUnrefuted(
   const { context, definition } = run;
   const byKey = new Map(found.map((finding) => [findingKey(finding), finding]));
   const kept = new Map<string, Finding>();
-  for (const old of previous) {
+  for (const old of previous.filter(mayBeKept)) {
     const current = byKey.get(old.key);
-    if (lacksCollector(old) || (current && !isWorse(old.state, (current.ifConfirmed ?? current).state))) continue;
+    if (current && !isWorse(old.state, (current.ifConfirmed ?? current).state)) continue;
     const missing = definition.check?.lacksInput?.(old, context);
     const oldEvidence = findOldEvidence(old, missing, run);
     if (!oldEvidence) continue;
@@ -47,6 +47,8 @@ export function keepUnrefuted(
   }
   return [...found.filter((finding) => !kept.has(findingKey(finding))), ...kept.values()];
 }
+
+const mayBeKept = (old: Finding): boolean => !lacksCollector(old) && !old.wait?.needsAnswers;
 
 /** A fault that is taken to go on is confirmed in time. After a failed read, it waits for the next good one. */
 const waitOn = (finding: Finding, missing: MissingInput | undefined, { definition, past }: Run): Finding =>

@@ -156,6 +156,8 @@ export interface Wait {
   readonly isForChange?: true;
   /** The new findings that this one explains wait with it. */
   readonly includesEffects?: true;
+  /** A failed read ends the finding, instead of keeping it until the next good read. */
+  readonly needsAnswers?: true;
 }
 
 export interface FindingId {
@@ -208,6 +210,10 @@ export const lacksCollector = ({ state, subject }: Finding): boolean =>
 /** A whole server is out of service. */
 export const isAbsence = ({ isOutOfService = false, subject }: Finding): boolean =>
   subject.kind === 'server' && isOutOfService;
+
+/** The LXD or Incus database has no quorum. */
+export const isLostClusterQuorum = ({ missingVoters, silence }: Finding): boolean =>
+  silence !== undefined && missingVoters !== undefined;
 
 export const findingKey = ({ check, thing }: FindingId): string => `${check} ${thing}`;
 

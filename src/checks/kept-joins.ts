@@ -1,10 +1,10 @@
 import { lxdFacts } from '../sources/lxd/facts.ts';
 import type { Past } from './confirmation.ts';
-import { type DatedFinding, type Finding, findingKey } from './finding.ts';
+import { type DatedFinding, type Finding, findingKey, isLostClusterQuorum } from './finding.ts';
 
 /** A check can find a fault again while another source is silent, which had given it its name, its member or its cause. */
 export function withKeptJoins(findings: readonly Finding[], { input, previous }: Past): readonly Finding[] {
-  const kept = new Set(findings.filter(({ oldEvidence }) => oldEvidence && !oldEvidence.isExpired).map(findingKey));
+  const kept = new Set(findings.filter(keepsEffects).map(findingKey));
   const sources = [lxdFacts.source, lxdFacts.alternativeSource];
   const lacksNames = input.targets.some(
     ({ source, target, up }) => !up && sources.includes(source) && (target === 'cluster' || target === 'instances'),
@@ -17,6 +17,9 @@ export function withKeptJoins(findings: readonly Finding[], { input, previous }:
     return old.cause && kept.has(findingKey(old.cause)) ? withCause(old.cause.thing, named) : named;
   });
 }
+
+/** The facts that link such a cause to its effects are old, or expire while it lasts. */
+const keepsEffects = (cause: Finding): boolean => cause.oldEvidence?.isExpired === false || isLostClusterQuorum(cause);
 
 /** They are labels, so a change would end an alert and begin another. */
 function withNamesOf({ member, name }: DatedFinding, finding: Finding): Finding {

@@ -15,7 +15,7 @@ export const awaitedIf =
   (previous, context) =>
     test(previous, context) ? 'awaited' : undefined;
 
-const targetsOf = ({ targets }: Pick<CheckInput, 'targets'>, { alternativeSource, source }: FactsOf<object>) =>
+export const targetsOf = ({ targets }: Pick<CheckInput, 'targets'>, { alternativeSource, source }: FactsOf<object>) =>
   targets.filter((target) => target.source === source || target.source === alternativeSource);
 
 /** The `stale_after` of a source. 0 if it is not configured. */

@@ -3,8 +3,9 @@ import { oncePerView } from '../model/once-per-view.ts';
 import type { Thing } from '../model/things.ts';
 import { changesInstance, lxdFacts } from '../sources/lxd/facts.ts';
 import { ovnFacts } from '../sources/ovn/facts.ts';
-import type { CheckInput } from './check.ts';
+import type { CheckInput, WatchedTarget } from './check.ts';
 import type { Finding, Wait } from './finding.ts';
+import { targetsOf } from './missing-input.ts';
 import type { Limit } from './template.ts';
 
 interface Circumstances extends CheckInput {
@@ -12,6 +13,8 @@ interface Circumstances extends CheckInput {
   readonly previous: Wait | undefined;
   /** False for the first verdict of a complete read, whose faults may be old. */
   readonly hasPast: boolean;
+  /** There is no earlier verdict at all, not even one with pending reads. */
+  readonly isFirstVerdict: boolean;
 }
 
 /** A reason for which a fault may pass by itself. Returns undefined if it does not apply to the finding. */
@@ -48,14 +51,19 @@ const observeWork = oncePerView((facts) => {
   };
 });
 
+/** Ignores the members' own targets, because a dead member's read is pending most of the time. */
+const isListPending = ({ isBeingRead, target, up }: WatchedTarget): boolean =>
+  isBeingRead === true && up && (target === 'cluster' || target === 'instances');
+
 /**
  * For a check that compares layers, or sees intermediate states while something is created, stopped, moved or deleted.
  */
-export const afterAChange: Settling = ({ oldEvidence }, { facts, hasPast, nowMs, previous }) => {
+export const afterAChange: Settling = ({ oldEvidence }, { facts, hasPast, nowMs, previous, targets }) => {
   const { ageSeconds, isRunning, lastChangeAtMs } = observeWork(facts);
   const isWorking = isRunning || nowMs - 1000 * ageSeconds - lastChangeAtMs < SETTLE_MS;
   // Old facts of one layer may be from before a change.
-  if (!hasPast || !(isWorking || oldEvidence || previous?.isForChange)) return undefined;
+  const mayBeOld = oldEvidence || targetsOf({ targets }, lxdFacts).some(isListPending);
+  if (!hasPast || !(isWorking || mayBeOld || previous?.isForChange)) return undefined;
   return { afterMs: SETTLE_MS, ageSeconds, state: 'info', isForChange: true, includesEffects: true };
 };
 

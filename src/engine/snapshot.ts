@@ -96,9 +96,12 @@ export function hasAnswered({ outcomes }: Snapshot): boolean {
   return (relevantOutcomes.length > 0 ? relevantOutcomes : outcomes).some(isExposed);
 }
 
-/** No delay in rackwatch causes this. Uses the message, because the code `connect` also covers a reset after a delay. */
-export const wasRefused = ({ outcomes }: Snapshot): boolean =>
-  outcomes.every(({ failure }) => failure?.code === 'connect' && failure.message.includes('ECONNREFUSED'));
+/** Uses the message, because the code `connect` also covers a reset after a delay. */
+export const isRefusal = ({ failure }: CollectorOutcome): boolean =>
+  failure?.code === 'connect' && failure.message.includes('ECONNREFUSED');
+
+/** No delay in rackwatch causes this. */
+export const wasRefused = ({ outcomes }: Snapshot): boolean => outcomes.every(isRefusal);
 
 export const hasTimedOut = ({ outcomes }: Snapshot): boolean =>
   outcomes.some(({ failure }) => failure?.code === 'timeout');

@@ -43,6 +43,8 @@ export interface TargetView {
   readonly isOutdated?: true;
   /** Set if the last cycle has failed or timed out while this process was short of CPU time: the time since its start. */
   readonly starvedAgeSeconds?: number | undefined;
+  /** A cycle is running. If the target has gone silent, its last answer looks current until that cycle times out. */
+  readonly isBeingRead?: true;
   readonly isEmpty?: true;
   readonly errorCounts: ReadonlyMap<string, ReadonlyMap<ErrorCode, number>>;
 }
@@ -131,6 +133,7 @@ export class Target {
       starvedAgeSeconds: this.#starvedAt === undefined ? undefined : (clock.monotonic() - this.#starvedAt) / 1000,
       ...(this.#lastCycle ? { lastCycle: this.#lastCycle } : {}),
       ...(this.#isOutdated() ? { isOutdated: true } : {}),
+      ...(this.#runningCycle ? { isBeingRead: true } : {}),
       ...(this.#input.spec.isEmpty?.() ? { isEmpty: true } : {}),
       ...(failed ? { failureAgeSeconds: (clock.monotonic() - failed.takenAt) / 1000 } : {}),
       up: this.#lastCycle !== undefined && !failed,

@@ -7,6 +7,8 @@ import { parsePrefix } from './routes/prefix.ts';
 
 interface MasterCount extends Pick<VirtualAddress, 'vrid' | 'afi' | 'address'> {
   readonly count: number;
+  /** The routers that claim the address. */
+  readonly masters: readonly string[];
 }
 
 /** Counts the masters of each virtual address. Omits a count of 0 if a master may exist that rackwatch cannot see. */
@@ -14,10 +16,11 @@ export function countMasters(facts: FactsView): readonly MasterCount[] {
   const knownRouters = new Set(facts.of(frrFacts).flatMap((target) => (target.facts.vrrp ? [target.target] : [])));
   const hasUnknownRouter = facts.reachability(frrFacts).some(({ target }) => !knownRouters.has(target));
   return virtualAddresses(facts).flatMap(({ address, afi, holders, vrid }) => {
-    const count = holders.filter(({ master, up }) => up && master).length;
+    const masters = holders.filter(({ master, up }) => up && master).map(({ router }) => router);
+    const count = masters.length;
     // A backup that receives no advertisements would take over, so a backup proves that there is a master.
     const mayHaveMaster = hasUnknownRouter || holders.some(({ state, up }) => !up || state === 'Backup');
-    return count > 0 || !mayHaveMaster ? [{ vrid, afi, address, count }] : [];
+    return count > 0 || !mayHaveMaster ? [{ vrid, afi, address, count, masters }] : [];
   });
 }
 

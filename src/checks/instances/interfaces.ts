@@ -6,6 +6,7 @@ import { type Conflict, listConflicts, listPorts, listUplinkConflicts, type Port
 import { partOf, thingOf } from '../../model/things.ts';
 import { lxdFacts, type NetworkFacts } from '../../sources/lxd/facts.ts';
 import type { CheckContext } from '../check.ts';
+import { bothFrom, ifTwoSidesRepeat } from '../conflicts.ts';
 import { defineFault, type FaultDefinition, mutedWithMember } from '../definition.ts';
 import { enumerate, type Fault } from '../finding.ts';
 import { ifItLasts } from '../settling.ts';
@@ -20,7 +21,7 @@ const instanceAddressDuplicate = defineFault({
   stableText: 'the address of NAME is in use twice',
   inputs: ['guest-agent'],
   collectors: ['instances'],
-  settles: [ifItLasts(STATE_DELAY_SECONDS)],
+  settles: [ifItLasts(STATE_DELAY_SECONDS), ifTwoSidesRepeat(() => bothFrom(lxdFacts, 'instances'))],
   check: {
     part: 'instances',
     find: ({ facts }) => [...listConflicts(facts).flatMap(describeConflict), ...findSharedUplinkAddresses(facts)],

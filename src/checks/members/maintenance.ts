@@ -3,11 +3,13 @@ import { isHealed } from '../../model/healing.ts';
 import { reportedPhase } from '../../model/maintenance.ts';
 import { toleratedFailures } from '../../model/services/rows.ts';
 import { thingId, thingOf } from '../../model/things.ts';
+import { lxdFacts } from '../../sources/lxd/facts.ts';
 import { withSeveralServers } from '../applies.ts';
 import type { CheckInput } from '../check.ts';
 import { defineFault, type FaultDefinition, findingsOfChecks, type SelectFindings } from '../definition.ts';
 import { enumerate, type Fault, type Finding, mutedUntilOf } from '../finding.ts';
 import { ratioLimit } from '../limit.ts';
+import { awaitedIf, targetsOf } from '../missing-input.ts';
 import { held, mergedAlerts } from '../recordings.ts';
 import { perServerComponents } from '../redundancy/missing-units.ts';
 import { cluster, delay, promql, template } from '../template.ts';
@@ -23,6 +25,10 @@ const evacuatedMemberUnreachable = defineFault({
   action: 'Check the console of NAME',
   check: {
     part: 'members',
+    // Until its read times out, the member would seem to run, and no longer explain the links that it took down.
+    lacksInput: awaitedIf(({ member }, context) =>
+      targetsOf(context, lxdFacts).some(({ isPending, target }) => isPending && target === member),
+    ),
     find: findMemberFaults,
   },
   alert: {

@@ -10,6 +10,7 @@ import { thingId, thingOf } from '../../model/things.ts';
 import type { MemberFacts } from '../../sources/lxd/facts.ts';
 import type { Find } from '../check.ts';
 import type { Fault } from '../finding.ts';
+import { adviseOnMember } from '../watching/stopped-daemons.ts';
 import { describeTlsError } from '../watching/unreachable.ts';
 
 /** The worst fault of a member, and the check that reports it. */
@@ -29,7 +30,9 @@ function listMemberFaults(facts: FactsView, reportsPowerOff: boolean): readonly 
     if (!fault) return [];
     const outageStartSeconds = view.currentOutages?.get(name);
     const start = outageStartSeconds === undefined ? {} : { sinceMs: outageStartSeconds * 1000 };
-    const dependsOn = ['lxd', 'incus'].map((source) => thingId('target', source, 'cluster'));
+    // A known fault of a member is a cause of a lost quorum, and not its effect.
+    const sources = fault.state === 'unknown' ? ['lxd', 'incus'] : [];
+    const dependsOn = sources.map((source) => thingId('target', source, 'cluster'));
     return [
       { thing: thingOf('server', name), name, member: name, dependsOn, ...withDisk(fault, name, facts), ...start },
     ];
@@ -150,11 +153,13 @@ export const findMemberFaults: Find = ({ check, facts, limits, targets }) =>
     const own = targets.find(
       ({ profile, target }) => target === fault.name && profile.unreachableAlert(target) === check,
     );
+    const action = ['MemberOffline', 'MemberSilent'].includes(check) && adviseOnMember({ targets }, fault.name);
     const tlsProblem = own && describeTlsError(own);
     return [
       {
         ...fault,
         part: 'members' as const,
+        ...(action && { action }),
         ...(own?.timeout && { timeout: own.timeout }),
         ...(tlsProblem && { text: `${fault.name} ${tlsProblem}` }),
       },

@@ -6,7 +6,9 @@ import { thingOf } from '../../model/things.ts';
 import { currentVswitches } from '../../model/uplinks.ts';
 import { ovnFacts, type VswitchFacts } from '../../sources/ovn/facts.ts';
 import { forEachTarget } from '../check.ts';
+import { ifTwoSidesRepeat, type Side } from '../conflicts.ts';
 import { defineFault, type FaultDefinition, mutedWithMember } from '../definition.ts';
+import type { Finding } from '../finding.ts';
 import { enumerate, type Fault, ofMember } from '../finding.ts';
 import { amountLimit, inWords } from '../limit.ts';
 import { untilWatched } from '../missing-input.ts';
@@ -107,10 +109,18 @@ const ovnChassisStale = defineFault({
   },
 });
 
+/** Ignores hosts that only overwrite each other's row, because that already shows that both are alive. */
+const listHoldersOfId = ({ subject }: Finding, facts: FactsView): readonly Side[] =>
+  facts
+    .of(ovnFacts)
+    .filter(({ facts: { vswitch }, up }) => up && vswitch?.systemId === subject.keys[0])
+    .map(({ target }) => [ovnFacts, target]);
+
 const ovnSystemIdShared = defineFault({
   name: 'OvnSystemIdShared',
   action: 'Give NAME different system-ids',
   stableText: 'NAME have the same system-id',
+  settles: [ifTwoSidesRepeat(listHoldersOfId)],
   check: {
     part: 'network',
     // The hosts overwrite the row between two reads.

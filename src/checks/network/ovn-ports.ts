@@ -8,6 +8,7 @@ import { missingThing } from '../../model/things-of-facts.ts';
 import { lxdFacts } from '../../sources/lxd/facts.ts';
 import { type OvnFacts, ovnFacts, type PortFacts } from '../../sources/ovn/facts.ts';
 import { type CheckInput, forEachTarget } from '../check.ts';
+import { ifTwoSidesRepeat } from '../conflicts.ts';
 import { defineFault, type FaultDefinition, mutedWithMember, projectSuffix } from '../definition.ts';
 import type { Fault } from '../finding.ts';
 import { dependenciesOf } from '../services/programs.ts';
@@ -17,7 +18,13 @@ import { delay, template } from '../template.ts';
 const ovnPortMisplaced = defineFault({
   name: 'OvnPortMisplaced',
   action: 'Delete the obsolete interface for NAME',
-  settles: [afterAChange],
+  settles: [
+    afterAChange,
+    ifTwoSidesRepeat(() => [
+      [ovnFacts, 'ovn'],
+      [lxdFacts, 'instances'],
+    ]),
+  ],
   check: {
     part: 'network',
     find: forEachTarget(ovnFacts, ({ ports = [] }, input) =>

@@ -2,6 +2,7 @@ import { currentList } from '../../model/known-list.ts';
 import { thingOf } from '../../model/things.ts';
 import { ovnFacts } from '../../sources/ovn/facts.ts';
 import { forEachTarget } from '../check.ts';
+import { bothFrom, ifTwoSidesRepeat } from '../conflicts.ts';
 import { defineFault, type FaultDefinition, type SelectFindings } from '../definition.ts';
 import { enumerate, type Labels } from '../finding.ts';
 import { releasedConstant } from '../limit.ts';
@@ -72,6 +73,8 @@ const ovnDatabaseSplit = defineFault({
   action: 'Join the database servers into one cluster',
   limit: oneCluster,
   metrics: ['ovn_db_info'],
+  // An election can fall between two answers of one read.
+  settles: [ifTwoSidesRepeat(() => bothFrom(ovnFacts, 'ovn'))],
   check: {
     part: 'network',
     find: forEachTarget(ovnFacts, ({ databases = [] }) =>

@@ -1,14 +1,29 @@
 import { type Cable, findCables } from '../../model/cables.ts';
+import { lxdFacts } from '../../sources/lxd/facts.ts';
+import { switchFacts } from '../../sources/switch/facts.ts';
+import { ifTwoSidesRepeat, type Side } from '../conflicts.ts';
 import { defineFault, type FaultDefinition } from '../definition.ts';
 import type { Fault } from '../finding.ts';
+import { type Finding, labelSetsOf } from '../finding.ts';
 import { held } from '../recordings.ts';
 import { cluster, promql, template } from '../template.ts';
 import { identifyPort } from './switch-ports.ts';
+
+/** When a server dies or boots, one end of its cable is read before the other. */
+function listEnds(finding: Finding): readonly Side[] {
+  const [{ fault, member = '', switch: name = '' } = {}] = labelSetsOf(finding);
+  if (fault !== 'one_end_down') return [];
+  return [
+    [switchFacts, name],
+    [lxdFacts, member],
+  ];
+}
 
 const switchCableWrong = defineFault({
   name: 'SwitchCableWrong',
   action: 'Check the cable and the description of NAME',
   stableText: 'port NAME has a wrong or faulty cable',
+  settles: [ifTwoSidesRepeat(listEnds)],
   check: {
     part: 'network',
     find: ({ facts }) => findCables(facts).flatMap(findCableFault),

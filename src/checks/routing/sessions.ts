@@ -83,7 +83,12 @@ function findPeerCauses(
     .flatMap(({ facts: { peers = [] } }) => peers.filter((remote) => routerOf(remote) === router))
     .map((remote) => sessionThing(otherRouter, remote).id);
   return {
-    dependsOn: [thingId('daemon', otherRouter, 'bgpd'), ...(instance ? [instanceThing(instance).id] : []), ...sessions],
+    dependsOn: [
+      thingId('daemon', otherRouter, 'bgpd'),
+      thingId('target', frrFacts.source, otherRouter),
+      ...(instance ? [instanceThing(instance).id] : []),
+      ...sessions,
+    ],
     // Both routers report the same fault. The finding of the router whose name sorts first counts as the cause.
     possibleCauses: otherRouter < router ? sessions : [],
   };

@@ -1,16 +1,25 @@
+import type { FactsView } from '../../engine/insight.ts';
 import { thingOf } from '../../model/things.ts';
 import { countMasters } from '../../model/vrrp.ts';
 import { frrFacts } from '../../sources/frr/facts.ts';
 import { withVrrp } from '../applies.ts';
+import { ifTwoSidesRepeat, type Side } from '../conflicts.ts';
 import { defineFault, type FaultDefinition } from '../definition.ts';
+import type { Finding } from '../finding.ts';
 import { flappingCheck } from '../flapping.ts';
 import { amountLimit } from '../limit.ts';
 import { template } from '../template.ts';
+
+const listMasters = ({ thing }: Finding, facts: FactsView): readonly Side[] =>
+  countMasters(facts)
+    .filter(({ address, vrid }) => thingOf('vrrp', String(vrid), address).id === thing)
+    .flatMap(({ masters }) => masters.map((router): Side => [frrFacts, router]));
 
 const vrrpMasterCount = defineFault({
   name: 'VrrpMasterCount',
   action: 'Check VRRP and the uplink VLAN of the routers',
   metrics: ['frr_vrrp_state'],
+  settles: [ifTwoSidesRepeat(listMasters)],
   check: {
     part: 'routing',
     needs: { source: frrFacts, collectors: ['vrrp'], subject: 'the state of the virtual addresses' },

@@ -1,8 +1,11 @@
+import type { FactsView } from '../../engine/insight.ts';
 import { groupBy } from '../../engine/list-at.ts';
 import { type Backend, backendsOf } from '../../model/backends.ts';
 import { partOf, thingOf } from '../../model/things.ts';
 import { programThing } from '../../model/things-of-facts.ts';
+import { haproxyFacts } from '../../sources/haproxy/facts.ts';
 import { servedBy } from '../affected-instances.ts';
+import { ifTwoSidesRepeat, type Side } from '../conflicts.ts';
 import {
   defineFault,
   type FaultDefinition,
@@ -12,7 +15,7 @@ import {
   mutedWithMember,
   projectSuffix,
 } from '../definition.ts';
-import { enumerate, type Fault } from '../finding.ts';
+import { enumerate, type Fault, type Finding, labelSetsOf } from '../finding.ts';
 import { countLimit, inPercent, ratioLimit } from '../limit.ts';
 import { held, heldAs, heldForeign } from '../recordings.ts';
 import { promql, template } from '../template.ts';
@@ -23,6 +26,7 @@ const haproxyNoServers = defineFault({
   name: 'HaproxyNoServers',
   isRequiredBecause: 'it mutes other alerts',
   action: 'Start or enable a server of the backend(s) NAME',
+  settles: [ifTwoSidesRepeat(listDisagreeing)],
   check: {
     part: 'services',
     find: (input) => {
@@ -91,6 +95,18 @@ function findUnreachableBackends({ servers = [], service }: Balancer, backends: 
     .map(({ proxy }) =>
       createFault(service, proxy, { text: `${service.name} reaches no server of the backend ${proxy}` }),
     );
+}
+
+/** The load balancer that reaches no server, and the one that most recently reported a working server. */
+function listDisagreeing(finding: Finding, facts: FactsView): readonly Side[] {
+  const [{ name, project, proxy } = {}] = labelSetsOf(finding);
+  const isOwn = (service?: Balancer['service']) => service?.name === name && service?.project === project;
+  const { balancers } = backendsOf(facts).find((one) => one.proxy === proxy && one.balancers.some(isOwn)) ?? {};
+  const targets = facts.of(haproxyFacts).filter(({ facts: { service } }) => service && balancers?.includes(service));
+  const [other] = targets
+    .filter(({ facts: { servers } }) => servers?.some(({ backend, isUp }) => isUp && backend === proxy))
+    .sort((a, b) => a.ageSeconds - b.ageSeconds);
+  return targets.filter((one) => one === other || isOwn(one.facts.service)).map(({ target }) => [haproxyFacts, target]);
 }
 
 /** Servers that are in maintenance or drained are not failing. */

@@ -4,6 +4,7 @@ import { majorityOf } from '../../model/services/service.ts';
 import { thingId, thingOf } from '../../model/things.ts';
 import { type CephFacts, cephFacts } from '../../sources/ceph/facts.ts';
 import type { TargetInput } from '../check.ts';
+import { bothFrom, ifTwoSidesRepeat } from '../conflicts.ts';
 import { defineFault, type FaultDefinition, mutedWithMember } from '../definition.ts';
 import { dependingOn, enumerate, type Fault, ofMember } from '../finding.ts';
 import { awaitedIf } from '../missing-input.ts';
@@ -243,6 +244,11 @@ const conflictTexts: Readonly<Record<string, string>> = {
 const cephManagersConflict = defineFault({
   name: 'CephManagersConflict',
   action: 'Check the managers of Ceph and their addresses',
+  settles: [
+    ifTwoSidesRepeat(({ subject }) =>
+      subject.keys.includes('monitors_unreachable') ? [] : bothFrom(cephFacts, subject.keys[0] ?? ''),
+    ),
+  ],
   check: {
     part: 'storage',
     lacksInput: duringAnOutage,

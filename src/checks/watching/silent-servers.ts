@@ -3,10 +3,12 @@ import { powerByMember } from '../../model/index-of-members.ts';
 import { listProbes, type PlacedProbe } from '../../model/probes/probes.ts';
 import { thingId } from '../../model/things.ts';
 import { cephFacts } from '../../sources/ceph/facts.ts';
+import { lxdFacts } from '../../sources/lxd/facts.ts';
 import type { CheckInput, WatchedTarget } from '../check.ts';
 import { enumerate, type Fault } from '../finding.ts';
+import { targetsOf } from '../missing-input.ts';
 
-const MAX_NAMES = 5;
+export const MAX_NAMES = 5;
 
 /** LXD or Incus answers on no server. */
 export interface SilentServers {
@@ -20,9 +22,12 @@ export interface SilentServers {
 export const rememberedMembers = ({ remembered }: Pick<CheckInput, 'remembered'>): readonly string[] =>
   [...new Set(remembered?.('member'))].sort();
 
+export const lxdTargetsOf = (input: Pick<CheckInput, 'targets'>): readonly WatchedTarget[] =>
+  targetsOf(input, lxdFacts);
+
 export function findSilentServers(input: CheckInput): SilentServers | undefined {
   const { facts, targets } = input;
-  const ofLxd = targets.filter(({ source }) => source === 'lxd' || source === 'incus');
+  const ofLxd = lxdTargetsOf(input);
   const cluster = ofLxd.find(({ target }) => target === 'cluster');
   if (!cluster || cluster.isPending || ofLxd.some(isAlive)) return undefined;
   const probes = listProbes(input);
@@ -60,7 +65,8 @@ export function findSilentServers(input: CheckInput): SilentServers | undefined 
 export const areMonitorsSilent = ({ facts }: CheckInput): boolean =>
   facts.of(cephFacts).some(({ facts: { mons } }) => mons?.mons.every(({ reachable }) => !reachable));
 
-const isAlive = ({ denied, tlsError, up }: WatchedTarget): boolean => up || tlsError !== undefined || denied.length > 0;
+export const isAlive = ({ denied, tlsError, up }: WatchedTarget): boolean =>
+  up || tlsError !== undefined || denied.length > 0;
 
 const lacksRoute = ({ failure }: PlacedProbe): boolean => failure?.step === 'connect' && failure.isLocal === true;
 

@@ -18,6 +18,7 @@ import { lostServices, namingServers } from './blackout-alerts.ts';
 import { clusterCertificateChanged } from './new-certificate.ts';
 import { silentOvnFaults } from './silent-ovn.ts';
 import { areMonitorsSilent } from './silent-servers.ts';
+import { untilVotersReturn } from './stopped-daemons.ts';
 import { findUnreachableTargets, untilDiscovered } from './unreachable.ts';
 
 const oneSource = releasedConstant(1);
@@ -98,6 +99,7 @@ const clusterSilent = defineFault({
   settles: [ifItRepeats],
   check: {
     part: 'members',
+    lacksInput: untilVotersReturn,
     find: findUnreachableTargets,
   },
   alert: {

@@ -1,5 +1,6 @@
 import type { ClusterPart, SourceProfile } from '../../engine/cluster-part.ts';
 import { isPinMismatch } from '../../engine/errors.ts';
+import { type CollectorOutcome, isRefusal } from '../../engine/snapshot.ts';
 import { ageMsOf, type TargetView } from '../../engine/target.ts';
 import type { WatchedTarget } from '../check.ts';
 
@@ -33,13 +34,16 @@ export const toWatchedTarget =
       hasAnswered: snapshot !== undefined && profile.hasAnswered?.(snapshot.facts) === true,
       up: up && snapshot !== undefined,
       ...(message !== undefined && { tlsError: { kind: isPinMismatch(message) ? 'pin' : 'other', message } }),
+      ...(!up && describeRefusal(failures)),
       failed: failedCollectors(false),
       partial: failedCollectors(true),
       timedOut: withCode('timeout'),
       refused: withCode('forbidden', 'unsupported'),
       denied: withCode('forbidden'),
       ageSeconds,
+      cycleSeconds: snapshot?.durationSeconds,
       starvedAgeSeconds: view.starvedAgeSeconds,
+      isBeingRead: view.isBeingRead,
       maxAgeMs: view.maxAgeMs,
       watchedMs: view.watchedMs ?? Number.POSITIVE_INFINITY,
       shortLists: new Map(incomplete.map(({ collector, shortLists }) => [collector, shortLists])),
@@ -47,6 +51,11 @@ export const toWatchedTarget =
       ...(!up && snapshot && withCode('timeout').length > 0 && { timeout: { ageSeconds: failureAgeSeconds } }),
     };
   };
+
+function describeRefusal(failures: readonly CollectorOutcome[]): Pick<WatchedTarget, 'closedSocket'> {
+  const message = failures.find(isRefusal)?.failure?.message;
+  return message === undefined ? {} : { closedSocket: message.includes('ECONNREFUSED /') ? 'unix' : 'tcp' };
+}
 
 /** Parts of the cluster that the source covers. */
 export const partsOfSource = ({ healthyTexts }: SourceProfile): readonly ClusterPart[] =>

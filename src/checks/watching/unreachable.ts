@@ -1,6 +1,6 @@
 import type { FactsView } from '../../engine/insight.ts';
 import { findCables } from '../../model/cables.ts';
-import { homeMemberOf } from '../../model/index-of-instances.ts';
+import { homeMemberOf, instancesByName } from '../../model/index-of-instances.ts';
 import { instancesOfRouters } from '../../model/survival/absences.ts';
 import { partOf, thingId, thingOf } from '../../model/things.ts';
 import { instanceThing } from '../../model/things-of-facts.ts';
@@ -11,19 +11,25 @@ import type { Fault, NamedFault } from '../finding.ts';
 import { awaitedIf } from '../missing-input.ts';
 import { newCertificateOf, refusesCluster } from './new-certificate.ts';
 import { overloadOf } from './overload.ts';
-import { findSilentServers, type SilentServers } from './silent-servers.ts';
+import { findSilentServers, lxdTargetsOf } from './silent-servers.ts';
+import { explainSilentCluster } from './stopped-daemons.ts';
 import { partsOf } from './targets.ts';
 
 export type Causes = Required<Pick<Fault, 'dependsOn' | 'possibleCauses'>>;
 
 /** Possible causes of an unreachable target: the server or instance that hosts it, or the switch port of a BMC. */
 function listCauses({ source, target }: WatchedTarget, facts: FactsView): Causes {
-  const instance = source === frrFacts.source ? instancesOfRouters(facts).get(target) : undefined;
+  // An nginx target is named PROJECT/INSTANCE/MEMBER, without the parts that are unknown.
+  const path = target.split('/');
+  const instance =
+    source === frrFacts.source
+      ? instancesOfRouters(facts).get(target)
+      : instancesByName(facts).get(path.slice(0, 2).join('/'));
   const cables = source === bmcFacts.source ? findCables(facts) : [];
   return {
     dependsOn: instance
       ? [thingId('server', homeMemberOf(instance)), instanceThing(instance).id]
-      : [thingId('server', target)],
+      : [thingId('server', path.at(-1) ?? target)],
     possibleCauses: cables
       .filter(({ device, isUpAtSwitch, member }) => device === 'bmc' && member === target && !isUpAtSwitch)
       .map((cable) => thingId('port', cable.switch, cable.ifName)),
@@ -51,12 +57,11 @@ function describeProblem(watched: WatchedTarget, name: string): string {
 function describeUnreachable(
   watched: WatchedTarget,
   { dependsOn, possibleCauses }: Causes,
-  servers: SilentServers | undefined,
+  ofServers: Partial<Fault> | undefined,
 ): readonly NamedFault[] {
   const { isOutdated, isPending, profile, source, target, timeout, tlsError } = watched;
   const name = target === 'cluster' || target === source ? profile.title : `${profile.title} ${target}`;
   const thing = thingOf('target', source, target);
-  const ofServers = servers?.thing === thing.id ? servers.fault : undefined;
   const text = ofServers?.text ?? describeProblem(watched, name);
   // A member, a BMC and a switch have the name of their target.
   const labels = { source, target, member: target, switch: target };
@@ -76,7 +81,7 @@ function describeUnreachable(
     ...partsOf(watched).map((part, index): NamedFault => {
       const unknownPart = { ...common, check, part, state: 'unknown' } as const;
       return index === 0
-        ? { ...unknownPart, ...ofServers, thing, dependsOn: [clusterTargetId, ...dependsOn], isOutOfService: true }
+        ? { ...unknownPart, thing, dependsOn: [clusterTargetId, ...dependsOn], isOutOfService: true, ...ofServers }
         : { ...unknownPart, thing: partOf(thing, part), dependsOn: [thing.id] };
     }),
     {
@@ -89,6 +94,12 @@ function describeUnreachable(
       dependsOn: [clusterTargetId, thing.id, ...dependsOn],
     },
   ];
+}
+
+/** The finding of the LXD target `cluster` reports on all servers. */
+function describeCluster(watched: WatchedTarget, input: CheckInput): Partial<Fault> | undefined {
+  if (watched.target !== 'cluster' || !lxdTargetsOf(input).includes(watched)) return undefined;
+  return { ...findSilentServers(input)?.fault, ...explainSilentCluster(watched, input) };
 }
 
 /** If no server has answered since a restart, the members have no targets yet, and are as silent as their cluster. */
@@ -104,11 +115,10 @@ function listUndiscoveredMembers({ targets, undiscovered = [] }: CheckInput): re
 /** Reports the unreachable targets that belong to the running check. The parts that they cover become `unknown`. */
 export const findUnreachableTargets: Find = (context) => {
   const { check, facts, targets } = context;
-  const servers = findSilentServers(context);
   return [...targets, ...listUndiscoveredMembers(context)]
     .filter(({ hasAnswered, up }) => !up && !hasAnswered)
     .filter(({ profile, target }) => check === 'TargetSilent' || check === profile.unreachableAlert(target))
-    .flatMap((target) => describeUnreachable(target, listCauses(target, facts), servers))
+    .flatMap((target) => describeUnreachable(target, listCauses(target, facts), describeCluster(target, context)))
     .filter((finding) => finding.check === check);
 };
 

@@ -57,9 +57,9 @@ export const listLinkRoles = ({ facts }: Survey): readonly Service[] =>
     }));
 
 /** LXD creates at least this number of voters if there are enough members (`cluster.max_voters`). */
-const DEFAULT_VOTER_COUNT = 3;
+export const DEFAULT_VOTER_COUNT = 3;
 
-const isVoter = ({ roles }: MemberFacts) => roles.includes('database') || roles.includes('database-leader');
+export const isVoter = ({ roles }: MemberFacts) => roles.includes('database') || roles.includes('database-leader');
 
 /**
  * If at least three members have the role `control-plane`, only members with this role can be voters (extension

@@ -94,6 +94,8 @@ function isDue({ fault, findings }: FindingSeries, { limits, nowMs }: CheckInput
   const delayMs = durationMsOf(ownDelay ?? fault.alert.for?.[0] ?? '0s');
   if (delayMs > 0 && delayMs < 2 * MINUTE_MS && pauseMs > 1.25 * Math.max(delayMs, MINUTE_MS)) return false;
   return findings.some(({ check, mayBeRequested, sinceMs, wait }) => {
+    // Such a wait lasts as long as a read is pending, which can be longer than the delay.
+    if (wait?.needsAnswers) return false;
     const ageMs = nowMs - sinceMs;
     if (mayBeRequested && check === fault.name && !ownDelay) return ageMs >= REQUESTED_STOP_MS;
     return !wait || ageMs + delayMs >= wait.afterMs + CONFIRMATION_MS;

@@ -81,6 +81,7 @@ const findingFields = {
       state: z.enum(findingStates),
       isForChange: flag,
       includesEffects: flag,
+      needsAnswers: flag,
     }),
   ),
   ifConfirmed: optional(z.object({ state: z.enum(findingStates), text: z.string(), brief: text, affectsAll: flag })),

@@ -108,8 +108,13 @@ export class Outages {
   #confirm(claims: readonly Claim[], delayOf: DelayOf, { input, verdict }: Evaluation): void {
     const listLasting = (claim: Claim, usualMs: number) =>
       claim.news.filter((sign) => this.#ageOf(sign.thing) >= (delayOf(leaderOf(sign, claim)) ?? usualMs));
+    const areProbesPending = input.targets.some(
+      ({ isBeingRead, isPending, source }) => source === 'probes' && isPending && isBeingRead,
+    );
     for (const claim of claims) {
       if (listLasting(claim, CONFIRM_MS).length === 0) continue;
+      // After a pause or a reload, their first round decides between a warning and a page.
+      if (areProbesPending && !claim.isCardCritical) continue;
       if (awaitsProbe(claim, input) && listLasting(claim, 2 * CONFIRM_MS).length === 0) continue;
       const together = claims.filter((other) => listLasting(other, 0).length > 0 && isSameEvent(claim, other));
       const peers = claims.filter(({ card, isStop }) => card === claim.card && !isStop);

@@ -257,27 +257,32 @@ function describeRelease(release: Release, showsMaintenance: boolean): void {
     DRILL_MS,
   );
 
-  if (release === '6')
-    test(
-      'without a quorum, no current data is exposed until it returns',
-      async () => {
-        const { incus } = config().sources;
-        rackwatch.configure({ ...config(), sources: { incus: { ...incus, stale_after: '20s' } } });
-        expect(await rackwatch.reload()).toMatchObject({ status: 200 });
-        await waitForRecovery();
-        await Promise.all([lab.kill('m2'), lab.kill('m3')]);
-        await watch(rackwatch, {
-          what: 'the states have disappeared',
-          always: () => undefined,
-          done: (page) =>
-            page.value('rackwatch_target_up', { target: 'cluster' }) === 0 &&
-            [...page.find('incus_cluster_member_status'), ...page.find('incus_instance_state')].length === 0,
-        });
-        await lab.start();
-        await waitForRecovery();
-      },
-      DRILL_MS,
-    );
+  test(
+    'without a quorum, no current data is exposed until it returns',
+    async () => {
+      const { incus } = config().sources;
+      rackwatch.configure({ ...config(), sources: { incus: { ...incus, stale_after: '20s' } } });
+      expect(await rackwatch.reload()).toMatchObject({ status: 200 });
+      await waitForRecovery();
+      await Promise.all([lab.kill('m2'), lab.kill('m3')]);
+      await watch(rackwatch, {
+        what: 'the states have disappeared',
+        always: () => undefined,
+        done: (page) =>
+          page.value('rackwatch_target_up', { target: 'cluster' }) === 0 &&
+          [...page.find('incus_cluster_member_status'), ...page.find('incus_instance_state')].length === 0,
+      });
+      const { incidents, sentence } = await rackwatch.verdictUntil('broken', 'ClusterSilent');
+      expect(sentence).toContain('the cluster database has no quorum, because Incus is down on m2 and m3');
+      expect(
+        incidents.filter(({ state }) => state === 'broken'),
+        sentence,
+      ).toHaveLength(1);
+      await lab.start();
+      await waitForRecovery();
+    },
+    DRILL_MS,
+  );
 
   // Incus 6 needs a real uplink for a load balancer.
   if (release === '7')

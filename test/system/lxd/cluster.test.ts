@@ -233,6 +233,12 @@ describeLab('lxd', () => {
       });
       expect(page.value('rackwatch_target_up', { target: 'm2' })).toBe(0);
       expect(page.value('rackwatch_target_up', { target: 'm3' })).toBe(0);
+      const { incidents, sentence } = await rackwatch.verdictUntil('broken', 'ClusterSilent');
+      expect(sentence).toContain('the cluster database has no quorum, because LXD is down on m2 and m3');
+      expect(
+        incidents.filter(({ state }) => state === 'broken'),
+        sentence,
+      ).toHaveLength(1);
       await startCluster();
       await watchRecovery(rackwatch, steadySeries(healthy));
     },

@@ -1,0 +1,69 @@
+import { viewCluster } from '../../model/cluster-view.ts';
+import { DEFAULT_VOTER_COUNT, isVoter } from '../../model/services/lxd.ts';
+import { thingId } from '../../model/things.ts';
+import type { CheckInput, WatchedTarget } from '../check.ts';
+import { enumerate, type Fault } from '../finding.ts';
+import { awaitedIf } from '../missing-input.ts';
+import { findSilentServers, isAlive, lxdTargetsOf, MAX_NAMES, rememberedMembers } from './silent-servers.ts';
+
+const namesOf = (members: readonly WatchedTarget[]): readonly string[] => members.map(({ target }) => target).sort();
+const listed = (members: readonly WatchedTarget[]): string => enumerate(namesOf(members), MAX_NAMES);
+
+/** A unix socket belongs to the local daemon, so it says nothing about the members whose requests it forwards. */
+const refuses = ({ closedSocket }: WatchedTarget): boolean => closedSocket === 'tcp';
+
+/** A server that refuses a connection has power and a network. */
+const daemonAdvice = ({ profile }: WatchedTarget, servers: string): string =>
+  `Check the ${profile.title} daemon on ${servers}, where connections are refused`;
+
+/** Undefined unless the member's own address refuses connections. */
+export function adviseOnMember(input: Pick<CheckInput, 'targets'>, member: string): string | undefined {
+  const own = lxdTargetsOf(input).find(({ target }) => target === member);
+  return own && refuses(own) ? daemonAdvice(own, member) : undefined;
+}
+
+/** What the members' own addresses reveal while the list of members can't be read. */
+export function explainSilentCluster(cluster: WatchedTarget, input: CheckInput): Partial<Fault> {
+  if (cluster.isPending || isAlive(cluster)) return {};
+  const names = rememberedMembers(input);
+  const members = lxdTargetsOf(input).filter(({ isPending, target }) => !isPending && names.includes(target));
+  const refusing = members.filter(refuses);
+  // Without a quorum, requests to a running daemon time out too, so a timeout only counts while another daemon answers.
+  const down = members.some(isAlive) ? members.filter((member) => !isAlive(member)) : refusing;
+  // If all daemons are down, they may be restarting for an upgrade, which ClusterSilent's delay allows for.
+  if (down.length < names.length && endsQuorum(namesOf(down), input)) return describeLostQuorum(cluster, down);
+  if (refusing.length > 0) return { action: daemonAdvice(cluster, listed(refusing)) };
+  const [only = 'the server'] = names.length === 1 ? names : [];
+  return cluster.closedSocket ? { action: daemonAdvice(cluster, only) } : {};
+}
+
+function endsQuorum(down: readonly string[], input: CheckInput): boolean {
+  const voters = viewCluster(input.facts).members?.filter(isVoter);
+  // The roles expire with the last list of members. After that, any member may be one of the usual three voters.
+  const lost = voters?.filter(({ name }) => down.includes(name)).length ?? down.length;
+  return lost > 0 && 2 * lost >= (voters?.length ?? Math.min(rememberedMembers(input).length, DEFAULT_VOTER_COUNT));
+}
+
+function describeLostQuorum(cluster: WatchedTarget, down: readonly WatchedTarget[]): Partial<Fault> {
+  const { title } = cluster.profile;
+  const refusing = down.filter(refuses);
+  const problem = refusing.length === down.length ? 'is down' : 'does not answer';
+  return {
+    state: 'broken',
+    silence: 'api',
+    text: `the cluster database has no quorum, because ${title} ${problem} on ${listed(down)}`,
+    action:
+      refusing.length > 0
+        ? `Start the ${title} daemon on ${listed(refusing)}`
+        : `Check the power and the network of ${listed(down)}, then ${title}`,
+    missingVoters: namesOf(down),
+    dependsOn: namesOf(down).map((name) => thingId('server', name)),
+  };
+}
+
+/** A surviving daemon can start to time out too, and after a restart of rackwatch the members have no targets. */
+export const untilVotersReturn = awaitedIf(({ isUnconfirmed, missingVoters }, context) => {
+  if (!missingVoters || isUnconfirmed || findSilentServers(context)?.fault.silence === 'total') return false;
+  const awaited = lxdTargetsOf(context).filter(({ target }) => target === 'cluster' || missingVoters.includes(target));
+  return awaited.length > 0 && !awaited.some(isAlive);
+});
