@@ -27,7 +27,7 @@ export async function startControlSockets(
       const server = createControlServer((command) =>
         state.isRunning(instance) ? answer(instance, command) : undefined,
       );
-      return listen(server, pathOf(instance));
+      return listen(server, pathOf(instance), () => state.isSilent(instance));
     }),
   );
   return {

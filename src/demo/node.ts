@@ -15,12 +15,11 @@ export async function startNode(state: RackState): Promise<SimulatedSystem> {
 }
 
 async function startExporter(member: string, state: RackState) {
-  const server = createServer((request, response) => {
-    if (!state.isReachable(member)) return void request.socket.destroy();
+  const server = createServer((_request, response) => {
     response.setHeader('Content-Type', 'text/plain; version=0.0.4; charset=utf-8');
     response.end(`${hostMetricLines(member, state).join('\n')}\n`);
   });
   server.keepAliveTimeout = 0;
-  const { close, port } = await listen(server);
+  const { close, port } = await listen(server, 0, () => !state.isReachable(member));
   return { target: { member, url: `http://127.0.0.1:${port}/metrics` }, close };
 }

@@ -108,6 +108,11 @@ export class RackState {
     return running && this.isReachable(location);
   }
 
+  /** Whether the instance is on a dead or hung member, where nothing answers or refuses a connection. */
+  isSilent(instance: DemoInstance): boolean {
+    return !this.isReachable(this.placementOf(instance).location);
+  }
+
   /** The member that hosts the gateway of the network; undefined if the gateway is not bound. */
   gatewayOf(network: DemoNetwork): string | undefined {
     if (this.faults.unboundNetworks.has(network.name)) return undefined;

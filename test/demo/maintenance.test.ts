@@ -1,4 +1,4 @@
-import { afterAll, beforeAll, expect, test, vi } from 'vitest';
+import { afterAll, beforeAll, expect, test } from 'vitest';
 import { stringify } from 'yaml';
 import { App } from '../../src/app.ts';
 import { parseConfig } from '../../src/config/problems.ts';
@@ -11,8 +11,14 @@ import { maintenance } from '../../src/insights/maintenance.ts';
 import { maxAge } from '../../src/protocols/lxd/ages.ts';
 import { sources } from '../../src/sources/index.ts';
 import { createLogger } from '../../src/telemetry/logger.ts';
-import { eventually } from '../support/eventually.ts';
 import { Page } from '../support/labs/page.ts';
+import {
+  finish,
+  passTimeTo,
+  retry,
+  startSimulatedTime,
+  stopSimulatedTime,
+} from '../support/scenarios/simulated-time.ts';
 import { createClock } from './manual-clock.ts';
 
 const clock = createClock();
@@ -21,10 +27,10 @@ let part: SimulatedSystem;
 let app: App;
 
 beforeAll(async () => {
+  startSimulatedTime();
   part = await startLxd(state, 0);
   const text = stringify({
-    sources: { lxd: { ...part.config, min_age: '0s', timeout: '5m' } },
-    scrape_timeout: '5m',
+    sources: { lxd: { ...part.config, min_age: '0s' } },
   });
   const insights = [maintenance, instances];
   const config = parseConfig(configSchema(sources, insights), text, 'demo');
@@ -32,15 +38,15 @@ beforeAll(async () => {
 });
 
 afterAll(async () => {
-  vi.restoreAllMocks();
-  await app?.close();
-  await part?.close();
+  await finish(app.close());
+  await part.close();
+  stopSimulatedTime();
 });
 
 /** Scrapes until the page shows this phase of langara. */
 async function phase(wanted: string): Promise<Page> {
-  return eventually(async () => {
-    const page = new Page(Buffer.concat(await app.scrape(app.deadline())).toString());
+  return retry(async () => {
+    const page = new Page(Buffer.concat(await finish(app.scrape(app.deadline()))).toString());
     const shown = page.find('rackwatch_member_maintenance_phase', { member: 'langara' });
     expect(shown.find(({ value }) => value === 1)?.labels.phase ?? 'none').toBe(wanted);
     return page;
@@ -65,9 +71,8 @@ test('rackwatch shows each phase of a rolling reboot', async () => {
 
   state.kill('langara');
   // The list of instances can be a minute old.
-  const now = performance.now.bind(performance);
-  vi.spyOn(performance, 'now').mockImplementation(() => now() + maxAge.list);
-  await eventually(async () => {
+  await passTimeTo(Date.now() + maxAge.list);
+  await retry(async () => {
     const away = await phase('evacuated');
     expect(away.value('rackwatch_member_reachable', { member: 'langara' })).toBe(0);
     expect(away.find('rackwatch_instance_down', pinned)).toEqual([]);

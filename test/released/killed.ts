@@ -5,7 +5,7 @@ import { HOUR_MS, MINUTE_MS } from '../../src/engine/units.ts';
 import type { PreflightResponse } from '../../src/http/responses/preflight.ts';
 import type { VerdictResponse } from '../../src/http/responses/verdict.ts';
 import { temporaryFolder } from '../support/temporary.ts';
-import { EVENT_INTERVAL_MS, pass, type Site, startSite } from './week.ts';
+import { EVENT_INTERVAL_MS, type Finish, pass, type Site, startSite } from './week.ts';
 
 // The state folder of a process that is killed during faults which a new process cannot detect without its files.
 
@@ -35,8 +35,8 @@ async function causeFaults({ instance, state }: Site, wait: (minutes: number) =>
   state.kill('orilla');
 }
 
-async function withSite<T>(tree: string, folder: string, use: (site: Site) => Promise<T>): Promise<T> {
-  const site = await startSite(tree, join(folder, 'state.json'));
+async function withSite<T>(tree: string, folder: string, use: (site: Site) => Promise<T>, finish?: Finish): Promise<T> {
+  const site = await startSite(tree, join(folder, 'state.json'), finish);
   // All simulated clusters of a process share their instances.
   const originals = WITHOUT_ADDRESS.map((key) => ({ ...site.instance(key) }));
   try {
@@ -85,17 +85,22 @@ export async function recordKilled(tree: string, destination: string): Promise<v
 }
 
 /** Starts with a copy of the files of `recordKilled`, on a cluster with the same faults. It gets none of their events. */
-export function restartKilled(tree: string, storedFolder: string) {
+export function restartKilled(tree: string, storedFolder: string, finish?: Finish) {
   const folder = temporaryFolder();
   cpSync(storedFolder, folder, { recursive: true });
-  return withSite(tree, folder, async (site) => {
-    const skip = (minutes: number) => (site.time.nowMs += minutes * MINUTE_MS);
-    await causeFaults(site, skip);
-    skip(3);
-    await pass(site, 4);
-    const get = async (path: string) => (await fetch(site.url + path)).json();
-    const verdict = (await get('/api/verdict')) as VerdictResponse;
-    const preflight = (await get('/api/preflight?member=orilla')) as PreflightResponse;
-    return { folder, responses: { verdict, preflight } };
-  });
+  return withSite(
+    tree,
+    folder,
+    async (site) => {
+      const skip = (minutes: number) => (site.time.nowMs += minutes * MINUTE_MS);
+      await causeFaults(site, skip);
+      skip(3);
+      await pass(site, 4);
+      const get = async (path: string) => (await site.finish(fetch(site.url + path))).json();
+      const verdict = (await get('/api/verdict')) as VerdictResponse;
+      const preflight = (await get('/api/preflight?member=orilla')) as PreflightResponse;
+      return { folder, responses: { verdict, preflight } };
+    },
+    finish,
+  );
 }

@@ -59,7 +59,10 @@ function settingsOf({ insights, probes, sources }: DemoRack, stateFile: string, 
 }
 
 /** Starts the simulated cluster of a build, an Alertmanager and the application. Nothing is read yet. */
-export async function startSite(tree: string, stateFile: string) {
+export type Finish = <T>(work: Promise<T>) => Promise<T>;
+
+/** @param finish lets simulated timers run, so that reads of a dead server don't time out in real time */
+export async function startSite(tree: string, stateFile: string, finish: Finish = (work) => work) {
   const load = modulesOf(tree);
   const [{ App }, { startDemoRack }, { parseConfig }, { configSchema }, { sourcesOn }, { insights }] =
     await Promise.all(
@@ -80,22 +83,22 @@ export async function startSite(tree: string, stateFile: string) {
   const server: FastifyInstance = (await load('http/server')).buildServer(app);
   const url = await server.listen({ host: '127.0.0.1', port: 0 });
   const close = async () => {
-    await server.close();
-    await app.close();
+    await finish(server.close());
+    await finish(app.close());
     await rack.close();
     alertmanager.server.close();
   };
-  return { alertmanager, app, close, instance, load, state: rack.state, stateFile, time, tree, url };
+  return { alertmanager, app, close, finish, instance, load, state: rack.state, stateFile, time, tree, url };
 }
 
 export type Site = Awaited<ReturnType<typeof startSite>>;
 
 /** Reads the cluster once a minute, until the condition holds. */
-export async function passUntil({ app, time }: Site, isDone: (minutes: number) => boolean): Promise<void> {
+export async function passUntil({ app, finish, time }: Site, isDone: (minutes: number) => boolean): Promise<void> {
   for (let minutes = 0; !isDone(minutes); minutes++) {
     if (minutes === MAX_MINUTES) throw new Error(`timed out: ${isDone}`);
     time.nowMs += MINUTE_MS;
-    await Promise.all([app.read(app.deadline()), setTimeout(EVENT_INTERVAL_MS)]);
+    await Promise.all([finish(app.read(app.deadline())), setTimeout(EVENT_INTERVAL_MS)]);
     app.update();
   }
 }

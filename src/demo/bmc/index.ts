@@ -93,8 +93,7 @@ function startRedfish(board: Board, isUnresponsive: () => boolean, refresh: () =
     return buildResources(board);
   };
   const server = createRedfishServer({ user: USER, password: PASSWORD, resources });
-  server.prependListener('request', ({ socket }) => void (isUnresponsive() && socket.destroy()));
-  return listen(server);
+  return listen(server, 0, isUnresponsive);
 }
 
 /** A server that is off has no temperature or fan readings, and only its BMC draws power. */

@@ -10,7 +10,7 @@ import { renderCollections, renderMetrics } from './metrics.ts';
 /** The banner and feature bits that a monitor sends when a client connects to its v2 port. */
 const monitorBanner = Buffer.from('ceph v2\n\x10\0\x01\0\0\0\0\0\0\0\0\0\0\0\0\0\0\0', 'latin1');
 
-/** Starts a manager and a monitor for each member in `voters`. They close connections while their member is down. */
+/** Starts a manager and a monitor for each member in `voters`. */
 export async function startCeph(state: RackState): Promise<SimulatedSystem> {
   const cluster = new CephCluster(state);
   const servers: RunningServer[] = [];
@@ -18,8 +18,9 @@ export async function startCeph(state: RackState): Promise<SimulatedSystem> {
   const monitors: { name: string; addresses: string[] }[] = [];
   const renderText = createMetricsRenderer(cluster);
   for (const { name } of voters) {
-    const manager = await listen(createManager(state, name, renderText));
-    const monitor = await listen(createMonitor(cluster, name));
+    const isSilent = () => !state.isReachable(name);
+    const manager = await listen(createManager(name, renderText), 0, isSilent);
+    const monitor = await listen(createMonitor(cluster, name), 0, isSilent);
     servers.push(manager, monitor);
     managers.push(`http://127.0.0.1:${manager.port}`);
     monitors.push({ name, addresses: [`v2:127.0.0.1:${monitor.port}`] });
@@ -45,10 +46,9 @@ function createMetricsRenderer(cluster: CephCluster): (member: string) => string
   };
 }
 
-const createManager = (state: RackState, member: string, renderText: (member: string) => string): Server =>
-  createHttpServer(({ socket, url }, response) => {
-    if (!state.isReachable(member)) socket.destroy();
-    else if (url !== '/metrics') response.writeHead(404).end();
+const createManager = (member: string, renderText: (member: string) => string): Server =>
+  createHttpServer(({ url }, response) => {
+    if (url !== '/metrics') response.writeHead(404).end();
     else response.writeHead(200, { 'content-type': 'text/plain;charset=utf-8' }).end(renderText(member));
   });
 

@@ -15,9 +15,15 @@ const dnsInstances = instances.filter(({ name }) => /^dns\d$/.test(name));
 
 /** Simulates NSD and unbound in the instances dns1 to dns3. Each has its own port; a further port simulates anycast. */
 export async function startDns(state: RackState): Promise<SimulatedSystem> {
-  const anycast = await startServer((datagram) => answerAnycast(state, datagram));
+  const areAllSilent = () => dnsInstances.every((instance) => state.isSilent(instance));
+  const anycast = await startServer((datagram) => answerAnycast(state, datagram), areAllSilent);
   const unicast = await Promise.all(
-    dnsInstances.map((instance) => startServer((datagram) => answer(state, instance, datagram))),
+    dnsInstances.map((instance) =>
+      startServer(
+        (datagram) => answer(state, instance, datagram),
+        () => state.isSilent(instance),
+      ),
+    ),
   );
   const servers = dnsInstances.map(({ home: member, name, project }, index) => {
     return { name, project, member, address: '127.0.0.1', port: unicast[index]?.port };
@@ -32,7 +38,10 @@ export async function startDns(state: RackState): Promise<SimulatedSystem> {
 }
 
 /** Listens on the same port for UDP and TCP. */
-async function startServer(reply: (datagram: Buffer) => Buffer | undefined): Promise<RunningServer> {
+async function startServer(
+  reply: (datagram: Buffer) => Buffer | undefined,
+  isSilent: () => boolean,
+): Promise<RunningServer> {
   const tcpServer = createServer((connection) => {
     connection.on('error', () => undefined);
     connection.once('data', (message) => {
@@ -44,12 +53,12 @@ async function startServer(reply: (datagram: Buffer) => Buffer | undefined): Pro
   });
   const udp = await listenUdp(reply);
   try {
-    const tcp = await listen(tcpServer, udp.port);
+    const tcp = await listen(tcpServer, udp.port, isSilent);
     return { port: udp.port, close: async () => void (await Promise.all([udp.close(), tcp.close()])) };
   } catch {
     // The TCP port is already in use, so retry with another port.
     await udp.close();
-    return startServer(reply);
+    return startServer(reply, isSilent);
   }
 }
 

@@ -54,6 +54,8 @@ async function startRun(
   const { command } = (await json(request)) as { command: readonly string[] };
   const router = routers.find((candidate) => candidate.name === name);
   if (!router) return sendError(response, 404, 'Instance not found');
+  // LXD forwards the request to the router's member, and waits for it.
+  if (model.state.isSilent(router.instance)) return;
   if (!model.isRunning(router)) return sendError(response, 400, 'Instance is not running');
   const id = String(++runCount);
   runs.set(id, { ...runVtysh(model, router, command), endsAt: Date.now() + VTYSH_STARTUP_MS });

@@ -3,7 +3,7 @@ import { createServer, type Server } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { instances } from '../rack.ts';
-import { listen } from '../server.ts';
+import { goSilent, listen } from '../server.ts';
 import type { RackState } from '../state.ts';
 import type { SimulatedSystem } from '../system.ts';
 import { answer, daemonNames, daemonOf } from './answers.ts';
@@ -46,9 +46,11 @@ export async function startFrr(state: RackState): Promise<SimulatedSystem> {
 /** Serves the vty socket of a daemon. Commands end with a NUL byte. A stopped daemon closes its connections. */
 const createVtyServer = (model: RoutingModel, router: DemoRouter, daemon: string): Server =>
   createServer((socket) => {
+    const isSilent = () => model.state.isSilent(router.instance);
     let received = '';
     socket.on('error', () => socket.destroy());
     socket.setEncoding('utf8').on('data', (text: string) => {
+      if (isSilent()) return goSilent(socket, isSilent);
       if (!model.isRunning(router) || !model.isDaemonRunning(router, daemon)) return void socket.destroy();
       const commands = (received + text).split('\0');
       received = commands.pop() as string;

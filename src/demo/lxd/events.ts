@@ -3,6 +3,7 @@ import type { Duplex } from 'node:stream';
 import type { RackFaults } from '../faults.ts';
 import type { Placement } from '../placements.ts';
 import { instances } from '../rack.ts';
+import { goSilent } from '../server.ts';
 import type { RackState } from '../state.ts';
 import { maintenanceOperations } from './activity.ts';
 import { eventsOfChange } from './instance-events.ts';
@@ -76,15 +77,22 @@ export class EventServer {
     const client = { member, socket, send: acceptWebSocket(request, socket) };
     this.#clients.add(client);
     socket.on('error', () => socket.destroy());
-    socket.once('close', () => {
-      this.#clients.delete(client);
-      if (this.#clients.size === 0) clearInterval(this.#timer);
-    });
+    socket.once('close', () => this.#remove(client));
+  }
+
+  #remove(client: Client): void {
+    this.#clients.delete(client);
+    if (this.#clients.size === 0) clearInterval(this.#timer);
   }
 
   /** Sends events for all changes since the last call. */
   #poll(): void {
-    for (const { member, socket } of this.#clients) if (!this.#state.isReachable(member)) socket.destroy();
+    for (const client of this.#clients) {
+      const isSilent = () => !this.#state.isReachable(client.member);
+      if (!isSilent()) continue;
+      this.#remove(client);
+      goSilent(client.socket, isSilent);
+    }
     const operations = new Map(
       maintenanceOperations(this.#state).map((operation) => [operation.operation.id, operation]),
     );

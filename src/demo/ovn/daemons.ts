@@ -3,7 +3,7 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { createServer, type Server } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { members } from '../rack.ts';
+import { members, voters } from '../rack.ts';
 import { listen, type RunningServer } from '../server.ts';
 import type { RackState } from '../state.ts';
 import type { DemoRaft } from './raft.ts';
@@ -24,9 +24,14 @@ export async function startDaemons(
 ) {
   const folder = await mkdtemp(join(tmpdir(), 'rackwatch-ovn-'));
   const servers: RunningServer[] = [];
-  const startSocket = async (name: string, handleCommand: CommandHandler) => {
+  const startSocket = async (
+    name: string,
+    handleCommand: CommandHandler,
+    hosts = voters.map((voter) => voter.name),
+  ) => {
     const path = join(folder, `${name}.ctl`);
-    servers.push(await listen(createControlServer(handleCommand), path));
+    const isSilent = () => !hosts.some((host) => state.isReachable(host));
+    servers.push(await listen(createControlServer(handleCommand), path, isSilent));
     return path;
   };
   const northd = await startSocket('ovn-northd', (command) => northdAnswers[command]);
@@ -35,9 +40,7 @@ export async function startDaemons(
   const memberSockets = await Promise.all(
     members.map(async ({ name: member }) => {
       const startForMember = (daemon: string, answersOf: typeof vswitchdAnswers) =>
-        startSocket(`${member}-${daemon}`, (command) =>
-          state.isReachable(member) ? answersOf(state, member)[command] : undefined,
-        );
+        startSocket(`${member}-${daemon}`, (command) => answersOf(state, member)[command], [member]);
       const vswitchd = await startForMember('vswitchd', vswitchdAnswers);
       return { vswitchd, controller: await startForMember('controller', controllerAnswers) };
     }),

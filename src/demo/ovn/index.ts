@@ -26,7 +26,7 @@ export async function startOvn(state: RackState): Promise<SimulatedSystem> {
   /** Starts a database server and returns its address. */
   const startServer = async (member: string, database: DemoDatabase) => {
     const server = new DemoOvsdbServer(member, state, database);
-    const listener = await listen(server.listener);
+    const listener = await listen(server.listener, 0, server.isSilent);
     databases.add(database);
     ovsdbServers.push(server);
     listeners.push(listener);

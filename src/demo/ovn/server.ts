@@ -1,4 +1,5 @@
 import { createServer, type Server, type Socket } from 'node:net';
+import { goSilent } from '../server.ts';
 import type { RackState } from '../state.ts';
 import { uuidOf } from '../uuid.ts';
 import type { DemoDatabase, MonitorRequests } from './database.ts';
@@ -11,6 +12,7 @@ const NO_TRANSACTION = '00000000-0000-0000-0000-000000000000';
 /** Simulates an ovsdb-server, which serves one database and `_Server` over JSON-RPC 1.0 (RFC 7047 section 4). */
 export class DemoOvsdbServer {
   readonly listener: Server;
+  readonly isSilent: () => boolean;
   readonly #member: string;
   readonly #raft: DemoRaft;
   readonly #database: DemoDatabase;
@@ -20,20 +22,27 @@ export class DemoOvsdbServer {
 
   constructor(member: string, state: RackState, database: DemoDatabase) {
     this.#member = member;
+    this.isSilent = () => !state.isReachable(member);
     this.#raft = new DemoRaft(state, database);
     this.#database = database;
     this.listener = createServer((socket) => this.#accept(socket));
   }
 
-  /** Sends changes to the clients, and closes all connections if the member or its database server is down. */
+  /** Sends changes to the clients, and drops all connections if the member or its database server is down. */
   refresh(): void {
-    if (!this.#isUp()) for (const socket of this.#clients.keys()) socket.destroy();
+    if (!this.#isUp()) for (const socket of this.#clients.keys()) this.#drop(socket);
     const statusJson = JSON.stringify(this.#statusRow());
     const hasStatusChanged = statusJson !== this.#lastStatusJson;
     this.#lastStatusJson = statusJson;
     for (const [socket, monitors] of this.#clients) {
       for (const [name, monitor] of monitors) this.#sendUpdate(socket, name, monitor, hasStatusChanged);
     }
+  }
+
+  #drop(socket: Socket): void {
+    this.#clients.delete(socket);
+    if (this.isSilent()) goSilent(socket, this.isSilent);
+    else socket.destroy();
   }
 
   #sendUpdate(socket: Socket, name: string, monitor: Monitor, hasStatusChanged: boolean): void {
@@ -63,7 +72,7 @@ export class DemoOvsdbServer {
     socket.on('error', () => {});
     const splitMessages = createSplitter();
     socket.on('data', (chunk) => {
-      if (!this.#isUp()) return void socket.destroy();
+      if (!this.#isUp()) return this.#drop(socket);
       for (const message of splitMessages(chunk.toString('utf8'))) {
         const { id, method, params } = JSON.parse(message) as { id: unknown; method?: string; params: unknown[] };
         if (method !== undefined) write(socket, { id, ...this.#answer(socket, method, params) });

@@ -198,6 +198,12 @@ const stories: readonly Story[] = [
     events: [...during(0, 300, 'transit-lost'), [200, (state) => state.faults.downPeers.delete('192.0.2.1')]],
     mails: [[0, 'critical redundancy.bgp_transit'], [300, 'resolved redundancy.bgp_transit']],
   },
+  {
+    name: 'the silent death of the VRRP master and of all leaders is one message',
+    setup: { ...lxd, ...ceph, ovn: {}, frr: {}, haproxy: {}, nginx: {}, switch: {} },
+    events: [[0, kill('abydos')], [420, revive('abydos')]],
+    mails: [[0, 'critical server.abydos'], [420, 'resolved server.abydos']],
+  },
 ];
 
 export function testStories(select: Selection, all = stories): void {

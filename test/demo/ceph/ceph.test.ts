@@ -4,6 +4,7 @@ import { instances, osds } from '../../../src/demo/rack.ts';
 import { RackState } from '../../../src/demo/state.ts';
 import type { SimulatedSystem } from '../../../src/demo/system.ts';
 import { Page, type WatchedCeph, watchCeph } from '../../sources/ceph/page.ts';
+import { finish, startSimulatedTime, stopSimulatedTime } from '../../support/scenarios/simulated-time.ts';
 import { createClock, type ManualClock } from '../manual-clock.ts';
 
 let clock: ManualClock;
@@ -12,6 +13,7 @@ let part: SimulatedSystem;
 let watched: WatchedCeph;
 
 beforeEach(async () => {
+  startSimulatedTime();
   clock = createClock();
   state = new RackState(clock);
   part = await startCeph(state);
@@ -21,6 +23,7 @@ beforeEach(async () => {
 afterEach(async () => {
   await watched.close();
   await part.close();
+  stopSimulatedTime();
 });
 
 function advance(ms: number): void {
@@ -32,7 +35,7 @@ const health = (page: Page, check: string) =>
   page.value(`rackwatch_ceph_health_check_active{check="${check}",level="warn"}`);
 
 test('the cluster is healthy and has twelve OSDs on three hosts, hdd and ssd', async () => {
-  const page = await watched.scrape();
+  const page = await finish(watched.scrape());
   expect(watched.failures()).toEqual({});
   expect(page.family('rackwatch_ceph_osd_up')).toHaveLength(12);
   for (const { id, member, deviceClass, sizeBytes } of osds) {
@@ -53,7 +56,7 @@ test('the cluster is healthy and has twelve OSDs on three hosts, hdd and ssd', a
 });
 
 test('every running instance has its image', async () => {
-  const page = await watched.scrape();
+  const page = await finish(watched.scrape());
   for (const instance of instances) {
     const { project, name, kind } = instance;
     const image = `${kind}_${project}_${name}${kind === 'virtual-machine' ? '.block' : ''}`;
@@ -65,9 +68,9 @@ test('every running instance has its image', async () => {
 });
 
 test('counters increase with the clock', async () => {
-  const before = await watched.scrape();
+  const before = await finish(watched.scrape());
   advance(60_000);
-  const after = await watched.scrape();
+  const after = await finish(watched.scrape());
   const counters = [...before.families].filter((name) => /^rackwatch_.*_(?:total|sum|count)$/.test(name));
   expect(counters.length).toBeGreaterThan(8);
   for (const [series, value] of counters.flatMap((name) => before.family(name))) {
@@ -78,29 +81,29 @@ test('counters increase with the clock', async () => {
 });
 
 test('the daemons of a dead member stop, and another manager becomes active after half a minute', async () => {
-  await watched.scrape();
+  await finish(watched.scrape());
   state.kill('abydos');
-  const gap = await watched.scrape();
+  const gap = await finish(watched.scrape());
   expect(gap.value('rackwatch_ceph_data_stale_state{state="no_manager"}')).toBe(1);
   expect(gap.value('rackwatch_ceph_mon_reachable{mon="abydos",member="abydos"}')).toBe(0);
   advance(33_000);
-  const page = await watched.scrape();
+  const page = await finish(watched.scrape());
   expect(page.value('rackwatch_ceph_data_fresh')).toBe(1);
   expect(page.value('rackwatch_ceph_osd_up{osd="0",member="abydos",device_class="hdd"}')).toBe(0);
   expect(page.value('rackwatch_ceph_mgr_active{mgr="langara",member="langara"}')).toBe(1);
   for (const check of ['MON_DOWN', 'OSD_DOWN', 'PG_DEGRADED']) expect(health(page, check)).toBe(1);
   state.revive('abydos');
   advance(1000);
-  expect((await watched.scrape()).value('rackwatch_ceph_health_state{state="ok"}')).toBe(1);
+  expect((await finish(watched.scrape())).value('rackwatch_ceph_health_state{state="ok"}')).toBe(1);
 });
 
 test('with two dead members there is no quorum, and the manager keeps its last page', async () => {
-  await watched.scrape();
+  await finish(watched.scrape());
   state.kill('langara');
   state.kill('orilla');
   // A healthy cluster needs one monitor per scrape, which can be the remaining one.
-  await watched.scrape();
-  const page = await watched.scrape();
+  await finish(watched.scrape());
+  const page = await finish(watched.scrape());
   expect(page.value('rackwatch_ceph_data_stale_state{state="no_quorum"}')).toBe(1);
   expect(page.value('ceph_health_status')).toBeUndefined();
   const { managers } = part.config as { managers: readonly string[] };
@@ -110,7 +113,7 @@ test('with two dead members there is no quorum, and the manager keeps its last p
 
 test('an evacuation sets noout', async () => {
   state.evacuate('orilla');
-  const page = await watched.scrape();
+  const page = await finish(watched.scrape());
   expect(page.value('rackwatch_ceph_flag_set{flag="noout"}')).toBe(1);
   expect(health(page, 'OSDMAP_FLAGS')).toBe(1);
 });

@@ -70,9 +70,9 @@ test('rejects unknown paths and changes like LXD', async () => {
   expect(await refused('/1.0/instances', 'POST')).toEqual([404, 'Method "POST" not found']);
 });
 
-test('a dead member resets connections, is reported by the others, and returns at the same address', async () => {
+test('a dead member is silent, is reported by the others, and returns at the same address', async () => {
   rack.state.kill('orilla');
-  await expect(rack.ask('/1.0', 'orilla')).rejects.toThrow();
+  const unanswered = rack.ask('/1.0', 'orilla').catch(() => 'reset');
   for (const path of [
     '/1.0/resources?target=orilla',
     '/1.0/metrics?target=orilla',
@@ -82,6 +82,8 @@ test('a dead member resets connections, is reported by the others, and returns a
     expect(status).toBe(500);
     expect(JSON.parse(text).error).toBe('Missing event connection with target cluster member');
   }
+  expect(await Promise.race([unanswered, 'pending'])).toBe('pending');
   rack.state.revive('orilla');
+  expect(await unanswered).toBe('reset');
   expect(await rack.get('/1.0', 'orilla')).toMatchObject({ auth: 'trusted' });
 });

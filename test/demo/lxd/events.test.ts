@@ -77,13 +77,15 @@ test('all members send the events of an evacuation like LXD', async () => {
   await expectEvent('langara cluster-member-restored /1.0/cluster/members/langara');
 });
 
-test('a dead member closes its event streams and sends nothing until it returns', async () => {
-  const { socket } = await follow(1);
+test('the event stream of a dead member goes silent, and is reset when the member returns', async () => {
+  const [other, { events, socket }] = [await follow(0), await follow(1)];
   const closed = new Promise((resolve) => socket.addEventListener('close', resolve));
   rack.state.kill('langara');
-  await closed;
-  await expect(follow(1)).rejects.toThrow();
+  rack.state.evacuate('orilla');
+  await eventually(() => expect(other.events).not.toEqual([]));
+  expect([events, socket.readyState]).toEqual([[], WebSocket.OPEN]);
   rack.state.revive('langara');
+  await closed;
   await follow(1);
 });
 

@@ -10,15 +10,15 @@ import { redundancy } from '../../../src/insights/redundancy.ts';
 import { survival } from '../../../src/insights/survival.ts';
 import { sources } from '../../../src/sources/index.ts';
 import { createLogger } from '../../../src/telemetry/logger.ts';
-import { eventually } from '../../support/eventually.ts';
+import { finish, retry, startSimulatedTime, stopSimulatedTime } from '../../support/scenarios/simulated-time.ts';
 
 let rack: DemoRack;
 let app: App;
 
 beforeAll(async () => {
+  startSimulatedTime();
   rack = await startDemoRack();
-  // Sufficient on a busy machine.
-  const settings = { timeout: '5m', min_age: '0s' };
+  const settings = { min_age: '0s' };
   // Backends are rarely read and have their own test.
   const { haproxy: _, ...read } = rack.sources;
   const configured = Object.entries(read).map(([name, source]) => [name, { ...source, ...settings }]);
@@ -29,13 +29,14 @@ beforeAll(async () => {
 });
 
 afterAll(async () => {
-  await app?.close();
-  await rack?.close();
+  await finish(app.close());
+  await finish(rack.close());
+  stopSimulatedTime();
 });
 
 /** Samples of a family in one scrape: label values, and the value. */
 async function scrape(family: string): Promise<Record<string, number>> {
-  const page = Buffer.concat(await app.scrape(app.deadline())).toString('utf8');
+  const page = Buffer.concat(await finish(app.scrape(app.deadline()))).toString('utf8');
   const samples = [...page.matchAll(new RegExp(`^${family}\\{(.*)\\} (\\S+)$`, 'gm'))];
   return Object.fromEntries(
     samples.map(([, labels = '', value]) => [
@@ -44,9 +45,6 @@ async function scrape(family: string): Promise<Record<string, number>> {
     ]),
   );
 }
-
-/** A scrape of the whole rack is expensive. */
-const scrapeUntil = (check: () => Promise<void>) => eventually(check, 1000);
 
 const tolerated = 'rackwatch_redundancy_faults_tolerated';
 const survives = 'rackwatch_survives_member_loss';
@@ -117,7 +115,7 @@ const recovery = ['storage_recovery hdd', 'storage_recovery ssd'];
 
 test('the next scrape shows the loss of a member in the whole redundancy ledger, and also its return', async () => {
   // OVN's servers are connected, and the switch is read, in parallel to the first scrapes.
-  await scrapeUntil(async () => expect(await scrape(tolerated)).toEqual(healthy));
+  await retry(async () => expect(await scrape(tolerated)).toEqual(healthy));
   expect(await scrape(survives)).toEqual({
     ...each('abydos ', [...resources, ...availability], 1),
     ...each('langara ', [...resources, ...availability], 1),
@@ -145,7 +143,7 @@ test('the next scrape shows the loss of a member in the whole redundancy ledger,
 
   rack.state.revive('orilla');
   // The connection to its databases has to be restored first, and its BMC needs time to detect the return.
-  await scrapeUntil(async () => expect(await scrape(tolerated)).toEqual(healthy));
+  await retry(async () => expect(await scrape(tolerated)).toEqual(healthy));
 });
 
 test('both ends detect a cable in the wrong server', async () => {
@@ -154,9 +152,9 @@ test('both ends detect a cable in the wrong server', async () => {
     return { known: faults.length, found: faults.flatMap(([labels, value]) => (value === 1 ? [labels] : [])) };
   };
   // Six legs with three faults.
-  await scrapeUntil(async () => expect(await wrong()).toEqual({ known: 18, found: [] }));
+  await retry(async () => expect(await wrong()).toEqual({ known: 18, found: [] }));
   findScenario('cable-swapped').steps[0]?.act(rack.state);
   const found = ['sw01 Gi1/0/4 orilla eno2 wrong_port'];
-  await scrapeUntil(async () => expect((await wrong()).found).toEqual(found));
+  await retry(async () => expect((await wrong()).found).toEqual(found));
   rack.state.resetAll();
 });

@@ -13,6 +13,7 @@ import { frr } from '../../../src/sources/frr/index.ts';
 import { lxd } from '../../../src/sources/lxd/index.ts';
 import { createLogger } from '../../../src/telemetry/logger.ts';
 import { createClock } from '../../demo/manual-clock.ts';
+import { finish, startSimulatedTime, stopSimulatedTime } from '../../support/scenarios/simulated-time.ts';
 
 const clock = createClock();
 const mail = instances.find(({ name }) => name === 'mail') as DemoInstance;
@@ -24,12 +25,12 @@ let parts: SimulatedSystem[];
 let app: App;
 
 beforeEach(async () => {
+  startSimulatedTime();
   state = new RackState(clock);
   parts = await Promise.all([startLxd(state, 50), startFrr(state)]);
-  const settings = { min_age: '0s', timeout: '5m' };
+  const settings = { min_age: '0s' };
   const collectors = { native: false, hosts: false, 'local-storage': false, links: false };
   const text = stringify({
-    scrape_timeout: '5m',
     sources: { lxd: { ...parts[0]?.config, ...settings, collectors }, frr: { ...parts[1]?.config, ...settings } },
   });
   const sources = [lxd, frr];
@@ -37,13 +38,14 @@ beforeEach(async () => {
   app = new App({ config, sources, insights: [routes], log: createLogger('silent') });
 });
 afterEach(async () => {
-  await app?.close();
+  await finish(app.close());
   await Promise.all(parts.map((part) => part.close()));
+  stopSimulatedTime();
 });
 
 /** Samples of the route audit by metric, without the prefix `rackwatch_route_`. */
 async function audit() {
-  const page = Buffer.concat(await app.scrape(app.deadline())).toString();
+  const page = Buffer.concat(await finish(app.scrape(app.deadline()))).toString();
   const all = page.split('\n');
   const lines = all.filter((line) => line.startsWith('rackwatch_route_'));
   const owned = all.filter((line) => line.startsWith('rackwatch_instance_route_info{'));

@@ -13,6 +13,7 @@ import { listFiles } from '../../cli/configure/folder.ts';
 import { listFields } from '../../released/fields.ts';
 import { CRASHED_INSTANCE, restartKilled, WITHOUT_ADDRESS } from '../../released/killed.ts';
 import { pathOf, read, releasesWith } from '../../released/releases.ts';
+import { finish, startSimulatedTime, stopSimulatedTime } from '../../support/scenarios/simulated-time.ts';
 import { temporaryFolder } from '../../support/temporary.ts';
 
 const root = fileURLToPath(new URL('../../..', import.meta.url));
@@ -81,7 +82,8 @@ describe.each(releasesWith(STATE))('the files of a killed process of %s', (relea
     let current: Restart;
 
     beforeAll(async () => {
-      current = await restartKilled(root, pathOf(release, STATE));
+      startSimulatedTime();
+      current = await restartKilled(root, pathOf(release, STATE), finish).finally(stopSimulatedTime);
     });
 
     const readCurrent = (suffix = '') => JSON.parse(readFileSync(join(current.folder, `state.json${suffix}`), 'utf8'));

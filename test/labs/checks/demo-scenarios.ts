@@ -3,6 +3,7 @@ import type { Scenario } from '../../../src/demo/scenario.ts';
 import { findScenario, scenarioGroups, scenarios } from '../../../src/demo/scenarios/index.ts';
 import { allItems } from '../../../src/ui/rack/item.ts';
 import { isFine } from '../../../src/verdict/states/looks.ts';
+import { findingsOf } from '../../../src/verdict/verdict.ts';
 import { expectAlerts, expectNoFault } from '../../alerts/replay/laws.ts';
 import { play } from '../../alerts/replay/outcomes.ts';
 import { describeLab } from '../../support/labs/lab.ts';
@@ -68,13 +69,17 @@ async function expectRecovery(demo: WatchedDemo): Promise<void> {
 /** Reads are expensive, so all laws share one run: the fault, its acceptance, and its repair. */
 async function expectLaws({ name, steps }: Scenario, setup: Setup | undefined): Promise<void> {
   const demo = await startDemo(setup);
-  const [, expected] = expectations[name] ?? [];
+  const [alert, expected] = expectations[name] ?? [];
   let states: PartStates = {};
   let isReached = false;
   const outcome = await play(demo, steps, async () => {
     if (isReached) return true;
     states = readStates(demo);
-    isReached = hasStates(states, expected);
+    // A timeout needs a second read before the long pause, after which rackwatch would have dropped it.
+    const awaitsRead = findingsOf(demo.app.verdict()).some(
+      (one) => one.check === alert && one.isUnconfirmed && one.timeout,
+    );
+    isReached = hasStates(states, expected) && !awaitsRead;
     if (isReached && expected) await expectOutputsToAgree(demo, expected);
     return isReached;
   });

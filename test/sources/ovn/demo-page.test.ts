@@ -12,8 +12,8 @@ import { ovnConfig } from '../../../src/sources/ovn/config.ts';
 import { type OvnFacts, ovnFacts } from '../../../src/sources/ovn/facts.ts';
 import { ovn } from '../../../src/sources/ovn/index.ts';
 import { createClock, type ManualClock } from '../../demo/manual-clock.ts';
-import { eventually } from '../../support/eventually.ts';
 import { Page } from '../../support/labs/page.ts';
+import { finish, retry, startSimulatedTime, stopSimulatedTime } from '../../support/scenarios/simulated-time.ts';
 
 const log = pino({ enabled: false });
 const settings = {
@@ -29,21 +29,23 @@ let rack: SimulatedSystem;
 let source: ReturnType<typeof ovn.open>;
 
 beforeEach(async () => {
+  startSimulatedTime();
   clock = createClock();
   state = new RackState(clock);
   rack = await startOvn(state);
-  const config = ovnConfig.parse({ ...rack.config, answer_timeout: '10s' });
+  const config = ovnConfig.parse(rack.config);
   source = ovn.open({ ...config, ...settings }, { log, clock });
 });
 afterEach(async () => {
   await source.close();
   await rack.close();
+  stopSimulatedTime();
 });
 
 async function scrape(target = 'ovn'): Promise<{ page: Page; facts: OvnFacts; snapshot: Snapshot }> {
   const spec = source.targets().find(({ name }) => name === target) as ReturnType<typeof source.targets>[number];
   const collectors = ovn.collectors.filter(({ scope }) => scope === spec.scope);
-  const snapshot = await runCycle({ source: ovn, spec, settings, log, clock }, collectors);
+  const snapshot = await finish(runCycle({ source: ovn, spec, settings, log, clock }, collectors));
   const page = new Page(Buffer.concat(expose(snapshot.texts)).toString());
   return { page, facts: snapshot.facts as OvnFacts, snapshot };
 }
@@ -107,7 +109,7 @@ test('a member loses power', async () => {
   expect(before.value('ovn_gateway_active', { network: name, member: 'abydos' })).toBe(1);
   state.kill('abydos');
   clock.advance(120_000);
-  const page = await eventually(async () => {
+  const page = await retry(async () => {
     const { page: now } = await scrape();
     expect(now.value('ovn_gateway_active', { network: name, member: 'abydos' })).toBe(0);
     expect(now.value('ovn_db_servers_connected', { db: 'northbound' })).toBe(2);
@@ -127,7 +129,7 @@ test('two members lose power: the content of the databases is not exposed', asyn
   await scrape();
   state.kill('abydos');
   state.kill('langara');
-  const { page } = await eventually(async () => {
+  const { page } = await retry(async () => {
     const now = await scrape();
     expect(now.page.value('ovn_db_servers_connected', { db: 'southbound' })).toBe(0);
     return now;
@@ -141,7 +143,7 @@ test('both ends report an interrupted tunnel, with the names of the members', as
     (await scrape(member)).facts.tunnels.map(({ peer, up }) => `${peer} ${up ? 'up' : 'down'}`);
   expect(await tunnels('langara')).toEqual(['abydos up', 'orilla up']);
   state.faults.cutTunnels.add('langara/orilla');
-  await eventually(async () => {
+  await retry(async () => {
     expect(await tunnels('langara')).toEqual(['abydos up', 'orilla down']);
     expect(await tunnels('orilla')).toEqual(['abydos up', 'langara down']);
     expect(await tunnels('abydos')).toEqual(['langara up', 'orilla up']);
@@ -165,7 +167,7 @@ test('the ports and gateways of an evacuated member move', async () => {
   await scrape();
   state.evacuate('orilla');
   clock.advance(600_000);
-  await eventually(async () => {
+  await retry(async () => {
     const { facts } = await scrape();
     expect(facts.ports.filter(({ member }) => member === 'orilla')).toEqual([]);
     expect(facts.gateways.filter(({ active }) => active?.member === 'orilla')).toEqual([]);

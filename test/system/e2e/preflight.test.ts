@@ -3,7 +3,7 @@ import { afterAll, expect, test, vi } from 'vitest';
 import type { App } from '../../../src/app.ts';
 import type { RackState } from '../../../src/demo/state.ts';
 import { findingsOf } from '../../../src/verdict/verdict.ts';
-import { eventually } from '../../support/eventually.ts';
+import { finish, retry, startSimulatedTime, stopSimulatedTime } from '../../support/scenarios/simulated-time.ts';
 import { askAfterRead, openApp } from '../../verdict/preflight/watching.ts';
 
 type Rack = typeof import('../../../src/demo/rack.ts');
@@ -78,7 +78,7 @@ function listWorking(state: RackState, { instances, members, osds, voters }: Rac
 
 /** The outages that the checks report, except those of single instances and servers. */
 async function listOutages(app: App): Promise<readonly string[]> {
-  await app.read(app.deadline());
+  await finish(app.read(app.deadline()));
   return findingsOf(app.verdict())
     .filter(({ state, thing }) => state === 'broken' && !/^(instance|server)\./.test(thing))
     .map(({ key }) => key);
@@ -86,30 +86,32 @@ async function listOutages(app: App): Promise<readonly string[]> {
 
 /** Returns the answer. After a yes, the member is evacuated and lost. */
 async function play(demo: Awaited<ReturnType<typeof loadDemo>>, pick: Pick): Promise<string> {
+  startSimulatedTime();
   const { close, insights, sources, state } = await demo.startDemoRack(undefined, 6000);
   const eager = ['lxd', 'ceph', 'ovn', 'frr', 'dns', 'haproxy'].map((name) => [
     name,
-    { ...sources[name], min_age: '0s' },
+    { ...sources[name], min_age: '0s', timeout: undefined },
   ]);
   const app = openApp({ sources: Object.fromEntries(eager), insights });
   try {
-    await app.read(app.deadline());
+    await finish(app.read(app.deadline()));
     for (const kind of [pick(Object.values(kinds)), pick(Object.values(kinds))])
       for (let count = pick([0, 1, 2, 3]); count > 0; count--) pick(kind)(state, demo.rack, pick);
     const member = pick(demo.rack.members.slice(0, 4)).name;
-    const { answer } = await askAfterRead(app, member);
+    const { answer } = await finish(askAfterRead(app, member));
     if (answer !== 'yes') return answer;
     const [working, outages] = [listWorking(state, demo.rack), await listOutages(app)];
     if (state.isReachable(member)) state.evacuate(member);
-    await eventually(() => expect(state.maintenance).toEqual([]));
+    await retry(async () => expect(state.maintenance).toEqual([]));
     state.kill(member);
     expect(listWorking(state, demo.rack)).toEqual(working);
     // The discovery of services needs some time to follow the instances.
-    await eventually(async () => expect((await listOutages(app)).filter((key) => !outages.includes(key))).toEqual([]));
+    await retry(async () => expect((await listOutages(app)).filter((key) => !outages.includes(key))).toEqual([]));
     return answer;
   } finally {
-    await app.close();
+    await finish(app.close());
     await close();
+    stopSimulatedTime();
   }
 }
 

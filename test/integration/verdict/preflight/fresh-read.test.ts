@@ -5,6 +5,7 @@ import { instances } from '../../../../src/demo/rack.ts';
 import { systemClock, type WallClock } from '../../../../src/engine/clock.ts';
 import { createClock } from '../../../demo/manual-clock.ts';
 import { eventually } from '../../../support/eventually.ts';
+import { finish, startSimulatedTime, stopSimulatedTime } from '../../../support/scenarios/simulated-time.ts';
 import { texts } from '../../../verdict/preflight/asking.ts';
 import { askAfterRead, openApp } from '../../../verdict/preflight/watching.ts';
 
@@ -59,9 +60,11 @@ test('routers that have just stopped are seen', async () => {
 });
 
 test('a member that fails to answer the fresh read prevents the yes', async () => {
+  startSimulatedTime();
+  onTestFinished(stopSimulatedTime);
   const { app, state } = await watchCached(['lxd']);
   state.kill('orilla');
-  expect((await askAfterRead(app, 'abydos')).answer).not.toBe('yes');
+  expect((await finish(askAfterRead(app, 'abydos'))).answer).not.toBe('yes');
 });
 
 test('a manager that does not collect again gives no yes', async () => {
