@@ -13,7 +13,7 @@ export const vrrp = defineInsight({
   help: 'Masters of each virtual address over all routers: 0 means no gateway, 2 a conflict.',
   metrics: [masters],
   derive({ emit, facts }) {
-    for (const { address, afi, count, vrid } of countMasters(facts))
-      emit(masters, { vrid: String(vrid), afi, address }, count);
+    for (const { address, afi, masters: routers, vrid } of countMasters(facts))
+      emit(masters, { vrid: String(vrid), afi, address }, routers.length);
   },
 });

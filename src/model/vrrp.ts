@@ -6,7 +6,6 @@ import { oncePerView } from './once-per-view.ts';
 import { parsePrefix } from './routes/prefix.ts';
 
 interface MasterCount extends Pick<VirtualAddress, 'vrid' | 'afi' | 'address'> {
-  readonly count: number;
   /** The routers that claim the address. */
   readonly masters: readonly string[];
 }
@@ -17,10 +16,9 @@ export function countMasters(facts: FactsView): readonly MasterCount[] {
   const hasUnknownRouter = facts.reachability(frrFacts).some(({ target }) => !knownRouters.has(target));
   return virtualAddresses(facts).flatMap(({ address, afi, holders, vrid }) => {
     const masters = holders.filter(({ master, up }) => up && master).map(({ router }) => router);
-    const count = masters.length;
     // A backup that receives no advertisements would take over, so a backup proves that there is a master.
     const mayHaveMaster = hasUnknownRouter || holders.some(({ state, up }) => !up || state === 'Backup');
-    return count > 0 || !mayHaveMaster ? [{ vrid, afi, address, count, masters }] : [];
+    return masters.length > 0 || !mayHaveMaster ? [{ vrid, afi, address, masters }] : [];
   });
 }
 

@@ -25,8 +25,8 @@ const vrrpMasterCount = defineFault({
     needs: { source: frrFacts, collectors: ['vrrp'], subject: 'the state of the virtual addresses' },
     find: ({ facts }) =>
       countMasters(facts)
-        .filter(({ count }) => count !== 1)
-        .map(({ address, afi, count, vrid }) => ({
+        .filter(({ masters }) => masters.length !== 1)
+        .map(({ address, afi, masters: { length: count }, vrid }) => ({
           state: 'broken',
           thing: thingOf('vrrp', String(vrid), address),
           name: `${vrid} (${address})`,
