@@ -123,6 +123,7 @@ export type FaultName =
   | 'InstanceProcessesExhausted'
   | 'InstanceRestartLoop'
   | 'InstanceStartsAtBoot'
+  | 'InstanceStopUnexplained'
   | 'InstanceWithoutDestination'
   | 'JoinIncomplete'
   | 'LeaderUnstable'

@@ -31,6 +31,9 @@ export function systemMessage(message: string): string {
     2 * reach,
   );
   const text = secrets.reduce((rest, secret) => rest.replaceAll(secret, '$1<secret>'), line);
-  const half = MAX_TEXT_LENGTH / 2;
-  return text.length <= MAX_TEXT_LENGTH ? text : `${plainText(text, half)}${plainText(text.slice(-half))}`;
+  return shortenMiddle(text, MAX_TEXT_LENGTH);
 }
+
+/** @param max an even number */
+export const shortenMiddle = (text: string, max: number): string =>
+  text.length <= max ? text : `${plainText(text, max / 2)}${plainText(text.slice(-max / 2))}`;

@@ -34,6 +34,13 @@ export function isStoppedOnPurpose(instance: InstanceFacts): boolean {
 export const hasEndedByItself = ({ lastPowerRunning, state, stopReason }: InstanceFacts): boolean =>
   stopReason === 'itself' && state === 'stopped' && !lastPowerRunning;
 
+/** The server has not started the instance since it shut down or lost power. */
+export const isLeftByServer = (instance: InstanceFacts): boolean =>
+  instance.state === 'stopped' &&
+  instance.lastPowerRunning &&
+  instance.stopReason !== 'maintenance' &&
+  !instance.isStopRequested;
+
 export const hasFailed = (instance: InstanceFacts): boolean =>
   instance.startError !== undefined || hasEndedByItself(instance);
 

@@ -24,11 +24,12 @@ export function emitOutages(emit: Emit, { outages, sources, targets }: AlertRepo
   const rank = outages.isComplete ? 1 + targets.filter(({ up }) => up).length + knowledge : 0;
   emit(outageMetrics.rank, { sources }, rank);
   if (!outages.isComplete) return;
-  for (const { endedAtMs, id, isCritical, member, sinceMs, texts } of outages.open) {
+  for (const { absence, endedAtMs, id, isCritical, member, sinceMs, texts } of outages.open) {
+    const title = (endedAtMs !== undefined && absence?.closingTitle) || texts.title;
     const times = { since: formatLocalTime(sinceMs), until: endedAtMs === undefined ? '' : formatLocalTime(endedAtMs) };
     emit(
       outageMetrics.outage,
-      { outage: id, member, urgency: isCritical ? 'critical' : 'warning', ...texts, ...times },
+      { outage: id, member, urgency: isCritical ? 'critical' : 'warning', ...texts, title, ...times },
       1,
     );
   }

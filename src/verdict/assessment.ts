@@ -43,6 +43,7 @@ import { unplanned } from './planned-work/apply.ts';
 import { listScopes } from './planned-work/work.ts';
 import { type Preflight, preparePreflight } from './preflight/preflight.ts';
 import { RebootAnswers } from './reboot-answers.ts';
+import { listRebootSigns } from './reboots.ts';
 import { type Evaluation, Records } from './records.ts';
 import { allFindingsOf, computeVerdict, findingsOf, type Verdict } from './verdict.ts';
 
@@ -107,9 +108,10 @@ export class Assessment {
   factsOf(views: readonly TargetView[], nowMs: number): FactsView {
     const { events, expectations } = this.#stores;
     const facts = events.complete(factsView(views), nowMs);
+    const observed = { facts, hasSeen: expectations.hasSeen, nowMs };
+    const reportsUnexplained = !this.#settings.limits.isOff('InstanceStopUnexplained');
     const completed =
-      this.#completed.get(facts) ??
-      withHangingStarts(withLasting(this.#lasting, { facts, hasSeen: expectations.hasSeen, nowMs }), nowMs);
+      this.#completed.get(facts) ?? withHangingStarts(withLasting(this.#lasting, observed, reportsUnexplained), nowMs);
     this.#completed.set(facts, completed);
     return completed;
   }
@@ -191,7 +193,9 @@ export class Assessment {
       findWith: (other) => findFaults({ ...this.#withOtherFacts(stored, other), previousFindings }),
     });
     const draft = computeVerdict(input, previous, acceptances, evidence, work);
-    const added = settle(acceptances, { findings: allFindingsOf(draft), previousFindings, targets, nowMs });
+    const findings = allFindingsOf(draft);
+    const isRebooting = listRebootSigns(findings, input).length > 0;
+    const added = settle(acceptances, { findings, previousFindings, targets, nowMs, isRebooting });
     const verdict =
       added.entries.length === 0
         ? draft

@@ -16,7 +16,7 @@ export interface PortFault {
 export const portThing = ({ instance, nic }: Port) => thingOf('nic', instance.project, instance.name, nic.device);
 
 /** The network, and its part on the member of the instance. */
-export function networkIds({ instance, network, nic }: Port): readonly string[] {
+export function networkIds({ instance, network, nic }: Pick<Port, 'instance' | 'network' | 'nic'>): readonly string[] {
   const keys = [network?.project ?? 'default', nic.network ?? ''];
   return [thingId('network', ...keys), thingId('network', ...keys, instance.member)];
 }

@@ -25,6 +25,7 @@ import { fromHistory, heldAs, heldLxd } from '../recordings.ts';
 import { afterAChange } from '../settling.ts';
 import { delay, promql, template } from '../template.ts';
 import { findDownInstances, instanceFields, whileItMayRestart } from './stopped.ts';
+import { instanceStopUnexplained } from './unexplained-stops.ts';
 
 /** The instances of an absent server need no alerts of their own. */
 const downInstances: SelectFindings = (findings) => {
@@ -41,6 +42,7 @@ const instanceDown = defineFault({
   allowsExceptions: true,
   action: 'Start NAME',
   command: 'lxc start NAME',
+  quotesError: true,
   inputs: ['all-instances'],
   settles: [afterAChange, whileItMayRestart],
   metrics: ['lxd_instance_state'],
@@ -248,6 +250,7 @@ export const stateFaults: readonly FaultDefinition[] = [
   instanceDisplaced,
   instanceWithoutDestination,
   instanceEndedByItself,
+  instanceStopUnexplained,
   instanceStartsAtBoot,
   instanceAgentGone,
 ];

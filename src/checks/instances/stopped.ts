@@ -2,6 +2,7 @@ import type { FactsView } from '../../engine/insight.ts';
 import { hasKnownState, isRunning, viewCluster } from '../../model/cluster-view.ts';
 import { instanceName, instancesByName } from '../../model/index-of-instances.ts';
 import { powerByMember } from '../../model/index-of-members.ts';
+import { networkOfNic } from '../../model/index-of-networks.ts';
 import { hasEndedByItself, hasFailed, isInService, wasStopped } from '../../model/instances.ts';
 import { knownList } from '../../model/known-list.ts';
 import { memberThatMoves, type Phase, phaseOf } from '../../model/maintenance.ts';
@@ -16,6 +17,7 @@ import type { CheckContext, WatchedTarget } from '../check.ts';
 import { dependingOn, type Fault } from '../finding.ts';
 import { findEarlierFaults } from '../members/earlier-faults.ts';
 import type { Settling } from '../settling.ts';
+import { networkIds } from './port-faults.ts';
 
 export const instanceFields = (instance: InstanceFacts) => ({
   thing: instanceThing(instance),
@@ -42,7 +44,9 @@ export function findDownInstances(context: CheckContext): readonly Fault[] {
     previousFindings.filter((one) => one.isOutOfService || one.check === check).map(({ thing }) => thing),
   );
   // The failure of a server does not affect an instance that its owner has stopped.
-  const inUse = view.instances?.filter((one) => !wasStopped(one) || wereDown.has(instanceThing(one).id));
+  const inUse = view.instances?.filter(
+    (one) => !wasStopped(one) || (wereDown.has(instanceThing(one).id) && one.stopReason !== 'unknown'),
+  );
   return (inUse ?? []).flatMap((instance): Fault[] => {
     const hasPower = powerByMember(facts).get(instance.member) !== false;
     const isKnown = hasKnownState(instance, view);
@@ -62,7 +66,13 @@ export function findDownInstances(context: CheckContext): readonly Fault[] {
       ];
     const member = memberThatStopped(instance, phases, facts);
     const server = thingId('server', member ?? instance.member);
-    const down = { ...dependingOn(fields, member === instance.member ? [] : [server]), isOutOfService: true };
+    const networks = instance.nics.flatMap((nic) =>
+      networkIds({ instance, nic, network: networkOfNic(facts, instance, nic) }),
+    );
+    const down = {
+      ...dependingOn(fields, [...networks, ...(member === instance.member ? [] : [server])]),
+      isOutOfService: true,
+    };
     if (member === undefined || lostService || wasDownBefore({ check, thing: thing.id }, server))
       return [
         {

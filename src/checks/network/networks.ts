@@ -1,3 +1,4 @@
+import type { FactsView } from '../../engine/insight.ts';
 import { listBridgePools } from '../../model/bridges.ts';
 import { networkTitle } from '../../model/index-of-networks.ts';
 import { currentList } from '../../model/known-list.ts';
@@ -19,10 +20,24 @@ import { ratioLimit } from '../limit.ts';
 import { afterAChange } from '../settling.ts';
 import { delay, template } from '../template.ts';
 
+/** The server only reports why a network failed to start in a warning. */
+function describeFailure(
+  facts: FactsView,
+  { member, name, project }: { readonly member?: string; readonly name: string; readonly project: string },
+): Pick<Fault, 'details' | 'isOutOfService'> {
+  const errors = currentList(facts, lxdFacts, 'warnings')
+    .filter((warning) => warning.type === 'Network unavailable' && warning.member === (member ?? warning.member))
+    .flatMap(({ messages = [] }) => messages)
+    .filter(({ entity, text }) => text !== '' && (!entity || (entity.name === name && entity.project === project)))
+    .map(({ text }) => text);
+  return { isOutOfService: true, ...(errors.length > 0 && { details: [...new Set(errors)] }) };
+}
+
 const networkUnavailable = defineFault({
   name: 'NetworkUnavailable',
   action: 'Repair the network(s) NAME',
   command: 'lxc network show NETWORK',
+  quotesError: true,
   settles: [afterAChange],
   metrics: ['lxd_network_up', 'lxd_network_member_up'],
   check: {
@@ -39,8 +54,9 @@ const networkUnavailable = defineFault({
             name: `${project}/${name}`,
             text: `the network ${project}/${name} is ${isIncomplete ? 'not completely created' : 'not started'}`,
             plural: 'networks are not started',
+            ...describeFailure(facts, { name, project }),
           })),
-      forEachTarget(lxdFacts, ({ failedNetworks = [] }) =>
+      forEachTarget(lxdFacts, ({ failedNetworks = [] }, { facts }) =>
         failedNetworks.map(({ member, name, project }) => ({
           state: 'degraded',
           thing: thingOf('network', project, name, member),
@@ -49,6 +65,7 @@ const networkUnavailable = defineFault({
           text: `the network ${project}/${name} is not started on ${member}`,
           plural: 'networks are not started',
           ...ofMember(member),
+          ...describeFailure(facts, { member, name, project }),
         })),
       ),
     ),

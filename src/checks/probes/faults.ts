@@ -197,8 +197,12 @@ function describeOutages(probes: readonly PlacedProbe[], context: CheckContext):
     text: `${probeTitle(probe)}${isInText ? ` ${place}` : ''} ${reasonOf(probe)}`,
     plural: `services${place && ` ${place}`} ${problem}`,
     ...describeHints(probe, place, probes.length > 1, isInText),
+    ...(probe.owner && { details: [describeRetirement(probe)] }),
   }));
 }
+
+const describeRetirement = ({ name, publication }: PlacedProbe): string =>
+  `If this port is gone on purpose, remove its ${publication?.kind ?? 'forward or device'}, or add ${name} to sources.probes.exclude_targets.`;
 
 /** One finding for the monitoring, and one that makes the services unknown. */
 export const findCutOffProbes: Find = (context) => {

@@ -55,7 +55,10 @@ export function findSilentServers(input: CheckInput): SilentServers | undefined 
   return {
     thing: thingId('target', cluster.source, cluster.target),
     fault: isTotal
-      ? { silence: 'total', text: describeServers(names, areOff) }
+      ? {
+          silence: 'total',
+          text: !areOff && ofLxd.every(({ closedSocket }) => closedSocket) ? api : describeServers(names, areOff),
+        }
       : { silence: 'api', text, possibleCauses },
     lostProbes,
   };
@@ -67,6 +70,12 @@ export const areMonitorsSilent = ({ facts }: CheckInput): boolean =>
 
 export const isAlive = ({ denied, tlsError, up }: WatchedTarget): boolean =>
   up || tlsError !== undefined || denied.length > 0;
+
+/**
+ * The server runs, and its daemon does not. A unix socket belongs to the local daemon, so it says nothing about the
+ * members whose requests it forwards.
+ */
+export const refuses = ({ closedSocket }: WatchedTarget): boolean => closedSocket === 'tcp';
 
 const lacksRoute = ({ failure }: PlacedProbe): boolean => failure?.step === 'connect' && failure.isLocal === true;
 

@@ -4,13 +4,10 @@ import { thingId } from '../../model/things.ts';
 import type { CheckInput, WatchedTarget } from '../check.ts';
 import { enumerate, type Fault } from '../finding.ts';
 import { awaitedIf } from '../missing-input.ts';
-import { findSilentServers, isAlive, lxdTargetsOf, MAX_NAMES, rememberedMembers } from './silent-servers.ts';
+import { findSilentServers, isAlive, lxdTargetsOf, MAX_NAMES, refuses, rememberedMembers } from './silent-servers.ts';
 
 const namesOf = (members: readonly WatchedTarget[]): readonly string[] => members.map(({ target }) => target).sort();
 const listed = (members: readonly WatchedTarget[]): string => enumerate(namesOf(members), MAX_NAMES);
-
-/** A unix socket belongs to the local daemon, so it says nothing about the members whose requests it forwards. */
-const refuses = ({ closedSocket }: WatchedTarget): boolean => closedSocket === 'tcp';
 
 /** A server that refuses a connection has power and a network. */
 const daemonAdvice = ({ profile }: WatchedTarget, servers: string): string =>

@@ -4,7 +4,7 @@ import type { ProbeResult } from '../../sources/probes/facts.ts';
 
 /*
  * Decides which instances, ports and addresses are expected although nobody has declared them: those that have worked
- * for an hour, until a user stops their instance.
+ * for an hour. A requested stop ends that for the instance, and only suspends it for its ports and addresses.
  */
 
 export const LASTING_MS = HOUR_MS;
@@ -24,7 +24,22 @@ export interface Entry {
   /** Since when it works. Undefined if it has not worked since it has failed or was released. */
   readonly sinceMs: number | undefined;
   readonly scope: string;
+  readonly device?: Device | undefined;
 }
+
+/** The settings behind a port or an address, as they were during one run of its instance. */
+export interface Device {
+  readonly instance: string;
+  /** In seconds since the epoch. */
+  readonly startedAt: number;
+  readonly settings: string;
+}
+
+/** An edit that breaks a running instance is an outage, so only a change between two runs counts. */
+const isReconfigured = (before: Device | undefined, after: Device | undefined): boolean =>
+  before?.instance === after?.instance &&
+  before?.startedAt !== after?.startedAt &&
+  before?.settings !== after?.settings;
 
 /** One observation of an instance, a port or an address. */
 export interface Subject {
@@ -35,8 +50,10 @@ export interface Subject {
   readonly works: boolean | undefined;
   /** For how long it has already worked, if the observation itself shows that. */
   readonly ageMs: number | undefined;
-  /** When a user has last stopped its instance. */
+  /** Whatever has worked before this time no longer counts. */
   readonly releasedAtMs: number | undefined;
+  /** Only while its instance runs. */
+  readonly device?: Device | undefined;
 }
 
 export const instanceKey = (name: string): string => `instance ${name}`;
@@ -45,6 +62,13 @@ export const addressKey = (name: string): string => `address ${name}`;
 
 /** The entry of a thing after an observation. */
 export function advance(known: Entry | undefined, subject: Subject, nowMs: number): Entry | undefined {
+  const { device = known?.device } = subject;
+  const current = isReconfigured(known?.device, device) ? { ...subject, releasedAtMs: nowMs } : subject;
+  const entry = advanceAge(known, current, nowMs);
+  return entry && entry.device !== device ? { ...entry, device } : entry;
+}
+
+function advanceAge(known: Entry | undefined, subject: Subject, nowMs: number): Entry | undefined {
   const { ageMs, releasedAtMs = Number.NEGATIVE_INFINITY, scope = known?.scope ?? '', works } = subject;
   const blank = { hasLasted: false, sinceMs: undefined, scope };
   const isVoid = known && (known.scope !== scope || (known.sinceMs ?? Number.POSITIVE_INFINITY) < releasedAtMs);

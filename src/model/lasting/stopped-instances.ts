@@ -1,7 +1,11 @@
 import type { FactsView } from '../../engine/insight.ts';
+import { DAY_MS, MINUTE_MS } from '../../engine/units.ts';
 import type { InstanceFacts } from '../../sources/lxd/facts.ts';
 import { changeInstances } from '../changed-facts.ts';
 import { type ClusterView, viewCluster } from '../cluster-view.ts';
+import { isAllowedToStop, switchesOff } from '../exceptions.ts';
+import { isInService, wasStopped } from '../instances.ts';
+import { memberThatMoves } from '../maintenance.ts';
 import { advance, type Entry, LASTING_MS } from './lasting.ts';
 
 /** What was learned about the instances while they ran. */
@@ -12,12 +16,28 @@ export interface Past {
   hasServed(instance: InstanceFacts): boolean;
   /** The only sign that an earlier release has seen it run. */
   hasHadAddress(instance: InstanceFacts): boolean;
+  /** When an earlier read first showed its current stop. */
+  stoppedSince(instance: InstanceFacts): number | undefined;
+  wasUnexplained(instance: InstanceFacts): boolean;
+  /** False if `limits` switches InstanceStopUnexplained off. Its probes must then not alert in its place. */
+  readonly reportsUnexplained: boolean;
 }
 
-/** Sets `isExpected` and `isDormant` of the stopped instances that no user has stopped. */
+/** A backup or a move stops a container for a minute or two. */
+export const SHORT_STOP_MS = 4 * MINUTE_MS;
+
+/** An owner who leaves an instance stopped for a day after the warning probably wants it that way. */
+export const UNEXPLAINED_STOP_MS = DAY_MS;
+
+/** Judges the stopped instances for which rackwatch saw no request: sets `isExpected`, `isDormant` and `stopReason`. */
 export function withExpectations(facts: FactsView, past: Past, nowMs: number): FactsView {
   return changeInstances(facts, (instance) => {
     const { lastPowerRunning, requestedStopAtMs: releasedAtMs, state, stopReason, uuid } = instance;
+    if (isUnexplained(instance, past, facts)) {
+      const stoppedAtMs = past.stoppedSince(instance) ?? nowMs;
+      const isExpected = nowMs - stoppedAtMs >= SHORT_STOP_MS && nowMs - stoppedAtMs < UNEXPLAINED_STOP_MS;
+      return { ...instance, stopReason: 'unknown', stoppedAtMs, isExpected };
+    }
     if (state !== 'stopped' || !(lastPowerRunning || stopReason)) return instance;
     const subject = { name: '', scope: uuid, works: undefined, ageMs: undefined, releasedAtMs };
     const entry = advance(past.entryOf(instance), subject, nowMs);
@@ -28,8 +48,22 @@ export function withExpectations(facts: FactsView, past: Past, nowMs: number): F
   });
 }
 
+/** A crash and a requested stop leave the same state. The first read that shows the stop decides whether it is excused. */
+function isUnexplained(instance: InstanceFacts, past: Past, facts: FactsView): boolean {
+  const { isStopRequested, lastPowerRunning, neverStarted, startProtected, state, stopReason, uuid } = instance;
+  if (state !== 'stopped' && !wasStopped(instance)) return false;
+  if (stopReason || isStopRequested || lastPowerRunning || neverStarted || startProtected) return false;
+  if (!past.reportsUnexplained || isInService(instance)) return false;
+  if (isAllowedToStop(instance) || switchesOff(instance, 'InstanceStopUnexplained')) return false;
+  if (past.stoppedSince(instance) !== undefined) return past.wasUnexplained(instance);
+  if (state !== 'stopped' || isAway(instance.member, viewCluster(facts)) || memberThatMoves(facts, instance))
+    return false;
+  const entry = past.entryOf(instance);
+  return entry !== undefined && entry.scope === (uuid ?? entry.scope) && (entry.hasLasted || past.hasServed(instance));
+}
+
 /** An evacuation leaves the same power state as an import. */
-const isAway = (name: string, { maintenance = [], members = [] }: ClusterView): boolean =>
+export const isAway = (name: string, { maintenance = [], members = [] }: ClusterView): boolean =>
   members.some((member) => member.name === name && member.status !== 'online') ||
   maintenance.some(({ member }) => member === name);
 

@@ -27,11 +27,13 @@ export interface InstanceFacts {
   readonly isEphemeral?: true;
   /** The error of its last start, while it stays down. model/events/failed-starts.ts adds it. */
   readonly startError?: string;
-  /** Absent for a requested stop, and for one that rackwatch has not seen. model/events/stops.ts adds it. */
-  readonly stopReason?: InstanceStop['reason'];
+  /** Absent for a requested stop. model/events/stops.ts adds it from the events, and model/lasting/ adds `unknown`. */
+  readonly stopReason?: InstanceStop['reason'] | 'unknown';
   readonly stoppedAtMs?: number;
   /** When this process has last seen a user stop it. */
   readonly requestedStopAtMs?: number;
+  /** This process saw the request for the current stop, which may be part of a restart or a move. */
+  readonly isStopRequested?: true;
   /** The start or restart that has run for too long. model/hanging-starts.ts adds it. */
   readonly hangingStart?: StartFacts;
   /** For one that no user has stopped: whether it has lasted, or has served a port. model/lasting/ adds it. */
@@ -55,6 +57,8 @@ export interface InstanceFacts {
   readonly profiles?: readonly string[];
   /** `boot.autostart`; if absent, LXD restores the state from before the shutdown of the host. */
   readonly autostart?: boolean;
+  /** `boot.autostart.delay`: at boot, the server waits this long after starting this instance. */
+  readonly startDelaySeconds?: number;
   /** `boot.autorestart` of Incus: the server restarts the instance if it stops by itself, up to ten times. */
   readonly autorestart?: true;
   /** Whether `volatile.last_state.power` was RUNNING, or rackwatch saw an evacuation or a restore stop the instance. */

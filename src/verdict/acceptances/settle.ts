@@ -9,6 +9,7 @@ export interface Situation {
   readonly previousFindings: readonly DatedFinding[];
   readonly targets: readonly WatchedTarget[];
   readonly nowMs: number;
+  readonly isRebooting?: boolean;
 }
 
 /**
@@ -33,8 +34,9 @@ export function settle(acceptances: AcceptanceList, situation: Situation): Accep
   return { entries, scopes };
 }
 
-/** A failed read keeps a finding, but before the first read it may be absent. */
-const hasEnded = ({ check, thing }: Acceptance, { findings, targets }: Situation): boolean =>
+/** A failed read keeps a finding, but before the first read and during a reboot it may be absent. */
+const hasEnded = ({ check, thing }: Acceptance, { findings, isRebooting, targets }: Situation): boolean =>
+  !isRebooting &&
   !targets.some(({ isOutdated, isPending }) => isPending && !isOutdated) &&
   !findings.some((one) => one.thing === thing && (one.check === check || one.supersededBy === check));
 

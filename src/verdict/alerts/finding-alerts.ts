@@ -2,7 +2,9 @@ import type { CheckInput } from '../../checks/check.ts';
 import type { DatedFinding } from '../../checks/finding.ts';
 import { mutedUntilOf } from '../../checks/finding.ts';
 import { durationMsOf, MINUTE_MS } from '../../engine/units.ts';
+import { SHORT_STOP_MS } from '../../model/lasting/stopped-instances.ts';
 import { type Cover, HOLD_MS } from '../outages/outage.ts';
+import { prepareRebootTest } from '../reboots.ts';
 import { type Explain, type Explanation, prepareExplanations } from './explanations.ts';
 import { type FindingSeries, isFault, selectSeries } from './select.ts';
 
@@ -17,10 +19,9 @@ interface Tracked extends FindingAlert {
   readonly hasCause: boolean;
   /** How often a cause has ended before it. */
   readonly outlivedCauses: number;
+  /** For how long it has been exposed without an explanation. It has notified once this reaches its delay. */
+  readonly pendingMs: number;
 }
-
-/** In addition to `for`, because a backup or a move stops a container for a minute or two. */
-const REQUESTED_STOP_MS = 4 * MINUTE_MS;
 
 /** Time for the read that confirms a finding, and for its scrape. */
 const CONFIRMATION_MS = 30_000;
@@ -44,17 +45,34 @@ export class FindingAlerts {
   update(findings: readonly DatedFinding[], covers: ReadonlyMap<string, Cover>, input: CheckInput): Explain {
     const { nowMs } = input;
     const pauseMs = nowMs - (this.#updatedAtMs ?? nowMs);
-    const current = new Map([...this.#listUnrefuted(findings, input), ...selectSeries(findings, input)]);
+    const current = new Map([
+      ...this.#listHidden(findings, input),
+      ...this.#listUnrefuted(findings, input),
+      ...selectSeries(findings, input),
+    ]);
     const explain = prepareExplanations([...current.values()], covers);
     const tracked = new Map<string, Tracked>();
     for (const [key, series] of current) {
       const last = this.#series.get(key);
       const isExposed = last?.isExposed || isDue(series, input, last ? 0 : pauseMs);
-      tracked.set(key, { ...series, isExposed, ...followExplanation(explain(series), last, nowMs) });
+      const isCounting = last?.isExposed && (!last.explanation || hasNotified(last, input));
+      const pendingMs = isCounting ? last.pendingMs + pauseMs : 0;
+      tracked.set(key, { ...series, isExposed, pendingMs, ...followExplanation(explain(series), last, nowMs) });
     }
     this.#series = tracked;
     this.#updatedAtMs = nowMs;
     return explain;
+  }
+
+  /** The series that have notified, and whose faults a reboot hides. */
+  #listHidden(findings: readonly DatedFinding[], input: CheckInput): readonly (readonly [string, FindingSeries])[] {
+    const notified = [...this.#series].filter(
+      ([, one]) => hasNotified(one, input) && !input.limits.isOff(one.fault.name),
+    );
+    if (notified.length === 0) return [];
+    const isHidden = prepareRebootTest(findings, input);
+    const muted = new Set(findings.filter((one) => mutedUntilOf(one) || one.isSwitchedOff).map(({ key }) => key));
+    return notified.filter(([, series]) => series.findings.every((one) => isHidden(one) && !muted.has(one.key)));
   }
 
   /** The series whose targets a reload reads anew, or that were selected by facts which a failed read lacks. */
@@ -72,6 +90,12 @@ export class FindingAlerts {
     return kept;
   }
 }
+
+const delayMsOf = ({ alert, name }: FindingSeries['fault'], limits: CheckInput['limits']): number =>
+  durationMsOf(limits.delayOf(name) ?? alert.for?.[0] ?? '0s');
+
+const hasNotified = ({ fault, pendingMs }: Tracked, { limits }: CheckInput): boolean =>
+  pendingMs > delayMsOf(fault, limits);
 
 /** A cause that comes and goes may never last for its own delay, and would restart that of its effect each time. */
 const MAX_OUTLIVED_CAUSES = 2;
@@ -91,13 +115,13 @@ function followExplanation(found: Explanation | undefined, last: Tracked | undef
  */
 function isDue({ fault, findings }: FindingSeries, { limits, nowMs }: CheckInput, pauseMs: number): boolean {
   const ownDelay = limits.delayOf(fault.name);
-  const delayMs = durationMsOf(ownDelay ?? fault.alert.for?.[0] ?? '0s');
+  const delayMs = delayMsOf(fault, limits);
   if (delayMs > 0 && delayMs < 2 * MINUTE_MS && pauseMs > 1.25 * Math.max(delayMs, MINUTE_MS)) return false;
   return findings.some(({ check, mayBeRequested, sinceMs, wait }) => {
     // Such a wait lasts as long as a read is pending, which can be longer than the delay.
     if (wait?.needsAnswers) return false;
     const ageMs = nowMs - sinceMs;
-    if (mayBeRequested && check === fault.name && !ownDelay) return ageMs >= REQUESTED_STOP_MS;
+    if (mayBeRequested && check === fault.name && !ownDelay) return ageMs >= SHORT_STOP_MS;
     return !wait || ageMs + delayMs >= wait.afterMs + CONFIRMATION_MS;
   });
 }

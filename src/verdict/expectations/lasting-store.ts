@@ -1,21 +1,17 @@
 import type { FactsView, HasSeen } from '../../engine/insight.ts';
 import { type Memory, rememberNames } from '../../engine/memory.ts';
 import { isRunning } from '../../model/cluster-view.ts';
-import { MAX_START_MS } from '../../model/hanging-starts.ts';
 import { instanceName, instancesByName, knownInstances } from '../../model/index-of-instances.ts';
-import { isIdle } from '../../model/instances.ts';
 import { hasHadAnyAddress } from '../../model/inventories/address-things.ts';
-import { advance, type Entry, instanceKey, lastingStore } from '../../model/lasting/lasting.ts';
+import { advance, type Device, type Entry, instanceKey, lastingStore } from '../../model/lasting/lasting.ts';
 import { withExpectations } from '../../model/lasting/stopped-instances.ts';
 import { listServing, listSubjects, mayExist } from '../../model/lasting/subjects.ts';
 import type { InstanceFacts } from '../../sources/lxd/facts.ts';
+import { StopMemory } from './stop-memory.ts';
 
 const SERVING = 'serving_instance';
 const LISTED = { kind: 'listed', name: 'instances' };
-const IDLE = 'idle_instance';
-
-/** Without the event of a stop, this time tells it from a restart, which is a fault by then. */
-const MIN_IDLE_MS = 2 * MAX_START_MS;
+const DEVICE = 'device';
 
 interface Observed {
   readonly facts: FactsView;
@@ -24,9 +20,17 @@ interface Observed {
 }
 
 /** Adds to the facts what is known about the past of the stopped instances. */
-export function withLasting(memory: Memory, { facts, hasSeen, nowMs }: Observed): FactsView {
+export function withLasting(
+  memory: Memory,
+  { facts, hasSeen, nowMs }: Observed,
+  reportsUnexplained: boolean,
+): FactsView {
+  const stops = new StopMemory(memory);
   let entries: ReadonlyMap<string, Entry> | undefined;
   const past = {
+    reportsUnexplained,
+    stoppedSince: (instance: InstanceFacts) => stops.stoppedSince(instance),
+    wasUnexplained: (instance: InstanceFacts) => stops.wasUnexplained(instance),
     isFirstLook: !hasSeen({ ...lastingStore, ...LISTED }),
     entryOf(instance: InstanceFacts) {
       entries ??= readEntries(memory);
@@ -43,55 +47,55 @@ export function learnLasting(memory: Memory, observed: Observed): void {
   const { facts, hasSeen, nowMs } = observed;
   if (!knownInstances(facts)) return;
   rememberNames(memory, LISTED.kind, [LISTED.name]);
-  const idleSince = trackIdle(memory, observed);
-  const releaseOf = (instance: InstanceFacts) =>
-    nowMs - (idleSince.get(instanceName(instance)) ?? nowMs) >= MIN_IDLE_MS ? nowMs : instance.requestedStopAtMs;
+  const stops = new StopMemory(memory);
+  stops.update(facts, nowMs);
+  const lastStopOf = (instance: InstanceFacts) => stops.lastStopOf(instance, nowMs);
+  const longStopOf = (instance: InstanceFacts) => stops.longStopOf(instance);
   const entries = readEntries(memory);
   const next = new Map<string, Entry>();
-  for (const subject of listSubjects({ facts, hasSeen, nowMs, entries, releaseOf })) {
+  for (const subject of listSubjects({ facts, hasSeen, nowMs, entries, lastStopOf, longStopOf })) {
     const entry = advance(entries.get(subject.name), subject, nowMs);
     if (entry) next.set(subject.name, entry);
   }
   const isKept = mayExist(facts);
   for (const [name, entry] of entries) if (!next.has(name) && isKept(name)) next.set(name, entry);
   writeEntries(memory, next);
-  const isDown = (name: string) => {
+  const isAwaited = (name: string) => {
     const instance = instancesByName(facts).get(name);
-    return instance ? !isRunning(instance) && !isIdle(instance) : isKept(instanceKey(name));
+    return instance ? !isRunning(instance) && !stops.isStoppedForLong(instance, nowMs) : isKept(instanceKey(name));
   };
   const serving = Array.from(listServing(observed), instanceName);
-  rememberNames(memory, SERVING, [...serving, ...[...memory.get(SERVING).keys()].filter(isDown)]);
-}
-
-/** Since when each idle instance has been so. */
-function trackIdle(memory: Memory, { facts, nowMs }: Observed): ReadonlyMap<string, number> {
-  const known = memory.get(IDLE);
-  const since = new Map<string, number>();
-  for (const name of knownInstances(facts)?.filter(isIdle).map(instanceName) ?? [])
-    since.set(name, Number(known.get(name) ?? nowMs));
-  memory.set(
-    IDLE,
-    Array.from(since, ([name, sinceMs]) => [name, String(sinceMs)] as const),
-  );
-  return since;
+  rememberNames(memory, SERVING, [...serving, ...[...memory.get(SERVING).keys()].filter(isAwaited)]);
 }
 
 function readEntries(memory: Memory): ReadonlyMap<string, Entry> {
   const entries = new Map<string, Entry>();
+  const devices = memory.get(DEVICE);
   for (const kind of [lastingStore.unproven, lastingStore.lasted])
     for (const [name, value] of memory.get(kind)) {
       const end = value.indexOf(' ');
       const sinceMs = end > 0 ? Number(value.slice(0, end)) : undefined;
-      entries.set(name, { hasLasted: kind === lastingStore.lasted, sinceMs, scope: value.slice(end + 1) });
+      const device = parseDevice(devices.get(name));
+      entries.set(name, { hasLasted: kind === lastingStore.lasted, sinceMs, scope: value.slice(end + 1), device });
     }
   return entries;
+}
+
+function parseDevice(value: string | undefined): Device | undefined {
+  if (value === undefined) return undefined;
+  const [instance = '', startedAt, ...settings] = value.split(' ');
+  return { instance, startedAt: Number(startedAt), settings: settings.join(' ') };
 }
 
 function writeEntries(memory: Memory, entries: ReadonlyMap<string, Entry>): void {
   const lasted = new Map<string, string>();
   const unproven = new Map<string, string>();
-  for (const [name, { hasLasted, scope, sinceMs = '' }] of entries)
+  const devices = new Map<string, string>();
+  for (const [name, { device, hasLasted, scope, sinceMs = '' }] of entries) {
     (hasLasted ? lasted : unproven).set(name, `${sinceMs} ${scope}`);
+    if (device) devices.set(name, `${device.instance} ${device.startedAt} ${device.settings}`);
+  }
+  memory.set(DEVICE, devices);
   memory.set(lastingStore.lasted, lasted);
   memory.set(lastingStore.unproven, unproven);
 }

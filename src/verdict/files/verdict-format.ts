@@ -118,6 +118,9 @@ const outageSchema = z.object({
   endedAtMs: optional(time),
   signs: z.array(z.object({ key: z.string(), endedAtMs: optional(time) })),
   texts: z.object({ check: z.string(), title: z.string(), action: z.string(), hint: z.string(), affected: z.string() }),
+  absence: optional(
+    z.object({ things: z.array(z.string()), wasSilent: z.boolean(), returnedAtMs: optional(time), closingTitle: text }),
+  ),
   describedAtMs: time,
   causes: z.array(z.string()),
   aliases: z.array(z.string()),

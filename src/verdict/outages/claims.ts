@@ -4,7 +4,9 @@ import { thingId } from '../../model/things.ts';
 import { faultKey } from '../clauses.ts';
 import { isLostInstance } from '../states/availability.ts';
 import { findingsOf, type Verdict } from '../verdict.ts';
-import { GROWTH_MS, hasLiveSign, type Outage } from './outage.ts';
+import type { BootQueue } from './boot-queue.ts';
+import { GROWTH_MS, hasLiveSign, isOpen, type Outage } from './outage.ts';
+import { hasReturned } from './returns.ts';
 import { type Case, isFailedServer, isGrave, keysOf, listCases } from './signs.ts';
 
 /** A broken incident, and what the owner has been told about it. */
@@ -16,11 +18,18 @@ export interface Claim extends Case {
 }
 
 /** Assigns the broken incidents to the open outages. */
-export function listClaims(verdict: Verdict, open: readonly Outage[], nowMs: number): readonly Claim[] {
+export function listClaims(
+  verdict: Verdict,
+  queue: BootQueue,
+  all: readonly Outage[],
+  nowMs: number,
+): readonly Claim[] {
+  const open = all.filter((outage) => isOpen(outage, nowMs));
+  const isAfterBoot = queue.size > 0 || all.some(hasReturned);
   const byKey = new Map<string, Outage[]>();
   for (const outage of open)
     for (const key of [...outage.signs.keys(), ...outage.causes]) listAt(byKey, key).push(outage);
-  const claims = listCases(verdict).map((one): Claim => {
+  const claims = listCases(verdict, queue).map((one): Claim => {
     const near = new Set(one.incident.findings.flatMap(keysOf).flatMap((key) => byKey.get(key) ?? []));
     return { ...one, outages: open.filter((outage) => near.has(outage) && continues(one, outage)), news: [] };
   });
@@ -37,10 +46,15 @@ export function listClaims(verdict: Verdict, open: readonly Outage[], nowMs: num
     const isNews = (sign: DatedFinding) =>
       isGrave(sign) &&
       !outages.some((outage) => knows(outage, sign) || blind.includes(outage) || growsBy(outage, sign, claim, nowMs));
-    claim.news = outages.length === 0 ? signs : signs.filter(isNews);
+    claim.news = outages.length === 0 || (isAfterBoot && hasUntoldCause(claim)) ? signs : signs.filter(isNews);
   }
   return claims;
 }
+
+/** A missing pool also explains an instance that crashed before the reboot, but must not hide in that outage. */
+const hasUntoldCause = ({ incident: { cause }, outages }: Claim): boolean =>
+  cause.subject.kind !== 'instance' &&
+  !outages.some((outage) => outage.absence || outage.causes.has(cause.thing) || knows(outage, cause));
 
 const isBlackout = ({ causes, id }: Outage): boolean => [id, ...causes].some((thing) => thing.startsWith('target.'));
 

@@ -15,6 +15,8 @@ export interface Outage {
   endedAtMs?: number | undefined;
   /** The keys of its signs, each with the time at which it has ended. */
   readonly signs: Map<string, number | undefined>;
+  /** Set if it reports failed servers. */
+  absence?: Absence | undefined;
 
   // The rest is from the last time that its card was taken over.
   texts: OutageTexts;
@@ -25,6 +27,16 @@ export interface Outage {
   aliases: readonly string[];
   /** Names of the instances that are down. */
   lost: ReadonlySet<string>;
+}
+
+export interface Absence {
+  /** Ids of the servers, or of the cluster's target in a blackout. */
+  readonly things: readonly string[];
+  /** The servers themselves were gone, and not just their daemons. */
+  readonly wasSilent: boolean;
+  readonly returnedAtMs?: number | undefined;
+  /** Replaces the title in the closing message, while something else is still down. */
+  readonly closingTitle?: string | undefined;
 }
 
 /** Three scrapes at the usual interval, also if the first one has waited for a silent target. */
@@ -61,6 +73,8 @@ export function shiftOutage(outage: Outage, stepMs: number): void {
   outage.growsUntilMs += stepMs;
   outage.describedAtMs += stepMs;
   outage.endedAtMs &&= outage.endedAtMs + stepMs;
+  if (outage.absence?.returnedAtMs)
+    outage.absence = { ...outage.absence, returnedAtMs: outage.absence.returnedAtMs + stepMs };
   for (const [key, endedAtMs] of outage.signs) outage.signs.set(key, endedAtMs && endedAtMs + stepMs);
 }
 

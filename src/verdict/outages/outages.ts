@@ -6,6 +6,7 @@ import { MINUTE_MS } from '../../engine/units.ts';
 import { faultKey } from '../clauses.ts';
 import type { Evaluation } from '../records.ts';
 import { findingsOf, type Verdict } from '../verdict.ts';
+import { readBootQueue } from './boot-queue.ts';
 import { type Claim, isSameEvent, listClaims } from './claims.ts';
 import type { Cover } from './outage.ts';
 import {
@@ -19,6 +20,7 @@ import {
   storeOutage,
 } from './outage.ts';
 import { assign, describe, followSigns, followStory, listOwnKeys, prepareDoubts, storyOf } from './progress.ts';
+import { followReturn } from './returns.ts';
 import { awaitsProbe, indexDelays, isUrgent, keysOf, leaderOf, listUnconfirmedSigns } from './signs.ts';
 
 /** Longer than its alert, whose id must not become an alias of another outage. */
@@ -73,7 +75,9 @@ export class Outages {
     const unconfirmed = listUnconfirmedSigns(findingsOf(verdict));
     // A fault that has already waited for its check counts from the last update of that wait.
     for (const { sinceMs, thing } of unconfirmed) if (nowMs - sinceMs >= CONFIRM_MS / 2) this.#waits.set(thing, nowMs);
-    const claims = listClaims(verdict, this.open, nowMs);
+    if (!isReading) for (const outage of this.open) followReturn(outage, { input, verdict });
+    const queue = readBootQueue(findingsOf(verdict), input, (key) => this.#ageOf(key));
+    const claims = listClaims(verdict, queue, this.all, nowMs);
     if (claims.length + unconfirmed.length + this.all.length === 0) return new Map();
     const delayOf = indexDelays(series, limits);
     this.#confirm(claims, delayOf, { input, verdict });
@@ -82,8 +86,16 @@ export class Outages {
       ({ sinceMs, wait }) => Math.max(nowMs - sinceMs, wait?.afterMs ?? 0) < MAX_EXPECTED_WAIT_MS,
     );
     const expected = [...imminent, ...claims.flatMap((claim) => this.#listExpected(claim, delayOf))];
-    for (const { key } of expected) covers.set(key, 'expected');
+    for (const { key } of [...expected, ...this.#holdWaiting(claims)]) covers.set(key, 'expected');
     return covers;
+  }
+
+  /** Returns the findings that a boot explains. Services get further time to come up after their instance has started. */
+  #holdWaiting(claims: readonly Claim[]): readonly DatedFinding[] {
+    const findings = claims.filter(({ isWaiting }) => isWaiting).flatMap(({ incident }) => incident.findings);
+    for (const { subject, thing } of findings)
+      if (subject.kind !== 'instance') this.#waits.set(thing, this.#nowMs + GROWTH_MS);
+    return findings;
   }
 
   #followAll(verdict: Verdict, claims: readonly Claim[], isRead: boolean): Map<string, Cover> {
@@ -119,6 +131,7 @@ export class Outages {
       const together = claims.filter((other) => listLasting(other, 0).length > 0 && isSameEvent(claim, other));
       const peers = claims.filter(({ card, isStop }) => card === claim.card && !isStop);
       const outage = this.#joinWarning(claim, peers) ?? this.#begin(together, verdict);
+      followReturn(outage, { input, verdict });
       outage.isCritical ||= isUrgent(storyOf(peers));
       for (const one of together) assign(one, outage);
     }
@@ -187,7 +200,9 @@ export class Outages {
   #listExpected(claim: Claim, delayOf: DelayOf): readonly DatedFinding[] {
     return claim.news.filter((sign) => {
       const leader = leaderOf(sign, claim);
-      const isNew = this.#nowMs - this.#ageOf(sign.thing) - sign.sinceMs < GROWTH_MS;
+      const ageMs = this.#ageOf(sign.thing);
+      const hasWaitedForBoot = ageMs < 0 || sign.mayBeRequested;
+      const isNew = hasWaitedForBoot || this.#nowMs - ageMs - sign.sinceMs < GROWTH_MS;
       return isNew && !sign.isMaintenance && (delayOf(leader) === undefined || faultKey(sign) === faultKey(leader));
     });
   }

@@ -6,7 +6,8 @@ import { SAME_EVENT_MS } from '../start-times.ts';
 import { isLostInstance } from '../states/availability.ts';
 import { findingsOf, type Verdict } from '../verdict.ts';
 import { type Claim, knows } from './claims.ts';
-import { HOLD_MS, hasLiveSign, type Outage } from './outage.ts';
+import { GROWTH_MS, HOLD_MS, hasLiveSign, type Outage } from './outage.ts';
+import { hasReturned, isServerSign } from './returns.ts';
 import { isGrave, keysOf } from './signs.ts';
 import { textsOf } from './texts.ts';
 
@@ -105,6 +106,9 @@ export function describe(story: Incident, others: readonly Outage[], nowMs: numb
 
 /** The sources see a repair one by one, so a new title has to last. "Resolved" then has that of the outage. */
 export function followStory(outage: Outage, story: Incident, others: readonly Outage[], nowMs: number): void {
+  // A new text sends no notification, so it would hide a fault that the boot has left. But early in an outage, a dead
+  // member can turn out to be the reason why the cluster was silent.
+  if (hasReturned(outage) && !(isServerSign(story.cause) && nowMs - outage.sinceMs < GROWTH_MS)) return;
   // What has happened to each server only shows when they answer again.
   if (story.cause.silence === 'total') outage.growsUntilMs = nowMs + BOOT_MS;
   const next = describe(story, others, nowMs);

@@ -11,6 +11,7 @@ import { isOutage } from '../clauses.ts';
 import type { Incident } from '../incidents.ts';
 import { isLostInstance } from '../states/availability.ts';
 import type { Verdict } from '../verdict.ts';
+import type { BootQueue } from './boot-queue.ts';
 
 /** A broken incident, with what decides about its outage. */
 export interface Case {
@@ -20,8 +21,10 @@ export interface Case {
   readonly isCardCritical: boolean;
   /** The findings because of which it is broken, the most telling first. */
   readonly signs: readonly DatedFinding[];
-  /** A user may have stopped these instances, so their own alerts report the incident, and no outage. */
+  /** No outage reports it: a user may have stopped these instances, which have their own alerts, or they are waiting. */
   readonly isStop: boolean;
+  /** Their server is about to start these instances, so nothing notifies. */
+  readonly isWaiting: boolean;
 }
 
 export const isFailedServer = (finding: DatedFinding): boolean => isAbsence(finding) && isOutage(finding);
@@ -53,7 +56,7 @@ export function awaitsProbe({ incident, isCardCritical }: Case, input: CheckInpu
   );
 }
 
-export function listCases({ groups, incidents }: Verdict): readonly Case[] {
+export function listCases({ groups, incidents }: Verdict, queue: BootQueue): readonly Case[] {
   const cards = new Map<DatedFinding, Pick<Case, 'card' | 'isCardCritical'>>();
   for (const card of groups.filter(({ state }) => state === 'broken')) {
     const entry = { card, isCardCritical: isUrgent(card) };
@@ -64,8 +67,11 @@ export function listCases({ groups, incidents }: Verdict): readonly Case[] {
     const entry = cards.get(incident.cause);
     if (!entry) continue;
     const signs = listSigns(incident);
-    const isStop = incident.causes.every(({ mayBeRequested, work }) => mayBeRequested && !work) && !signs.some(isGrave);
-    cases.push({ ...entry, incident, signs, isStop });
+    const isWaiting = incident.causes.every((cause) => queue.get(cause) === 'waiting');
+    const mayBeRequested = (cause: DatedFinding) =>
+      cause.mayBeRequested && !cause.work && queue.get(cause) !== 'overdue';
+    const isStop = isWaiting || (incident.causes.every(mayBeRequested) && !signs.some(isGrave));
+    cases.push({ ...entry, incident, signs, isStop, isWaiting });
   }
   return cases;
 }

@@ -1,9 +1,11 @@
-import { plainText } from '../../engine/plain-text.ts';
+import { titleOf } from '../../checks/finding.ts';
+import { faultsByName } from '../../checks/index.ts';
+import { plainText, shortenMiddle, systemMessage } from '../../engine/plain-text.ts';
 import { adviceOf } from '../advice.ts';
 import { affectedBeyond, stableTextOf } from '../description.ts';
 import type { Incident } from '../incidents.ts';
 
-/** The words of the card. They become labels, so they have only names and phrases of rackwatch. */
+/** The words of the card. They become labels, so they have only names and our own phrases, except for `quotesError`. */
 export interface OutageTexts {
   /** The check of the cause, whose runbook applies. */
   readonly check: string;
@@ -15,6 +17,16 @@ export interface OutageTexts {
 
 const MAX_LENGTH = 240;
 
+const MAX_ERROR_LENGTH = 190;
+
+function quoteError(causes: Incident['causes']): string | undefined {
+  const cause = causes.find(({ check, details }) => details && faultsByName.get(check)?.quotesError);
+  const [error] = cause?.details ?? [];
+  if (!cause || !error) return undefined;
+  const subject = causes.length > 1 ? `Error for ${titleOf(cause)}` : 'Error';
+  return `${subject}: ${shortenMiddle(systemMessage(error), MAX_ERROR_LENGTH)}`;
+}
+
 export function textsOf(incident: Incident): OutageTexts {
   const { affected, cause, causes, coincident, findings, hint = '' } = incident;
   let { title } = incident;
@@ -25,7 +37,7 @@ export function textsOf(incident: Incident): OutageTexts {
   // A command that is cut or altered could do something else.
   const hasCommands = commands.length > 0 && plainText(withCommands, MAX_LENGTH) === withCommands;
   const ownHint = rest !== undefined && (title.includes(cause.text) ? hint : (cause.alertHint ?? hint));
-  const hints = [ownHint, coincident && `At the same time, ${coincident.stableWhat}`];
+  const hints = [ownHint, quoteError(causes), coincident && `At the same time, ${coincident.stableWhat}`];
   return {
     check: cause.check,
     title: plainText(title, MAX_LENGTH),

@@ -60,7 +60,9 @@ function judgeInstance(instance: InstanceFacts, states: States): Judgement {
       : states.cutsOf(thing);
     return { condition: 'down', faults: [...outages, ...faultsOfCuts<DatedFinding>(cuts)], cuts };
   }
-  const stops = findings.filter(({ check }) => check === 'InstanceDown' || check === 'InstanceEndedByItself');
+  const stops = findings.filter(
+    ({ check, isOutOfService }) => isOutOfService || check === 'InstanceDown' || check === 'InstanceEndedByItself',
+  );
   if (stops.length > 0) return judgeFailure(stops);
   if (look === 'unknown') return { condition: 'unknown' };
   if (!isRunning(instance))

@@ -199,6 +199,16 @@ const stories: readonly Story[] = [
     mails: [[0, 'critical redundancy.bgp_transit'], [300, 'resolved redundancy.bgp_transit']],
   },
   {
+    name: 'a pool that is missing after the return of its server is news', setup: lxd, aftermath: 540,
+    events: [...during(0, 200, 'member-dies'), [200, (state) => state.faults.failedPools.add('langara')]],
+    mails: [[0, `critical ${LANGARA}`], [200, 'critical pool.langara.local'], [200, `resolved ${LANGARA}`]],
+  },
+  {
+    name: 'a warning from before a long reboot is neither resolved nor repeated', setup: lxd,
+    events: [[0, stop('ci/registry')], ...during(420, 1020, 'member-dies')],
+    mails: [[300, 'warning InstanceDown'], [420, `critical ${LANGARA}`], [1020, `resolved ${LANGARA}`]],
+  },
+  {
     name: 'the silent death of the VRRP master and of all leaders is one message',
     setup: { ...lxd, ...ceph, ovn: {}, frr: {}, haproxy: {}, nginx: {}, switch: {} },
     events: [[0, kill('abydos')], [420, revive('abydos')]],

@@ -12,6 +12,7 @@ import { run, script, until } from './lab.ts';
 import { type Rackwatch, startRackwatch } from './rackwatch.ts';
 
 const program = fileURLToPath(new URL('../../../dist/main.js', import.meta.url));
+const slow = { timeout: 600_000 };
 const clock = new URL('ordinary-work/clock.mjs', import.meta.url);
 
 /** Runs `init` with its defaults, and returns a function that starts `serve` with a clock that can be advanced. */
@@ -31,6 +32,7 @@ function record(urlOf: () => string) {
   const startMs = Date.now();
   const scrapes: { step: number; text: string }[] = [];
   let steps = 0;
+  let mailCount = 0;
   const scrape = async (skipMs: number) =>
     (await fetch(`${urlOf()}/metrics`, { headers: { 'x-skip-ms': `${skipMs}` } })).text();
   return {
@@ -45,10 +47,17 @@ function record(urlOf: () => string) {
         steps += skipSeconds / STEP_SECONDS;
       }
     },
-    /** What the shipped rules and routes would have mailed so far. */
+    /** What the shipped rules and routes would have mailed since the last call. */
     mails() {
       const recording = { scrapes, startMs, steps } as unknown as Recording;
-      return sentTo('mail', messagesOf(evaluate([recording]))).map(describeMessage);
+      const mails = sentTo('mail', messagesOf(evaluate([recording]))).slice(mailCount);
+      mailCount += mails.length;
+      return mails.map((mail) => describeMessage(mail).replace(/target\.\w+\.cluster/, 'server'));
+    },
+    /** The last texts of an outage, which its closing message has too. */
+    outage(id: string) {
+      const pattern = new RegExp(`^rackwatch_outage_info.*outage="${id}.*`, 'm');
+      return scrapes.findLast(({ text }) => pattern.test(text))?.text.match(pattern)?.[0];
     },
   };
 }
@@ -61,6 +70,13 @@ export function testOrdinaryWork(release: 'lxd' | '6' | '7'): void {
   let rackwatch: Rackwatch;
   let day: ReturnType<typeof record>;
   const week = async () => (await (await fetch(`${rackwatch.url}/api/report`)).json()) as ReportResponse;
+
+  async function repair(step: string): Promise<void> {
+    await work(step);
+    await day.pass(12, 60);
+    expect((await rackwatch.verdict()).sentence).toMatch(/^All is well/);
+    expect(day.mails()).toEqual([expect.stringMatching(/^resolved /)]);
+  }
 
   beforeAll(async () => {
     await work('morning');
@@ -99,12 +115,54 @@ export function testOrdinaryWork(release: 'lxd' | '6' | '7'): void {
     expect(day.mails()).toEqual([]);
   });
 
-  test('the crash of a service is one message, also soon after a reboot', { timeout: 600_000 }, async () => {
+  test('the crash of a service is one message, also soon after a reboot', slow, async () => {
     await work('crash');
     // The second round of the probe decides the urgency, so it needs its real interval.
     await day.pass(3, 30);
     await day.pass(6);
     expect(day.mails()).toEqual(['critical instance.default.web']);
     expect((await week()).outageMs).toBeGreaterThan(0);
+    await repair('start_web');
+  });
+
+  test('a crash while rackwatch restarts is one warning', slow, async () => {
+    await rackwatch.stop();
+    await work('crash');
+    rackwatch = await serve();
+    await day.pass(12, 60);
+    expect(day.mails()).toEqual(['warning InstanceStopUnexplained']);
+    await repair('start_web');
+  });
+
+  test('a service that does not come back after a backup is one message', slow, async () => {
+    await work('disable_service');
+    await work('stop_web');
+    await day.pass(3, 60);
+    await work('start_web');
+    await day.pass(8, 60);
+    expect(day.mails()).toEqual([expect.stringMatching(/^critical probe.*:8080$/)]);
+    await repair('enable_service');
+  });
+
+  test('an instance that only has its private IPv6 address left is an outage', slow, async () => {
+    await work('drop_ipv4');
+    await day.pass(12, 60);
+    expect(day.mails()).toEqual(['warning nic.default.docker.eth0.ipv4']);
+    await repair('renew_ipv4');
+  });
+
+  test.each([
+    ['pool', 'boot_without_pool', 'return_pool', 'the storage pool data'],
+    ['network', 'boot_beside_resolver', 'stop_resolver', 'Address already in use'],
+  ])('a %s that is missing after a reboot has its own message', slow, async (kind, boot, mend, text) => {
+    await work('shut_down');
+    await day.pass(4, 30);
+    expect(day.mails()).toEqual(['critical server']);
+    await work(boot);
+    await day.pass(18, 60);
+    expect(day.mails().toSorted()).toEqual([expect.stringMatching(/^critical /), 'resolved server']);
+    expect(day.outage('target')).toContain('answers again, but not everything is back yet');
+    expect(day.outage(kind === 'pool' ? kind : 'instance')).toContain(text);
+    await repair(mend);
   });
 }

@@ -39,7 +39,8 @@ export function day({ config = {}, device = {}, minutes = 0, port }: Options = {
       expanded_config: { 'volatile.uuid': 'web', 'volatile.last_state.power': power, ...web.config },
       state: isRunning ? { processes: 9, network: { eth0: { hwaddr: 'web', addresses } } } : undefined,
     });
-    return { ...facts, requestedStopAtMs };
+    const isStopRequested = !isRunning && (requestedStopAtMs ?? 0) >= startedAtMs - 1;
+    return { ...facts, requestedStopAtMs, isStopRequested };
   }
 
   function probe(): Partial<ProbeResult> {

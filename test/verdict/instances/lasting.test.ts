@@ -134,13 +134,38 @@ describe('ports', () => {
     expect(faultsOf(web.after(8))).toEqual(expected);
   });
 
-  test('with boot.autostart, a stop takes the ports with it, and ends their expectation at the next start', () => {
+  test('with boot.autostart, a stop takes the ports with it, and the next start expects them again', () => {
     const web = day({ port: 'open', config: { 'boot.autostart': 'true' } });
     web.stop();
     expect(faultsOf(web.after(8))).toEqual([DOWN, 'broken ProbePathCut']);
     web.isOpen = false;
     web.start();
-    expect(faultsOf(web.after(8))).toEqual([]);
+    expect(faultsOf(web.after(8))).toEqual(FAILING);
+  });
+
+  test.each([
+    ['a backup', 20, {}, FAILING],
+    ['almost six hours', 350, {}, FAILING],
+    ['a night', 600, {}, []],
+    ['a change of its network', 2, { device: { vlan: '7' } }, []],
+    ['a replacement with the same name', 2, { config: { 'volatile.uuid': 'other' } }, []],
+  ])('one that stays closed after a stop for %s', async (_, minutes, change, expected) => {
+    const web = day({ ...OLD, port: 'open' });
+    web.stop();
+    expect(faultsOf(web.after(minutes))).toEqual([]);
+    await web.restartRackwatch();
+    Object.assign(web, { ...change, isOpen: false }).start();
+    expect(web.after(1.5).verdict.state, 'while it boots').toBe('ok');
+    const result = web.after(8);
+    expect(faultsOf(result)).toEqual(expected);
+    expect(result.page('/').includes('If this port is gone on purpose, remove its forward')).toBe(expected === FAILING);
+  });
+
+  test('an edit that breaks a running instance stays a fault after a restart', () => {
+    const web = day({ ...OLD, port: 'open' });
+    Object.assign(web, { device: { vlan: '7' }, isOpen: false }).after(4);
+    web.start();
+    expect(faultsOf(web.after(8))).toEqual(FAILING);
   });
 
   test('short sessions do not add up, and the page says why the port is no fault', () => {
@@ -158,7 +183,7 @@ describe('ports', () => {
     ['nothing', () => undefined, FAILING],
     ['a restart', (web: Day) => web.vanish(), FAILING],
     ['a reboot of its server', (web: Day) => web.stopWithHost(), FAILING],
-    ['a stop', (web: Day) => web.stop(), []],
+    ['a stop', (web: Day) => web.stop(), FAILING],
   ])('one that answers at first sight, and is closed after %s', (_, interrupt, expected) => {
     const web = day({ port: 'open' });
     interrupt(web);
@@ -198,6 +223,18 @@ describe('addresses', () => {
     expect(faultsOf(web.after(12))).toEqual([LOST]);
   });
 
+  test.each([
+    ['a backup', 20, {}, [LOST]],
+    ['a night', 600, {}, []],
+    ['a change of its device', 2, { device: { nictype: 'macvlan' } }, []],
+  ])('one that is missing after a stop for %s', (_, minutes, change, expected) => {
+    const web = day({ ...OLD, device: { nictype: 'bridged' } });
+    web.stop();
+    web.after(minutes);
+    Object.assign(web, { ...change, addresses: [INNER, LINK_LOCAL] }).start();
+    expect(faultsOf(web.after(12))).toEqual(expected);
+  });
+
   test('a new network starts new expectations', () => {
     const web = day(OLD);
     const device = { network: undefined, nictype: 'bridged', parent: 'lan0' };
@@ -212,6 +249,7 @@ describe('addresses', () => {
     const web = day(OLD);
     web.addresses = [INNER];
     web.stop();
+    web.after(600);
     web.start();
     web.after(120);
     web.addresses = [INNER, IPV6, LINK_LOCAL];
@@ -257,7 +295,7 @@ describe('a start or restart', () => {
     const web = day({ ...OLD, port: 'open' });
     begin(web, description);
     web.vanish();
-    expect(faultsOf(web.after(4))).toEqual([]);
+    expect(web.after(4).verdict.state).toBe('ok');
     const result = web.after(4);
     expect(faultsOf(result)).toEqual([DOWN, 'broken ProbePathCut', 'degraded OperationHangs']);
     expect(result.verdict.headline).toContain(`the operation "${description}" of p/web on a has run for 8 minutes`);

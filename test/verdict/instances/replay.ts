@@ -1,8 +1,8 @@
-import { instanceName } from '../../../src/model/index-of-instances.ts';
 import type { Instance } from '../../../src/protocols/lxd/api.ts';
 import { decodeEvent } from '../../../src/protocols/lxd/events/event.ts';
 import { Journal } from '../../../src/protocols/lxd/events/journal.ts';
 import { readInstanceFacts } from '../../../src/sources/lxd/collectors/instance-facts.ts';
+import { readStopRequests } from '../../../src/sources/lxd/collectors/instances.ts';
 import { observe } from '../events/observing.ts';
 import { lxd } from '../small-cluster.ts';
 import type { RecordedEvent } from './recordings.ts';
@@ -19,7 +19,7 @@ export function replay({ timestamp }: RecordedEvent) {
       const { changes, failures, stops } = journal;
       const instances = listed.map((one) => {
         const facts = readInstanceFacts({ ...(one as Instance), location: 'a' }, '', () => undefined, 'lxd');
-        return { ...facts, requestedStopAtMs: stops.requestedAt.get(instanceName(facts)) };
+        return { ...facts, ...readStopRequests(stops, facts, Date.parse(timestamp)) };
       });
       const facts = {
         instances,

@@ -49,6 +49,8 @@ export class InstanceStops {
   readonly open = new Map<string, InstanceStop>();
   /** When a user has last stopped or removed each instance, by the clock of the server. A restart does not count. */
   readonly requestedAt = new Map<string, number>();
+  /** Unlike `requestedAt`, this includes the stops that are part of a restart, a move or a snapshot restore. */
+  readonly #explainedAt = new Map<string, number>();
   /** Number of restarts without a request. */
   readonly restarts = new Map<string, number>();
   /** By the id of the operation. */
@@ -90,12 +92,23 @@ export class InstanceStops {
     return requests.some(({ actions, untilAt }) => actions.includes(action) && at <= untilAt);
   }
 
+  /** Whether a client has asked for a stop since the last start. The list can show the stop before its event arrives. */
+  isStopRequested(key: string, startedAt: number, now: number): boolean {
+    const isStopping = ({ actions, endedAt, untilAt }: InstanceRequest) =>
+      actions.includes('instance-stopped') &&
+      endedAt === undefined &&
+      now <= untilAt &&
+      untilAt - MAX_SHUTDOWN_MS >= startedAt;
+    return (this.#explainedAt.get(key) ?? -1) >= startedAt || this.#requestsFor(key).some(isStopping);
+  }
+
   add(event: LifecycleEvent, instance: InstanceKey, work: Work): void {
     const { action, at } = event;
     const key = keyOf(instance);
     if (action === 'instance-restarted' && !this.isRequested(event)) this.addRestart(instance);
     const reason = this.#reasonOf(event, key, work);
-    if (!reason && this.#isEndByUser(event, key, work)) this.#addRequested(key, at);
+    if (!reason && this.#isEndByUser(event, key, work)) setLatest(this.requestedAt, key, at);
+    if (!reason && stopActions.includes(action)) setLatest(this.#explainedAt, key, at);
     if (reason) this.open.set(key, { instance: key, atMs: at, reason });
     else if (stopActions.includes(action) || resetActions.includes(action)) this.#reset(key, event);
   }
@@ -106,14 +119,6 @@ export class InstanceStops {
     // LXD 5.0 moves an instance by copying and deleting it.
     if (action === 'instance-deleted') return !hasMaintenance && !isDuring('Migrating instance');
     return stopActions.includes(action) && isDuring(STOP_OPERATION);
-  }
-
-  /** Outlasts a deleted instance, because a new one can take its name and its ports. */
-  #addRequested(key: string, at: number): void {
-    this.requestedAt.delete(key);
-    this.requestedAt.set(key, at);
-    const [oldest = ''] = this.requestedAt.keys();
-    if (this.requestedAt.size > MAX_REQUESTED) this.requestedAt.delete(oldest);
   }
 
   #reasonOf(event: LifecycleEvent, key: string, work: Work): InstanceStop['reason'] | undefined {
@@ -139,4 +144,12 @@ export class InstanceStops {
       for (const { endedAt, instances } of this.#requestsFor(key))
         if (endedAt !== undefined && endedAt <= at) instances.delete(key);
   }
+}
+
+/** An entry outlasts a deleted instance, because a new one can take its name and its ports. */
+function setLatest(times: Map<string, number>, key: string, at: number): void {
+  times.delete(key);
+  times.set(key, at);
+  const [oldest = ''] = times.keys();
+  if (times.size > MAX_REQUESTED) times.delete(oldest);
 }

@@ -23,6 +23,7 @@ export function readInstanceFacts(
   const usesVmDefaults = instance.type === 'virtual-machine' && instance.expanded_config;
   const [defaultCpus, defaultMemory] = usesVmDefaults ? vmDefaults : [];
   const readText = (key: string) => config[key] || undefined;
+  const readNumber = (key: string) => Number(config[key]) || undefined;
   const isEnabled = (key: string) => parseBoolean(config[key]) || undefined;
   const devices = Object.values(instance.expanded_devices ?? {});
   const parentBridges = devices.filter(isOnParentBridge).flatMap((device) => device['parent'] ?? []);
@@ -59,6 +60,7 @@ export function readInstanceFacts(
       processes: readProcesses(instance),
       profiles: unlessEmpty(instance.profiles ?? []),
       exceptions: unlessEmpty(readExceptions(config)),
+      startDelaySeconds: readNumber('boot.autostart.delay'),
       autorestart: isEnabled('boot.autorestart'),
       // `last-state` (Incus 6.21 and later) means the same as an unset key.
       autostart: config['boot.autostart'] === 'last-state' ? undefined : parseBoolean(config['boot.autostart']),

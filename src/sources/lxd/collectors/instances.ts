@@ -4,6 +4,7 @@ import { merge } from '../../../engine/merge.ts';
 import { type Emit, emitKnown, emitState, gauge, info } from '../../../engine/metric.ts';
 import type { Instance, Project, ServerInfo } from '../../../protocols/lxd/api.ts';
 import type { LxdCluster } from '../../../protocols/lxd/cluster.ts';
+import type { InstanceStops } from '../../../protocols/lxd/events/instance-stops.ts';
 import { parseBoolean, parseBytes, parseTimestamp } from '../../../protocols/lxd/limits.ts';
 import { newestCreatedAt, snapshotDeadline } from '../../../protocols/lxd/snapshot-schedule.ts';
 import { type InstanceFacts, knownFacts } from '../facts.ts';
@@ -114,7 +115,7 @@ export const instances: ClusterCollector = {
         updateJournal(client, listed, previous);
         const instanceFacts: InstanceFacts = {
           ...withLastKnownDevices(listed, previous),
-          ...knownFacts({ requestedStopAtMs: client.journal.stops.requestedAt.get(keyOf(instance)) }),
+          ...readStopRequests(client.journal.stops, listed, clock.now()),
           ...(standbyProjects.has(instance.project) ? { startProtected: true } : {}),
         };
         emitInstance(emit, instance, instanceFacts);
@@ -170,6 +171,13 @@ function updateJournal(client: LxdCluster, listed: InstanceFacts, previous: Inst
   // The server can also accept the stream, and omit all events.
   if (hasRestarted && !(client.events.isConnected && client.journal.countsByAction.size > 0))
     client.journal.stops.addRestart(listed);
+}
+
+export function readStopRequests(stops: InstanceStops, instance: InstanceFacts, nowMs: number) {
+  const { lastUsedAt = 0, state } = instance;
+  const key = keyOf(instance);
+  const isStopRequested = state === 'stopped' && stops.isStopRequested(key, 1000 * lastUsedAt, nowMs);
+  return knownFacts({ requestedStopAtMs: stops.requestedAt.get(key), isStopRequested: isStopRequested || undefined });
 }
 
 function emitInstance(emit: Emit, instance: Instance, facts: InstanceFacts): void {

@@ -54,6 +54,9 @@ morning() {
   c launch bb devbox -c boot.autostart=true
   c launch bb nightly -p default -p backed-up
   c launch bb cache -c limits.memory=32MiB
+  mkdir "$LAB/data"
+  c storage create data dir "source=$LAB/data"
+  c launch bb files -s data
   c launch bb modern -n v6only
   for name in web nightly terraform; do at_boot $name 'httpd -h /etc'; done
   publish web 8080
@@ -136,6 +139,41 @@ reboot_server() {
 crash() {
   kill -9 "$(c query /1.0/instances/web/state | jq .pid)"
   wait_for is_stopped web
+}
+
+stop_web() { c stop -f web; }
+start_web() { c start web; wait_for has_address web 4; }
+disable_service() { run_in web 'sed -i /httpd/d /etc/rc'; }
+enable_service() { at_boot web 'httpd -h /etc'; }
+
+drop_ipv4() { run_in docker 'ip -4 address flush dev eth0'; }
+renew_ipv4() { run_in docker 'udhcpc -q -i eth0 -s /etc/udhcpc 2>&1'; }
+
+boot_without_pool() {
+  mv "$LAB/data" "$LAB/data.away"
+  boot
+  wait_for eval '[ "$(c list -f csv volatile.last_state.power=RUNNING -c ns | grep -v RUNNING)" = files,STOPPED ]'
+}
+
+# The server tries a failed pool or network again every minute.
+wait_for_retry() { wait_for have_started || wait_for have_started; }
+
+return_pool() {
+  mv "$LAB/data.away" "$LAB/data"
+  wait_for_retry
+}
+
+boot_beside_resolver() {
+  ip netns exec "$HOST" node -e 'net.createServer().listen(53, "0.0.0.0")' </dev/null &>/dev/null &
+  echo $! >"$LAB/resolver.pid"
+  wait_for eval 'ss -N "$HOST" -ltn | grep -q 0.0.0.0:53'
+  boot
+  for name in modern macvlan routed mover; do wait_for eval "! is_stopped $name"; done
+}
+
+stop_resolver() {
+  kill "$(cat "$LAB/resolver.pid")"
+  wait_for_retry
 }
 
 "$STEP"

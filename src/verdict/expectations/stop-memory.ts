@@ -1,0 +1,97 @@
+import type { FactsView } from '../../engine/insight.ts';
+import { type Memory, rememberNames } from '../../engine/memory.ts';
+import { HOUR_MS } from '../../engine/units.ts';
+import { MAX_START_MS } from '../../model/hanging-starts.ts';
+import { allInstances, instanceName, instancesByName, knownInstances } from '../../model/index-of-instances.ts';
+import { hasFailed, isIdle } from '../../model/instances.ts';
+import type { InstanceFacts } from '../../sources/lxd/facts.ts';
+
+/** 0.7.0 lists the stops that it has excused under this kind, so they stay excused after an upgrade. */
+const STOPPED = 'idle_instance';
+const UNEXPLAINED = 'unexplained_stop';
+const LONG_STOP = 'long_stop';
+
+/** Without the event of a stop, this time tells it from a restart, which is a fault by then. */
+const MIN_STOP_MS = 2 * MAX_START_MS;
+
+/** Longer than a backup, and shorter than the night of a development container. */
+const MAX_SUSPENSION_MS = 6 * HOUR_MS;
+
+const startOf = ({ lastUsedAt = 0 }: InstanceFacts): number => Math.round(1000 * lastUsedAt);
+
+/** A known crash, a failed start or a dead server ends no expectation, however long it lasts. */
+const mayBeIntended = (instance: InstanceFacts): boolean =>
+  isIdle(instance) ||
+  instance.stopReason === 'unknown' ||
+  (instance.state === 'stopped' && !instance.lastPowerRunning && !hasFailed(instance) && !instance.hangingStart);
+
+/** The stops that a user may have asked for, as the state file has them. */
+export class StopMemory {
+  readonly #memory: Memory;
+  readonly #since: Map<string, number>;
+  readonly #longStops: Map<string, number>;
+  readonly #unexplained: Set<string>;
+
+  constructor(memory: Memory) {
+    this.#memory = memory;
+    this.#since = readTimes(memory, STOPPED);
+    this.#longStops = readTimes(memory, LONG_STOP);
+    this.#unexplained = new Set(memory.get(UNEXPLAINED).keys());
+  }
+
+  /** Undefined if the instance has been started since, even if no read has shown it running. */
+  stoppedSince(instance: InstanceFacts): number | undefined {
+    const sinceMs = this.#since.get(instanceName(instance));
+    return sinceMs !== undefined && sinceMs >= startOf(instance) ? sinceMs : undefined;
+  }
+
+  wasUnexplained(instance: InstanceFacts): boolean {
+    return this.#unexplained.has(instanceName(instance));
+  }
+
+  lastStopOf(instance: InstanceFacts, nowMs: number): number | undefined {
+    return nowMs - (this.stoppedSince(instance) ?? nowMs) >= MIN_STOP_MS ? nowMs : instance.requestedStopAtMs;
+  }
+
+  longStopOf(instance: InstanceFacts): number | undefined {
+    return this.#longStops.get(instanceName(instance));
+  }
+
+  isStoppedForLong(instance: InstanceFacts, nowMs: number): boolean {
+    return nowMs - (this.stoppedSince(instance) ?? nowMs) > MAX_SUSPENSION_MS;
+  }
+
+  update(facts: FactsView, nowMs: number): void {
+    for (const instance of knownInstances(facts) ?? []) this.#follow(instance, nowMs);
+    if (allInstances(facts))
+      for (const entries of [this.#since, this.#longStops, this.#unexplained])
+        for (const name of entries.keys()) if (!instancesByName(facts).has(name)) entries.delete(name);
+    writeTimes(this.#memory, STOPPED, this.#since);
+    writeTimes(this.#memory, LONG_STOP, this.#longStops);
+    rememberNames(this.#memory, UNEXPLAINED, [...this.#unexplained]);
+  }
+
+  #follow(instance: InstanceFacts, nowMs: number): void {
+    // An unreadable instance may look idle, which must not excuse its stop.
+    if (instance.configUnknown || instance.state === 'error') return;
+    const name = instanceName(instance);
+    const ongoingSinceMs = this.stoppedSince(instance);
+    const endMs = ongoingSinceMs === undefined ? startOf(instance) : nowMs;
+    const limitMs = (this.#since.get(name) ?? endMs) + MAX_SUSPENSION_MS;
+    if (endMs > limitMs) this.#longStops.set(name, limitMs);
+    // The server's clock may be ahead.
+    if (mayBeIntended(instance)) this.#since.set(name, ongoingSinceMs ?? Math.max(nowMs, startOf(instance)));
+    else this.#since.delete(name);
+    if (instance.stopReason === 'unknown') this.#unexplained.add(name);
+    else this.#unexplained.delete(name);
+  }
+}
+
+const readTimes = (memory: Memory, kind: string): Map<string, number> =>
+  new Map(Array.from(memory.get(kind), ([name, value]) => [name, Number(value)]));
+
+const writeTimes = (memory: Memory, kind: string, times: ReadonlyMap<string, number>): void =>
+  memory.set(
+    kind,
+    Array.from(times, ([name, atMs]) => [name, String(atMs)] as const),
+  );

@@ -1,0 +1,62 @@
+import type { CheckInput } from '../../checks/check.ts';
+import { type DatedFinding, enumerate } from '../../checks/finding.ts';
+import { lxdTargetsOf, refuses, rememberedMembers } from '../../checks/watching/silent-servers.ts';
+import { MINUTE_MS } from '../../engine/units.ts';
+import { thingId } from '../../model/things.ts';
+import type { Evaluation } from '../records.ts';
+import { findingsOf, type Verdict } from '../verdict.ts';
+import type { Outage } from './outage.ts';
+import { isFailedServer } from './signs.ts';
+
+/* A server's outage ends soon after the server returns, so that whatever is still broken gets its own notification. */
+
+/** Time for Ceph, OVN and BGP to take the server back. */
+const RECOVERY_MS = 3 * MINUTE_MS;
+
+export const isServerSign = (finding: DatedFinding): boolean =>
+  finding.silence !== undefined || isFailedServer(finding);
+
+export const hasReturned = ({ absence }: Outage): boolean => absence?.returnedAtMs !== undefined;
+
+/** Notes when the outage's servers return, and ends it if its other signs outlast their recovery. */
+export function followReturn(outage: Outage, { input, verdict }: Evaluation): void {
+  const { nowMs } = input;
+  const findings = findingsOf(verdict);
+  const failed = findings.filter(isServerSign).map(({ thing }) => thing);
+  const things = [...new Set([...(outage.absence?.things ?? []), ...failed.filter((id) => outage.causes.has(id))])];
+  if (things.length === 0) return;
+  const away = findings.filter(({ state, thing }) => things.includes(thing) && ['broken', 'unknown'].includes(state));
+  const silent = away.filter((finding) => !isRefusing(finding, input));
+  const wasSilent = outage.absence?.wasSilent || silent.some(isServerSign);
+  const isBack = outage.causes.size === 0 || (wasSilent ? silent : away).length === 0;
+  const returnedAtMs = isBack ? (outage.absence?.returnedAtMs ?? nowMs) : undefined;
+  const closingTitle = isBack && hasLeftovers(outage, verdict) ? describeReturn(things, input) : undefined;
+  outage.absence = { things, wasSilent, returnedAtMs, closingTitle };
+  // After a blackout, the servers return one by one.
+  const awaitsOthers = nowMs < outage.growsUntilMs && failed.some((id) => !things.includes(id));
+  if (nowMs - (returnedAtMs ?? nowMs) >= RECOVERY_MS && !awaitsOthers) release(outage, nowMs);
+}
+
+/** Without signs and causes, no incident can continue the outage. */
+function release(outage: Outage, nowMs: number): void {
+  outage.signs.clear();
+  outage.causes = new Set();
+  outage.endedAtMs ??= nowMs;
+  outage.growsUntilMs = Math.min(outage.growsUntilMs, nowMs);
+}
+
+function isRefusing({ name, subject }: DatedFinding, input: CheckInput): boolean {
+  const own = lxdTargetsOf(input).filter(({ target }) => subject.kind !== 'server' || target === name);
+  return own.length > 0 && own.every(refuses);
+}
+
+const hasLeftovers = ({ lost, sinceMs }: Outage, verdict: Verdict): boolean =>
+  findingsOf(verdict).some((one) => (one.ifConfirmed ?? one).state === 'broken' && one.sinceMs >= sinceMs) ||
+  verdict.availability.some(({ condition, name }) => lost.has(name) && condition !== 'up' && condition !== 'stopped');
+
+function describeReturn(things: readonly string[], input: CheckInput): string {
+  const members = rememberedMembers(input);
+  const names = members.length === 1 ? members : members.filter((name) => things.includes(thingId('server', name)));
+  const subject = enumerate(names) || 'the cluster';
+  return `${subject} ${names.length > 1 ? 'answer' : 'answers'} again, but not everything is back yet`;
+}

@@ -1,0 +1,50 @@
+import type { CheckInput } from '../checks/check.ts';
+import { type DatedFinding, isAbsence } from '../checks/finding.ts';
+import type { FactsView } from '../engine/insight.ts';
+import { HOUR_MS } from '../engine/units.ts';
+import { viewCluster } from '../model/cluster-view.ts';
+import { instancesByName } from '../model/index-of-instances.ts';
+import { isLeftByServer } from '../model/instances.ts';
+import { isAway } from '../model/lasting/stopped-instances.ts';
+import { thingId } from '../model/things.ts';
+
+/* A reboot hides older faults without repairing them. If their alerts and acceptances ended, they would notify again. */
+
+/** A server that stays away for longer must not keep alerts firing that nobody can accept. */
+const MAX_REBOOT_MS = HOUR_MS;
+
+/** Whether the finding is about an instance that its server has yet to start. */
+export function awaitsAutostart({ mayBeRequested, name }: DatedFinding, facts: FactsView): boolean {
+  const instance = mayBeRequested ? instancesByName(facts).get(name) : undefined;
+  return instance !== undefined && isLeftByServer(instance) && !isAway(instance.member, viewCluster(facts));
+}
+
+/** The findings that show a server shutting down, being away, or starting its instances. */
+export const listRebootSigns = (
+  findings: readonly DatedFinding[],
+  { facts, nowMs }: Pick<CheckInput, 'facts' | 'nowMs'>,
+): readonly DatedFinding[] =>
+  findings.filter(
+    (one) =>
+      (one.silence || (isAbsence(one) && one.planned !== 'running') || awaitsAutostart(one, facts)) &&
+      nowMs - one.sinceMs < MAX_REBOOT_MS,
+  );
+
+/** Returns a test of whether a reboot keeps rackwatch from seeing an older fault. */
+export function prepareRebootTest(
+  findings: readonly DatedFinding[],
+  input: CheckInput,
+): (old: DatedFinding) => boolean {
+  const signs = listRebootSigns(findings, input);
+  if (signs.length === 0) return () => false;
+  const absent = new Set(signs.map(({ thing }) => thing));
+  const isSilent = signs.some(({ silence }) => silence);
+  const unread = findings.filter(({ cause, oldEvidence }) => oldEvidence || (cause && absent.has(cause.thing)));
+  const things = new Set(unread.map(({ thing }) => thing));
+  return ({ member = '', subject: { keys, kind }, thing }) => {
+    if (kind === 'server' || kind === 'target') return false;
+    if (things.has(thing)) return true;
+    const hosts = [thingId('server', member), thingId('instance', ...keys.slice(0, 2))];
+    return (kind === 'instance' || kind === 'nic') && (isSilent || hosts.some((id) => absent.has(id)));
+  };
+}

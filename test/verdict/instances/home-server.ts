@@ -1,0 +1,135 @@
+import { expect } from 'vitest';
+import type { Limits } from '../../../src/checks/template.ts';
+import type { TargetView } from '../../../src/engine/target.ts';
+import { appendAcceptances } from '../../../src/verdict/acceptances/files.ts';
+import { findingsOf, type Verdict } from '../../../src/verdict/verdict.ts';
+import { temporaryFile } from '../../support/temporary.ts';
+import { start, viewsOf } from '../assessing.ts';
+import { guest, network } from '../guests.ts';
+import { cluster, forward } from '../probes/cluster.ts';
+
+const STEP_MS = 30_000;
+const STALE_AFTER_MS = 180_000;
+
+const failures = {
+  refuses: { code: 'connect', message: 'connect ECONNREFUSED 192.0.2.2:8443' },
+  silent: { code: 'timeout', message: 'timed out after 9 s' },
+};
+
+/** A single server with four instances that have run for a day. A probed forward leads to `web`. */
+export class HomeServer {
+  readonly names = ['web', 'db', 'git', 'job'];
+  /** Each new outage, each end of one, and each alert series that begins without an explanation. */
+  readonly messages: string[] = [];
+  daemon: 'up' | keyof typeof failures = 'up';
+  isPortOpen = true;
+  isBridgeUp = true;
+  facts: object = {};
+  nowMs = Date.parse('2027-01-01');
+  verdict!: Verdict;
+  readonly #stateFile = temporaryFile('state');
+  readonly #limits: Limits | undefined;
+  readonly #changes = new Map<string, object>();
+  #assessment: ReturnType<typeof start>;
+  #lastRead = { atMs: 0, views: [] as TargetView[] };
+  #passedAtMs = 0;
+  #open = new Map<string, string>();
+
+  constructor(limits?: Limits) {
+    this.#limits = limits;
+    this.#assessment = start(this.#stateFile, undefined, [], limits);
+    for (const name of this.names) this.start(name, { lastUsedAt: this.nowMs / 1000 - 86_400 });
+    this.pass(1);
+  }
+
+  change(name: string, facts: object): void {
+    this.#changes.set(name, { ...this.#changes.get(name), ...facts });
+  }
+
+  start(name: string, more: object = {}): void {
+    const cleared = { stopReason: undefined, isStopRequested: undefined, startError: undefined };
+    this.change(name, { state: 'running', lastPowerRunning: true, lastUsedAt: this.nowMs / 1000, ...cleared, ...more });
+  }
+
+  /** Without an event, unless `more` has a reason or a request. */
+  stop(name: string, more: object = {}): void {
+    this.change(name, { state: 'stopped', lastPowerRunning: false, ...more });
+  }
+
+  /** The server answers again afterwards, and has started no instance yet. */
+  reboot(minutes = 5): void {
+    this.daemon = 'silent';
+    for (const name of this.names) this.change(name, { state: 'stopped' });
+    this.pass(minutes);
+    this.daemon = 'up';
+  }
+
+  async restartRackwatch(absentMinutes = 0): Promise<void> {
+    await this.#assessment.close();
+    this.nowMs += 60_000 * absentMinutes;
+    this.#assessment = start(this.#stateFile, undefined, [], this.#limits);
+  }
+
+  acceptUntilItEnds(): void {
+    const until = { unread: [], untilMs: Date.UTC(2100, 0), endsWithFault: true } as const;
+    const accepted = findingsOf(this.verdict).map(({ check, state, thing }) => ({ check, state, thing, ...until }));
+    appendAcceptances(this.#stateFile, accepted);
+  }
+
+  /** Returns the messages of this time. */
+  pass(minutes: number): readonly string[] {
+    const count = this.messages.length;
+    const stepMs = minutes > 60 ? 6000 * minutes : STEP_MS;
+    for (let passedMs = 0; passedMs < 60_000 * minutes; passedMs += stepMs) {
+      this.nowMs += stepMs;
+      this.verdict = this.#assessment.update(this.#read(), this.nowMs).verdict;
+      this.#notify();
+    }
+    return this.messages.slice(count);
+  }
+
+  #read(): TargetView[] {
+    const instances = this.names.map((name, index) => {
+      const own = { uuid: name, pools: ['local'], state: '', ...this.#changes.get(name) };
+      return { ...guest(name, own.state === 'running' ? `10.94.0.${index + 2}` : undefined), ...own };
+    });
+    const passes = this.isPortOpen && instances[0]?.state === 'running';
+    if (passes) this.#passedAtMs = this.nowMs;
+    const how = this.daemon === 'silent' ? { isTimeout: true } : { isRefused: true };
+    const failure = passes ? undefined : ({ step: 'connect', reason: 'fails', ...how } as const);
+    const networks = [{ ...network({ forwards: [forward('80')] }), up: this.isBridgeUp }];
+    const facts = { members: [{ name: 'a', url: '', status: 'online', roles: [] }], networks, ...this.facts };
+    const views = viewsOf(cluster({ instances, facts, results: [{ failure, passedAtMs: this.#passedAtMs }] }));
+    if (this.daemon === 'up') {
+      this.#lastRead = { atMs: this.nowMs, views };
+      return views;
+    }
+    const ageMs = this.nowMs - this.#lastRead.atMs;
+    const down = {
+      ...this.#lastRead.views[0],
+      ...(ageMs >= STALE_AFTER_MS && { snapshot: undefined }),
+      up: false,
+      lastCycle: { outcomes: [{ collector: 'any', failure: failures[this.daemon] }] },
+    };
+    return [down as unknown as TargetView, ...views.slice(1)];
+  }
+
+  #notify(): void {
+    const { alerts, outages } = this.#assessment.alerts.report([]) ?? expect.unreachable();
+    const ofOutages = outages.open.map(({ absence, id, isCritical, texts: { hint, title } }) => ({
+      id,
+      text: `${isCritical ? 'critical' : 'warning'}: ${title}${hint && `. ${hint}`}`,
+      end: absence?.closingTitle ?? title,
+    }));
+    // These have the shortest delay. The stories in test/alerts/messages run the real rules.
+    const ofAlerts = alerts.flatMap(({ explanation, fault, labels }) => {
+      const id = `${fault.name} ${labels['name']}`;
+      return fault.alert.for?.[0] === '1m' && (!explanation || this.#open.has(id)) ? { id, text: id, end: id } : [];
+    });
+    const firing = [...ofOutages, ...ofAlerts];
+    const open = new Map(firing.map(({ end, id }) => [id, end]));
+    for (const { id, text } of firing) if (!this.#open.has(id)) this.messages.push(text);
+    for (const [id, end] of this.#open) if (!open.has(id)) this.messages.push(`Resolved: ${end}`);
+    this.#open = open;
+  }
+}
