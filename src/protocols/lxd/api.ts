@@ -93,6 +93,8 @@ export interface Instance {
   /** Backups stored on the server. `lxc export` deletes its backup after the download. */
   readonly backups?: readonly Snapshot[] | null;
   readonly state?: InstanceState | null;
+  /** Not from the server: for how long `InstanceReader` has cached `state`. Undefined if it was just read. */
+  readonly stateAgeMs?: number | undefined;
 }
 
 export interface Snapshot {

@@ -6,6 +6,7 @@ import type { Instance } from './api.ts';
 import { canChangeInstance, type LxdEvent } from './events/event.ts';
 import { type InstanceKey, keyOf } from './events/request.ts';
 import { type InstanceListOptions, listInstances } from './instance-list.ts';
+import { Ipv4Rechecks } from './ipv4-rechecks.ts';
 import type { LxdMember } from './member.ts';
 import { readEach } from './read-each.ts';
 import type { LxdApi } from './server.ts';
@@ -45,7 +46,7 @@ const MAX_SINGLE_READS = 50;
 /**
  * Reads instances: all states every five minutes, and the list once a minute unless events and metrics confirm it. An
  * event about an instance refreshes the list and that instance's state earlier. A state is also refreshed when its
- * instance has started, stopped or moved.
+ * instance has started, stopped or moved, or lacks IPv4.
  */
 export class InstanceReader {
   /** Last list, without states. */
@@ -53,9 +54,10 @@ export class InstanceReader {
   /** False in the first cycle. */
   hasListed = false;
   readonly #details = new Map<string, CachedDetails>();
-  /** Instances with an event since their state was read. */
+  /** Instances with an event since their state was read, or whose recheck is due. */
   readonly #changedKeys = new Set<string>();
   readonly #agents = new Map<string, boolean>();
+  readonly #rechecks = new Ipv4Rechecks();
   // Timestamps from `performance.now()`.
   #listedAt = Number.NEGATIVE_INFINITY;
   #allRequestedAt = Number.NEGATIVE_INFINITY;
@@ -102,7 +104,7 @@ export class InstanceReader {
       const cached = this.#details.get(keyOf(instance));
       if (cached?.revision !== revisionOf(instance)) return instance;
       if (cached.failure !== undefined) options.onStateFailure(instance, cached.failure);
-      return merge(instance, cached.details);
+      return merge(instance, merge(cached.details, { stateAgeMs: now - cached.readAt || undefined }));
     });
   }
 
@@ -146,6 +148,7 @@ export class InstanceReader {
       });
     // The failed request for all states may have used up the time of this cycle, so individual reads are skipped.
     if (readAllFailed) return;
+    for (const key of this.#rechecks.takeDue(now)) this.#changedKeys.add(key);
     const outdated = this.listed.filter((instance) => this.#isOutdated(instance, now));
     this.#changedKeys.clear();
     const isBulkCheaper = outdated.length > Math.max(MIN_BULK_COUNT, MIN_BULK_RATIO * this.listed.length);
@@ -174,6 +177,7 @@ export class InstanceReader {
         if (codeOf(failure) === 'not_found') return;
         const revision = revisionOf(instance);
         this.#details.set(keyOf(instance), { revision, readAt: now, maxAgeMs: maxAge.list, details: {}, failure });
+        this.#rechecks.update(keyOf(instance), revision, instance, now);
       },
     });
   }
@@ -204,6 +208,7 @@ export class InstanceReader {
     const present = new Set(listed.map(keyOf));
     for (const collection of [this.#details, this.#changedKeys, this.#agents])
       for (const key of collection.keys()) if (!present.has(key)) collection.delete(key);
+    this.#rechecks.retain(present);
     return listed;
   }
 
@@ -228,8 +233,10 @@ export class InstanceReader {
     const previous = this.#details.get(keyOf(instance));
     const isUnchanged = previous?.revision === revision && previous.failure === undefined;
     const incompleteAgeMs = isUnchanged ? Math.min(2 * previous.maxAgeMs, maxAge.state) : MIN_INCOMPLETE_AGE_MS;
-    const maxAgeMs = isIncomplete({ ...instance, ...details }) ? incompleteAgeMs : maxAge.state;
+    const withState = { ...instance, ...details };
+    const maxAgeMs = isIncomplete(withState) ? incompleteAgeMs : maxAge.state;
     this.#details.set(keyOf(instance), { revision, readAt: now, maxAgeMs, details });
+    this.#rechecks.update(keyOf(instance), revision, withState, now);
   }
 }
 

@@ -73,6 +73,8 @@ export interface InstanceFacts {
   readonly parentBridges?: readonly string[];
   /** Set if the addresses in `nics` come from the instance itself: a container, or a virtual machine with an agent. */
   readonly reportsAddresses?: true;
+  /** How much older its addresses are than the other facts. Absent if they were just read. */
+  readonly stateAgeMs?: number;
   readonly nics: readonly NicFacts[];
   readonly proxies?: readonly ProxyFacts[];
   /** Global addresses of its other interfaces, such as a bridge or the virtual address of keepalived. */

@@ -2,6 +2,7 @@ import { isIP } from 'node:net';
 import type { Instance, ServerName } from '../../../protocols/lxd/api.ts';
 import { parseBoolean, parseBytes, parseCpus, parseTimestamp } from '../../../protocols/lxd/limits.ts';
 import { isOnParentBridge, preventsMigration } from '../../../protocols/lxd/migration.ts';
+import { listNics } from '../../../protocols/lxd/nics.ts';
 import { type InstanceFacts, knownFacts, type NicFacts } from '../facts.ts';
 import { readAcls, readProxies } from './network-facts.ts';
 
@@ -42,6 +43,7 @@ export function readInstanceFacts(
       configUnknown: instance.expanded_config ? undefined : true,
       lastUsedAt: parseTimestamp(instance.last_used_at),
       reportsAddresses: reportsAddresses(instance),
+      stateAgeMs: instance.stateAgeMs,
       innerAddresses: readInnerAddresses(instance, nics),
       proxies: unlessEmpty(readProxies(instance)),
       neverStarted: isNeverStarted(instance) || undefined,
@@ -98,13 +100,9 @@ const isNeverStarted = ({ expanded_config: config, last_used_at: startedAt, stat
 const reportsAddresses = ({ state }: Instance): true | undefined =>
   (state?.network && (state.processes ?? 0) > 0) || undefined;
 
-function readNics({ expanded_config: config, expanded_devices: devices, state }: Instance): NicFacts[] {
-  return Object.entries(devices ?? {}).flatMap(([device, settings]) => {
-    if (settings['type'] !== 'nic') return [];
-    const hwaddr = settings['hwaddr'] ?? config?.[`volatile.${device}.hwaddr`];
-    // A bridge inside the instance takes the MAC address of its port.
-    const links = Object.values(state?.network ?? {}).filter((link) => hwaddr && link.hwaddr === hwaddr.toLowerCase());
-    const ofAllScopes = links.flatMap((link) => link.addresses ?? []);
+function readNics(instance: Instance): NicFacts[] {
+  const config = instance.expanded_config;
+  return listNics(instance).map(({ addresses: ofAllScopes, device, hwaddr, settings }) => {
     const addresses = ofAllScopes.filter(({ scope }) => scope === 'global').map(({ address }) => address);
     const readLists = (key: string) => splitLists(settings[`ipv4.${key}`], settings[`ipv6.${key}`]);
     const network = settings['network'] ?? settings['parent'];
@@ -125,7 +123,7 @@ function readNics({ expanded_config: config, expanded_devices: devices, state }:
       routes: unlessEmpty(readLists('routes')),
       assignedAddresses: unlessEmpty(assigned),
     };
-    return [{ device, addresses, externalRoutes: readLists('routes.external'), ...knownFacts(optional) }];
+    return { device, addresses, externalRoutes: readLists('routes.external'), ...knownFacts(optional) };
   });
 }
 
