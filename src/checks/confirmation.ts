@@ -34,6 +34,7 @@ export function beginWait(
   const { nowMs } = past.input;
   const { sinceMs = nowMs, wait: previous } = past.previous.get(findingKey(finding)) ?? {};
   const circumstances = merge(past.input, {
+    sinceMs,
     previous,
     hasPast: past.isComplete || previous?.includesEffects === true,
     isFirstVerdict: !past.input.previousFindings,

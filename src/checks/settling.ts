@@ -9,6 +9,8 @@ import { targetsOf } from './missing-input.ts';
 import type { Limit } from './template.ts';
 
 interface Circumstances extends CheckInput {
+  /** The start of the finding, from which its wait counts. */
+  readonly sinceMs: number;
   /** The wait of the finding in the last verdict. */
   readonly previous: Wait | undefined;
   /** False for the first verdict of a complete read, whose faults may be old. */
@@ -30,6 +32,9 @@ export const ifItIsStuck =
   (seconds: number): Settling =>
   (_, { hasPast }) =>
     hasPast ? { afterMs: 1000 * seconds, state: 'info', includesEffects: true } : undefined;
+
+/** Time from the start of an instance until its services answer. */
+export const BOOT_MS = 120_000;
 
 /** Distinguishes another read from the same one, whose time is only known within some milliseconds. */
 export const NEXT_READ_MS = 200;

@@ -27,11 +27,11 @@ describe('the address of an instance', () => {
 
   test('is a fault once it has stayed away, also after days', () => {
     const pass = watch();
-    pass(web(['10.0.0.1', 'fd00::1']));
+    pass(web(['10.0.0.1', '2001:db8::1']));
     pass(web([], { state: 'stopped', lastPowerRunning: false }));
     const lost = LOST.replace('Broken', 'Degraded');
-    expect([5, 3, 2 * 1440].map((minutes) => pass(web(['fd00::1']), minutes).sentence)).toEqual([WELL, lost, lost]);
-    expect(pass(web(['10.0.0.2', 'fd00::1'])).sentence).toBe(WELL);
+    expect([5, 3, 2 * 1440].map((minutes) => pass(web(['2001:db8::1']), minutes).sentence)).toEqual([WELL, lost, lost]);
+    expect(pass(web(['10.0.0.2', '2001:db8::1'])).sentence).toBe(WELL);
   });
 
   test('is still expected after a restart of rackwatch', async () => {

@@ -1,14 +1,23 @@
 import { familyTitle } from '../../engine/units.ts';
 import { switchesOff } from '../../model/exceptions.ts';
 import { instanceName } from '../../model/index-of-instances.ts';
-import { ADDRESS, addressName, hasFamily, hasHadAddress, isFixed } from '../../model/inventories/address-things.ts';
+import {
+  addressName,
+  addressSlots,
+  hasFamily,
+  hasHadAddress,
+  indexLostAddresses,
+  isFixed,
+} from '../../model/inventories/address-things.ts';
 import { families } from '../../model/routes/announcements.ts';
 import { hasInnerAddress, lacksLease, listPorts, type Port } from '../../model/segments.ts';
-import { partOf } from '../../model/things.ts';
-import type { CheckContext } from '../check.ts';
+import { strandedPorts } from '../../model/stranded-ports.ts';
+import { partOf, type Thing, thingId } from '../../model/things.ts';
+import { type InstanceFacts, lxdFacts } from '../../sources/lxd/facts.ts';
+import type { CheckContext, CheckInput } from '../check.ts';
 import { defineFault, type FaultDefinition, findingsOfCheck, mutedWithMember } from '../definition.ts';
-import type { Fault } from '../finding.ts';
-import { ifItLasts } from '../settling.ts';
+import type { Fault, Wait } from '../finding.ts';
+import { BOOT_MS } from '../settling.ts';
 import { template } from '../template.ts';
 import { networkIds, ofSegmentOr, type PortFault, portThing, withSegmentFaults } from './port-faults.ts';
 
@@ -16,6 +25,9 @@ type Family = (typeof families)[number];
 
 /** A state that was read before DHCP had answered is cached for five minutes. */
 export const STATE_DELAY_SECONDS = 360;
+
+/** A state without IPv4 is read again after a minute. The finding begins some seconds after the first read. */
+const RECHECK_MS = 45_000;
 
 /** The part of a port for the note about an address that the instance may not want. */
 const NOTE = 'lease';
@@ -25,7 +37,7 @@ const instanceAddressLost = defineFault({
   allowsExceptions: true,
   action: 'Check DHCP for NAME',
   inputs: ['guest-agent'],
-  settles: [ifItLasts(STATE_DELAY_SECONDS)],
+  settles: [({ subject }, circumstances) => waitOf(subject, circumstances.sinceMs, circumstances)],
   check: { part: 'instances', find: findMissingAddresses },
   alert: {
     file: 'lxd',
@@ -44,7 +56,7 @@ const instanceAddressLost = defineFault({
 });
 
 function findMissingAddresses(context: CheckContext): readonly Fault[] {
-  const lost = new Set(context.missing.filter(({ kind }) => kind === ADDRESS).map(({ name }) => name));
+  const lost = indexLostAddresses(context.missing);
   const notes: Fault[] = [];
   const found: PortFault[] = [];
   for (const port of listPorts(context.facts)) {
@@ -60,7 +72,7 @@ function findMissingAddresses(context: CheckContext): readonly Fault[] {
   }
   const faults = withSegmentFaults(found, context, {
     part: 'dhcp',
-    delaySeconds: STATE_DELAY_SECONDS,
+    waitOf: ({ sinceMs, subject }) => waitOf(subject, sinceMs, context),
     describe: (name, group) => `instances get no ${describeFamilies(group)}address from the network ${name}`,
   });
   return [...faults, ...notes];
@@ -87,11 +99,13 @@ function describeMissing(port: Port, family: Family, isLost: boolean, context: C
   const { instance, nic } = port;
   const thing = partOf(portThing(port), family);
   const isCutOff = nic.addresses.length === 0 && !families.some((other) => hasInnerAddress(port, other));
-  // A confirmed fault does not wait again, and after a restart the other family takes some time.
-  const isBooting =
-    context.nowMs - 1000 * (instance.lastUsedAt ?? Number.NEGATIVE_INFINITY) < 1000 * STATE_DELAY_SECONDS &&
+  const isDown = isCutOff || (isLost && family === 'ipv4' && strandedPorts(context.facts).has(portThing(port).id));
+  // A confirmed fault does not wait again when it gets worse.
+  const staysDegraded =
+    isDown &&
+    mayHaveOtherAddress(instance, context) &&
     context.previousFindings?.some((one) => one.thing === thing.id && one.state === 'degraded');
-  const state = isCutOff && !isBooting ? 'broken' : 'degraded';
+  const state = isDown && !staysDegraded ? 'broken' : 'degraded';
   return {
     state,
     thing,
@@ -99,15 +113,50 @@ function describeMissing(port: Port, family: Family, isLost: boolean, context: C
     member: instance.member,
     text: `${instanceName(instance)} has ${isLost ? 'lost its' : 'no'} ${familyTitle(family)} address on ${nic.device}`,
     plural: 'addresses of running instances are missing',
-    mayStopService: !isLost || state === 'degraded',
+    mayStopService: !isLost || !isCutOff || state === 'degraded',
     possibleCauses: [portThing(port).id, ...networkIds(port)],
   };
+}
+
+const startOf = ({ lastUsedAt = Number.NEGATIVE_INFINITY }: InstanceFacts): number => 1000 * lastUsedAt;
+
+function addressAgeMs({ stateAgeMs = 0 }: InstanceFacts, { facts }: CheckInput): number {
+  const { ageSeconds = 0 } = facts.of(lxdFacts).find((target) => target.facts.instances) ?? {};
+  return 1000 * ageSeconds + stateAgeMs;
+}
+
+/** Whether the instance boots, its addresses are unread, or only one read has shown its latest loss. */
+function mayHaveOtherAddress(instance: InstanceFacts, input: CheckInput): boolean {
+  if (!instance.reportsAddresses || input.nowMs - startOf(instance) < 1000 * STATE_DELAY_SECONDS) return true;
+  const lost = indexLostAddresses(input.missing);
+  const lostAtMs = Math.max(...addressSlots(instance).flatMap(({ name }) => lost.get(name)?.missingSinceMs ?? []));
+  return input.nowMs - addressAgeMs(instance, input) - lostAtMs < RECHECK_MS;
+}
+
+/**
+ * The next read of its instance confirms an outage by lost IPv4. A lost IPv6 address of that port has the same wait,
+ * so that both are one outage. Other findings wait until the cached state has expired.
+ */
+function waitOf({ keys, kind }: Thing, sinceMs: number, input: CheckInput): Wait {
+  const longestMs = 1000 * STATE_DELAY_SECONDS;
+  const port = strandedPorts(input.facts).get(thingId(kind, ...keys.slice(0, -1)));
+  if (!port || !indexLostAddresses(input.missing).has(addressName(port.instance, port.nic, 'ipv4')))
+    return { afterMs: longestMs, state: 'info' };
+  const { instance } = port;
+  // Negative after a restart during the wait. The agent of a virtual machine can take minutes to report at all.
+  const uptimeMs = sinceMs - startOf(instance);
+  const afterMs = uptimeMs < longestMs ? Math.min(BOOT_MS + Math.max(0, -uptimeMs), longestMs) : RECHECK_MS;
+  const ageMs = instance.reportsAddresses ? addressAgeMs(instance, input) : input.nowMs - sinceMs;
+  return { afterMs, ageSeconds: ageMs / 1000, state: 'info' };
 }
 
 /** `IPv6 ` if the instances have the other family. */
 function describeFamilies([first, ...others]: readonly PortFault[]): string {
   const family = families.find((one) => one === first?.kind);
-  const hasOther = first?.fault.state === 'degraded' && others.every(({ kind }) => kind === family);
+  const hasOther =
+    first &&
+    (first.fault.state === 'degraded' || first.port.nic.addresses.length > 0) &&
+    others.every(({ kind }) => kind === family);
   return family && hasOther ? `${familyTitle(family)} ` : '';
 }
 

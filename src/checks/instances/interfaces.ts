@@ -143,7 +143,7 @@ function findDetachedPorts(context: CheckContext): readonly Fault[] {
   });
   return withSegmentFaults(found, context, {
     part: 'ports',
-    delaySeconds: BRIDGE_DELAY_SECONDS,
+    waitOf: () => ({ afterMs: 1000 * BRIDGE_DELAY_SECONDS }),
     describe: (name) => `the bridge ${name} has lost ports`,
   });
 }

@@ -2,7 +2,7 @@ import { groupBy } from '../../engine/list-at.ts';
 import type { Port } from '../../model/segments.ts';
 import { thingId, thingOf } from '../../model/things.ts';
 import type { CheckContext } from '../check.ts';
-import { type Fault, memberSuffix } from '../finding.ts';
+import { type DatedFinding, type Fault, memberSuffix, type Wait } from '../finding.ts';
 
 export interface PortFault {
   readonly port: Port;
@@ -24,8 +24,8 @@ export function networkIds({ instance, network, nic }: Pick<Port, 'instance' | '
 interface SegmentFault {
   /** The part of the network that has failed. */
   readonly part: string;
-  /** The wait of the check. */
-  readonly delaySeconds: number;
+  /** The wait of the check for an unconfirmed finding. */
+  waitOf(finding: DatedFinding): Pick<Wait, 'afterMs' | 'ageSeconds'>;
   describe(segment: string, group: readonly PortFault[]): string;
 }
 
@@ -42,10 +42,13 @@ const areSeveral = (found: readonly PortFault[]): boolean => new Set(found.map((
 export function withSegmentFaults(
   found: readonly PortFault[],
   { check, nowMs, previousFindings = [] }: CheckContext,
-  { delaySeconds, describe, part }: SegmentFault,
+  { describe, part, waitOf }: SegmentFault,
 ): readonly Fault[] {
-  const hasLasted = (sinceMs: number) => nowMs - sinceMs >= 1000 * delaySeconds;
-  const due = previousFindings.filter((one) => one.check === check && (!one.isUnconfirmed || hasLasted(one.sinceMs)));
+  const hasLasted = (finding: DatedFinding) => {
+    const { afterMs, ageSeconds = 0 } = waitOf(finding);
+    return nowMs - 1000 * ageSeconds - finding.sinceMs >= afterMs;
+  };
+  const due = previousFindings.filter((one) => one.check === check && (!one.isUnconfirmed || hasLasted(one)));
   const dueThings = new Set(due.map(({ thing }) => thing));
   return [...groupBy(found, ({ port }) => port.segment?.join()).values()].flatMap((all) => {
     const faults = all.map(({ fault }) => fault);

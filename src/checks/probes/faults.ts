@@ -12,7 +12,7 @@ import { enumerate, type Fault, type Finding, type NamedFault, plural } from '..
 import { countLimit } from '../limit.ts';
 import { maxAgeMsOf } from '../missing-input.ts';
 import type { Settling } from '../settling.ts';
-import { NEXT_READ_MS } from '../settling.ts';
+import { BOOT_MS, NEXT_READ_MS } from '../settling.ts';
 import { findSilentServers } from '../watching/silent-servers.ts';
 import { isPlanned, prepareCauses } from './causes.ts';
 import { groupByStart } from './episodes.ts';
@@ -23,9 +23,6 @@ export const maxLosses = countLimit(
   3,
   `Maximum number of separate losses of a probe within ${LOSS_ROUNDS.kept} rounds.`,
 );
-
-/** Time from the start of an instance until its services answer. */
-const BOOT_MS = 120_000;
 
 const bootEndOf = ({ instances }: PlacedProbe): number =>
   Math.max(0, ...instances.map(({ lastUsedAt }) => (lastUsedAt === undefined ? 0 : 1000 * lastUsedAt + BOOT_MS)));

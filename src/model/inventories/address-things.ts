@@ -17,6 +17,16 @@ export const ADDRESS = INSTANCE_ADDRESS;
 export const addressName = (instance: InstanceFacts, { device }: NicFacts, family: Family): string =>
   `${instanceName(instance)} ${device} ${family}`;
 
+const lostAddresses = new WeakMap<readonly KnownThing[], ReadonlyMap<string, KnownThing>>();
+
+/** The missing addresses by name. Cached, because each of their findings looks them up. */
+export function indexLostAddresses(missing: readonly KnownThing[]): ReadonlyMap<string, KnownThing> {
+  const index =
+    lostAddresses.get(missing) ?? new Map(missing.filter(({ kind }) => kind === ADDRESS).map((one) => [one.name, one]));
+  lostAddresses.set(missing, index);
+  return index;
+}
+
 const WAIVED_ADDRESS = 'waived_address';
 
 /** Takes the place of an address whose loss is accepted, which would otherwise be missed as one that never came. */

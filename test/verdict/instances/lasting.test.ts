@@ -200,13 +200,13 @@ describe('addresses', () => {
 
   test.each([
     ['has lasted, and loses IPv6', OLD, [INNER, LINK_LOCAL], [LOST]],
-    ['has lasted, and loses IPv4', OLD, [IPV6, LINK_LOCAL], [LOST]],
+    ['has lasted, and loses IPv4', OLD, [IPV6, LINK_LOCAL], [CUT_OFF]],
     ['has lasted, and loses both', OLD, [LINK_LOCAL], [CUT_OFF, CUT_OFF]],
     ['has lasted, and switches IPv6 off', OLD, [INNER], []],
     ['is new, and loses IPv6', {}, [INNER, LINK_LOCAL], []],
     ['is new, and only uses IPv6', {}, [IPV6, LINK_LOCAL], ['info InstanceAddressLost']],
     ['is new, and loses both', {}, [LINK_LOCAL], [CUT_OFF]],
-    ['is new, and loses its fixed address', fixed, [IPV6, LINK_LOCAL], [LOST]],
+    ['is new, and loses its fixed address', fixed, [IPV6, LINK_LOCAL], [CUT_OFF]],
   ])('an instance that %s', async (_, options, addresses, expected) => {
     const web = day(options);
     web.addresses = addresses;
@@ -260,7 +260,7 @@ describe('addresses', () => {
 
   test('a probe that fails makes one missing family an outage', () => {
     const web = day({ ...OLD, port: 'open' });
-    web.addresses = [IPV6, LINK_LOCAL];
+    web.addresses = ['2001:db8::2', LINK_LOCAL];
     expect(web.after(12).verdict.incidents).toMatchObject([
       { state: 'broken', cause: { check: 'InstanceAddressLost' } },
     ]);

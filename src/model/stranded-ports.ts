@@ -1,0 +1,31 @@
+import { isFixed } from './inventories/address-things.ts';
+import { oncePerView } from './once-per-view.ts';
+import { contains, familyOf, parsePrefix } from './routes/prefix.ts';
+import { hasInnerAddress, listPorts, type Port } from './segments.ts';
+import { thingId } from './things.ts';
+
+const GLOBAL_UNICAST = parsePrefix('2000::/3');
+
+const isPublicIpv6 = (address: string): boolean => contains(GLOBAL_UNICAST, parsePrefix(address));
+
+/** A default bridge announces a private IPv6 prefix, and the kernel takes an address even if nothing else runs. */
+const hasUsableAddress = (port: Port): boolean =>
+  port.nic.addresses.some((address) => familyOf(address) === 'ipv4' || isPublicIpv6(address)) ||
+  hasInnerAddress(port, 'ipv4') ||
+  (port.instance.innerAddresses ?? []).some(isPublicIpv6);
+
+/** Only the settings of a managed bridge or an OVN network can show that IPv4 was switched off. */
+function offersIpv4({ network, nic }: Port): boolean {
+  if (!network || !['bridge', 'ovn'].includes(network.kind)) return true;
+  return network.dhcpRanges !== undefined || (network.ipv4.address !== undefined && isFixed(nic, 'ipv4'));
+}
+
+/** The ports whose network offers IPv4 while their instance has at most private IPv6 addresses, by thing id. */
+export const strandedPorts = oncePerView((facts): ReadonlyMap<string, Port> => {
+  const ports = listPorts(facts);
+  const reachable = new Set(ports.filter(hasUsableAddress).map(({ instance }) => instance));
+  const idOf = ({ instance, nic }: Port) => thingId('nic', instance.project, instance.name, nic.device);
+  return new Map(
+    ports.filter((port) => !reachable.has(port.instance) && offersIpv4(port)).map((port) => [idOf(port), port]),
+  );
+});
