@@ -23,7 +23,7 @@ import { networkIds, ofSegmentOr, type PortFault, portThing, withSegmentFaults }
 
 type Family = (typeof families)[number];
 
-/** A state that was read before DHCP had answered is cached for five minutes. */
+/** The state of an instance is cached for up to five minutes. */
 export const STATE_DELAY_SECONDS = 360;
 
 /** A state without IPv4 is read again after a minute. The finding begins some seconds after the first read. */
@@ -120,6 +120,11 @@ function describeMissing(port: Port, family: Family, isLost: boolean, context: C
 
 const startOf = ({ lastUsedAt = Number.NEGATIVE_INFINITY }: InstanceFacts): number => 1000 * lastUsedAt;
 
+function latestLossOf(instance: InstanceFacts, { missing }: CheckInput): number {
+  const lost = indexLostAddresses(missing);
+  return Math.max(...addressSlots(instance).flatMap(({ name }) => lost.get(name)?.missingSinceMs ?? []));
+}
+
 function addressAgeMs({ stateAgeMs = 0 }: InstanceFacts, { facts }: CheckInput): number {
   const { ageSeconds = 0 } = facts.of(lxdFacts).find((target) => target.facts.instances) ?? {};
   return 1000 * ageSeconds + stateAgeMs;
@@ -128,9 +133,7 @@ function addressAgeMs({ stateAgeMs = 0 }: InstanceFacts, { facts }: CheckInput):
 /** Whether the instance boots, its addresses are unread, or only one read has shown its latest loss. */
 function mayHaveOtherAddress(instance: InstanceFacts, input: CheckInput): boolean {
   if (!instance.reportsAddresses || input.nowMs - startOf(instance) < 1000 * STATE_DELAY_SECONDS) return true;
-  const lost = indexLostAddresses(input.missing);
-  const lostAtMs = Math.max(...addressSlots(instance).flatMap(({ name }) => lost.get(name)?.missingSinceMs ?? []));
-  return input.nowMs - addressAgeMs(instance, input) - lostAtMs < RECHECK_MS;
+  return input.nowMs - addressAgeMs(instance, input) - latestLossOf(instance, input) < RECHECK_MS;
 }
 
 /**
@@ -145,7 +148,8 @@ function waitOf({ keys, kind }: Thing, sinceMs: number, input: CheckInput): Wait
   const { instance } = port;
   // Negative after a restart during the wait. The agent of a virtual machine can take minutes to report at all.
   const uptimeMs = sinceMs - startOf(instance);
-  const afterMs = uptimeMs < longestMs ? Math.min(BOOT_MS + Math.max(0, -uptimeMs), longestMs) : RECHECK_MS;
+  const bootMs = uptimeMs < longestMs ? Math.min(BOOT_MS + Math.max(0, -uptimeMs), longestMs) : 0;
+  const afterMs = Math.max(bootMs, RECHECK_MS + Math.max(0, latestLossOf(instance, input) - sinceMs));
   const ageMs = instance.reportsAddresses ? addressAgeMs(instance, input) : input.nowMs - sinceMs;
   return { afterMs, ageSeconds: ageMs / 1000, state: 'info' };
 }

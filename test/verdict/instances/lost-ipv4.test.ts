@@ -205,12 +205,15 @@ describe('no outage', () => {
     expect(await server.states(600)).toEqual(WELL);
   });
 
-  test('until a second read shows that a degraded instance has lost its other address too', async () => {
+  test.each([
+    [300, 'ok'],
+    [600, 'degraded'],
+  ])('until a second read shows that the other address is lost too, %i s later', async (seconds, state) => {
     const server = await healthyServer({ eth1: '192.0.2.7' });
     server.change(LOST);
-    await server.states(600);
+    await server.states(seconds);
     server.change({ eth1: 'fd43::2' });
-    expect(await server.states(90)).toEqual({ degraded: 15, broken: 75 });
+    expect(await server.states(90)).toEqual({ [state]: 15, broken: 75 });
   });
 });
 
