@@ -42,6 +42,8 @@ export interface WatchedTarget {
   readonly refused: readonly string[];
   /** Those of `refused` for which a right is missing. */
   readonly denied: readonly string[];
+  /** Those of `denied` whose refusal is expected for this kind of identity. */
+  readonly withheld?: readonly string[];
   /** Set if a target that has recently answered is down because of a timeout. */
   readonly timeout?: NonNullable<Fault['timeout']>;
   /** For each collector, the names of its facts that may lack entries. */

@@ -1,7 +1,7 @@
 import { setMaxListeners } from 'node:events';
 import { raceAbort } from './abort.ts';
 import { cleanTexts } from './clean-text.ts';
-import { codeOf, describeError, OutOfServiceError, SourceError } from './errors.ts';
+import { codeOf, describeError, ExpectedRefusal, OutOfServiceError, SourceError } from './errors.ts';
 import { createMemory, type Memory } from './memory.ts';
 import { protectReservedNames } from './reserved-names.ts';
 import { type CollectorOutcome, type CollectorRead, failedRead, type Snapshot, withReads } from './snapshot.ts';
@@ -103,7 +103,8 @@ async function runCollector<Client>(
     return { outcome: { ...baseOutcome(), ...describeFailedItems(failedItems) }, read };
   } catch (thrown) {
     const error = asProtocolError(thrown);
-    const failure = { code: codeOf(error), message: describeError(error) };
+    const isExpected = error instanceof ExpectedRefusal;
+    const failure = { code: codeOf(error), message: describeError(error), ...(isExpected && { isExpected }) };
     const read = error instanceof OutOfServiceError ? { ...failedRead(collector), unread: [] } : failedRead(collector);
     return { outcome: { ...baseOutcome(), failure }, read };
   }

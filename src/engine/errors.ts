@@ -40,6 +40,13 @@ export class OutOfServiceError extends SourceError {
   }
 }
 
+/** The system withholds the data from this kind of identity by design. That limits the monitoring, but is not a fault. */
+export class ExpectedRefusal extends SourceError {
+  constructor(cause: unknown) {
+    super('forbidden', describeError(cause));
+  }
+}
+
 /** Maps the `name` or `code` of errors from Node, OpenSSL, zlib and undici to the error codes of rackwatch. */
 const codesByName: readonly (readonly [ErrorCode, RegExp])[] = [
   ['timeout', /^(TimeoutError|ETIMEDOUT|UND_ERR_(CONNECT|HEADERS|BODY)_TIMEOUT)$/],

@@ -19,7 +19,12 @@ export interface Failure {
   readonly code: ErrorCode;
   /** Contains no secret. */
   readonly message: string;
+  /** Set for an `ExpectedRefusal`. */
+  readonly isExpected?: true;
 }
+
+export const isUnexpected = (failure: Failure | undefined): failure is Failure =>
+  failure !== undefined && !failure.isExpected;
 
 /** Whether samples of the collector are exposed: it succeeded, or failed only for some items. */
 export const isExposed = ({ failure, partial }: CollectorOutcome): boolean => !failure || partial === true;

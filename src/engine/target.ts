@@ -10,6 +10,7 @@ import {
   hasAnswered,
   hasTimedOut,
   isExposed,
+  isUnexpected,
   type Snapshot,
   wasRefused,
   withReads,
@@ -238,7 +239,9 @@ export class Target {
   /** Logs one line per failed cycle. Clients and collectors do not log errors themselves. */
   #logFailures({ outcomes }: Snapshot): void {
     const { log } = this.#input;
-    const failures = outcomes.flatMap(({ collector, failure }) => (failure ? [{ collector, ...failure }] : []));
+    const failures = outcomes.flatMap(({ collector, failure }) =>
+      isUnexpected(failure) ? [{ collector, ...failure }] : [],
+    );
     if (failures.length > 0) log.warn({ failures }, 'collection failed');
     const duplicateCounts = outcomes.flatMap(({ collector, duplicates }) =>
       duplicates > 0 ? [{ collector, duplicates }] : [],

@@ -39,6 +39,12 @@ const describeFailedCollectors = (
     ...(possibleCauses.length > 0 && !refused.includes(collector) && { possibleCauses }),
   }));
 
+/** "What is not monitored" lists these instead. */
+const withoutExpectedRefusals = (target: WatchedTarget): WatchedTarget =>
+  target.withheld?.length
+    ? { ...target, failed: target.failed.filter((name) => !target.withheld?.includes(name)) }
+    : target;
+
 /** The things without which a collector cannot read. */
 function listReadThings(
   { collector, source, target }: Record<'source' | 'target' | 'collector', string>,
@@ -72,6 +78,7 @@ const rackwatchCollectorFailing = defineFault({
     find: ({ facts, targets }) =>
       targets
         .filter(({ up }) => up)
+        .map(withoutExpectedRefusals)
         .flatMap((target) =>
           describeFailedCollectors(target, [...overloadOf(target), ...newCertificateOf(target)], facts),
         ),

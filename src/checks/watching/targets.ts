@@ -40,6 +40,7 @@ export const toWatchedTarget =
       timedOut: withCode('timeout'),
       refused: withCode('forbidden', 'unsupported'),
       denied: withCode('forbidden'),
+      withheld: failures.flatMap(({ collector, failure }) => (failure?.isExpected ? collector : [])),
       ageSeconds,
       cycleSeconds: snapshot?.durationSeconds,
       starvedAgeSeconds: view.starvedAgeSeconds,

@@ -1,7 +1,7 @@
 import type { App } from '../../app.ts';
 import { unionOfNames } from '../../checks/metric-names.ts';
 import { type AnyInsight, type FactsView, factsView } from '../../engine/insight.ts';
-import type { CollectorOutcome, Failure } from '../../engine/snapshot.ts';
+import { type CollectorOutcome, type Failure, isUnexpected } from '../../engine/snapshot.ts';
 import type { AnySource } from '../../engine/source.ts';
 import type { DescribedTarget } from '../../engine/source-runtime.ts';
 import type { TargetView } from '../../engine/target.ts';
@@ -122,7 +122,7 @@ function listFailedCollectors(views: readonly TargetView[], sources: readonly An
   const missing = new Map<string, Missing>();
   for (const { lastCycle, source, target, up } of views) {
     for (const { collector, failure } of up ? (lastCycle?.outcomes ?? []) : []) {
-      if (!failure) continue;
+      if (!isUnexpected(failure)) continue;
       const { code, message: reason } = failure;
       const key = `${source} ${collector} ${code}`;
       const help = collectorHelp(sources, source, collector);

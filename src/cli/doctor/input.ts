@@ -1,5 +1,6 @@
 import type { Config } from '../../config/schema.ts';
 import type { AnyInsight, FactsView } from '../../engine/insight.ts';
+import { isUnexpected } from '../../engine/snapshot.ts';
 import type { AnySource } from '../../engine/source.ts';
 import type { TargetView } from '../../engine/target.ts';
 import type { ShippedAlert } from '../alerts/shipped-alerts.ts';
@@ -20,6 +21,6 @@ export function isFullyRead(views: readonly TargetView[], source: string): boole
   const targets = views.filter((view) => view.source === source);
   return (
     targets.length > 0 &&
-    targets.every(({ lastCycle, up }) => up && lastCycle?.outcomes.every(({ failure }) => !failure))
+    targets.every(({ lastCycle, up }) => up && lastCycle?.outcomes.every(({ failure }) => !isUnexpected(failure)))
   );
 }

@@ -72,7 +72,7 @@ export interface TargetReport {
     readonly code: ErrorCode;
     readonly cause?: string;
   }[];
-  /** Recommended changes; informational. */
+  /** Recommended changes, and what the identity may do; informational. */
   readonly advice: readonly string[];
 }
 

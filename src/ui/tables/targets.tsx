@@ -1,6 +1,6 @@
 import { plural } from '../../checks/finding.ts';
 import { groupBy } from '../../engine/list-at.ts';
-import { countSeries } from '../../engine/snapshot.ts';
+import { countSeries, isUnexpected } from '../../engine/snapshot.ts';
 import type { TargetView } from '../../engine/target.ts';
 import { titleOnSingleServer } from '../../model/extent.ts';
 import { formatCount, formatDuration } from '../../usage/format.ts';
@@ -14,14 +14,14 @@ function statusOf({ isOutdated, lastCycle, up }: TargetView): Status {
   if (!lastCycle) return { look: 'unknown', word: 'not read yet' };
   if (isOutdated) return { look: 'unknown', word: 'not read recently' };
   if (!up) return { look: 'broken', word: 'down' };
-  return lastCycle.outcomes.some(({ failure }) => failure)
+  return lastCycle.outcomes.some(({ failure }) => isUnexpected(failure))
     ? { look: 'degraded', word: 'partly read' }
     : { look: 'ok', word: 'up' };
 }
 
 /** Groups the failed collectors by error, and names none if one error has made the whole target fail. */
 function listFailures({ lastCycle, up }: TargetView) {
-  const failed = (lastCycle?.outcomes ?? []).filter(({ failure }) => failure);
+  const failed = (lastCycle?.outcomes ?? []).filter(({ failure }) => isUnexpected(failure));
   return [...groupBy(failed, ({ failure }) => `${failure?.message} (${failure?.code})`)].map(([reason, outcomes]) => (
     <p>
       {(up || outcomes.length < failed.length) && <b>{outcomes.map(({ collector }) => collector).join(', ')} </b>}
