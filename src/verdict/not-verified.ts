@@ -14,7 +14,7 @@ import type { Feature } from '../model/not-verified/setup.ts';
 import { listNotVerified } from '../model/not-verified.ts';
 import { listUnreported } from '../model/unreported.ts';
 import { cephFacts, KEYRING_REMEDY } from '../sources/ceph/facts.ts';
-import type { InstanceFacts } from '../sources/lxd/facts.ts';
+import { type InstanceFacts, lxdFacts } from '../sources/lxd/facts.ts';
 import { type FaultIndex, type Faults, shippedFaults, sourcesOfFault } from './fault-index.ts';
 
 export interface NotVerifiedItem extends Omit<NotVerified, 'input'> {
@@ -203,19 +203,26 @@ const listIdle = (input: CheckInput, index: FaultIndex, others: readonly Gap[]):
     };
   });
 
-/** From Incus 6.15, a read-only identity gets an empty stream and no error. Only the refused warnings reveal it. */
-const mayLackEvents = ({ denied, refused, source, up }: WatchedTarget): boolean =>
-  up && (refused.includes('events') || (source === 'incus' && denied.includes('warnings')));
+/** Incus gives a viewer an empty stream and no error. If its settings are hidden, only the refused warnings reveal that. */
+const mayLackEvents = ({ denied, refused, source, target, up }: WatchedTarget, { facts }: CheckInput): boolean =>
+  up &&
+  (refused.includes('events') ||
+    (source === 'incus' &&
+      (denied.includes('warnings') ||
+        facts.of(lxdFacts).some((one) => one.target === target && one.facts.eventsWithheld))));
+
+const listUnexpected = ({ refused, withheld }: WatchedTarget): readonly string[] =>
+  refused.filter((collector) => !withheld?.includes(collector));
 
 function listRefused(input: CheckInput, index: FaultIndex): readonly Gap[] {
-  const refusing = input.targets.filter(({ refused, up }) => up && refused.length > 0);
+  const refusing = input.targets.filter((target) => target.up && listUnexpected(target).length > 0);
   const faultsOf = (source: string, collectors: readonly string[]) =>
     featuresIn('on', input)
       .filter((feature) => feature.source === source && collectors.includes(feature.name))
       .flatMap(index.ofFeature);
   return [
     ...[...groupBy(refusing, ({ source }) => source)].map(([source, group]) => {
-      const collectors = group.flatMap(({ refused }) => refused);
+      const collectors = group.flatMap(listUnexpected);
       return {
         source,
         subject: `the data of ${enumerateAll(collectors)}`,
@@ -224,13 +231,27 @@ function listRefused(input: CheckInput, index: FaultIndex): readonly Gap[] {
         faults: faultsOf(source, collectors),
       };
     }),
-    ...input.targets.filter(mayLackEvents).map(({ source }) => ({
-      source,
-      subject: 'failed operations, such as the start of an instance',
-      reason: 'the identity of rackwatch may be refused events, or get only those of some projects',
-      remedy: 'use a certificate without restrictions',
-      faults: faultsOf(source, ['events']),
-    })),
+    ...input.targets.flatMap(({ source, up, withheld = [] }) =>
+      (up ? withheld : []).map((collector) => ({
+        source,
+        subject: `the data of ${collector}`,
+        reason: 'the server withholds them from an identity with limited permissions, which is not a fault',
+        remedy: 'use a certificate with full access, if you need them',
+        faults: faultsOf(source, [collector]),
+      })),
+    ),
+    ...input.targets
+      .filter((target) => mayLackEvents(target, input))
+      .map(({ source }) => ({
+        source,
+        subject: 'why an instance has stopped, and failed operations such as a start',
+        reason:
+          'this identity may get no events, or only those of some projects. Without events, rackwatch cannot tell a crash from a ' +
+          'requested stop. If an instance had run for an hour or served a port, each stop of more than about five minutes ' +
+          'sends one warning, unless the instance has `user.rackwatch.may_stop=true`',
+        remedy: 'use a certificate with full access',
+        faults: faultsOf(source, ['events']),
+      })),
   ];
 }
 

@@ -157,6 +157,8 @@ Older LXD and Incus grant all rights, or all rights in some projects (--restrict
   lxc config trust add ${certificate} --name rackwatch
   incus config trust add-certificate ${certificate} --name rackwatch
 
+If Incus can limit the certificate to reading afterwards, init prints the commands.
+
 ${listenHint}
 
 `;

@@ -5,13 +5,13 @@ import type { Instance, Project, Resources, ServerName, StoragePool } from '../.
 import type { LxdCluster, Topology } from '../../protocols/lxd/cluster.ts';
 import { listInstances } from '../../protocols/lxd/instance-list.ts';
 import { hasBgpPeers, type Network, type NetworkState, type ProjectNetwork } from '../../protocols/lxd/network-api.ts';
+import { type Rights, readRights } from '../../protocols/lxd/rights.ts';
 import type { Machine } from './discover-ceph.ts';
 import { findUplinks, readHosts } from './discover-links.ts';
 import { connectTo, type LxdAccess } from './lxd-access.ts';
 import { type OvnKeys, readServerKeys } from './ovn-keys.ts';
 import { deadline, type Progress, type Read } from './progress.ts';
 import type { Host } from './propose-links.ts';
-import { type Rights, readRights } from './rights.ts';
 
 export interface FoundLxd {
   readonly server: ServerName;
@@ -22,7 +22,7 @@ export interface FoundLxd {
   /** Undefined without ACME, and empty if the server hides its configuration. */
   readonly acmeDomains: readonly string[] | undefined;
   readonly members: readonly Member[];
-  readonly rights: Rights | undefined;
+  readonly rights: Rights;
   readonly layerUsers: LayerUsers;
   /** `network.ovn.northbound_connection`. Undefined if it is unset or access is denied. */
   readonly northbound: string | undefined;

@@ -111,7 +111,7 @@ function renderLxd(discovery: Discovery): string[] {
   return [
     `# ${serverTitles[lxd.server]} ${printable(`${lxd.version}: ${lxd.members.map(({ name }) => name).join(', ')}`)}.`,
     ...yamlLines({ [lxd.server]: { ...lxdKeys(discovery), ...(links.length > 0 && { links }) } }),
-    ...(lxd.rights?.scope === 'projects'
+    ...(lxd.rights.scope === 'projects'
       ? ['  collectors: { warnings: false } # a restricted certificate cannot read them']
       : []),
     ...(links.length > 0 ? ['  # Check the roles: they are derived from addresses and VLANs.'] : []),

@@ -1,80 +1,58 @@
-import { X509Certificate } from 'node:crypto';
-import type { ServerInfo, ServerName } from '../../protocols/lxd/api.ts';
-import type { LxdCluster } from '../../protocols/lxd/cluster.ts';
-import { normalizeFingerprint } from '../../protocols/tls/fingerprint.ts';
-import type { Read } from './progress.ts';
+import type { ServerName } from '../../protocols/lxd/api.ts';
+import { ROUTING_COMMAND, scriptletCommand } from '../../protocols/lxd/authorization.ts';
+import { describeAccess, type Rights } from '../../protocols/lxd/rights.ts';
+import { shortFingerprint } from '../../protocols/tls/fingerprint.ts';
 
-/** What the client certificate may do on the server. */
-export interface Rights {
-  readonly fingerprint: string;
-  readonly scope: 'full' | 'projects' | 'read-only' | 'permissions' | 'scriptlet' | 'unknown';
-  /** The projects, or the permissions. */
-  readonly names: readonly string[];
-  /** How the server can limit an identity to reading. */
-  readonly readOnlyBy: 'group' | 'scriptlet' | undefined;
-}
-
-/** `GET /1.0/auth/identities/current`, extension access_management of LXD. */
-interface CurrentIdentity {
-  readonly fine_grained?: boolean;
-  readonly effective_permissions?: readonly { readonly entitlement: string; readonly url: string }[] | null;
-}
-
-interface TrustedCertificate {
-  readonly restricted?: boolean;
-  readonly projects?: readonly string[] | null;
-}
-
-/** Undefined for a unix socket. */
-export async function readRights(read: Read, cluster: LxdCluster, info: ServerInfo): Promise<Rights | undefined> {
-  if (cluster.clientCertificate === undefined) return undefined;
-  const fingerprint = normalizeFingerprint(new X509Certificate(cluster.clientCertificate).fingerprint256);
-  const hasGroups = cluster.hasExtension('access_management_tls');
-  const hasScriptlet = cluster.hasExtension('authorization_scriptlet');
-  const common = { fingerprint, readOnlyBy: hasGroups ? 'group' : hasScriptlet ? 'scriptlet' : undefined } as const;
-  const identity = hasGroups ? await read<CurrentIdentity>('/1.0/auth/identities/current') : undefined;
-  if (identity?.fine_grained) {
-    const permissions = identity.effective_permissions ?? [];
-    const isReadOnly = permissions.every(({ entitlement }) => /^(viewer|can_view.*)$/.test(entitlement));
-    const names = permissions.map(({ entitlement, url }) => `${entitlement} on ${url}`);
-    return { ...common, scope: isReadOnly ? 'read-only' : 'permissions', names };
-  }
-  const trusted = await read<TrustedCertificate>(`/1.0/certificates/${fingerprint}`);
-  if (trusted?.restricted === undefined) return { ...common, scope: 'unknown', names: [] };
-  if (trusted.restricted) return { ...common, scope: 'projects', names: trusted.projects ?? [] };
-  return { ...common, scope: info.config?.['authorization.scriptlet'] ? 'scriptlet' : 'full', names: [] };
-}
+const tradeOff = [
+  'With the read-only scriptlet, Incus sends no events, so rackwatch cannot tell a crash from a requested stop.',
+  'If an instance had run for an hour or served a port, each stop of more than about five minutes sends one warning,',
+  'unless the instance has user.rackwatch.may_stop=true.',
+];
 
 /** @param initCommand the command that takes a new token */
-export function describeRights(rights: Rights | undefined, server: ServerName, initCommand: string): readonly string[] {
-  if (!rights) return ['Rights: the unix socket gives full access. rackwatch only reads.'];
-  const { fingerprint, names, readOnlyBy, scope } = rights;
-  const id = fingerprint.slice(0, 12);
-  const list = names.join(', ') || 'none';
-  const abilities = {
-    full: 'has full access, although rackwatch only reads',
-    projects: `can change everything in its projects (${list}). rackwatch does not see other projects, warnings or links`,
-    'read-only': `can only read (${list})`,
-    permissions: `can change things, although rackwatch only reads (${list})`,
-    scriptlet: 'has the rights that the authorization scriptlet of the server grants',
-    unknown: 'is trusted, but may not read its own rights',
-  };
-  const sentence = `Rights: the certificate ${id} ${abilities[scope]}.`;
-  if (['read-only', 'scriptlet', 'unknown'].includes(scope)) return [sentence];
+export function describeRights(rights: Rights, server: ServerName, initCommand: string): readonly string[] {
+  const { credential, fingerprint, readOnlyBy, scope } = rights;
+  if (credential === 'unix socket') return ['Rights: the unix socket gives full access. rackwatch only reads.'];
+  const id = shortFingerprint(rights);
+  const summary = [
+    `Rights: the ${fingerprint ? `certificate ${id}` : credential} ${describeAccess(rights)}.`,
+    ...(scope === 'projects' ? ['rackwatch does not see other projects, warnings or links.'] : []),
+  ];
+  if (scope === 'read-only') return [...summary, ...(readOnlyBy === 'scriptlet' ? tradeOff : [])];
+  if (!fingerprint) return [...summary, `To limit it to reading, see "Rights" in src/sources/${server}/README.md.`];
+  if (readOnlyBy === 'scriptlet') return [...summary, ...describeRecipe(rights), ...tradeOff];
   if (readOnlyBy === 'group')
     return [
-      `${sentence} To replace it with one that can only read:`,
+      ...summary,
+      'rackwatch only reads. To replace the certificate with a read-only one:',
       '  lxc auth group create monitoring',
       '  lxc auth group permission add monitoring server viewer',
       `  lxc auth identity create tls/rackwatch-viewer --group monitoring | ${initCommand}`,
       `  ${scope === 'permissions' ? `lxc auth identity delete tls/${fingerprint}` : `lxc config trust remove ${id}`}`,
     ];
-  const scriptlet =
-    readOnlyBy === 'scriptlet' ? ['  An authorization scriptlet can limit it to reading: see docs/incusos.md.'] : [];
-  if (scope === 'projects') return [sentence, ...scriptlet];
+  if (scope === 'projects') return summary;
   return [
-    `${sentence} To limit it to some projects, set restricted and projects:`,
+    ...summary,
+    'rackwatch only reads. To limit the certificate to some projects, set restricted and projects:',
     `  ${server === 'incus' ? 'incus' : 'lxc'} config trust edit ${id}`,
-    ...scriptlet,
+  ];
+}
+
+function describeRecipe(rights: Rights): readonly string[] {
+  const { fingerprint, isRestricted, needsRouting, scope } = rights;
+  const needsScriptlet = scope !== 'unrouted';
+  const commands = [
+    ...(needsScriptlet ? scriptletCommand(fingerprint) : []),
+    ...(needsRouting ? [ROUTING_COMMAND] : []),
+    // Routing the restricted certificates to the scriptlet instead would give all the others full access.
+    ...(needsRouting && isRestricted
+      ? [`incus query -X PATCH -d '{"restricted": false}' /1.0/certificates/${fingerprint}`]
+      : []),
+  ];
+  const others = needsRouting ? 'unrestricted certificates' : 'trusted clients, even those restricted to projects,';
+  return [
+    'rackwatch only reads. To make the certificate read-only, run this and check the result with rackwatch doctor:',
+    ...commands.map((line) => `  ${line}`),
+    ...(needsScriptlet ? [`This replaces any existing scriptlet, and gives all other ${others} full access.`] : []),
   ];
 }

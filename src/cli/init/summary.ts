@@ -80,9 +80,8 @@ export function describeDiscovery(discovery: Discovery, config: Config, file: st
           `To add what is missing, run again: ${suggestCommand(missed.has('boards') ? 'init --bmc RANGE' : 'init', file)}`,
         ]
       : []),
-    ...(missed.has('rights')
-      ? []
-      : ['', ...describeRights(lxd.rights, lxd.server, suggestCommand('init --token -', file))]),
+    '',
+    ...describeRights(lxd.rights, lxd.server, suggestCommand('init --token -', file)),
   ].map(printable);
 }
 

@@ -9,6 +9,9 @@ export const serverTitles: Readonly<Record<ServerName, string>> = { lxd: 'LXD', 
  */
 export interface ServerInfo {
   readonly auth: 'trusted' | 'untrusted';
+  /** For a certificate, Incus reports its fingerprint and `tls`. */
+  readonly auth_user_name?: string;
+  readonly auth_user_method?: string;
   readonly api_extensions: readonly string[];
   /** Null for certificates that are restricted to projects. */
   readonly config?: Readonly<Record<string, unknown>> | null;

@@ -79,6 +79,10 @@ export class LxdCluster extends AnyServer implements MemberContext {
     return this.#options.identity?.certificate;
   }
 
+  get usesSocket(): boolean {
+    return this.#options.endpoints.some((endpoint) => endpoint.startsWith('unix:'));
+  }
+
   get isPinned(): boolean {
     return this.#options.pin !== undefined;
   }

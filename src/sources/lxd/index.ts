@@ -10,9 +10,11 @@ import {
   type TargetSpec,
 } from '../../engine/source.ts';
 import { pinnedAcmeAdvice, usesAcme } from '../../protocols/lxd/acme.ts';
-import { type ServerInfo, type ServerName, serverTitles } from '../../protocols/lxd/api.ts';
+import { type ServerName, serverTitles } from '../../protocols/lxd/api.ts';
+import { ROUTING_COMMAND } from '../../protocols/lxd/authorization.ts';
 import { LxdCluster } from '../../protocols/lxd/cluster.ts';
 import type { LxdMember } from '../../protocols/lxd/member.ts';
+import { currentRights, describeAccess, type Rights } from '../../protocols/lxd/rights.ts';
 import { readIdentity } from '../../protocols/tls/identity.ts';
 import { buckets } from './collectors/buckets.ts';
 import { certificates } from './collectors/certificates.ts';
@@ -42,20 +44,17 @@ function describeSampleFaults({ sampleFaults: { refused, trimmed } }: LxdMember)
   ];
 }
 
-/**
- * Recommends fewer permissions if rackwatch is an administrator, that is, if it can read both the server configuration
- * and the warnings. LXD restricts the configuration to administrators, and Incus restricts the warnings.
- */
-async function adviseOnPermissions(
-  client: LxdCluster,
-  { api_extensions: extensions, config }: ServerInfo,
-  signal: AbortSignal,
-) {
-  if (Object.keys(config ?? {}).length === 0) return [];
-  const canReadWarnings = await client.warnings(signal).then(Array.isArray, () => false);
-  if (!canReadWarnings) return [];
-  const remedy = extensions.includes('access_management_tls') ? 'use one with the entitlement viewer' : 'restrict it';
-  return [`this identity has write access: protect its key, or ${remedy}`];
+function adviseOnRights(rights: Rights): string {
+  const { credential, isRestricted, readOnlyBy, scope } = rights;
+  const access = `this identity ${describeAccess(rights)}`;
+  if (scope === 'read-only') return access;
+  if (scope === 'unrouted' && !isRestricted) return `${access}: run \`${ROUTING_COMMAND}\``;
+  const remedy = {
+    group: 'use one with the entitlement viewer',
+    scriptlet: 'use a read-only certificate (see "Rights" in docs/incusos.md)',
+    none: scope === 'projects' ? '' : 'use a restricted certificate',
+  }[readOnlyBy ?? 'none'];
+  return `${access}: protect its ${credential === 'certificate' ? 'key' : credential}${remedy && `, or ${remedy}`}`;
 }
 
 const profile: Omit<SourceProfile, 'title'> = {
@@ -101,13 +100,15 @@ const defineServerSource = (server: ServerName, conflictsWith: ServerName) =>
     async describe({ client, scope, signal }) {
       const { clockOffsetSeconds, info } = await client.getServerInfo(signal);
       const cluster = client instanceof LxdCluster && scope === 'cluster' ? client : undefined;
+      // The collectors report a cluster that cannot list its members.
+      const rights = cluster && (await currentRights(cluster, signal).catch(() => undefined));
       return {
         version: info.environment?.server_version,
         clockOffsetSeconds,
         unreached: (await cluster?.probeEndpoints(signal)) ?? [],
         advice: [
           ...(cluster?.isPinned && usesAcme(info) ? [pinnedAcmeAdvice] : []),
-          ...(cluster ? await adviseOnPermissions(cluster, info, signal) : []),
+          ...(rights ? [adviseOnRights(rights)] : []),
           ...('sampleFaults' in client ? describeSampleFaults(client) : []),
         ],
       };

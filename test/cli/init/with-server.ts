@@ -19,11 +19,7 @@ const change = (token: string, values: object) =>
   Buffer.from(JSON.stringify({ ...decode(token), ...values })).toString('base64');
 
 /** Tests `init --token` with a real server. @param client runs `lxc` or `incus` */
-export function testTokens(
-  server: 'lxd' | 'incus',
-  client: (...args: string[]) => Promise<string>,
-  hasScriptlet = false,
-): void {
+export function testTokens(server: 'lxd' | 'incus', client: (...args: string[]) => Promise<string>): void {
   const newToken = async (...flags: readonly string[]) =>
     (await client('config', 'trust', 'add', ...(server === 'lxd' ? ['--name'] : []), 'rackwatch', ...flags)).trim();
 
@@ -36,7 +32,7 @@ export function testTokens(
   test('a token from standard input gives a working configuration, and works only once', async () => {
     const token = await newToken();
     const { file, output } = await runInit({ token: '-' }, {}, ['Client rackwatch certificate add token:', token]);
-    expect(output).toContain(hasScriptlet ? 'the authorization scriptlet of the server grants' : 'has full access');
+    expect(output).toContain('has write access');
     expect(output).not.toContain('not read completely');
     expect(output).not.toContain(token.slice(0, 20));
     expect(await runCommand('check', '--strict', '--config', file)).toMatchObject({ code: 0, stderr: '' });

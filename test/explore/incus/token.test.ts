@@ -8,5 +8,5 @@ describeLab('incus75', () => {
   beforeAll(lab.start, 400_000);
   afterAll(lab.stop);
 
-  testTokens('incus', (...args) => lab.incus('m2', ...args), true);
+  testTokens('incus', (...args) => lab.incus('m2', ...args));
 });

@@ -96,12 +96,10 @@ describeLab('lxd', () => {
     const { code, report } = await doctor({ sources: { lxd } });
     expect(report.targets.map(({ reached }) => reached)).toEqual([true, true, true]);
     const missing = report.missing.map(({ code: reason, collector, targets }) => [collector, reason, targets]);
-    expect(missing.sort()).toEqual([
-      ['links', 'forbidden', [serverName]],
-      ['warnings', 'forbidden', ['cluster']],
-    ]);
+    expect(missing.sort()).toEqual([['links', 'forbidden', [serverName]]]);
+    expect(report.not_verified.map(({ subject }) => subject)).toContain('the data of warnings');
     for (const { lost, reason } of report.missing) {
-      expect(lost).toMatch(/^(Warnings of the server|Physical ports)/);
+      expect(lost).toMatch(/^Physical ports/);
       expect(reason).toMatch(/LXD answered 403/);
     }
     expect([code, report.ok]).toEqual([1, false]);

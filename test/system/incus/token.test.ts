@@ -8,5 +8,5 @@ describeLab('incus6', () => {
   beforeAll(lab.start, 400_000);
   afterAll(lab.stop);
 
-  testTokens('incus', (...args) => lab.incus('m2', ...args), false);
+  testTokens('incus', (...args) => lab.incus('m2', ...args));
 });

@@ -1,5 +1,7 @@
 import { delay } from '../../../engine/clock.ts';
 import { counter, gauge } from '../../../engine/metric.ts';
+import { scriptletOf } from '../../../protocols/lxd/authorization.ts';
+import { currentRights, throwRefusal } from '../../../protocols/lxd/rights.ts';
 import type { ClusterCollector } from './collector.ts';
 
 const connected = gauge('lxd_events_connected', {
@@ -48,15 +50,17 @@ export const events: ClusterCollector = {
     const { events: feed, journal } = client;
     const connectAttempt = feed.start();
     // Without this request, the collector would succeed for an unreachable cluster and report it as up.
-    await client.topology(signal);
+    const { info } = await client.topology(signal);
     await Promise.race([connectAttempt, delay(MAX_CONNECT_WAIT_MS, signal)]);
-    if (feed.isRefused && feed.failure) throw feed.failure;
+    if (feed.isRefused && feed.failure) await throwRefusal(feed.failure, 'events', client, signal);
+    const isWithheld = scriptletOf(info) !== '' && (await currentRights(client, signal)).scope === 'read-only';
     emit(connected, {}, feed.isConnected ? 1 : 0);
     let otherCount = 0;
     for (const [action, count] of journal.countsByAction) if (!labelledActions.includes(action)) otherCount += count;
     for (const action of labelledActions) emit(lifecycleEvents, { action }, journal.countsByAction.get(action) ?? 0);
     emit(lifecycleEvents, { action: 'other' }, otherCount);
     return {
+      ...(isWithheld && { eventsWithheld: true }),
       recentEvents: journal.recentEvents,
       changes: journal.changes,
       failedOperations: journal.failures,

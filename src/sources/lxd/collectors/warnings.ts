@@ -3,6 +3,7 @@ import { systemMessage } from '../../../engine/plain-text.ts';
 import type { ClusterMember, Warning } from '../../../protocols/lxd/api.ts';
 import { decodeEntity, type Entity } from '../../../protocols/lxd/entity.ts';
 import { parseTimestamp } from '../../../protocols/lxd/limits.ts';
+import { throwRefusal } from '../../../protocols/lxd/rights.ts';
 import { OFFLINE_WARNING, type OutageFacts, type PastOutageFacts } from '../facts.ts';
 import { type ClusterCollector, groupBy } from './collector.ts';
 
@@ -20,7 +21,9 @@ export const warnings: ClusterCollector = {
   scope: 'cluster',
   metrics: [warningCount],
   async collect({ client, clock, emit, signal }) {
-    const serverWarnings = await client.warnings(signal);
+    const serverWarnings = await client
+      .warnings(signal)
+      .catch((error) => throwRefusal(error, 'warnings', client, signal));
     const openWarnings = serverWarnings.filter(({ status }) => status === 'new');
     const { info, members } = await client.topology(signal);
     const groups = groupBy(openWarnings, ({ location, project, severity, type }) => ({

@@ -17,7 +17,7 @@ async function collect(state: object, actions: readonly string[] = []) {
   for (const action of actions) journal.add({ kind: 'lifecycle', action, at: 0 });
   const samples: Record<string, number> = {};
   await events.collect({
-    client: { events: { ...feed, ...state }, journal, topology: async () => ({}) },
+    client: { events: { ...feed, ...state }, journal, topology: async () => ({ info: {} }) },
     emit: (metric: { name: string }, labels: { action?: string }, value: number) => {
       samples[labels.action ?? metric.name] = value;
     },
