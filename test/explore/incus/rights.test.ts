@@ -4,6 +4,7 @@ import { watch } from '../../sources/lxd/drill.ts';
 import { type CertificateKind, incusLab } from '../../support/labs/incus.ts';
 import { describeLab, until } from '../../support/labs/lab.ts';
 import { type Dump, doctor, dump, startRackwatch } from '../../support/labs/rackwatch.ts';
+import { applyReadOnlyRecipe } from '../../support/labs/read-only.ts';
 
 const DRILL_MS = 300_000;
 vi.setConfig({ testTimeout: DRILL_MS });
@@ -27,7 +28,10 @@ const collectors = incus.collectors.map(({ name }) => name).sort();
  * Incus 7.0.
  */
 describeLab('incus75', () => {
-  beforeAll(() => lab.start(), DRILL_MS);
+  beforeAll(async () => {
+    await lab.start();
+    await applyReadOnlyRecipe('75', 'm1', lab.source('viewer').certificate);
+  }, DRILL_MS);
   afterAll(() => lab.stop(), DRILL_MS);
 
   test('a read-only identity can read everything except warnings', async () => {
@@ -37,7 +41,7 @@ describeLab('incus75', () => {
     expect(viewer.page.labelValues('incus_procs_total', 'name')).toEqual(lab.instances);
     expect(viewer.page.labelValues('incus_instance_info', 'name')).toEqual(lab.instances);
     const { report } = await doctor(config('viewer'));
-    expect(report.missing.map(({ code, collector }) => [collector, code])).toEqual([['warnings', 'forbidden']]);
+    expect(report.missing).toEqual([]);
     expect(JSON.stringify(report)).not.toContain('write access');
   });
 

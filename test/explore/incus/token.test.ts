@@ -1,7 +1,10 @@
-import { afterAll, beforeAll } from 'vitest';
+import { afterAll, beforeAll, vi } from 'vitest';
+import { testReadOnlyRecipe } from '../../cli/init/read-only-recipe.ts';
 import { testTokens } from '../../cli/init/with-server.ts';
 import { incusLab } from '../../support/labs/incus.ts';
 import { describeLab } from '../../support/labs/lab.ts';
+
+vi.setConfig({ testTimeout: 600_000 });
 
 describeLab('incus75', () => {
   const lab = incusLab('75');
@@ -9,4 +12,5 @@ describeLab('incus75', () => {
   afterAll(lab.stop);
 
   testTokens('incus', (...args) => lab.incus('m2', ...args));
+  testReadOnlyRecipe('75');
 });

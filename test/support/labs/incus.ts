@@ -12,8 +12,8 @@ export type OvnClusterId = '106' | '107';
 export type Member = 'm1' | 'm2' | 'm3';
 
 /**
- * `mweb` has the type metrics and is restricted to the project web. `untrusted` is unknown to the server. `viewer` has
- * read access and only exists for 7.5.
+ * `mweb` has the type metrics and is restricted to the project web. `untrusted` is unknown to the server. `viewer` is
+ * meant for `applyReadOnlyRecipe`, and only exists for 7.5.
  */
 export type CertificateKind = 'client' | 'metrics' | 'restricted' | 'mweb' | 'untrusted' | 'viewer';
 
