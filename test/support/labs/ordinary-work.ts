@@ -10,8 +10,12 @@ import { evaluate } from '../../alerts/messages/prometheus.ts';
 import { type Recording, STEP_SECONDS } from '../../alerts/messages/recording.ts';
 import { run, script, until } from './lab.ts';
 import { type Rackwatch, startRackwatch } from './rackwatch.ts';
+import { applyReadOnlyRecipe } from './read-only.ts';
 
 const program = fileURLToPath(new URL('../../../dist/main.js', import.meta.url));
+const UNKNOWN_REASON = 'warning InstanceStopUnexplained';
+/** The only instance that the owner leaves stopped without `may_stop`. */
+const UNSEEN_STOP = 'supervised has stopped for an unknown reason';
 const slow = { timeout: 600_000 };
 const clock = new URL('ordinary-work/clock.mjs', import.meta.url);
 
@@ -63,7 +67,7 @@ function record(urlOf: () => string) {
 }
 
 /** @param release `lxd`, or that of Incus. Its standalone server must run. */
-export function testOrdinaryWork(release: 'lxd' | '6' | '7'): void {
+export function testOrdinaryWork(release: 'lxd' | '6' | '7', { isReadOnly = false } = {}): void {
   const work = (step: string) => script('ordinary-work', 'work.sh', { args: [release, step], timeoutMs: 600_000 });
   const folder = mkdtempSync(join(tmpdir(), 'rackwatch-day-'));
   let serve: () => Promise<Rackwatch>;
@@ -73,14 +77,16 @@ export function testOrdinaryWork(release: 'lxd' | '6' | '7'): void {
 
   async function repair(step: string): Promise<void> {
     await work(step);
-    await day.pass(12, 60);
+    await day.pass(10);
     expect((await rackwatch.verdict()).sentence).toMatch(/^All is well/);
     expect(day.mails()).toEqual([expect.stringMatching(/^resolved /)]);
+    day = record(() => rackwatch.url);
   }
 
   beforeAll(async () => {
     await work('morning');
     serve = await install((await work('token')).trim(), folder);
+    if (isReadOnly && release !== 'lxd') await applyReadOnlyRecipe(release, 's1', join(folder, 'incus.crt'));
     rackwatch = await serve();
     day = record(() => rackwatch.url);
   }, 900_000);
@@ -90,7 +96,9 @@ export function testOrdinaryWork(release: 'lxd' | '6' | '7'): void {
     rmSync(folder, { recursive: true });
   });
 
-  test('a day of ordinary work ends with no message, and no outage in the week', { timeout: 1_200_000 }, async () => {
+  const result = isReadOnly ? 'one warning about a lasting stop' : 'no message, and no outage in the week';
+
+  test(`a day of ordinary work ends with ${result}`, { timeout: 1_200_000 }, async () => {
     await day.pass(66);
     const steps = { begin_work: 3, end_work: 8, reconfigure: 8, back_up: 20, resume: 3, reboot_server: 20 };
     for (const [step, minutes] of Object.entries(steps)) {
@@ -102,9 +110,13 @@ export function testOrdinaryWork(release: 'lxd' | '6' | '7'): void {
       const { parts } = await rackwatch.verdict();
       const faults = parts.flatMap(({ findings }) => findings).filter(({ state }) => state !== 'info');
       expect(
-        faults.map(({ text }) => text),
+        faults.map(({ text }) => text).filter((text) => !isReadOnly || !text.endsWith(UNSEEN_STOP)),
         step,
       ).toEqual([]);
+    }
+    if (isReadOnly) {
+      expect(day.mails()).toEqual([UNKNOWN_REASON]);
+      return repair('delete_supervised');
     }
     const { incidents, outageMs, uptime } = await week();
     expect({ incidents, outageMs, lost: uptime.filter(({ downMs }) => downMs > 0) }).toEqual({
@@ -113,6 +125,7 @@ export function testOrdinaryWork(release: 'lxd' | '6' | '7'): void {
       lost: [],
     });
     expect(day.mails()).toEqual([]);
+    day = record(() => rackwatch.url);
   });
 
   test('the crash of a service is one message, also soon after a reboot', slow, async () => {
@@ -120,7 +133,7 @@ export function testOrdinaryWork(release: 'lxd' | '6' | '7'): void {
     // The second round of the probe decides the urgency, so it needs its real interval.
     await day.pass(3, 30);
     await day.pass(6);
-    expect(day.mails()).toEqual(['critical instance.default.web']);
+    expect(day.mails()).toEqual([isReadOnly ? UNKNOWN_REASON : 'critical instance.default.web']);
     expect((await week()).outageMs).toBeGreaterThan(0);
     await repair('start_web');
   });
@@ -129,8 +142,8 @@ export function testOrdinaryWork(release: 'lxd' | '6' | '7'): void {
     await rackwatch.stop();
     await work('crash');
     rackwatch = await serve();
-    await day.pass(12, 60);
-    expect(day.mails()).toEqual(['warning InstanceStopUnexplained']);
+    await day.pass(8, 60);
+    expect(day.mails()).toEqual([UNKNOWN_REASON]);
     await repair('start_web');
   });
 
@@ -146,20 +159,22 @@ export function testOrdinaryWork(release: 'lxd' | '6' | '7'): void {
 
   test('an instance that only has its private IPv6 address left is an outage', slow, async () => {
     await work('drop_ipv4');
-    await day.pass(12, 60);
+    await day.pass(10, 60);
     expect(day.mails()).toEqual(['warning nic.default.docker.eth0.ipv4']);
     await repair('renew_ipv4');
   });
 
   test.each([
     ['pool', 'boot_without_pool', 'return_pool', 'the storage pool data'],
-    ['network', 'boot_beside_resolver', 'stop_resolver', 'Address already in use'],
+    // Only the server's warnings have the error.
+    ['network', 'boot_beside_resolver', 'stop_resolver', isReadOnly ? 'is not started' : 'Address already in use'],
   ])('a %s that is missing after a reboot has its own message', slow, async (kind, boot, mend, text) => {
     await work('shut_down');
     await day.pass(4, 30);
     expect(day.mails()).toEqual(['critical server']);
     await work(boot);
-    await day.pass(18, 60);
+    await day.pass(6, 60);
+    await day.pass(12);
     expect(day.mails().toSorted()).toEqual([expect.stringMatching(/^critical /), 'resolved server']);
     expect(day.outage('target')).toContain('answers again, but not everything is back yet');
     expect(day.outage(kind === 'pool' ? kind : 'instance')).toContain(text);

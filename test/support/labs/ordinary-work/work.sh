@@ -141,6 +141,7 @@ crash() {
   wait_for is_stopped web
 }
 
+delete_supervised() { c delete supervised; }
 stop_web() { c stop -f web; }
 start_web() { c start web; wait_for has_address web 4; }
 disable_service() { run_in web 'sed -i /httpd/d /etc/rc'; }
