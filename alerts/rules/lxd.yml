@@ -464,12 +464,12 @@ groups:
         keep_firing_for: 3m
         labels: { severity: warning, component: instances, absent: "{{ $labels.member }}", scope: member }
         annotations:
-          summary: '{{ $labels.name }}{{ with $labels.project }}{{ if ne . "default" }} ({{ . }}){{ end }}{{ end }} has stopped for an unknown reason'
+          summary: '{{ reReplaceAll "(^| )default/" "$1" $labels.name }} has stopped for an unknown reason'
           description: >-
-            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='InstanceStopUnexplained', cluster=%q, project=%q, name=%q})" $labels.cluster $labels.project $labels.name | query -}}
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='InstanceStopUnexplained', cluster=%q, thing=%q})" $labels.cluster $labels.thing | query -}}
             {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
-            {{ $labels.name }}{{ with $labels.project }}{{ if ne . "default" }} in project {{ . }}{{ end }}{{ end }} on {{ $labels.member }} stopped while rackwatch received no events. To start it, run
-            lxc (or incus) start {{ $labels.name }}{{ with $labels.project }}{{ if ne . "default" }} --project {{ . }}{{ end }}{{ end }}. If it stops regularly, set user.rackwatch.may_stop=true on it.
+            The instance stopped on {{ $labels.member }} while rackwatch received no events. If nobody stopped it, start it and
+            read its log. If it stops regularly, set user.rackwatch.may_stop=true on it.
           runbook_url: /runbooks/InstanceStopUnexplained.md
           dashboard_url: /d/rackwatch-instances
           dashboard_panel: "59633" # Faults
@@ -477,7 +477,7 @@ groups:
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
           last_seen_local: '{{ range printf "time() + lxd:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
           fault_period: >-
-            {{ with printf "rackwatch_scrapes:lxd_period{alert='InstanceStopUnexplained', cluster=%q, project=%q, name=%q}" $labels.cluster $labels.project $labels.name | query -}}
+            {{ with printf "rackwatch_scrapes:lxd_period{alert='InstanceStopUnexplained', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
 
       # Notifies nobody, because the owner may want it that way.

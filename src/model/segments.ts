@@ -1,9 +1,10 @@
 import type { FactsView } from '../engine/insight.ts';
 import { listAt } from '../engine/list-at.ts';
-import type { InstanceFacts, NetworkFacts, NicFacts } from '../sources/lxd/facts.ts';
+import { type InstanceFacts, lxdFacts, type NetworkFacts, type NicFacts } from '../sources/lxd/facts.ts';
 import { isRunning } from './cluster-view.ts';
 import { knownInstances } from './index-of-instances.ts';
 import { networkOfNic, networksByName } from './index-of-networks.ts';
+import { knownList } from './known-list.ts';
 import { oncePerView } from './once-per-view.ts';
 import { canonicalAddress, contains, familyOf, type Prefix, parsePrefix } from './routes/prefix.ts';
 
@@ -39,6 +40,17 @@ function segmentOf({ member }: InstanceFacts, nic: NicFacts, network: NetworkFac
 export const hasInnerAddress = ({ instance, network }: Port, family: Prefix['family']): boolean =>
   instance.innerAddresses?.some((one) => contains(parsePrefix(network?.[family].address ?? ''), parsePrefix(one))) ??
   false;
+
+/**
+ * Only a managed bridge or an OVN network can show that the owner has switched an address family off. If its settings
+ * are hidden, the bridge's own addresses decide.
+ */
+export function isFamilyOff(facts: FactsView, network: NetworkFacts | undefined, family: Prefix['family']): boolean {
+  if (!network || !['bridge', 'ovn'].includes(network.kind)) return false;
+  if (!network.isConfigHidden) return network[family].address === undefined;
+  const bridges = knownList(facts, lxdFacts, 'bridges')?.filter(({ name }) => name === network.name) ?? [];
+  return bridges.length > 0 && !bridges.some(({ addresses }) => addresses?.some((one) => familyOf(one) === family));
+}
 
 const nameInside = ({ device, interfaceName = device }: NicFacts): string => interfaceName;
 

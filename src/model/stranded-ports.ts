@@ -1,7 +1,8 @@
+import type { FactsView } from '../engine/insight.ts';
 import { isFixed } from './inventories/address-things.ts';
 import { oncePerView } from './once-per-view.ts';
 import { contains, familyOf, parsePrefix } from './routes/prefix.ts';
-import { hasInnerAddress, listPorts, type Port } from './segments.ts';
+import { hasInnerAddress, isFamilyOff, listPorts, type Port } from './segments.ts';
 import { thingId } from './things.ts';
 
 const GLOBAL_UNICAST = parsePrefix('2000::/3');
@@ -14,10 +15,9 @@ const hasUsableAddress = (port: Port): boolean =>
   hasInnerAddress(port, 'ipv4') ||
   (port.instance.innerAddresses ?? []).some(isPublicIpv6);
 
-/** Only the settings of a managed bridge or an OVN network can show that IPv4 was switched off. */
-function offersIpv4({ network, nic }: Port): boolean {
-  if (!network || !['bridge', 'ovn'].includes(network.kind)) return true;
-  return network.dhcpRanges !== undefined || (network.ipv4.address !== undefined && isFixed(nic, 'ipv4'));
+function offersIpv4(facts: FactsView, { network, nic }: Port): boolean {
+  const isDhcpOff = network?.ipv4.address !== undefined && network.dhcpRanges === undefined;
+  return !isFamilyOff(facts, network, 'ipv4') && (!isDhcpOff || isFixed(nic, 'ipv4'));
 }
 
 /** The ports whose network offers IPv4 while their instance has at most private IPv6 addresses, by thing id. */
@@ -26,6 +26,6 @@ export const strandedPorts = oncePerView((facts): ReadonlyMap<string, Port> => {
   const reachable = new Set(ports.filter(hasUsableAddress).map(({ instance }) => instance));
   const idOf = ({ instance, nic }: Port) => thingId('nic', instance.project, instance.name, nic.device);
   return new Map(
-    ports.filter((port) => !reachable.has(port.instance) && offersIpv4(port)).map((port) => [idOf(port), port]),
+    ports.filter((port) => !reachable.has(port.instance) && offersIpv4(facts, port)).map((port) => [idOf(port), port]),
   );
 });

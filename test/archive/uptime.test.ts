@@ -32,7 +32,12 @@ test.each<[string, ObservedCluster, object]>([
   ['a crash', down, { down: 10 }],
   ['a server without power', poweredOff, { down: 10 }],
   ['an evacuation', evacuated, { planned: 10 }],
-  ['a stop by the owner', clusterWith({ state: 'stopped', lastPowerRunning: false }), { stopped: 10 }],
+  [
+    'a stop by the owner',
+    clusterWith({ state: 'stopped', lastPowerRunning: false, isStopRequested: true }),
+    { stopped: 10 },
+  ],
+  ['an unexplained stop', clusterWith({ state: 'stopped', lastPowerRunning: false }), { down: 10 }],
   ['a dead server without a BMC', silent, { down: 10 }],
   ['an API that does not answer', { lxd: [{ target: 'cluster', up: false, facts: {} }] }, {}],
 ])('the time of %s', (_, observed, minutes) => {

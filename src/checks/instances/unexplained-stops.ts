@@ -1,7 +1,7 @@
 import { knownInstances } from '../../model/index-of-instances.ts';
 import { SHORT_STOP_MS, UNEXPLAINED_STOP_MS } from '../../model/lasting/stopped-instances.ts';
 import type { CheckInput } from '../check.ts';
-import { defineFault, inProject, mutedWithMember, projectOption, projectSuffix } from '../definition.ts';
+import { defineFault, mutedWithMember } from '../definition.ts';
 import type { Fault } from '../finding.ts';
 import { ifItLasts } from '../settling.ts';
 import { template } from '../template.ts';
@@ -39,14 +39,12 @@ export const instanceStopUnexplained = defineFault({
     comment: ['rackwatch exposes the series from four minutes after the stop until a day after it.'],
     for: ['1m', 'five minutes in all, as for a requested stop'],
     labels: mutedWithMember,
-    thingLabels: ['project', 'name'],
-    otherLabels: ['member'],
     firesFor: (findings) =>
       findings.filter(({ check, isOutOfService }) => check === 'InstanceStopUnexplained' && isOutOfService),
-    summary: template`{{ $labels.name }}${projectSuffix} has stopped for an unknown reason`,
+    summary: '{{ $labels.name }} has stopped for an unknown reason',
     description: template`
-      {{ $labels.name }}${inProject} on {{ $labels.member }} stopped while rackwatch received no events. To start it, run
-      lxc (or incus) start {{ $labels.name }}${projectOption}. If it stops regularly, set user.rackwatch.may_stop=true on it.
+      The instance stopped on {{ $labels.member }} while rackwatch received no events. If nobody stopped it, start it and
+      read its log. If it stops regularly, set user.rackwatch.may_stop=true on it.
     `,
     dashboard: ['rackwatch-instances', 'Faults'],
   },

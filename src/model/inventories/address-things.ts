@@ -8,6 +8,7 @@ import { completeList } from '../known-list.ts';
 import { addressKey, isUnproven } from '../lasting/lasting.ts';
 import { families } from '../routes/announcements.ts';
 import { familyOf } from '../routes/prefix.ts';
+import { isFamilyOff } from '../segments.ts';
 import type { Inventory, KnownThing } from './things.ts';
 
 type Family = (typeof families)[number];
@@ -87,8 +88,5 @@ export function isAddressRemoved({ name, of: owner }: KnownThing, facts: FactsVi
   if (slot.family === 'ipv4' && slot.nic.hasNoIpv4) return true;
   const isOff = slot.family === 'ipv6' && slot.nic.isIpv6Off;
   if (!isFixed(slot.nic, slot.family) && (isOff || isUnproven(hasSeen, addressKey(name)))) return true;
-  const network = networkOfNic(facts, instance, slot.nic);
-  return (
-    network !== undefined && ['bridge', 'ovn'].includes(network.kind) && network[slot.family].address === undefined
-  );
+  return isFamilyOff(facts, networkOfNic(facts, instance, slot.nic), slot.family);
 }

@@ -21,6 +21,8 @@ export interface BridgeFacts {
   readonly name: string;
   /** The host's ends of the interfaces of instances that should be its ports, and are not. */
   readonly missingPorts: readonly string[];
+  /** Its own global addresses, without prefix lengths. */
+  readonly addresses?: readonly string[];
 }
 
 export interface LinkFacts {

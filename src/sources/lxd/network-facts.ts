@@ -8,6 +8,8 @@ export interface NetworkFacts {
   readonly uplink?: string;
   readonly ipv4: NetworkFamilyFacts;
   readonly ipv6: NetworkFamilyFacts;
+  /** Set if the server lists no settings, as for an identity that may not edit the network. */
+  readonly isConfigHidden?: true;
   /** Whether it configures peers for LXD's BGP server (`bgp.peers.*`). */
   readonly hasBgpPeers: boolean;
   /** First and last address of each DHCP range; empty for the whole subnet. Absent without DHCP for IPv4. */

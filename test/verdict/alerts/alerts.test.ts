@@ -30,7 +30,7 @@ function serve(stepSeconds = 15, limits: LimitSettings = {}) {
 }
 
 const stopped = (more: object = {}) =>
-  lxd({ instances: [instance('web', 'a', { state: 'stopped', autostart: true, ...more })] });
+  lxd({ instances: [instance('web', 'a', { state: 'stopped', lastPowerRunning: false, autostart: true, ...more })] });
 
 test('a lost OSD explains its effects, and one that outlives it notifies', () => {
   const read = serve();

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { selectSeries } from '../../../src/verdict/alerts/select.ts';
 import { watch } from '../assessing.ts';
-import { guest } from '../guests.ts';
+import { guest, network } from '../guests.ts';
 import { INNER } from '../probes/cluster.ts';
 import { instance, lxd } from '../small-cluster.ts';
 import { type Day, day, faultsOf, IPV6, LINK_LOCAL } from './day.ts';
@@ -232,6 +232,18 @@ describe('addresses', () => {
     web.stop();
     web.after(minutes);
     Object.assign(web, { ...change, addresses: [INNER, LINK_LOCAL] }).start();
+    expect(faultsOf(web.after(12))).toEqual(expected);
+  });
+
+  // Incus 7.0.2 lists an empty configuration for a read-only certificate.
+  test.each([
+    ['has IPv4', ['10.94.0.1'], [CUT_OFF]],
+    ['no longer has IPv4', ['fd00::1'], []],
+  ])('IPv4 is lost on a bridge that hides its settings, and %s', (_, addresses, expected) => {
+    const web = day(OLD);
+    const networks = [network({ network: { name: 'n', type: 'bridge', config: {} } })];
+    web.facts = { networks, bridges: [{ member: 'a', name: 'n', missingPorts: [], addresses }] };
+    web.addresses = [IPV6, LINK_LOCAL];
     expect(faultsOf(web.after(12))).toEqual(expected);
   });
 

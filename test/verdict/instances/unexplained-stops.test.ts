@@ -3,7 +3,7 @@ import { defaultLimits } from '../../../src/checks/limits.ts';
 import { findingsOf } from '../../../src/verdict/verdict.ts';
 import { HomeServer } from './home-server.ts';
 
-const WARNING = 'InstanceStopUnexplained web';
+const WARNING = 'InstanceStopUnexplained p/web';
 
 test('a stop during a restart of rackwatch is one warning, which becomes a note after a day', async () => {
   const home = new HomeServer();
@@ -29,9 +29,9 @@ test.each<[string, (home: HomeServer) => void]>([
 ])('the warning ends when the instance %s', (_, act) => {
   const home = new HomeServer();
   home.stop('job');
-  expect(home.pass(6)).toEqual(['InstanceStopUnexplained job']);
+  expect(home.pass(6)).toEqual(['InstanceStopUnexplained p/job']);
   act(home);
-  expect(home.pass(1)).toEqual(['Resolved: InstanceStopUnexplained job']);
+  expect(home.pass(1)).toEqual(['Resolved: InstanceStopUnexplained p/job']);
 });
 
 test('a short backup stays quiet', () => {

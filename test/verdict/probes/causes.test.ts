@@ -98,7 +98,7 @@ test.each([{}, site, { ...site, address: INNER }])(
   'an instance that a user has stopped is no fault for %j',
   (result) => {
     const { findings, page } = begin({ results: [result] }).hold({
-      instances: [guest('web')],
+      instances: [{ ...guest('web'), isStopRequested: true }],
       results: [{ ...result, ...timeout }],
     });
     expect(findings).toEqual([]);

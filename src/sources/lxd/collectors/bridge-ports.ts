@@ -31,10 +31,11 @@ export async function readBridge(
   options: { readonly cycle: AbortSignal; readonly signal: AbortSignal },
 ): Promise<BridgeFacts | undefined> {
   const read = async (maxAgeMs: number) => {
-    const bridge = (await client.devices.stateOf(name, options, maxAgeMs))?.bridge;
+    const { addresses: all, bridge } = (await client.devices.stateOf(name, options, maxAgeMs)) ?? {};
+    const addresses = (all ?? []).filter(({ scope }) => scope === 'global').map(({ address }) => address);
     const ports = new Set(bridge?.upper_devices);
     return bridge
-      ? { member: client.name, name, missingPorts: expected.filter((port) => !ports.has(port)) }
+      ? { member: client.name, name, addresses, missingPorts: expected.filter((port) => !ports.has(port)) }
       : undefined;
   };
   const cached = await read(maxAge.list);

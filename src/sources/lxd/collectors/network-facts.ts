@@ -18,6 +18,7 @@ export function readNetworkFacts({ failures, forwards, loadBalancers, network, p
       uplink: network.type === 'ovn' ? readSetting(config['network']) : undefined,
       dhcpRanges: hasDhcp(network) ? readRanges(config['ipv4.dhcp.ranges']) : undefined,
       up: network.status && network.status !== 'Unknown' ? network.status === 'Created' : undefined,
+      isConfigHidden: Object.keys(config).length === 0 || undefined,
       isExtended: isExtended(network) || undefined,
       acls: readAcls(config),
       isIncomplete: isIncomplete(network) || undefined,
