@@ -52,13 +52,16 @@ export class CacheAges {
   }
 
   /**
-   * For lists whose changes cause events. The server silently omits the events that an identity may not see, so only
-   * an administrator, who can read both the configuration and the warnings, is certain to get all.
+   * The server silently omits the events that an identity may not see, so only an administrator, who can read both the
+   * configuration and the warnings, is certain to get all.
    */
+  get getsEvents(): boolean {
+    return this.#feed.isConnected && this.#canReadConfig && this.#canReadWarnings;
+  }
+
+  /** For lists whose changes cause events. */
   get list(): number {
-    const isAdministrator = this.#canReadConfig && this.#canReadWarnings;
-    const getsAllEvents = this.#feed.isConnected && isAdministrator && !this.hasAbsentMember;
-    return getsAllEvents ? maxAgeAfter(this.#changedAt) : maxAge.list;
+    return this.getsEvents && !this.hasAbsentMember ? maxAgeAfter(this.#changedAt) : maxAge.list;
   }
 
   /** Limits all earlier responses to `maxAge.list`, so that no table must know which of them a change affects. */

@@ -28,6 +28,7 @@ export class InstanceActivity {
   #readAt = Number.NEGATIVE_INFINITY;
   /** When an instance last seemed to have restarted or frozen. */
   #disruptedAt = Number.NEGATIVE_INFINITY;
+  #vanishedAt = Number.NEGATIVE_INFINITY;
   #pendingRead: Promise<void> = Promise.resolve();
 
   /** @param read the CPU time of the instances, by `PROJECT/NAME` */
@@ -50,6 +51,14 @@ export class InstanceActivity {
     return started.length === this.#uses.size && started.every(isConfirmed);
   }
 
+  /** Whether one of these running instances has left the metrics since they were listed. */
+  async hasLost(listOwn: () => readonly Instance[], listedAt: number, waitMs: number): Promise<boolean> {
+    if (waitMs > 0) await waitAtMost(this.#pendingRead, waitMs);
+    const isLost = (instance: Instance) =>
+      isRunning(instance) && !this.#uses.has(`${instance.project}/${instance.name}`);
+    return this.#vanishedAt >= listedAt && listOwn().some(isLost);
+  }
+
   #update(cpuSeconds: ReadonlyMap<string, number>): void {
     const now = performance.now();
     const uses = new Map<string, CpuUse>();
@@ -61,6 +70,7 @@ export class InstanceActivity {
       if (seconds < last.seconds || (isIdle && now - last.idleAt > maxAge.idle)) this.#disruptedAt = now;
       uses.set(key, { seconds, changedAt, idleAt: isIdle ? now : last.idleAt });
     }
+    if ([...this.#uses.keys()].some((key) => !uses.has(key))) this.#vanishedAt = now;
     this.#uses = uses;
     this.#readAt = now;
   }

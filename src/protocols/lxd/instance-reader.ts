@@ -19,7 +19,7 @@ export interface InstanceReadOptions extends InstanceListOptions {
 }
 
 interface Cluster extends LxdApi {
-  readonly ages: Pick<CacheAges, 'list'>;
+  readonly ages: Pick<CacheAges, 'getsEvents' | 'list'>;
   readonly members: readonly Pick<LxdMember, 'activity' | 'hosts'>[];
 }
 
@@ -42,6 +42,8 @@ const MIN_BULK_COUNT = 10;
 const MIN_BULK_RATIO = 0.25;
 /** Maximum number of states that one `read` requests individually; the next `read` requests the others. */
 const MAX_SINGLE_READS = 50;
+/** A silent member must not delay the list by more than this. */
+const MAX_METRICS_WAIT_MS = 1000;
 
 /**
  * Reads instances: all states every five minutes, and the list once a minute unless events and metrics confirm it. An
@@ -128,12 +130,15 @@ export class InstanceReader {
 
   async #isListCurrent({ ages, members }: Cluster, waitMs: number): Promise<boolean> {
     const ageMs = () => performance.now() - this.#listedAt;
-    if (ageMs() < maxAge.list) return true;
+    const listOwn = (member: (typeof members)[number]) => this.listed.filter((instance) => member.hosts(instance));
+    if (ageMs() < maxAge.list) {
+      // Without events, a probe would page for a backup before the next list shows the stop.
+      const metricsWaitMs = ages.getsEvents ? 0 : Math.min(waitMs, MAX_METRICS_WAIT_MS);
+      const losses = members.map((one) => one.activity.hasLost(() => listOwn(one), this.#listedAt, metricsWaitMs));
+      return !(await Promise.all(losses)).some(Boolean);
+    }
     if (ageMs() >= ages.list) return false;
-    const confirmations = members.map((member) => {
-      const instances = this.listed.filter((instance) => member.hosts(instance));
-      return member.activity.confirms(instances, this.#listedAt, waitMs);
-    });
+    const confirmations = members.map((one) => one.activity.confirms(listOwn(one), this.#listedAt, waitMs));
     // An event can arrive during the wait.
     return (await Promise.all(confirmations)).every(Boolean) && ageMs() < ages.list;
   }

@@ -31,6 +31,21 @@ test.each<[string, string, (number | 'absent' | 'error')[], boolean]>([
   expect(isConfirmed).toBe(expected);
 });
 
+test.each([
+  ['has left the metrics', 'Running', 0, true],
+  ['is already listed as stopped', 'Stopped', 0, false],
+  ['was listed again since', 'Running', 20_000, false],
+])('a loss is reported once: an instance that %s', async (_, status, listedAfterMs, expected) => {
+  const activity = new InstanceActivity();
+  const listedAt = performance.now() + listedAfterMs;
+  const hasLost = () => activity.hasLost(() => [{ project: 'p', name: 'a', status } as Instance], listedAt, 1000);
+  activity.track(Promise.resolve(new Map([['p/a', 1]])));
+  expect(await hasLost()).toBe(false);
+  vi.advanceTimersByTime(15_000);
+  activity.track(Promise.resolve(new Map()));
+  expect(await hasLost()).toBe(expected);
+});
+
 test('the CPU time excludes idle time, and the samples that LXD 5.0.2 repeats', () => {
   const lines = ['user', 'system', 'idle', 'user'].map(
     (mode) => `lxd_cpu_seconds_total{mode="${mode}",name="a",project="p"} 2\n`,
