@@ -7,6 +7,8 @@ import { isUnproven, portKey } from '../lasting/lasting.ts';
 import { holderName } from '../listeners.ts';
 import { knowsPublications } from '../probes/published.ts';
 import { listCandidates } from '../probes/targets.ts';
+import { familyOf } from '../routes/prefix.ts';
+import { hasFamily } from './address-things.ts';
 import { createLister } from './things.ts';
 
 const PROBED_INSTANCE = 'probed_instance';
@@ -45,10 +47,10 @@ export const hasEverAnswered = (result: ProbeResult, hasSeen: HasSeen): boolean 
 export const mustAnswer = (result: ProbeResult, hasSeen: HasSeen): boolean =>
   !result.owner || (hasEverAnswered(result, hasSeen) && !isUnproven(hasSeen, portKey(answeredPortName(result))));
 
-/** The only instance that has an address, or the one that had it before it stopped. Networks can have the same subnet. */
+/** The only instance that has an address, or the one that had it before it stopped or lost it. Networks can have the same subnet. */
 export function holdersOf(facts: FactsView, address: string, hasSeen?: HasSeen): readonly InstanceFacts[] {
   const hadIt = (instance: InstanceFacts) =>
-    !isRunning(instance) &&
+    (!isRunning(instance) || instance.nics.some((nic) => !hasFamily(nic, familyOf(address)))) &&
     hasSeen?.({
       source: probesFacts.source,
       target: 'configured',

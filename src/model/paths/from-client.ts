@@ -1,6 +1,7 @@
 import type { FactsView } from '../../engine/insight.ts';
 import { frrFacts } from '../../sources/frr/facts.ts';
 import type { InstanceFacts, NicFacts } from '../../sources/lxd/facts.ts';
+import { hasFamily } from '../inventories/address-things.ts';
 import type { PlacedProbe } from '../probes/probes.ts';
 import { contains, coveredBy, familyOf, parsePrefix } from '../routes/prefix.ts';
 import { listAnnouncingSessions, listLostSessions, listProviderSessions } from '../routes/sessions.ts';
@@ -126,9 +127,11 @@ function routeStep(facts: FactsView, address: string, announced: string | undefi
 export function nicOfProbe({ address = '', publication }: PlacedProbe, { nics }: InstanceFacts): NicFacts | undefined {
   if (publication?.listener) return nics.find(({ network }) => network === publication.listener?.network.name);
   if (publication?.kind === 'proxy device') return publication.isProxied || nics.length > 1 ? undefined : nics[0];
-  return nics.find(({ addresses, externalRoutes }) =>
+  const holder = nics.find(({ addresses, externalRoutes }) =>
     [...addresses, ...externalRoutes].some((own) => contains(parsePrefix(own), parsePrefix(address))),
   );
+  // The instance may have lost the probed address.
+  return holder ?? nics.find((nic) => !hasFamily(nic, familyOf(address)));
 }
 
 /** These steps of an instance are about its subnet, and not about the address of a probe. */

@@ -89,6 +89,15 @@ test('a probe keeps its critical alert if a warning about a running instance exp
   ]);
 });
 
+test('a configured probe keeps its instance while that has no address', () => {
+  const result = { ...site, address: INNER };
+  const { verdict } = begin({ results: [result] }).hold({
+    instances: [{ ...web, nics: web.nics.map((nic) => ({ ...nic, addresses: [] })) }],
+    results: [{ ...result, ...timeout }],
+  });
+  expect(verdict.incidents.map(({ cause }) => cause.check)).toEqual(['InstanceAddressLost']);
+});
+
 test('a fault beside the path explains nothing', () => {
   const { verdict } = begin().hold({ instances: [web, { ...guest('db'), autostart: true }] });
   expect(verdict.incidents.map(({ cause }) => cause.check)).toEqual(['InstanceDown', 'ProbeFailing']);
