@@ -17,6 +17,7 @@ pages_read_by() {
     short | node | packaging | releases) git ls-files '*.md' ;;
     alerts) echo alerts/README.md ;;
     e2e) echo docs/rolling-reboot.md ;;
+    incus | lxd) echo docs/incusos.md ;;
   esac
 }
 

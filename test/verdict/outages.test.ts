@@ -126,3 +126,25 @@ test('an alert is not held back during a long wait of its check', () => {
   expect(hold(answering, 75)).toMatchObject({ open: [], explained: [] });
   expect(hold(answering, 60).open).toMatchObject([{ id: 'server.b' }]);
 });
+
+test('a pool that is missing after a boot is news while a second server stays away', () => {
+  const { hold } = serve();
+  const unread = { state: 'error', configUnknown: true };
+  const both = lxd({ instances: [instance('web', 'a', unread)] }, { a: 'offline', b: 'offline' });
+  const poweredOff = {
+    ...both,
+    bmc: ['a', 'b'].map((member) => ({ target: member, facts: { member, powerOn: false } })),
+  };
+  expect(hold(poweredOff, 300).open).toHaveLength(1);
+  const instances = [instance('web', 'a', { state: 'stopped', pools: ['local'] })];
+  const { open } = hold(lxd({ instances, failedPools: [{ name: 'local', member: 'a' }] }, { b: 'offline' }), 300);
+  expect(open.map(({ id }) => id)).toEqual(['server.a', 'pool.a.local']);
+});
+
+test('a dead server does not count as back because it was evacuated', () => {
+  const { hold } = serve();
+  hold(lxd({}, { b: 'offline' }), 60);
+  const { lxd: targets = [] } = lxd({}, { b: 'evacuated' });
+  const { open } = hold({ lxd: [...targets, { target: 'b', up: false, facts: {} }] }, 30);
+  expect(open).toMatchObject([{ id: 'server.b', absence: { returnedAtMs: undefined } }]);
+});

@@ -15,6 +15,8 @@ const findUnexplainedStops = ({ facts, nowMs }: CheckInput): readonly Fault[] =>
       const isNote = nowMs - (instance.stoppedAtMs ?? nowMs) >= UNEXPLAINED_STOP_MS;
       return {
         ...fields,
+        // A later failure of its server must not pass for the reason.
+        dependsOn: [],
         state: isNote ? 'info' : 'broken',
         text: `${fields.name} has stopped for an unknown reason`,
         plural: 'instances have stopped for an unknown reason',

@@ -38,8 +38,7 @@ export function listClaims(
   // While the servers return from a blackout one by one, the checks cannot tell what else they explain.
   const lacksServer = findingsOf(verdict).some((finding) => finding.silence || isFailedServer(finding));
   const blind = open.filter((outage) => lacksServer && nowMs < outage.growsUntilMs && isBlackout(outage));
-  for (const claim of claims) {
-    if (claim.isStop) continue;
+  for (const claim of claims.filter(({ isStop }) => !isStop)) {
     const { outages, signs } = claim;
     if (outages.length === 0 && claim.incident.cause.subject.kind !== 'instance') outages.push(...blind);
     if (outages.length === 0) outages.push(...ending.filter((outage) => takesOver(claim, outage)));
@@ -51,10 +50,17 @@ export function listClaims(
   return claims;
 }
 
-/** A missing pool also explains an instance that crashed before the reboot, but must not hide in that outage. */
-const hasUntoldCause = ({ incident: { cause }, outages }: Claim): boolean =>
-  cause.subject.kind !== 'instance' &&
-  !outages.some((outage) => outage.absence || outage.causes.has(cause.thing) || knows(outage, cause));
+/**
+ * A pool that is missing after a boot must not hide in the outage of an instance that crashed earlier, or in that of
+ * several servers of which another one is still away.
+ */
+function hasUntoldCause({ incident: { cause }, outages }: Claim): boolean {
+  const { member, subject, thing } = cause;
+  const isLocal = member !== undefined && (subject.kind === 'pool' || subject.kind === 'network');
+  const covers = (outage: Outage) =>
+    hasReturned(outage) || (outage.absence && !isLocal) || outage.causes.has(thing) || knows(outage, cause);
+  return subject.kind !== 'instance' && !outages.some(covers);
+}
 
 const isBlackout = ({ causes, id }: Outage): boolean => [id, ...causes].some((thing) => thing.startsWith('target.'));
 

@@ -4,6 +4,7 @@ import { type DatedFinding, isAbsence } from '../../checks/finding.ts';
 import { listAt } from '../../engine/list-at.ts';
 import { MINUTE_MS } from '../../engine/units.ts';
 import { faultKey } from '../clauses.ts';
+import { listRebootSigns } from '../reboots.ts';
 import type { Evaluation } from '../records.ts';
 import { findingsOf, type Verdict } from '../verdict.ts';
 import { readBootQueue } from './boot-queue.ts';
@@ -20,7 +21,7 @@ import {
   storeOutage,
 } from './outage.ts';
 import { assign, describe, followSigns, followStory, listOwnKeys, prepareDoubts, storyOf } from './progress.ts';
-import { followReturn } from './returns.ts';
+import { followReturn, isHiddenByReboot } from './returns.ts';
 import { awaitsProbe, indexDelays, isUrgent, keysOf, leaderOf, listUnconfirmedSigns } from './signs.ts';
 
 /** Longer than its alert, whose id must not become an alias of another outage. */
@@ -81,7 +82,7 @@ export class Outages {
     if (claims.length + unconfirmed.length + this.all.length === 0) return new Map();
     const delayOf = indexDelays(series, limits);
     this.#confirm(claims, delayOf, { input, verdict });
-    const covers = this.#followAll(verdict, claims, !isReading);
+    const covers = this.#followAll({ input, verdict }, claims, !isReading);
     const imminent = unconfirmed.filter(
       ({ sinceMs, wait }) => Math.max(nowMs - sinceMs, wait?.afterMs ?? 0) < MAX_EXPECTED_WAIT_MS,
     );
@@ -98,13 +99,15 @@ export class Outages {
     return findings;
   }
 
-  #followAll(verdict: Verdict, claims: readonly Claim[], isRead: boolean): Map<string, Cover> {
+  #followAll({ input, verdict }: Evaluation, claims: readonly Claim[], isRead: boolean): Map<string, Cover> {
     const covers = new Map<string, Cover>();
     const doubtsOf = prepareDoubts(verdict, claims);
+    const rebootSigns = listRebootSigns(findingsOf(verdict), input);
     const claimsOf = new Map<Outage, Claim[]>();
     for (const claim of claims) for (const outage of claim.outages) listAt(claimsOf, outage).push(claim);
     for (const outage of this.open) {
-      const reported = this.#follow(outage, claimsOf.get(outage) ?? [], doubtsOf(outage), isRead);
+      const isVisible = isRead && !isHiddenByReboot(outage, rebootSigns, input);
+      const reported = this.#follow(outage, claimsOf.get(outage) ?? [], doubtsOf(outage), isVisible);
       for (const { key } of reported) covers.set(key, outage.isCritical ? 'critical' : (covers.get(key) ?? 'warning'));
     }
     return covers;

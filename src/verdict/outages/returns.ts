@@ -1,7 +1,9 @@
 import type { CheckInput } from '../../checks/check.ts';
 import { type DatedFinding, enumerate } from '../../checks/finding.ts';
+import { faultsByName } from '../../checks/index.ts';
 import { lxdTargetsOf, refuses, rememberedMembers } from '../../checks/watching/silent-servers.ts';
 import { MINUTE_MS } from '../../engine/units.ts';
+import { instancesByName } from '../../model/index-of-instances.ts';
 import { thingId } from '../../model/things.ts';
 import type { Evaluation } from '../records.ts';
 import { findingsOf, type Verdict } from '../verdict.ts';
@@ -18,6 +20,10 @@ export const isServerSign = (finding: DatedFinding): boolean =>
 
 export const hasReturned = ({ absence }: Outage): boolean => absence?.returnedAtMs !== undefined;
 
+/** Evacuating a dead server, or announcing work on it, lowers its state without bringing it back. */
+const isStillAway = ({ planned, state, work }: DatedFinding): boolean =>
+  planned === 'absent' || ['broken', 'unknown'].includes(work?.state ?? state);
+
 /** Notes when the outage's servers return, and ends it if its other signs outlast their recovery. */
 export function followReturn(outage: Outage, { input, verdict }: Evaluation): void {
   const { nowMs } = input;
@@ -25,16 +31,28 @@ export function followReturn(outage: Outage, { input, verdict }: Evaluation): vo
   const failed = findings.filter(isServerSign).map(({ thing }) => thing);
   const things = [...new Set([...(outage.absence?.things ?? []), ...failed.filter((id) => outage.causes.has(id))])];
   if (things.length === 0) return;
-  const away = findings.filter(({ state, thing }) => things.includes(thing) && ['broken', 'unknown'].includes(state));
+  const away = findings.filter((finding) => things.includes(finding.thing) && isStillAway(finding));
   const silent = away.filter((finding) => !isRefusing(finding, input));
   const wasSilent = outage.absence?.wasSilent || silent.some(isServerSign);
-  const isBack = outage.causes.size === 0 || (wasSilent ? silent : away).length === 0;
+  const isReleased = outage.endedAtMs !== undefined && outage.causes.size === 0;
+  const isBack = isReleased || (wasSilent ? silent : away).length === 0;
   const returnedAtMs = isBack ? (outage.absence?.returnedAtMs ?? nowMs) : undefined;
   const closingTitle = isBack && hasLeftovers(outage, verdict) ? describeReturn(things, input) : undefined;
   outage.absence = { things, wasSilent, returnedAtMs, closingTitle };
   // After a blackout, the servers return one by one.
   const awaitsOthers = nowMs < outage.growsUntilMs && failed.some((id) => !things.includes(id));
   if (nowMs - (returnedAtMs ?? nowMs) >= RECOVERY_MS && !awaitsOthers) release(outage, nowMs);
+}
+
+/** An instance's outage is not repaired just because a later reboot of its server hides the signs. */
+export function isHiddenByReboot(outage: Outage, rebootSigns: readonly DatedFinding[], { facts }: CheckInput): boolean {
+  const { absence, lost, sinceMs, texts } = outage;
+  const part = faultsByName.get(texts.check)?.check?.part;
+  if (absence || lost.size === 0 || (part !== 'instances' && part !== 'services')) return false;
+  const later = rebootSigns.filter((sign) => sign.sinceMs > sinceMs);
+  if (later.some(({ silence }) => silence)) return true;
+  const away = new Set(later.map(({ name }) => name));
+  return [...lost].every((name) => away.has(name) || away.has(instancesByName(facts).get(name)?.member ?? ''));
 }
 
 /** Without signs and causes, no incident can continue the outage. */

@@ -158,3 +158,14 @@ test.each(['notified', 'accepted'])('a closed port that was %s does not notify a
   home.pass(8);
   expect(home.messages.filter((message) => /^critical: p.web/.test(message))).toHaveLength(1);
 });
+
+test('the outage of a lost address lasts through the reboot', () => {
+  const home = rebooted((before) => {
+    before.change('git', { nics: [{ device: 'eth0', network: 'n', addresses: [], externalRoutes: [] }] });
+    expect(before.pass(8)).toEqual([matching(/^warning: p.git has lost its IPv4 address/)]);
+  });
+  home.pass(3);
+  startAll(home);
+  home.pass(8);
+  expect(home.messages.slice(1)).toEqual([PARTLY_BACK]);
+});
