@@ -83,6 +83,9 @@ const lacksRoute = ({ failure }: PlacedProbe): boolean => failure?.step === 'con
 const isSilent = ({ failure, status = 0 }: PlacedProbe): boolean =>
   failure?.step === 'connect' ? !failure.isRefused : failure?.isTimeout || failure?.step === 'resolve' || status >= 502;
 
+/** A daemon that shuts down stops its instances first, so their ports close before its own. */
+const SHUTDOWN_MS = 60_000;
+
 /** An older failure has another cause, such as an instance that a user has stopped. */
 function isLost(probe: PlacedProbe, ofLxd: readonly WatchedTarget[], { nowMs, previousFindings = [] }: CheckInput) {
   if (probe.condition !== 'fails') return false;
@@ -90,8 +93,9 @@ function isLost(probe: PlacedProbe, ofLxd: readonly WatchedTarget[], { nowMs, pr
     ({ ifConfirmed, state, thing }) => thing === probe.thing.id && (ifConfirmed?.state ?? state) === 'broken',
   );
   if (previous?.cause?.check === 'ClusterSilent') return true;
+  const isOlder = previous && nowMs - previous.sinceMs > SHUTDOWN_MS;
   // A server that rejects a request runs, and a slow API does not explain the rejection.
-  if (!isSilent(probe) && (previous || ofLxd.some(({ timedOut }) => timedOut.length > 0))) return false;
+  if (!isSilent(probe) && (isOlder || ofLxd.some(({ timedOut }) => timedOut.length > 0))) return false;
   if (previous?.check === 'ProbePathCut') return true;
   const { passedAtMs } = probe;
   // The last list of instances is known for this long.

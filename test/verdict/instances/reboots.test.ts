@@ -27,6 +27,14 @@ describe('a healthy boot sends nothing extra', () => {
     expect(home.pass(8)).toEqual([`Resolved: ${AWAY}`]);
   });
 
+  test('if a port closes before the daemon does', () => {
+    const home = new HomeServer();
+    home.isPortOpen = false;
+    home.pass(0.5);
+    home.daemon = 'refuses';
+    expect(home.pass(8)).toEqual([matching(/^critical: LXD on a does not answer/)]);
+  });
+
   test('while instances keep starting', () => {
     const home = rebooted();
     for (const name of home.names.toReversed()) {

@@ -79,7 +79,7 @@ test('Open vSwitch is found on the port of its peers, and only if they have one'
 test('routers get distinct names, all endpoints, and the roles that their data suggest', async () => {
   const members = ['a', 'b'].map((name) => ({ name, url: `https://${name}:8443` }));
   const routers = ['east', 'west'].map((project) => ({ project, name: 'r1' }));
-  const lxd = { server: 'lxd', clustered: true, members, cephPools: [], routers };
+  const lxd = { server: 'lxd', clustered: true, members, cephPools: [], routers, rights: { scope: 'full' } };
   const empty = { links: [], nodes: [], ceph: { managers: [], monitors: [] }, ovn: { northbound: [] } };
   const found = { ...empty, access: { endpoint: 'https://a:8443' }, lxd };
   const keys = { ...rack.sources['frr'], roles: undefined, prefixes: ['0.0.0.0/0'] };
