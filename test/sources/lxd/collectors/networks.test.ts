@@ -48,6 +48,7 @@ test('the facts contain the routes that the networks announce', async () => {
       project: 'my lab',
       name: 'empty',
       kind: 'macvlan',
+      isConfigHidden: true,
       ipv4: emptyFamily,
       ipv6: emptyFamily,
       hasBgpPeers: false,
