@@ -42,7 +42,7 @@ function startServer() {
     if (name !== undefined) return withState(name);
     return [...instances.keys()].map(recursion === 2 ? withState : withoutState);
   };
-  const api = { ...({ get } as Partial<LxdApi> as LxdApi), ages: { list: 60_000 }, members: [] };
+  const api = { ...({ get } as Partial<LxdApi> as LxdApi), ages: { getsEvents: true, list: 60_000 }, members: [] };
   const reader = new InstanceReader();
   let starts = 0;
   return {

@@ -67,7 +67,7 @@ test.each([
 
 test('the state is read again as soon as the metrics show that the agent is silent', async () => {
   let listed = JSON.parse(ofMachine(WITH_AGENT, 'instances.json'));
-  const api = { get: async (path: string) => (path === '/1.0/instances' ? listed : listed[0]) };
+  const api = { ages: {}, members: [], get: async (path: string) => (path === '/1.0/instances' ? listed : listed[0]) };
   const reader = new InstanceReader();
   const options = { signal: new AbortController().signal, timeoutMs: 60_000, onStateFailure: () => undefined };
   const processesWith = async (hasAgent: boolean) => {

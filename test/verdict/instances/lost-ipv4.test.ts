@@ -61,7 +61,7 @@ function startServer(initial: Partial<Guest> = {}, count = 1) {
     }
     return index ? toResponse(guests[Number(index)] as Guest, Number(index)) : guests.map(toResponse);
   };
-  const api = { ...({ get } as Partial<LxdApi> as LxdApi), ages: { list: 60_000 }, members: [] };
+  const api = { ...({ get } as Partial<LxdApi> as LxdApi), ages: { getsEvents: true, list: 60_000 }, members: [] };
   const [serving, config] = [observe(), {}];
   let [reader, nowMs] = [new InstanceReader(), START_MS];
   async function read() {
