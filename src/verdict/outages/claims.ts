@@ -7,7 +7,7 @@ import { findingsOf, type Verdict } from '../verdict.ts';
 import type { BootQueue } from './boot-queue.ts';
 import { GROWTH_MS, hasLiveSign, isOpen, type Outage } from './outage.ts';
 import { hasReturned } from './returns.ts';
-import { type Case, isFailedServer, isGrave, keysOf, listCases } from './signs.ts';
+import { type Case, isFailedServer, isGrave, isServerSign, keysOf, listCases } from './signs.ts';
 
 /** A broken incident, and what the owner has been told about it. */
 export interface Claim extends Case {
@@ -36,7 +36,7 @@ export function listClaims(
   const continued = new Set(claims.flatMap(({ outages }) => outages));
   const ending = open.filter((outage) => outage.endedAtMs === undefined && !continued.has(outage));
   // While the servers return from a blackout one by one, the checks cannot tell what else they explain.
-  const lacksServer = findingsOf(verdict).some((finding) => finding.silence || isFailedServer(finding));
+  const lacksServer = findingsOf(verdict).some(isServerSign);
   const blind = open.filter((outage) => lacksServer && nowMs < outage.growsUntilMs && isBlackout(outage));
   for (const claim of claims.filter(({ isStop }) => !isStop)) {
     const { outages, signs } = claim;

@@ -7,8 +7,8 @@ import { isLostInstance } from '../states/availability.ts';
 import { findingsOf, type Verdict } from '../verdict.ts';
 import { type Claim, knows } from './claims.ts';
 import { GROWTH_MS, HOLD_MS, hasLiveSign, type Outage } from './outage.ts';
-import { hasReturned, isServerSign } from './returns.ts';
-import { isGrave, keysOf } from './signs.ts';
+import { hasReturned } from './returns.ts';
+import { isGrave, isServerSign, keysOf } from './signs.ts';
 import { textsOf } from './texts.ts';
 
 /* How an open outage follows its incidents. */

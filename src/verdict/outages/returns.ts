@@ -8,15 +8,12 @@ import { thingId } from '../../model/things.ts';
 import type { Evaluation } from '../records.ts';
 import { findingsOf, type Verdict } from '../verdict.ts';
 import type { Outage } from './outage.ts';
-import { isFailedServer } from './signs.ts';
+import { isServerSign } from './signs.ts';
 
 /* A server's outage ends soon after the server returns, so that whatever is still broken gets its own notification. */
 
 /** Time for Ceph, OVN and BGP to take the server back. */
 const RECOVERY_MS = 3 * MINUTE_MS;
-
-export const isServerSign = (finding: DatedFinding): boolean =>
-  finding.silence !== undefined || isFailedServer(finding);
 
 export const hasReturned = ({ absence }: Outage): boolean => absence?.returnedAtMs !== undefined;
 

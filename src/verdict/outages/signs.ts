@@ -29,9 +29,12 @@ export interface Case {
 
 export const isFailedServer = (finding: DatedFinding): boolean => isAbsence(finding) && isOutage(finding);
 
+export const isServerSign = (finding: DatedFinding): boolean =>
+  finding.silence !== undefined || isFailedServer(finding);
+
 /** Such a sign is news even if an earlier outage seems to explain it. */
 export const isGrave = (sign: DatedFinding): boolean =>
-  sign.silence !== undefined || isFailedServer(sign) || (isOutage(sign) && sign.affectsAll === true);
+  isServerSign(sign) || (isOutage(sign) && sign.affectsAll === true);
 
 /** The check of a thing can change. Two checks report a lost quorum, with different things and the same words. */
 export const keysOf = ({ affectsAll, brief, thing }: DatedFinding): readonly string[] =>
