@@ -270,8 +270,10 @@ export class App {
   }
 
   /** Reloads the configuration file. If that fails, throws and keeps the old configuration. */
-  reload(): Promise<void> {
-    return this.#reloader.reload();
+  async reload(): Promise<void> {
+    await this.#reloader.reload();
+    // `configure` reloads rackwatch last, so Prometheus and Alertmanager may have new files too.
+    await this.delivery.refresh();
   }
 
   /** Switches to a reloaded configuration at once. Resolves when the sources that it replaces are closed. */

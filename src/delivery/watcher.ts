@@ -1,7 +1,7 @@
 import type { Logger } from 'pino';
 import type { Config } from '../config/schema.ts';
 import { cleanTexts } from '../engine/clean-text.ts';
-import type { Clock, MonotonicMs } from '../engine/clock.ts';
+import { type Clock, type MonotonicMs, waitAtMost } from '../engine/clock.ts';
 import type { Memory } from '../engine/memory.ts';
 import type { ActiveAlert, Delivery, RunningFiles } from '../model/delivery.ts';
 import { ALERTMANAGER, AlertmanagerLink, type Reading } from './alertmanager.ts';
@@ -11,6 +11,9 @@ export const MAX_SCRAPE_GAP_MS = 135_000;
 
 /** How long a failure must last. Prometheus repeats its alerts to a restarted Alertmanager within two minutes. */
 const delaysMs: Partial<Record<Delivery['alertmanager'], number>> = { silent: 30_000, 'no-watchdog': 150_000 };
+
+/** An Alertmanager that hangs must not hold up a reload for longer. */
+const MAX_REFRESH_WAIT_MS = 3000;
 
 type Answer = Reading & { readonly link: AlertmanagerLink };
 
@@ -25,6 +28,8 @@ export class DeliveryWatcher {
   readonly #getMemory: () => Memory;
   readonly #compareFiles: CompareFiles | undefined;
   #files: RunningFiles | undefined;
+  #finished: Promise<void> = Promise.resolve();
+  #queued: Promise<void> | undefined;
   #links: readonly AlertmanagerLink[] = [];
   #settings = '';
   #last: Answer | undefined;
@@ -93,9 +98,23 @@ export class DeliveryWatcher {
     this.#requestedAt = now;
   }
 
-  /** Never rejects. */
-  async read(): Promise<void> {
+  /** Never rejects. Calls during a read share one read after it, so that a slow one cannot overwrite a newer result. */
+  read(): Promise<void> {
     this.#startedAt ??= this.#clock.monotonic();
+    this.#queued ??= this.#finished.then(() => {
+      this.#queued = undefined;
+      this.#finished = this.#read();
+      return this.#finished;
+    });
+    return this.#queued;
+  }
+
+  /** Reads ahead of the next interval. Does nothing in commands that never call `read`. */
+  async refresh(): Promise<void> {
+    if (this.#startedAt !== undefined) await waitAtMost(this.read(), MAX_REFRESH_WAIT_MS);
+  }
+
+  async #read(): Promise<void> {
     this.#followConfig();
     const reading = await this.#readBest();
     if (reading) this.#take(reading);

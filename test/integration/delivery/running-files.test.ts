@@ -6,6 +6,7 @@ import { parse } from 'yaml';
 import { configureDebian } from '../../../src/cli/configure/debian.ts';
 import * as notify from '../../../src/config/notify.ts';
 import { listen } from '../../../src/demo/server.ts';
+import { waitAtMost } from '../../../src/engine/clock.ts';
 import { createDebianRoot, createFolder, receiversOf } from '../../cli/configure/folder.ts';
 import { runCommand } from '../../cli/run-command.ts';
 import { createInstallation, startService } from '../../delivery/service.ts';
@@ -24,13 +25,13 @@ function watchdogOf(folder: string, cluster: string) {
 
 /** Both programs run the files of `configure`, and only Alertmanager answers. two-commands.test.ts has the real ones. */
 async function setUp() {
-  const fake = { status: 200, alerts: [] as object[], original: '' };
+  const fake = { status: 200, alerts: [] as object[], original: '', beforeStatus: async () => {} };
   const server = await listen(
-    createServer(({ url = '' }, response) =>
-      response
-        .writeHead(fake.status)
-        .end(JSON.stringify(url.includes('status') ? { config: { original: fake.original } } : fake.alerts)),
-    ),
+    createServer(async ({ url = '' }, response) => {
+      const body = JSON.stringify(url.includes('status') ? { config: { original: fake.original } } : fake.alerts);
+      if (url.includes('status')) await fake.beforeStatus();
+      response.writeHead(fake.status).end(body);
+    }),
   );
   onTestFinished(server.close);
   const links = { alertmanager: `http://127.0.0.1:${server.port}`, cluster: 'rack1' };
@@ -72,6 +73,32 @@ test.each([
   expect(await look()).toEqual(faults);
   load();
   expect(await look()).toEqual([]);
+});
+
+test('status is right as soon as rackwatch has reloaded', async () => {
+  const { app, change, load, look, run } = await setUp();
+  await change({ notify: receiversOf(['slack']) });
+  expect(await look()).toEqual([BOTH]);
+  await run('configure');
+  load();
+  await app.reload();
+  expect(await run('status')).toMatchObject({ code: 0, stdout: expect.not.stringContaining('another configuration') });
+});
+
+test('a slow comparison from before a reload does not replace the newer one', async () => {
+  const { app, change, fake, faults, load, run } = await setUp();
+  await change({ notify: receiversOf(['slack']) });
+  await run('configure');
+  let reloading: Promise<void> | undefined;
+  fake.beforeStatus = async () => {
+    if (reloading) return;
+    load();
+    reloading = app.reload();
+    await waitAtMost(reloading, 200);
+  };
+  await app.delivery.read();
+  await reloading;
+  expect(faults()).toEqual([]);
 });
 
 test('a new name of the cluster does not make the files foreign', async () => {
