@@ -18,8 +18,11 @@ export interface ActiveAlert {
 export const alertingPrograms = ['alertmanager', 'prometheus'] as const;
 export type AlertingProgram = (typeof alertingPrograms)[number];
 
-/** `foreign` files are maintained by hand, or are those of another cluster. */
-export type FileState = 'current' | 'outdated' | 'foreign' | 'unknown';
+/**
+ * `foreign` files are maintained by hand, or are those of another cluster. An `unverified` file is edited and lacks the
+ * current digest, so only its owner knows whether it has the current settings.
+ */
+export type FileState = 'current' | 'outdated' | 'unverified' | 'foreign' | 'unknown';
 
 /** Whether the programs run the files that `configure` would write now. */
 export interface RunningFiles extends Readonly<Record<AlertingProgram, FileState>> {

@@ -5,6 +5,7 @@ import { describeExceptions } from '../checks/describe-exceptions.ts';
 import { enumerate, plural } from '../checks/finding.ts';
 import { faults as allFaults } from '../checks/index.ts';
 import { groupBy } from '../engine/list-at.ts';
+import { alertingPrograms } from '../model/delivery.ts';
 import { instanceName, knownInstances } from '../model/index-of-instances.ts';
 import { currentList } from '../model/known-list.ts';
 import type { NotVerified } from '../model/not-verified/item.ts';
@@ -51,6 +52,7 @@ export function listAllNotVerified(input: CheckInput, index = shippedFaults): re
   }
   return mergeByRemedy([
     ...listUnprovedDelivery(input),
+    ...listEditedFiles(input),
     ...listFaultsSwitchedOff(input),
     ...listExceptions(input),
     ...listUncoveredServers(facts, input.setup?.fleet ?? []).map((gap) => toItem(gap, [])),
@@ -123,6 +125,27 @@ function listUnprovedDelivery({ delivery }: CheckInput): readonly NotVerifiedIte
   if (delivery?.scrapes === 'waiting' || (delivery?.scrapes === 'works' && delivery.alertmanager === 'waiting'))
     return item('Prometheus or Alertmanager does not work yet, as just after a start', 'wait three minutes');
   return [];
+}
+
+const filesWithDigest = {
+  alertmanager: { title: 'Alertmanager', file: 'alertmanager.yml' },
+  prometheus: { title: 'Prometheus', file: 'rules/rackwatch.yml' },
+};
+
+function listEditedFiles({ runningFiles }: CheckInput): readonly NotVerifiedItem[] {
+  if (!runningFiles) return [];
+  return alertingPrograms
+    .filter((program) => runningFiles[program] === 'unverified')
+    .map((program) => {
+      const { file, title } = filesWithDigest[program];
+      return {
+        source: 'rackwatch',
+        subject: `whether ${title} has the current settings`,
+        reason: `you have edited \`${file}\`, and the loaded version lacks the digest of the current configuration`,
+        remedy: `move \`${file}\` away, run \`${runningFiles.command}\`, and repeat your edits in the new file`,
+        alerts: [],
+      };
+    });
 }
 
 function listFaultsSwitchedOff({ limits }: CheckInput): readonly NotVerifiedItem[] {

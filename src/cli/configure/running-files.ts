@@ -36,14 +36,17 @@ async function compare(file: string, config: Config, link: AlertmanagerLink | un
   if (!link && !config.links.prometheus) return undefined;
   const record = readRecord(file);
   const clusters = [clusterLabelOf(config), record?.cluster ?? clusterLabelOf(config)];
+  const kept = findDigests(record?.edited.join() ?? '');
   const judge: Judge = (program, text, isOfEarlierRelease) => {
     const all = findDigests(text);
     const running = all.filter(({ cluster }) => clusters.map(hashOf).includes(cluster));
-    if (all.length > 0 ? running.length === 0 : !isOfEarlierRelease) return 'foreign';
-    if (record?.incomplete.includes(program)) return 'outdated';
+    if (all.length > 0 && running.length === 0) return 'foreign';
     const wanted = digestsOf(config, record?.key)[program];
-    const edited = findDigests(record?.edited.join() ?? '');
-    return [...running, ...edited].some((digest) => isSameDigest(digest, wanted)) ? 'current' : 'outdated';
+    const isKept = kept.some((digest) => isSameDigest(digest, wanted));
+    if (all.length === 0 && !isOfEarlierRelease) return isKept ? 'unverified' : 'foreign';
+    if (record?.incomplete.includes(program)) return 'outdated';
+    if (running.some((digest) => isSameDigest(digest, wanted))) return 'current';
+    return isKept ? 'unverified' : 'outdated';
   };
   const [alerts = [], status] = await Promise.all([link?.find('Watchdog'), link?.readStatus()]);
   const watchdogs = alerts.filter(({ labels: { cluster } }) => cluster === undefined || clusters.includes(cluster));
@@ -51,7 +54,7 @@ async function compare(file: string, config: Config, link: AlertmanagerLink | un
   const ofWatchdog = watchdogs.length > 0 ? judge('prometheus', text, configuredWatchdog.test(text)) : 'unknown';
   const prometheus = await askPrometheus(config, ofWatchdog, judge);
   if (status === undefined) return { prometheus };
-  const isEarlier = ['current', 'outdated'].includes(prometheus) && hasEarlierRoutes(status);
+  const isEarlier = ['current', 'outdated', 'unverified'].includes(prometheus) && hasEarlierRoutes(status);
   return { prometheus, alertmanager: judge('alertmanager', status, isEarlier) };
 }
 
@@ -69,7 +72,7 @@ async function askPrometheus({ links }: Config, ofWatchdog: FileState, judge: Ju
   if (ofWatchdog === 'current' || ofWatchdog === 'foreign') return ofWatchdog;
   let rules = links.prometheus && (await readLoadedRules({ url: links.prometheus, ...loadHttpOptions(links) }));
   // The local address is a guess, so it gets no login.
-  if (!rules && ofWatchdog === 'outdated') rules = await readLoadedRules({ url: LOCAL_PROMETHEUS });
+  if (!rules && ofWatchdog !== 'unknown') rules = await readLoadedRules({ url: LOCAL_PROMETHEUS });
   if (!rules) return ofWatchdog;
   const watchdogs = rules.filter(({ labels, name }) => name === 'Watchdog' && labels?.['component'] === 'rackwatch');
   if (watchdogs.length === 0) return ofWatchdog;

@@ -16,7 +16,7 @@ const recordSchema = z.object({
   key: z.string().min(32),
   /** The label in the written files, by which they are recognised after a change of `links.cluster`. */
   cluster: z.string(),
-  /** The digests that no program can show, because the operator keeps an edited version of their file. */
+  /** The digests that no program can show, because the operator keeps an edited file without them. */
   edited: z.array(z.string()),
   /** The programs that show the new digest, although another edited file lacks a change. */
   incomplete: z.array(z.enum(alertingPrograms)),
@@ -74,7 +74,7 @@ export function recordOutcomes(config: Config, configFile: string, outcomes: Out
   const has = (pattern: RegExp, ...wanted: readonly Outcome[]) =>
     [...outcomes].some(([path, outcome]) => pattern.test(path) && wanted.includes(outcome));
   const edited = alertingPrograms
-    .filter((program) => has(filesOf[program].withDigest, 'edited'))
+    .filter((program) => has(filesOf[program].withDigest, 'unverified'))
     .map((program) => formatDigest(digests[program]));
   const incomplete = alertingPrograms.filter(
     (program) => has(filesOf[program].others, 'conflict', 'unused') || has(filesOf[program].withDigest, 'stale'),

@@ -11,7 +11,7 @@ import {
   pendingFileOf,
   readChecksums,
 } from './checksums.ts';
-import { findDigests, withoutDigests } from './digest.ts';
+import { findDigests, isSameDigest, withoutDigests } from './digest.ts';
 
 export interface GeneratedFile {
   /** Relative to the folder of the `Destination`. */
@@ -33,13 +33,15 @@ export interface Destination extends ChecksumLocation {
  * `edited`: the user's version is kept. `conflict`: so it is, and a changed version waits in `PATH.new`. `copied`: this
  * is the copy of a foreign file that was replaced. `abandoned`: an edited file is no longer generated. `unused`: a
  * secret has changed, and an edited file still names its old copy. `stale`: a conflict in which the edited file
- * contains another secret. Deleting `PATH.new` does not end it.
+ * contains another secret. Deleting `PATH.new` does not end it. `unverified`: like `edited`, but the user's version lacks
+ * the current digest.
  */
 export type Outcome =
   | 'written'
   | 'unchanged'
   | 'removed'
   | 'edited'
+  | 'unverified'
   | 'conflict'
   | 'stale'
   | 'unreadable'
@@ -171,11 +173,15 @@ function updateFile(file: GeneratedFile, before: Checksums, destination: Destina
     return 'written';
   }
   const isSame = checksumOf(withoutDigests(file.text)) === (before[contentKey(file.path)] ?? lastChecksum);
-  const isStale = file.hasOtherSecret?.(readFileSync(path, 'utf8'));
-  if (isSame && !isStale && !existsSync(`${path}.new`)) return 'edited';
+  const edited = readFileSync(path, 'utf8');
+  const isStale = file.hasOtherSecret?.(edited);
+  if (isSame && !isStale && !existsSync(`${path}.new`)) return hasDigestOf(file, edited) ? 'edited' : 'unverified';
   write({ ...file, path: `${file.path}.new` }, destination);
   return isStale ? 'stale' : 'conflict';
 }
+
+const hasDigestOf = ({ text }: GeneratedFile, edited: string): boolean =>
+  findDigests(text).every((wanted) => findDigests(edited).some((digest) => isSameDigest(digest, wanted)));
 
 /** Ignores the umask, because Prometheus, Alertmanager and Grafana run as other users. */
 function write({ isSecret, path, text }: GeneratedFile, { folder, group }: Destination): void {
@@ -221,7 +227,11 @@ export function describeOutcomes(outcomes: Outcomes, folder: string): readonly s
       (path) =>
         `! The checksums were damaged or from a newer release, and are now in ${path}. Each file that differs counts as edited.`,
     ),
-    ...pathsWith('edited').map((path) => `Kept your version of ${path}.`),
+    ...pathsWith('edited', 'unverified').map((path) => `Kept your version of ${path}.`),
+    ...pathsWith('unverified').map(
+      (path) =>
+        `! Could not verify that ${path} has the current settings. To be sure, move it away, run this command again, and repeat your edits in the new file.`,
+    ),
     ...pathsWith('abandoned').map(
       (path) =>
         `! ${path} was edited and is kept, but the generated files no longer use it. Load it yourself, or delete it.`,

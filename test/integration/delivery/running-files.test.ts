@@ -8,6 +8,7 @@ import * as notify from '../../../src/config/notify.ts';
 import { listen } from '../../../src/demo/server.ts';
 import { waitAtMost } from '../../../src/engine/clock.ts';
 import { createDebianRoot, createFolder, receiversOf } from '../../cli/configure/folder.ts';
+import { editFile } from '../../cli/configure/installation.ts';
 import { runCommand } from '../../cli/run-command.ts';
 import { createInstallation, startService } from '../../delivery/service.ts';
 
@@ -174,6 +175,46 @@ test('an edited file need not take over the digest, but a change of its content'
   expect([(await run('configure')).code, await look()]).toEqual([1, [ALERTMANAGER]]);
   rmSync(join(folder, 'alerts/alertmanager.yml.new'));
   expect([(await run('configure')).code, await look()]).toEqual([0, []]);
+});
+
+test.each([
+  ['alertmanager.yml', 'Alertmanager', 'an old digest'],
+  ['alertmanager.yml', 'Alertmanager', 'no digest'],
+  ['rules/rackwatch.yml', 'Prometheus', 'an old digest'],
+])('an edited %s whose .new was deleted leaves %s not verified, with %s', async (path, program, digest) => {
+  const { app, change, folder, load, look, run, server } = await setUp();
+  const file = join(folder, 'alerts', path);
+  const subject = `whether ${program} has the current settings`;
+  const warning = `! Could not verify that alerts/${path} has the current settings`;
+  const observe = async () => {
+    const { code, stdout } = await run('configure');
+    load();
+    const faults = await look();
+    const isListed = app.verdict().notVerified.some((item) => item.subject === subject);
+    return { code, faults, isListed, warns: stdout.includes(warning) };
+  };
+  const verified = { code: 0, faults: [], isListed: false, warns: false };
+  appendFileSync(file, '# mine\n');
+  expect(await observe()).toEqual(verified);
+  if (digest === 'no digest') editFile(file, (text) => text.replace(/rackwatch-digest-\S+/, 'mine'));
+  await change({ notify: receiversOf(['webhook', 'mail']) });
+  await run('configure');
+  rmSync(`${file}.new`);
+  expect(await observe()).toEqual({ code: 0, faults: [], isListed: true, warns: true });
+  expect((await server.inject('/monitoring')).body).toContain(subject.slice(1));
+  expect(await run('doctor')).toMatchObject({ code: 0, stdout: expect.stringContaining(subject) });
+  rmSync(file);
+  await run('configure');
+  appendFileSync(file, '# mine\n');
+  expect(await observe()).toEqual(verified);
+});
+
+test('an edited file with the current digest is a fault until it is loaded', async () => {
+  const { change, folder, look, run } = await setUp();
+  await change({ limits: { 'RackwatchDown.for': '9m' } });
+  await run('configure');
+  appendFileSync(join(folder, 'alerts/rules/rackwatch.yml'), '# mine\n');
+  expect([(await run('configure')).code, await look()]).toEqual([0, [PROMETHEUS]]);
 });
 
 test('an edited file that keeps an old secret is a fault, also after its .new was deleted', async () => {
