@@ -6,10 +6,9 @@ import { insights } from '../insights/index.ts';
 import { readText } from '../protocols/text-file.ts';
 import { sources } from '../sources/index.ts';
 import { isConfiguredFrom } from './configure/debian.ts';
-import { configureFolder, hasForeignAlerts } from './configure/folder.ts';
+import { configureFolder, describeFolderUpgrade, hasForeignAlerts } from './configure/folder.ts';
 import { describeReceivers, listReceivers } from './configure/receivers.ts';
 import { describeSite } from './configure/site.ts';
-import { describeUpgrade } from './configure/upgrade-notes.ts';
 import { describeOutcomes } from './configure/written-files.ts';
 import { configOfInit, SERVICE_FOLDER } from './default-config.ts';
 import { type Host, systemHost } from './host.ts';
@@ -184,7 +183,7 @@ function finishFolder(file: string, config: Config): boolean {
     print(`alerts/ is kept. ${suggestCommand('configure', file)} writes its files from notify:.`, '');
     return false;
   }
-  const ofUpgrade = describeUpgrade(resolve(folder, 'alerts'), config);
+  const ofUpgrade = describeFolderUpgrade(file, config);
   print(...describeOutcomes(configureFolder(file, config), folder), ...ofUpgrade);
   print(...describeReceivers(listReceivers(config.notify)), '');
   return true;

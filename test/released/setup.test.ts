@@ -55,6 +55,31 @@ describe.each(releasesWith('setup'))('after an upgrade from %s, `configure`', (r
   });
 });
 
+describe('the notes on an upgrade from 0.6', () => {
+  const RELEASE = '31d271f';
+
+  test.each([
+    ['compose', '', false],
+    ['compose', 'prometheus.yml', true],
+    ['compose', 'prometheus-ha.yml', true],
+    ['existing', '', true],
+  ])('for %s, with the edited file %j, list the alerts of other exporters: %s', async (setup, edited, isListed) => {
+    const { file, folder } = copySetup(RELEASE);
+    if (edited) appendFileSync(join(folder, 'alerts', edited), '# edited\n');
+    const { stdout } = await runCommand('configure', '--config', file, '--for', setup);
+    expect(stdout).toContain('older recording rules');
+    expect([stdout.includes('other exporters'), stdout.includes('frr_exporter')]).toEqual([isListed, isListed]);
+  });
+
+  test.each([false, true])('for Debian list them if prometheus.yml is edited: %s', (isEdited) => {
+    const root = createDebianRoot('0.28.1');
+    cpSync(pathOf(RELEASE, 'etc'), join(root, 'etc'), { recursive: true });
+    if (isEdited) appendFileSync(join(root, 'etc/prometheus/prometheus.yml'), '# edited\n');
+    const { notes } = configureDebian(loadConfig(copySetup(RELEASE).file, sources, insights), root);
+    expect(notes.join().includes('other exporters')).toBe(isEdited);
+  });
+});
+
 test.each(releasesWith('setup/rackwatch-web.yml'))('the login that `init` of %s has created is valid', (release) => {
   const { web_config_file: file = '' } = loadConfig(copySetup(release).file, sources, insights);
   const hash = loadWebConfig(file).users.get(OWN_USER) ?? '';

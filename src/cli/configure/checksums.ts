@@ -50,6 +50,12 @@ export function readChecksums(location: ChecksumLocation): Checksums {
   return { ...complete.checksums, ...Object.fromEntries(written) };
 }
 
+/** Whether the file exists, and is as the last run has written it. */
+export function isUnedited(location: ChecksumLocation, path: string): boolean {
+  const checksum = checksumOfFile(join(location.folder, path));
+  return checksum !== undefined && checksum === readChecksums(location)[path];
+}
+
 /** The files that an interrupted run wanted to write. */
 export const listPending = (location: ChecksumLocation): readonly string[] =>
   Object.keys(readBoth(location)[1].checksums ?? {});

@@ -7,7 +7,7 @@ import type { Config } from '../../config/schema.ts';
 import { type Host, isServiceConfig } from '../host.ts';
 import { sudo } from '../suggest-command.ts';
 import { renderAlertmanager } from './alertmanager.ts';
-import { readChecksums } from './checksums.ts';
+import { isUnedited, readChecksums } from './checksums.ts';
 import { shippedService } from './compose.ts';
 import { renderLogin, renderPrometheus } from './prometheus.ts';
 import { listReceivers } from './receivers.ts';
@@ -42,7 +42,8 @@ const identify = (configFile: string): string => join(realpathSync(dirname(confi
 export function configureDebian(config: Config, root: string, configFile?: string) {
   const { destination, files, notes } = planDebian(config, root, prepareSite(config, configFile));
   rejectForeignConfiguration(destination);
-  const ofUpgrade = describeUpgrade(join(destination.folder, 'prometheus'), config);
+  const hasOnlyOwnJobs = isUnedited(destination, 'prometheus/prometheus.yml');
+  const ofUpgrade = describeUpgrade(join(destination.folder, 'prometheus'), config, { hasOnlyOwnJobs });
   if (configFile)
     files.push({ path: ORIGIN_FILE, text: `${JSON.stringify({ version: 1, config: identify(configFile) })}\n` });
   const outcomes = writeFiles(files, destination);

@@ -3,6 +3,7 @@ import { dirname, join, resolve } from 'node:path';
 import type { Config } from '../../config/schema.ts';
 import { ownLabel, renderAdditions } from './additions.ts';
 import { renderAlertmanager } from './alertmanager.ts';
+import { isUnedited } from './checksums.ts';
 import { renderCompose } from './compose.ts';
 import { renderGrafana } from './grafana.ts';
 import { renderLogin, renderPrometheus } from './prometheus.ts';
@@ -10,9 +11,12 @@ import { listReceivers } from './receivers.ts';
 import { renderRules } from './rules.ts';
 import { prepareSite, recordOutcomes } from './setup-record.ts';
 import { packageFolder } from './shipped.ts';
+import { describeUpgrade } from './upgrade-notes.ts';
 import { chooseGroup, type Outcomes, writeFiles } from './written-files.ts';
 
 const CHECKSUM_FILE = '.checksums.json';
+
+const PROMETHEUS_FILES = ['prometheus.yml', 'prometheus-ha.yml'];
 
 /** Where the containers mount `alerts/`. */
 const ALERTMANAGER_FOLDER = '/etc/alertmanager';
@@ -26,6 +30,15 @@ export const hasForeignAlerts = (folder: string): boolean => existsSync(join(fol
 export function hasOwnLabel(folder: string): boolean {
   const file = join(folder, 'alerts/rules/rackwatch.yml');
   return existsSync(file) && readFileSync(file, 'utf8').includes(`ruleset: ${ownLabel.ruleset}`);
+}
+
+/** Call it before `configureFolder`, which replaces the files of the earlier release. */
+export function describeFolderUpgrade(configFile: string, config: Config, isShared = false): readonly string[] {
+  const folder = dirname(resolve(configFile));
+  const location = { folder, checksumFile: CHECKSUM_FILE };
+  const isGuest = isShared || hasOwnLabel(folder);
+  const hasOnlyOwnJobs = !isGuest && PROMETHEUS_FILES.every((name) => isUnedited(location, `alerts/${name}`));
+  return describeUpgrade(join(folder, 'alerts'), config, { isShared, hasOnlyOwnJobs });
 }
 
 /**
@@ -43,7 +56,7 @@ export function configureFolder(configFile: string, config: Config, isShared = f
   const isGuest = isShared || hasOwnLabel(folder);
   const rules = renderRules(config, site, join(folder, 'alerts'), isGuest);
   const alertFiles = [
-    ...['prometheus.yml', 'prometheus-ha.yml'].map((name) => renderPrometheus(name, config, site, { rules, isGuest })),
+    ...PROMETHEUS_FILES.map((name) => renderPrometheus(name, config, site, { rules, isGuest })),
     ...renderLogin(config),
     ...rules,
     ...renderAlertmanager(receivers, site, { folder: ALERTMANAGER_FOLDER }).files,

@@ -4,11 +4,10 @@ import { findOwnCertificate } from '../own-certificate.ts';
 import { findOwnPassword } from '../own-login.ts';
 import { print } from '../print.ts';
 import { configureDebian } from './debian.ts';
-import { configureFolder } from './folder.ts';
+import { configureFolder, describeFolderUpgrade } from './folder.ts';
 import { listVersionNeeds } from './integrations.ts';
 import { describeDeadLinks } from './links.ts';
 import { describeReceivers, listReceivers } from './receivers.ts';
-import { describeUpgrade } from './upgrade-notes.ts';
 import { describeOutcomes, type Outcomes } from './written-files.ts';
 
 export const setups = ['compose', 'existing', 'debian'] as const;
@@ -35,7 +34,7 @@ export function writeSetup(setup: Setup, file: string, config: Config, root: str
 
 function writeFolder(file: string, config: Config, isShared: boolean) {
   const folder = dirname(resolve(file));
-  const notes = describeUpgrade(resolve(folder, 'alerts'), config, isShared);
+  const notes = describeFolderUpgrade(file, config, isShared);
   return { folder, notes, outcomes: configureFolder(file, config, isShared) };
 }
 

@@ -18,13 +18,29 @@ const exporters: Readonly<Record<string, RegExp>> = {
   'the metrics of LXD or Incus': /\blxd_(memory|filesystem|warnings)/,
 };
 
+interface Installation {
+  /** Whether Prometheus and Alertmanager also serve others. */
+  readonly isShared?: boolean;
+  /** Whether Prometheus only has the jobs that rackwatch has written. */
+  readonly hasOnlyOwnJobs: boolean;
+}
+
 /**
  * What the rules in a folder do, and the new ones will not. Empty unless they are of release 0.6 or older.
  * @param folder the one with `rules/`, before it is written
  */
-export function describeUpgrade(folder: string, config: Config, isShared = false): readonly string[] {
+export function describeUpgrade(folder: string, config: Config, installation: Installation): readonly string[] {
+  const { hasOnlyOwnJobs, isShared = false } = installation;
   const file = join(folder, 'rules/rackwatch.yml');
   if (!existsSync(file) || readFileSync(file, 'utf8').includes(RANK)) return [];
+  return [
+    ...(hasOnlyOwnJobs ? [] : describeDroppedAlerts(config, isShared)),
+    ...(isShared ? ['! The job and the entries below replace those that you have added for the earlier release.'] : []),
+    'rules/recording.yml keeps older recording rules. If nothing of yours reads them, delete it and run this command again.',
+  ];
+}
+
+function describeDroppedAlerts(config: Config, isShared: boolean): readonly string[] {
   const written = new Set(renderRules(ruleSettingsOf(config)).map(({ alert }) => alert));
   const released = faults.filter(({ name }) => name !== 'RackwatchLabelConflict');
   const lines = [
@@ -37,9 +53,5 @@ export function describeUpgrade(folder: string, config: Config, isShared = false
     if (dropped.length > 0) lines.push(`  ${exporter}: ${dropped.join(', ')}`);
     if (isShared && kept.length > 0) lines.push(`  ${exporter}, without the label cluster below: ${kept.join(', ')}`);
   }
-  return [
-    ...lines,
-    ...(isShared ? ['! The job and the entries below replace those that you have added for the earlier release.'] : []),
-    'rules/recording.yml keeps older recording rules. If nothing of yours reads them, delete it and run this command again.',
-  ];
+  return lines;
 }
