@@ -78,6 +78,25 @@ describe('the notes on an upgrade from 0.6', () => {
     const { notes } = configureDebian(loadConfig(copySetup(RELEASE).file, sources, insights), root);
     expect(notes.join().includes('other exporters')).toBe(isEdited);
   });
+
+  test.each([
+    ['a login', '', undefined, true],
+    ['a login and the buttons', 'accept_by_http: true\n', undefined, false],
+    ['a login and the buttons switched off', 'accept_by_http: false\n', undefined, false],
+    ['a web configuration without users', '', '{}', false],
+    ['an invalid web configuration', '', 'no_such_key: 1', false],
+  ])('with %s only name accept_by_http if it is missing, and never set it', async (_name, key, web, isNamed) => {
+    const { file, folder } = copySetup(RELEASE);
+    appendFileSync(file, key);
+    if (web) writeFileSync(join(folder, 'rackwatch-web.yml'), web);
+    const before = readFileSync(file, 'utf8');
+    const root = createDebianRoot('0.28.1');
+    cpSync(pathOf(RELEASE, 'etc'), join(root, 'etc'), { recursive: true });
+    const { notes } = configureDebian(loadConfig(file, sources, insights), root, file);
+    const { code, stdout } = await runCommand('configure', '--config', file, '--for', 'compose');
+    expect([notes.join(), stdout].map((text) => text.includes('accept_by_http'))).toEqual([isNamed, isNamed]);
+    expect([code, readFileSync(file, 'utf8')]).toEqual([0, before]);
+  });
 });
 
 test.each(releasesWith('setup/rackwatch-web.yml'))('the login that `init` of %s has created is valid', (release) => {

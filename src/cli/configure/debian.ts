@@ -43,7 +43,7 @@ export function configureDebian(config: Config, root: string, configFile?: strin
   const { destination, files, notes } = planDebian(config, root, prepareSite(config, configFile));
   rejectForeignConfiguration(destination);
   const hasOnlyOwnJobs = isUnedited(destination, 'prometheus/prometheus.yml');
-  const ofUpgrade = describeUpgrade(join(destination.folder, 'prometheus'), config, { hasOnlyOwnJobs });
+  const ofUpgrade = describeUpgrade(join(destination.folder, 'prometheus'), config, { configFile, hasOnlyOwnJobs });
   if (configFile)
     files.push({ path: ORIGIN_FILE, text: `${JSON.stringify({ version: 1, config: identify(configFile) })}\n` });
   const outcomes = writeFiles(files, destination);

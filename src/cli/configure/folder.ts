@@ -38,7 +38,7 @@ export function describeFolderUpgrade(configFile: string, config: Config, isShar
   const location = { folder, checksumFile: CHECKSUM_FILE };
   const isGuest = isShared || hasOwnLabel(folder);
   const hasOnlyOwnJobs = !isGuest && PROMETHEUS_FILES.every((name) => isUnedited(location, `alerts/${name}`));
-  return describeUpgrade(join(folder, 'alerts'), config, { isShared, hasOnlyOwnJobs });
+  return describeUpgrade(join(folder, 'alerts'), config, { configFile, isShared, hasOnlyOwnJobs });
 }
 
 /**

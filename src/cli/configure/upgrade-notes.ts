@@ -1,9 +1,11 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { parseDocument } from 'yaml';
 import { expressionsOf } from '../../checks/alert-inputs.ts';
 import { faults } from '../../checks/index.ts';
 import { RANK } from '../../checks/recordings.ts';
 import type { Config } from '../../config/schema.ts';
+import { loadWebConfig } from '../../http/web-config.ts';
 import { renderRules } from '../../rules/render.ts';
 import { ruleSettingsOf } from '../alerts/rule-settings.ts';
 
@@ -19,6 +21,7 @@ const exporters: Readonly<Record<string, RegExp>> = {
 };
 
 interface Installation {
+  readonly configFile: string | undefined;
   /** Whether Prometheus and Alertmanager also serve others. */
   readonly isShared?: boolean;
   /** Whether Prometheus only has the jobs that rackwatch has written. */
@@ -26,18 +29,36 @@ interface Installation {
 }
 
 /**
- * What the rules in a folder do, and the new ones will not. Empty unless they are of release 0.6 or older.
+ * What the owner should know about an upgrade. Empty unless the rules in the folder are of release 0.6 or older.
  * @param folder the one with `rules/`, before it is written
  */
 export function describeUpgrade(folder: string, config: Config, installation: Installation): readonly string[] {
-  const { hasOnlyOwnJobs, isShared = false } = installation;
+  const { configFile, hasOnlyOwnJobs, isShared = false } = installation;
   const file = join(folder, 'rules/rackwatch.yml');
   if (!existsSync(file) || readFileSync(file, 'utf8').includes(RANK)) return [];
   return [
     ...(hasOnlyOwnJobs ? [] : describeDroppedAlerts(config, isShared)),
     ...(isShared ? ['! The job and the entries below replace those that you have added for the earlier release.'] : []),
     'rules/recording.yml keeps older recording rules. If nothing of yours reads them, delete it and run this command again.',
+    ...(configFile && couldHaveButtons(configFile, config)
+      ? [
+          `For buttons that accept a fault in the web UI, add accept_by_http: true to ${configFile} and run this command again.`,
+        ]
+      : []),
   ];
+}
+
+/** Reads the file, because `config` does not tell the default from an owner who has switched the buttons off. */
+function couldHaveButtons(configFile: string, { web_config_file: webConfig }: Config): boolean {
+  if (webConfig === undefined) return false;
+  try {
+    return (
+      loadWebConfig(webConfig).users.size > 0 && !parseDocument(readFileSync(configFile, 'utf8')).has('accept_by_http')
+    );
+  } catch {
+    // This user may lack access to the TLS key, and a hint must not stop the upgrade.
+    return false;
+  }
 }
 
 function describeDroppedAlerts(config: Config, isShared: boolean): readonly string[] {
