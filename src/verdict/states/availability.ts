@@ -60,7 +60,9 @@ function judgeInstance(instance: InstanceFacts, states: States): Judgement {
       : states.cutsOf(thing);
     return { condition: 'down', faults: [...outages, ...faultsOfCuts<DatedFinding>(cuts)], cuts };
   }
-  const stops = findings.filter(
+  // A daemon in the instance can be out of service too.
+  const own = findings.filter((finding) => finding.thing === thing.id);
+  const stops = own.filter(
     ({ check, isOutOfService }) => isOutOfService || check === 'InstanceDown' || check === 'InstanceEndedByItself',
   );
   if (stops.length > 0) return judgeFailure(stops);
