@@ -147,10 +147,12 @@ receivers:
   #    - api_url_file: /etc/alertmanager/slack-url
   #      channel: '#alerts'
   #      send_resolved: true
-  #      title: '{{ template "rackwatch.title" . }}'
-  #      fallback: '{{ template "rackwatch.title" . }}'
+  #      title: '{{ template "rackwatch.slack.title" . }}'
+  #      fallback: '{{ template "rackwatch.slack.title" . }}'
   #      title_link: '{{ template "rackwatch.runbook" . }}'
-  #      text: '{{ template "rackwatch.page" . }}'
+  #      text: '{{ template "rackwatch.slack.page" . }}'
+  #      color: '{{ template "rackwatch.color" . }}'
+  #      mrkdwn_in: [fallback]
 
   # Telegram bot: @BotFather creates the token, and the API method getUpdates returns the chat id.
   #- name: telegram
@@ -164,8 +166,8 @@ receivers:
   #- name: discord
   #  discord_configs:
   #    - webhook_url: https://discord.com/api/webhooks/NUMBER/TOKEN
-  #      title: '{{ template "rackwatch.title" . }}'
-  #      message: '{{ template "rackwatch.page" . }}'
+  #      title: '{{ template "rackwatch.discord.title" . }}'
+  #      message: '{{ template "rackwatch.discord.page" . }}'
 
   # ntfy needs no account, and takes title and text from a message for Discord. Anyone who knows the topic can read it.
   #- name: ntfy
@@ -184,7 +186,7 @@ receivers:
   #  pushover_configs:
   #    - user_key: USER
   #      token: TOKEN
-  #      priority: '{{ if eq .Status "firing" }}2{{ else }}0{{ end }}'
+  #      priority: '{{ if eq .Status "firing" }}2{{ else }}-1{{ end }}'
   #      retry: 1m
   #      expire: 1h
   #      title: '{{ template "rackwatch.title" . }}'
@@ -207,6 +209,7 @@ receivers:
         send_resolved: true
         headers:
           subject: '{{ template "rackwatch.title" . }}'
+          importance: '{{ if eq .Status "firing" }}normal{{ else }}low{{ end }}'
         html: '{{ template "rackwatch.mail.html" . }}'
         text: '{{ template "rackwatch.mail.text" . }}'
 

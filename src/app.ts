@@ -248,7 +248,7 @@ export class App {
   /** What the pages show: the last result, and the past. */
   get assessment(): Pick<
     Assessment,
-    'alerts' | 'records' | 'weeklyReport' | 'rebootAnswers' | 'failureImpact' | 'serverMembers'
+    'alerts' | 'records' | 'weeklyReport' | 'rebootAnswers' | 'failureImpact' | 'serverMembers' | 'nameOfFault'
   > {
     return this.#assessment;
   }

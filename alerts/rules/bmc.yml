@@ -17,6 +17,15 @@ groups:
           label_replace(rackwatch_alert{rule_file="bmc"}, "alertname", "$1", "alert", "(.*)")
           or (bmc:rackwatch_alert:held and on (cluster, job, instance) last_over_time(rackwatch_replica_rank[5m]) or bmc:rackwatch_alert:held and on (cluster, alertname, adapter, battery, controller, device, fault, id, manager, member, module, nic, number, processor, psu, redundancy, sensor, volume) ALERTS{alertstate="firing"})
           and on (cluster, job, instance) up unless on (cluster, job, instance) rackwatch_replica_rank > 0 unless on (cluster, sources) rackwatch_replica_rank > 0
+      # The firing alerts that no replica reports any more, with the reason.
+      - record: bmc:rackwatch_alert:ended
+        expr: >-
+          max without (instance, replica, job) (label_replace(rackwatch_alert_ended_info{rule_file="bmc"}, "alertname", "$1", "alert", "(.*)"))
+          and on (cluster, alertname, adapter, battery, controller, device, fault, id, manager, member, module, nic, number, processor, psu, redundancy, sensor, volume) ALERTS{alertstate="firing"} unless on (cluster, alertname, adapter, battery, controller, device, fault, id, manager, member, module, nic, number, processor, psu, redundancy, sensor, volume) bmc:rackwatch_alert:held
+      # 1 in the first evaluation with that reason. Prometheus only updates annotations while an expression is true, so
+      # the alert gets its last series once more. If Prometheus stops instead, the closing message is neutral.
+      - record: bmc:rackwatch_alert:closing
+        expr: (bmc:rackwatch_alert:ended unless bmc:rackwatch_alert:closing) or 0 * bmc:rackwatch_alert:ended
       # The same for all replicas, with the label `explained` if another message covers the fault. A new label would
       # end an alert, so one that has fired stays as it is.
       - record: bmc:rackwatch_alert:merged
@@ -28,6 +37,7 @@ groups:
           or bmc:rackwatch_alert:held and on (cluster, away) member:rackwatch_alert:away
           ) unless on (cluster, alertname, adapter, battery, controller, device, fault, id, manager, member, module, nic, number, processor, psu, redundancy, sensor, volume) ALERTS{alertstate="firing", explained=""}, "explained", "true", "", "")
           or ignoring (explained) max without (instance, replica, job, alert, rule_file, sources, explained_by, away) (bmc:rackwatch_alert:held)
+          or last_over_time(bmc:rackwatch_alert:merged[2m30s]) and on (cluster, alertname, adapter, battery, controller, device, fault, id, manager, member, module, nic, number, processor, psu, redundancy, sensor, volume) bmc:rackwatch_alert:closing == 1 and on (cluster, alertname, adapter, battery, controller, device, fault, id, manager, member, module, nic, number, processor, psu, redundancy, sensor, volume, explained) ALERTS{alertstate="firing"}
       # Each `rackwatch_scrapes:*` rule records the maximum of all rackwatch replicas. While scrapes fail, it keeps its last
       # values for five minutes (`:lost`). After that, it repeats them for one evaluation every few minutes (`:down`), so that
       # `keep_firing_for` keeps firing alerts active and `for` prevents new ones. See "Failed scrapes" in ../README.md.
@@ -40,12 +50,12 @@ groups:
       # The time zone of rackwatch, also while it is down. See "Times in messages" in ../README.md.
       - record: bmc:rackwatch_utc_offset_seconds:last
         expr: topk by (cluster) (1, max by (cluster, utc_offset) (rackwatch_utc_offset_seconds)) or on (cluster) bmc:rackwatch_utc_offset_seconds:last and on (cluster) up
-      # The local time of the next scrape. Prometheus keeps the annotations from the last scrape with a fault, and the
-      # next one finds the repair. While rackwatch is absent, the times stay as long as their alerts.
+      # The local time of the next scrape, for an alert that ends before rackwatch has dated the end of its fault. While
+      # rackwatch is absent, the times stay as long as their alerts.
       - record: rackwatch_scrapes:bmc_period
         expr: >-
           max without (instance, replica, job) ((rackwatch_alert_last_seen_timestamp_seconds{rule_file="bmc"} + clamp_max(idelta(rackwatch_alert_last_seen_timestamp_seconds{rule_file="bmc"}[5m]), 120) or rackwatch_alert_last_seen_timestamp_seconds{rule_file="bmc"}) + on (cluster) group_left (utc_offset) bmc:rackwatch_utc_offset_seconds:last)
-          or on (cluster, alert) rackwatch_scrapes:bmc_period and on (cluster, alert) bmc:rackwatch_alert:held
+          or on (cluster, alert) rackwatch_scrapes:bmc_period and on (cluster, alert) (bmc:rackwatch_alert:held or bmc:rackwatch_alert:ended)
       - record: rackwatch_scrapes:foreign_bmc_psu_failed
         expr: max without (instance, replica, job) ({__name__=~"bmc_psu_(failed|configuration_error)"} unless on (cluster, job, instance) rackwatch_replica_rank) or rackwatch_scrapes:foreign_bmc_psu_failed and on (cluster, member) bmc:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:foreign_bmc_psu_failed[5m]) and on (cluster) bmc:rackwatch_scrapes:down
       - record: rackwatch_scrapes:foreign_bmc_psu_input_lost
@@ -119,6 +129,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:bmc_period{alert='BmcPoweredOff', cluster=%q, member=%q}" $labels.cluster $labels.member | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"bmc:rackwatch_alert:ended{alert='BmcPoweredOff', cluster=%q, member=%q}\" $labels.cluster $labels.member | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       - alert: BmcPsuFailed
         expr: >-
@@ -143,6 +154,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:bmc_period{alert='BmcPsuFailed', cluster=%q, member=%q, psu=%q, id=%q}" $labels.cluster $labels.member $labels.psu $labels.id | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"bmc:rackwatch_alert:ended{alert='BmcPsuFailed', cluster=%q, member=%q, psu=%q, id=%q}\" $labels.cluster $labels.member $labels.psu $labels.id | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       - alert: BmcPsuInputLost
         expr: >-
@@ -167,6 +179,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:bmc_period{alert='BmcPsuInputLost', cluster=%q, member=%q, psu=%q, id=%q}" $labels.cluster $labels.member $labels.psu $labels.id | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"bmc:rackwatch_alert:ended{alert='BmcPsuInputLost', cluster=%q, member=%q, psu=%q, id=%q}\" $labels.cluster $labels.member $labels.psu $labels.id | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       - alert: BmcPsuFailurePredicted
         expr: >-
@@ -190,6 +203,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:bmc_period{alert='BmcPsuFailurePredicted', cluster=%q, member=%q, psu=%q, id=%q}" $labels.cluster $labels.member $labels.psu $labels.id | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"bmc:rackwatch_alert:ended{alert='BmcPsuFailurePredicted', cluster=%q, member=%q, psu=%q, id=%q}\" $labels.cluster $labels.member $labels.psu $labels.id | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       # A bay that was always empty is not a fault. The alert keeps itself firing until the power supply is back,
       # because a query over the whole absence would read weeks of samples at each evaluation.
@@ -218,6 +232,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:bmc_period{alert='BmcPsuRemoved', cluster=%q, member=%q, psu=%q, id=%q}" $labels.cluster $labels.member $labels.psu $labels.id | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"bmc:rackwatch_alert:ended{alert='BmcPsuRemoved', cluster=%q, member=%q, psu=%q, id=%q}\" $labels.cluster $labels.member $labels.psu $labels.id | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       # Aggregated over the two states that are not healthy.
       - alert: BmcDriveUnhealthy
@@ -244,6 +259,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:bmc_period{alert='BmcDriveUnhealthy', cluster=%q, member=%q, id=%q}" $labels.cluster $labels.member $labels.id | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"bmc:rackwatch_alert:ended{alert='BmcDriveUnhealthy', cluster=%q, member=%q, id=%q}\" $labels.cluster $labels.member $labels.id | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       # Aggregated over the two states that are not healthy.
       - alert: BmcPartUnhealthy
@@ -270,6 +286,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:bmc_period{alert='BmcPartUnhealthy', cluster=%q, member=%q, id=%q, module=%q, processor=%q, controller=%q, volume=%q, battery=%q, manager=%q, device=%q, adapter=%q, nic=%q, redundancy=%q}" $labels.cluster $labels.member $labels.id $labels.module $labels.processor $labels.controller $labels.volume $labels.battery $labels.manager $labels.device $labels.adapter $labels.nic $labels.redundancy | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"bmc:rackwatch_alert:ended{alert='BmcPartUnhealthy', cluster=%q, member=%q, id=%q, module=%q, processor=%q, controller=%q, volume=%q, battery=%q, manager=%q, device=%q, adapter=%q, nic=%q, redundancy=%q}\" $labels.cluster $labels.member $labels.id $labels.module $labels.processor $labels.controller $labels.volume $labels.battery $labels.manager $labels.device $labels.adapter $labels.nic $labels.redundancy | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       # The overall health that the BMC reports, which includes parts that rackwatch cannot read. Aggregated over
       # the two states.
@@ -296,6 +313,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:bmc_period{alert='BmcSystemUnhealthy', cluster=%q, member=%q}" $labels.cluster $labels.member | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"bmc:rackwatch_alert:ended{alert='BmcSystemUnhealthy', cluster=%q, member=%q}\" $labels.cluster $labels.member | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       # If a sensor reports that the chassis is open, BmcSensorFault fires instead.
       - alert: BmcChassisFault
@@ -323,6 +341,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:bmc_period{alert='BmcChassisFault', cluster=%q, member=%q, fault=%q}" $labels.cluster $labels.member $labels.fault | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"bmc:rackwatch_alert:ended{alert='BmcChassisFault', cluster=%q, member=%q, fault=%q}\" $labels.cluster $labels.member $labels.fault | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       # Aggregated over the servers of one product, which should have equal versions of the BMC, and of the BIOS if
       # it is reported. Versions are compared per protocol, because IPMI and Redfish format the same version
@@ -376,6 +395,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:bmc_period{alert='BmcSensorCritical', cluster=%q, member=%q, sensor=%q, number=%q}" $labels.cluster $labels.member $labels.sensor $labels.number | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"bmc:rackwatch_alert:ended{alert='BmcSensorCritical', cluster=%q, member=%q, sensor=%q, number=%q}\" $labels.cluster $labels.member $labels.sensor $labels.number | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       - alert: BmcSensorWarning
         expr: >-
@@ -402,6 +422,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:bmc_period{alert='BmcSensorWarning', cluster=%q, member=%q, sensor=%q, number=%q}" $labels.cluster $labels.member $labels.sensor $labels.number | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"bmc:rackwatch_alert:ended{alert='BmcSensorWarning', cluster=%q, member=%q, sensor=%q, number=%q}\" $labels.cluster $labels.member $labels.sensor $labels.number | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       # States of discrete sensors, except those of power supplies and drives, which have their own alerts. Power
       # units and cables share states such as failure_detected with power supplies, processors and drives. For these
@@ -433,6 +454,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:bmc_period{alert='BmcSensorFault', cluster=%q, member=%q, sensor=%q, number=%q}" $labels.cluster $labels.member $labels.sensor $labels.number | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"bmc:rackwatch_alert:ended{alert='BmcSensorFault', cluster=%q, member=%q, sensor=%q, number=%q}\" $labels.cluster $labels.member $labels.sensor $labels.number | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       # A loss of power may be a part of a maintenance.
       # The last term is for entries of unknown age, and for exporters before 0.5.0. It avoids increase(), which in
@@ -465,6 +487,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:bmc_period{alert='BmcLogCritical', cluster=%q, member=%q}" $labels.cluster $labels.member | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"bmc:rackwatch_alert:ended{alert='BmcLogCritical', cluster=%q, member=%q}\" $labels.cluster $labels.member | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       # The second term is for entries of unknown age, and for exporters before 0.5.0.
       # Avoids increase(), like BmcLogCritical. All events of the counter are new if it was reset, or if it appeared
@@ -498,6 +521,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:bmc_period{alert='BmcMemoryErrors', cluster=%q, member=%q}" $labels.cluster $labels.member | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"bmc:rackwatch_alert:ended{alert='BmcMemoryErrors', cluster=%q, member=%q}\" $labels.cluster $labels.member | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       # 1 KiB is sufficient for 64 events of 16 bytes. Most boards record no new events when the log is full.
       # A ring replaces its oldest entries instead.

@@ -18,6 +18,15 @@ groups:
           label_replace(rackwatch_alert{rule_file="ceph"} unless (rackwatch_alert{alert=~"CephQuorumLost|CephDataStale|CephMonitorDown"} and on (cluster, instance) instance:rackwatch_answers:cut_off), "alertname", "$1", "alert", "(.*)")
           or (ceph:rackwatch_alert:held and on (cluster, job, instance) last_over_time(rackwatch_replica_rank[5m]) or ceph:rackwatch_alert:held and on (cluster, alertname, check, daemon, filesystem, flag, mon, osd, pool, thing) ALERTS{alertstate="firing"})
           and on (cluster, job, instance) up unless on (cluster, job, instance) rackwatch_replica_rank > 0 unless on (cluster, sources) rackwatch_replica_rank > 0
+      # The firing alerts that no replica reports any more, with the reason.
+      - record: ceph:rackwatch_alert:ended
+        expr: >-
+          max without (instance, replica, job) (label_replace(rackwatch_alert_ended_info{rule_file="ceph"}, "alertname", "$1", "alert", "(.*)"))
+          and on (cluster, alertname, check, daemon, filesystem, flag, mon, osd, pool, thing) ALERTS{alertstate="firing"} unless on (cluster, alertname, check, daemon, filesystem, flag, mon, osd, pool, thing) ceph:rackwatch_alert:held
+      # 1 in the first evaluation with that reason. Prometheus only updates annotations while an expression is true, so
+      # the alert gets its last series once more. If Prometheus stops instead, the closing message is neutral.
+      - record: ceph:rackwatch_alert:closing
+        expr: (ceph:rackwatch_alert:ended unless ceph:rackwatch_alert:closing) or 0 * ceph:rackwatch_alert:ended
       # The same for all replicas, with the label `explained` if another message covers the fault. A new label would
       # end an alert, so one that has fired stays as it is.
       - record: ceph:rackwatch_alert:merged
@@ -29,15 +38,16 @@ groups:
           or ceph:rackwatch_alert:held and on (cluster, away) member:rackwatch_alert:away
           ) unless on (cluster, alertname, check, daemon, filesystem, flag, mon, osd, pool, thing) ALERTS{alertstate="firing", explained=""}, "explained", "true", "", "")
           or ignoring (explained) max without (instance, replica, job, alert, rule_file, sources, explained_by, away) (ceph:rackwatch_alert:held)
+          or last_over_time(ceph:rackwatch_alert:merged[2m30s]) and on (cluster, alertname, check, daemon, filesystem, flag, mon, osd, pool, thing) ceph:rackwatch_alert:closing == 1 and on (cluster, alertname, check, daemon, filesystem, flag, mon, osd, pool, thing, explained) ALERTS{alertstate="firing"}
       # The time zone of rackwatch, also while it is down. See "Times in messages" in ../README.md.
       - record: ceph:rackwatch_utc_offset_seconds:last
         expr: topk by (cluster) (1, max by (cluster, utc_offset) (rackwatch_utc_offset_seconds)) or on (cluster) ceph:rackwatch_utc_offset_seconds:last and on (cluster) up
-      # The local time of the next scrape. Prometheus keeps the annotations from the last scrape with a fault, and the
-      # next one finds the repair. While rackwatch is absent, the times stay as long as their alerts.
+      # The local time of the next scrape, for an alert that ends before rackwatch has dated the end of its fault. While
+      # rackwatch is absent, the times stay as long as their alerts.
       - record: rackwatch_scrapes:ceph_period
         expr: >-
           max without (instance, replica, job) ((rackwatch_alert_last_seen_timestamp_seconds{rule_file="ceph"} + clamp_max(idelta(rackwatch_alert_last_seen_timestamp_seconds{rule_file="ceph"}[5m]), 120) or rackwatch_alert_last_seen_timestamp_seconds{rule_file="ceph"}) + on (cluster) group_left (utc_offset) ceph:rackwatch_utc_offset_seconds:last)
-          or on (cluster, alert) rackwatch_scrapes:ceph_period and on (cluster, alert) ceph:rackwatch_alert:held
+          or on (cluster, alert) rackwatch_scrapes:ceph_period and on (cluster, alert) (ceph:rackwatch_alert:held or ceph:rackwatch_alert:ended)
       # Each `rackwatch_scrapes:*` rule records the maximum of all rackwatch replicas. While scrapes fail, it keeps its last
       # values for five minutes (`:lost`). After that, it repeats them for one evaluation every few minutes (`:down`), so that
       # `keep_firing_for` keeps firing alerts active and `for` prevents new ones. See "Failed scrapes" in ../README.md.
@@ -96,6 +106,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:ceph_period{alert='CephQuorumLost', cluster=%q}" $labels.cluster | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"ceph:rackwatch_alert:ended{alert='CephQuorumLost', cluster=%q}\" $labels.cluster | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       - alert: CephDataStale
         expr: ceph:rackwatch_alert:merged{alertname="CephDataStale"}
@@ -119,6 +130,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:ceph_period{alert='CephDataStale', cluster=%q}" $labels.cluster | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"ceph:rackwatch_alert:ended{alert='CephDataStale', cluster=%q}\" $labels.cluster | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       - alert: CephMonitorDown
         expr: ceph:rackwatch_alert:merged{alertname="CephMonitorDown"}
@@ -141,6 +153,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:ceph_period{alert='CephMonitorDown', cluster=%q, mon=%q}" $labels.cluster $labels.mon | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"ceph:rackwatch_alert:ended{alert='CephMonitorDown', cluster=%q, mon=%q}\" $labels.cluster $labels.mon | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       - alert: CephFilesystemDown
         expr: ceph:rackwatch_alert:merged{alertname="CephFilesystemDown"}
@@ -163,6 +176,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:ceph_period{alert='CephFilesystemDown', cluster=%q, filesystem=%q}" $labels.cluster $labels.filesystem | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"ceph:rackwatch_alert:ended{alert='CephFilesystemDown', cluster=%q, filesystem=%q}\" $labels.cluster $labels.filesystem | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       - alert: CephManagersConflict
         expr: ceph:rackwatch_alert:merged{alertname="CephManagersConflict"}
@@ -185,6 +199,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:ceph_period{alert='CephManagersConflict', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"ceph:rackwatch_alert:ended{alert='CephManagersConflict', cluster=%q, thing=%q}\" $labels.cluster $labels.thing | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       - alert: CephHealthError
         expr: ceph:rackwatch_alert:merged{alertname="CephHealthError"}
@@ -207,6 +222,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:ceph_period{alert='CephHealthError', cluster=%q, check=%q}" $labels.cluster $labels.check | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"ceph:rackwatch_alert:ended{alert='CephHealthError', cluster=%q, check=%q}\" $labels.cluster $labels.check | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       - alert: CephHealthWarning
         expr: ceph:rackwatch_alert:merged{alertname="CephHealthWarning"}
@@ -291,6 +307,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:ceph_period{alert='CephHealthWarning', cluster=%q, check=%q}" $labels.cluster $labels.check | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"ceph:rackwatch_alert:ended{alert='CephHealthWarning', cluster=%q, check=%q}\" $labels.cluster $labels.check | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       - alert: CephWritesRefused
         expr: ceph:rackwatch_alert:merged{alertname="CephWritesRefused"}
@@ -319,6 +336,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:ceph_period{alert='CephWritesRefused', cluster=%q, check=%q}" $labels.cluster $labels.check | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"ceph:rackwatch_alert:ended{alert='CephWritesRefused', cluster=%q, check=%q}\" $labels.cluster $labels.check | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       - alert: CephPaused
         expr: ceph:rackwatch_alert:merged{alertname="CephPaused"}
@@ -341,6 +359,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:ceph_period{alert='CephPaused', cluster=%q}" $labels.cluster | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"ceph:rackwatch_alert:ended{alert='CephPaused', cluster=%q}\" $labels.cluster | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       - alert: CephFlagLeftSet
         expr: ceph:rackwatch_alert:merged{alertname="CephFlagLeftSet"}
@@ -363,6 +382,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:ceph_period{alert='CephFlagLeftSet', cluster=%q, flag=%q}" $labels.cluster $labels.flag | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"ceph:rackwatch_alert:ended{alert='CephFlagLeftSet', cluster=%q, flag=%q}\" $labels.cluster $labels.flag | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       - alert: CephScrubDisabled
         expr: rackwatch_scrapes:ceph_flag_set{flag=~"noscrub|nodeep_scrub"} == 1
@@ -403,6 +423,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:ceph_period{alert='CephOsdDown', cluster=%q, osd=%q}" $labels.cluster $labels.osd | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"ceph:rackwatch_alert:ended{alert='CephOsdDown', cluster=%q, osd=%q}\" $labels.cluster $labels.osd | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       - alert: CephOsdFlapping
         expr: ceph:rackwatch_alert:merged{alertname="CephOsdFlapping"}
@@ -427,6 +448,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:ceph_period{alert='CephOsdFlapping', cluster=%q, osd=%q}" $labels.cluster $labels.osd | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"ceph:rackwatch_alert:ended{alert='CephOsdFlapping', cluster=%q, osd=%q}\" $labels.cluster $labels.osd | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       - alert: CephOsdFull
         expr: ceph:rackwatch_alert:merged{alertname="CephOsdFull"}
@@ -450,6 +472,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:ceph_period{alert='CephOsdFull', cluster=%q, osd=%q}" $labels.cluster $labels.osd | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"ceph:rackwatch_alert:ended{alert='CephOsdFull', cluster=%q, osd=%q}\" $labels.cluster $labels.osd | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       - alert: CephOsdNearlyFull
         expr: ceph:rackwatch_alert:merged{alertname="CephOsdNearlyFull"}
@@ -473,6 +496,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:ceph_period{alert='CephOsdNearlyFull', cluster=%q, osd=%q}" $labels.cluster $labels.osd | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"ceph:rackwatch_alert:ended{alert='CephOsdNearlyFull', cluster=%q, osd=%q}\" $labels.cluster $labels.osd | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       - alert: CephSlowOps
         expr: ceph:rackwatch_alert:merged{alertname="CephSlowOps"}
@@ -499,6 +523,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:ceph_period{alert='CephSlowOps', cluster=%q, daemon=%q}" $labels.cluster $labels.daemon | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"ceph:rackwatch_alert:ended{alert='CephSlowOps', cluster=%q, daemon=%q}\" $labels.cluster $labels.daemon | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       # A disk with five times the median latency of its class slows all its placement groups down. Any latency
       # below 10 ms is fine. Idle OSDs report 0 and are ignored. The latency of reads comes from the performance
@@ -546,6 +571,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:ceph_period{alert='CephWritesStalled', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"ceph:rackwatch_alert:ended{alert='CephWritesStalled', cluster=%q, thing=%q}\" $labels.cluster $labels.thing | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       - alert: CephClientEvicted
         expr: ceph:rackwatch_alert:merged{alertname="CephClientEvicted"}
@@ -568,6 +594,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:ceph_period{alert='CephClientEvicted', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"ceph:rackwatch_alert:ended{alert='CephClientEvicted', cluster=%q, thing=%q}\" $labels.cluster $labels.thing | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       - alert: CephObjectsUnfound
         expr: ceph:rackwatch_alert:merged{alertname="CephObjectsUnfound"}
@@ -590,6 +617,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:ceph_period{alert='CephObjectsUnfound', cluster=%q}" $labels.cluster | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"ceph:rackwatch_alert:ended{alert='CephObjectsUnfound', cluster=%q}\" $labels.cluster | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       - alert: CephPgsInactive
         expr: ceph:rackwatch_alert:merged{alertname="CephPgsInactive"}
@@ -616,6 +644,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:ceph_period{alert='CephPgsInactive', cluster=%q, pool=%q}" $labels.cluster $labels.pool | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"ceph:rackwatch_alert:ended{alert='CephPgsInactive', cluster=%q, pool=%q}\" $labels.cluster $labels.pool | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       - alert: CephPgsInconsistent
         expr: ceph:rackwatch_alert:merged{alertname="CephPgsInconsistent"}
@@ -638,6 +667,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:ceph_period{alert='CephPgsInconsistent', cluster=%q, pool=%q}" $labels.cluster $labels.pool | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"ceph:rackwatch_alert:ended{alert='CephPgsInconsistent', cluster=%q, pool=%q}\" $labels.cluster $labels.pool | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       - alert: CephPoolNearQuota
         expr: ceph:rackwatch_alert:merged{alertname="CephPoolNearQuota"}
@@ -661,6 +691,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:ceph_period{alert='CephPoolNearQuota', cluster=%q, pool=%q}" $labels.cluster $labels.pool | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"ceph:rackwatch_alert:ended{alert='CephPoolNearQuota', cluster=%q, pool=%q}\" $labels.cluster $labels.pool | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       # Two weeks are sufficient to order disks. The growth of the last day must also fill the pool, so the
       # condition ends a day after a restore, before `for` does. 26 hours always contain a nightly backup, even a
@@ -707,6 +738,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:ceph_period{alert='CephMonitorFlapping', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"ceph:rackwatch_alert:ended{alert='CephMonitorFlapping', cluster=%q, thing=%q}\" $labels.cluster $labels.thing | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
   - name: storage
     rules:
       # The average of all operations of a class. With the average of the OSDs' averages, idle OSDs would

@@ -11,6 +11,15 @@ groups:
           label_replace(rackwatch_alert{rule_file="dns"} unless (rackwatch_alert{alert=~"DnsServiceDown|DnsOriginDown"} and on (cluster, instance) instance:rackwatch_answers:cut_off), "alertname", "$1", "alert", "(.*)")
           or (dns:rackwatch_alert:held and on (cluster, job, instance) last_over_time(rackwatch_replica_rank[5m]) or dns:rackwatch_alert:held and on (cluster, alertname, name, project, role, thing, zone) ALERTS{alertstate="firing"})
           and on (cluster, job, instance) up unless on (cluster, job, instance) rackwatch_replica_rank > 0 unless on (cluster, sources) rackwatch_replica_rank > 0
+      # The firing alerts that no replica reports any more, with the reason.
+      - record: dns:rackwatch_alert:ended
+        expr: >-
+          max without (instance, replica, job) (label_replace(rackwatch_alert_ended_info{rule_file="dns"}, "alertname", "$1", "alert", "(.*)"))
+          and on (cluster, alertname, name, project, role, thing, zone) ALERTS{alertstate="firing"} unless on (cluster, alertname, name, project, role, thing, zone) dns:rackwatch_alert:held
+      # 1 in the first evaluation with that reason. Prometheus only updates annotations while an expression is true, so
+      # the alert gets its last series once more. If Prometheus stops instead, the closing message is neutral.
+      - record: dns:rackwatch_alert:closing
+        expr: (dns:rackwatch_alert:ended unless dns:rackwatch_alert:closing) or 0 * dns:rackwatch_alert:ended
       # The same for all replicas, with the label `explained` if another message covers the fault. A new label would
       # end an alert, so one that has fired stays as it is.
       - record: dns:rackwatch_alert:merged
@@ -22,15 +31,16 @@ groups:
           or dns:rackwatch_alert:held and on (cluster, away) member:rackwatch_alert:away
           ) unless on (cluster, alertname, name, project, role, thing, zone) ALERTS{alertstate="firing", explained=""}, "explained", "true", "", "")
           or ignoring (explained) max without (instance, replica, job, alert, rule_file, sources, explained_by, away) (dns:rackwatch_alert:held)
+          or last_over_time(dns:rackwatch_alert:merged[2m30s]) and on (cluster, alertname, name, project, role, thing, zone) dns:rackwatch_alert:closing == 1 and on (cluster, alertname, name, project, role, thing, zone, explained) ALERTS{alertstate="firing"}
       # The time zone of rackwatch, also while it is down. See "Times in messages" in ../README.md.
       - record: dns:rackwatch_utc_offset_seconds:last
         expr: topk by (cluster) (1, max by (cluster, utc_offset) (rackwatch_utc_offset_seconds)) or on (cluster) dns:rackwatch_utc_offset_seconds:last and on (cluster) up
-      # The local time of the next scrape. Prometheus keeps the annotations from the last scrape with a fault, and the
-      # next one finds the repair. While rackwatch is absent, the times stay as long as their alerts.
+      # The local time of the next scrape, for an alert that ends before rackwatch has dated the end of its fault. While
+      # rackwatch is absent, the times stay as long as their alerts.
       - record: rackwatch_scrapes:dns_period
         expr: >-
           max without (instance, replica, job) ((rackwatch_alert_last_seen_timestamp_seconds{rule_file="dns"} + clamp_max(idelta(rackwatch_alert_last_seen_timestamp_seconds{rule_file="dns"}[5m]), 120) or rackwatch_alert_last_seen_timestamp_seconds{rule_file="dns"}) + on (cluster) group_left (utc_offset) dns:rackwatch_utc_offset_seconds:last)
-          or on (cluster, alert) rackwatch_scrapes:dns_period and on (cluster, alert) dns:rackwatch_alert:held
+          or on (cluster, alert) rackwatch_scrapes:dns_period and on (cluster, alert) (dns:rackwatch_alert:held or dns:rackwatch_alert:ended)
 
       - alert: DnsServiceDown
         expr: dns:rackwatch_alert:merged{alertname="DnsServiceDown"}
@@ -61,6 +71,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:dns_period{alert='DnsServiceDown', cluster=%q, role=%q, name=%q}" $labels.cluster $labels.role $labels.name | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"dns:rackwatch_alert:ended{alert='DnsServiceDown', cluster=%q, role=%q, name=%q}\" $labels.cluster $labels.role $labels.name | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       - alert: DnsOriginDown
         expr: dns:rackwatch_alert:merged{alertname="DnsOriginDown"}
@@ -84,6 +95,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:dns_period{alert='DnsOriginDown', cluster=%q, role=%q, project=%q, name=%q}" $labels.cluster $labels.role $labels.project $labels.name | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"dns:rackwatch_alert:ended{alert='DnsOriginDown', cluster=%q, role=%q, project=%q, name=%q}\" $labels.cluster $labels.role $labels.project $labels.name | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       - alert: DnsOriginMismatch
         expr: dns:rackwatch_alert:merged{alertname="DnsOriginMismatch"}
@@ -106,6 +118,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:dns_period{alert='DnsOriginMismatch', cluster=%q, name=%q}" $labels.cluster $labels.name | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"dns:rackwatch_alert:ended{alert='DnsOriginMismatch', cluster=%q, name=%q}\" $labels.cluster $labels.name | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       - alert: DnsTcpFailing
         expr: dns:rackwatch_alert:merged{alertname="DnsTcpFailing"}
@@ -128,6 +141,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:dns_period{alert='DnsTcpFailing', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"dns:rackwatch_alert:ended{alert='DnsTcpFailing', cluster=%q, thing=%q}\" $labels.cluster $labels.thing | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       - alert: DnsRecursionFailing
         expr: dns:rackwatch_alert:merged{alertname="DnsRecursionFailing"}
@@ -150,6 +164,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:dns_period{alert='DnsRecursionFailing', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"dns:rackwatch_alert:ended{alert='DnsRecursionFailing', cluster=%q, thing=%q}\" $labels.cluster $labels.thing | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       - alert: DnsAnswerWrong
         expr: dns:rackwatch_alert:merged{alertname="DnsAnswerWrong"}
@@ -174,6 +189,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:dns_period{alert='DnsAnswerWrong', cluster=%q, role=%q, project=%q, name=%q}" $labels.cluster $labels.role $labels.project $labels.name | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"dns:rackwatch_alert:ended{alert='DnsAnswerWrong', cluster=%q, role=%q, project=%q, name=%q}\" $labels.cluster $labels.role $labels.project $labels.name | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       - alert: DnsSerialLag
         expr: dns:rackwatch_alert:merged{alertname="DnsSerialLag"}
@@ -196,6 +212,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:dns_period{alert='DnsSerialLag', cluster=%q, project=%q, name=%q, zone=%q}" $labels.cluster $labels.project $labels.name $labels.zone | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"dns:rackwatch_alert:ended{alert='DnsSerialLag', cluster=%q, project=%q, name=%q, zone=%q}\" $labels.cluster $labels.project $labels.name $labels.zone | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       - alert: DnsSerialWentBack
         expr: dns:rackwatch_alert:merged{alertname="DnsSerialWentBack"}
@@ -218,6 +235,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:dns_period{alert='DnsSerialWentBack', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"dns:rackwatch_alert:ended{alert='DnsSerialWentBack', cluster=%q, thing=%q}\" $labels.cluster $labels.thing | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       - alert: DnsSignatureExpiring
         expr: dns:rackwatch_alert:merged{alertname="DnsSignatureExpiring"}
@@ -240,6 +258,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:dns_period{alert='DnsSignatureExpiring', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"dns:rackwatch_alert:ended{alert='DnsSignatureExpiring', cluster=%q, thing=%q}\" $labels.cluster $labels.thing | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       - alert: DnsDelegationBroken
         expr: dns:rackwatch_alert:merged{alertname="DnsDelegationBroken"}
@@ -262,3 +281,4 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:dns_period{alert='DnsDelegationBroken', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"dns:rackwatch_alert:ended{alert='DnsDelegationBroken', cluster=%q, thing=%q}\" $labels.cluster $labels.thing | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"

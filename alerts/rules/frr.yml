@@ -11,6 +11,15 @@ groups:
           label_replace(rackwatch_alert{rule_file="frr"}, "alertname", "$1", "alert", "(.*)")
           or (frr:rackwatch_alert:held and on (cluster, job, instance) last_over_time(rackwatch_replica_rank[5m]) or frr:rackwatch_alert:held and on (cluster, alertname, address, daemon, interface, peer, router, thing, vrf, vrid) ALERTS{alertstate="firing"})
           and on (cluster, job, instance) up unless on (cluster, job, instance) rackwatch_replica_rank > 0 unless on (cluster, sources) rackwatch_replica_rank > 0
+      # The firing alerts that no replica reports any more, with the reason.
+      - record: frr:rackwatch_alert:ended
+        expr: >-
+          max without (instance, replica, job) (label_replace(rackwatch_alert_ended_info{rule_file="frr"}, "alertname", "$1", "alert", "(.*)"))
+          and on (cluster, alertname, address, daemon, interface, peer, router, thing, vrf, vrid) ALERTS{alertstate="firing"} unless on (cluster, alertname, address, daemon, interface, peer, router, thing, vrf, vrid) frr:rackwatch_alert:held
+      # 1 in the first evaluation with that reason. Prometheus only updates annotations while an expression is true, so
+      # the alert gets its last series once more. If Prometheus stops instead, the closing message is neutral.
+      - record: frr:rackwatch_alert:closing
+        expr: (frr:rackwatch_alert:ended unless frr:rackwatch_alert:closing) or 0 * frr:rackwatch_alert:ended
       # The same for all replicas, with the label `explained` if another message covers the fault. A new label would
       # end an alert, so one that has fired stays as it is.
       - record: frr:rackwatch_alert:merged
@@ -22,15 +31,16 @@ groups:
           or frr:rackwatch_alert:held and on (cluster, away) member:rackwatch_alert:away
           ) unless on (cluster, alertname, address, daemon, interface, peer, router, thing, vrf, vrid) ALERTS{alertstate="firing", explained=""}, "explained", "true", "", "")
           or ignoring (explained) max without (instance, replica, job, alert, rule_file, sources, explained_by, away) (frr:rackwatch_alert:held)
+          or last_over_time(frr:rackwatch_alert:merged[2m30s]) and on (cluster, alertname, address, daemon, interface, peer, router, thing, vrf, vrid) frr:rackwatch_alert:closing == 1 and on (cluster, alertname, address, daemon, interface, peer, router, thing, vrf, vrid, explained) ALERTS{alertstate="firing"}
       # The time zone of rackwatch, also while it is down. See "Times in messages" in ../README.md.
       - record: frr:rackwatch_utc_offset_seconds:last
         expr: topk by (cluster) (1, max by (cluster, utc_offset) (rackwatch_utc_offset_seconds)) or on (cluster) frr:rackwatch_utc_offset_seconds:last and on (cluster) up
-      # The local time of the next scrape. Prometheus keeps the annotations from the last scrape with a fault, and the
-      # next one finds the repair. While rackwatch is absent, the times stay as long as their alerts.
+      # The local time of the next scrape, for an alert that ends before rackwatch has dated the end of its fault. While
+      # rackwatch is absent, the times stay as long as their alerts.
       - record: rackwatch_scrapes:frr_period
         expr: >-
           max without (instance, replica, job) ((rackwatch_alert_last_seen_timestamp_seconds{rule_file="frr"} + clamp_max(idelta(rackwatch_alert_last_seen_timestamp_seconds{rule_file="frr"}[5m]), 120) or rackwatch_alert_last_seen_timestamp_seconds{rule_file="frr"}) + on (cluster) group_left (utc_offset) frr:rackwatch_utc_offset_seconds:last)
-          or on (cluster, alert) rackwatch_scrapes:frr_period and on (cluster, alert) frr:rackwatch_alert:held
+          or on (cluster, alert) rackwatch_scrapes:frr_period and on (cluster, alert) (frr:rackwatch_alert:held or frr:rackwatch_alert:ended)
       # Each `rackwatch_scrapes:*` rule records the maximum of all rackwatch replicas. While scrapes fail, it keeps its last
       # values for five minutes (`:lost`). After that, it repeats them for one evaluation every few minutes (`:down`), so that
       # `keep_firing_for` keeps firing alerts active and `for` prevents new ones. See "Failed scrapes" in ../README.md.
@@ -74,6 +84,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:frr_period{alert='FrrDaemonDown', cluster=%q, router=%q, daemon=%q}" $labels.cluster $labels.router $labels.daemon | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"frr:rackwatch_alert:ended{alert='FrrDaemonDown', cluster=%q, router=%q, daemon=%q}\" $labels.cluster $labels.router $labels.daemon | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       # Aggregated over peers. watchfrr restarts bgpd within seconds, so scrapes may not detect that it was down.
       # FRR before 10 does not report the start time of bgpd, so the rule counts a restart when the message counters
@@ -137,6 +148,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:frr_period{alert='BgpTransitLost', cluster=%q}" $labels.cluster | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"frr:rackwatch_alert:ended{alert='BgpTransitLost', cluster=%q}\" $labels.cluster | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       - alert: BgpTransitGone
         expr: frr:rackwatch_alert:merged{alertname="BgpTransitGone"}
@@ -160,6 +172,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:frr_period{alert='BgpTransitGone', cluster=%q}" $labels.cluster | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"frr:rackwatch_alert:ended{alert='BgpTransitGone', cluster=%q}\" $labels.cluster | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       - alert: BgpTransitPeerDown
         expr: frr:rackwatch_alert:merged{alertname="BgpTransitPeerDown"}
@@ -183,6 +196,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:frr_period{alert='BgpTransitPeerDown', cluster=%q, vrf=%q, peer=%q}" $labels.cluster $labels.vrf $labels.peer | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"frr:rackwatch_alert:ended{alert='BgpTransitPeerDown', cluster=%q, vrf=%q, peer=%q}\" $labels.cluster $labels.vrf $labels.peer | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       - alert: BgpTransitSessionDown
         expr: frr:rackwatch_alert:merged{alertname="BgpTransitSessionDown"}
@@ -206,6 +220,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:frr_period{alert='BgpTransitSessionDown', cluster=%q, router=%q, vrf=%q, peer=%q}" $labels.cluster $labels.router $labels.vrf $labels.peer | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"frr:rackwatch_alert:ended{alert='BgpTransitSessionDown', cluster=%q, router=%q, vrf=%q, peer=%q}\" $labels.cluster $labels.router $labels.vrf $labels.peer | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       - alert: BgpSessionDown
         expr: frr:rackwatch_alert:merged{alertname="BgpSessionDown"}
@@ -229,6 +244,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:frr_period{alert='BgpSessionDown', cluster=%q, router=%q, vrf=%q, peer=%q}" $labels.cluster $labels.router $labels.vrf $labels.peer | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"frr:rackwatch_alert:ended{alert='BgpSessionDown', cluster=%q, router=%q, vrf=%q, peer=%q}\" $labels.cluster $labels.router $labels.vrf $labels.peer | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       - alert: BgpSessionFlapping
         expr: frr:rackwatch_alert:merged{alertname="BgpSessionFlapping"}
@@ -252,6 +268,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:frr_period{alert='BgpSessionFlapping', cluster=%q, router=%q, vrf=%q, peer=%q}" $labels.cluster $labels.router $labels.vrf $labels.peer | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"frr:rackwatch_alert:ended{alert='BgpSessionFlapping', cluster=%q, router=%q, vrf=%q, peer=%q}\" $labels.cluster $labels.router $labels.vrf $labels.peer | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       - alert: BgpPolicyMissing
         expr: frr:rackwatch_alert:merged{alertname="BgpPolicyMissing"}
@@ -274,6 +291,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:frr_period{alert='BgpPolicyMissing', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"frr:rackwatch_alert:ended{alert='BgpPolicyMissing', cluster=%q, thing=%q}\" $labels.cluster $labels.thing | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       - alert: BgpPrefixLimitHit
         expr: frr:rackwatch_alert:merged{alertname="BgpPrefixLimitHit"}
@@ -297,6 +315,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:frr_period{alert='BgpPrefixLimitHit', cluster=%q, router=%q, vrf=%q, peer=%q}" $labels.cluster $labels.router $labels.vrf $labels.peer | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"frr:rackwatch_alert:ended{alert='BgpPrefixLimitHit', cluster=%q, router=%q, vrf=%q, peer=%q}\" $labels.cluster $labels.router $labels.vrf $labels.peer | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       - alert: BgpShutDownForgotten
         expr: rackwatch_scrapes:frr_bgp_peer_admin_down == 1
@@ -336,6 +355,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:frr_period{alert='BgpTransitWithoutRoutes', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"frr:rackwatch_alert:ended{alert='BgpTransitWithoutRoutes', cluster=%q, thing=%q}\" $labels.cluster $labels.thing | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       - alert: BgpRoutesGone
         expr: frr:rackwatch_alert:merged{alertname="BgpRoutesGone"}
@@ -358,6 +378,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:frr_period{alert='BgpRoutesGone', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"frr:rackwatch_alert:ended{alert='BgpRoutesGone', cluster=%q, thing=%q}\" $labels.cluster $labels.thing | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       - alert: BgpRoutesUnusable
         expr: frr:rackwatch_alert:merged{alertname="BgpRoutesUnusable"}
@@ -380,6 +401,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:frr_period{alert='BgpRoutesUnusable', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"frr:rackwatch_alert:ended{alert='BgpRoutesUnusable', cluster=%q, thing=%q}\" $labels.cluster $labels.thing | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       - alert: BgpRoutesNotInstalled
         expr: frr:rackwatch_alert:merged{alertname="BgpRoutesNotInstalled"}
@@ -402,6 +424,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:frr_period{alert='BgpRoutesNotInstalled', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"frr:rackwatch_alert:ended{alert='BgpRoutesNotInstalled', cluster=%q, thing=%q}\" $labels.cluster $labels.thing | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       - alert: RouterNotForwarding
         expr: frr:rackwatch_alert:merged{alertname="RouterNotForwarding"}
@@ -424,6 +447,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:frr_period{alert='RouterNotForwarding', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"frr:rackwatch_alert:ended{alert='RouterNotForwarding', cluster=%q, thing=%q}\" $labels.cluster $labels.thing | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       - alert: BfdSessionDown
         expr: frr:rackwatch_alert:merged{alertname="BfdSessionDown"}
@@ -446,6 +470,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:frr_period{alert='BfdSessionDown', cluster=%q, router=%q, vrf=%q, peer=%q, interface=%q}" $labels.cluster $labels.router $labels.vrf $labels.peer $labels.interface | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"frr:rackwatch_alert:ended{alert='BfdSessionDown', cluster=%q, router=%q, vrf=%q, peer=%q, interface=%q}\" $labels.cluster $labels.router $labels.vrf $labels.peer $labels.interface | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       - alert: BfdSessionFlapping
         expr: frr:rackwatch_alert:merged{alertname="BfdSessionFlapping"}
@@ -469,6 +494,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:frr_period{alert='BfdSessionFlapping', cluster=%q, router=%q, vrf=%q, peer=%q, interface=%q}" $labels.cluster $labels.router $labels.vrf $labels.peer $labels.interface | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"frr:rackwatch_alert:ended{alert='BfdSessionFlapping', cluster=%q, router=%q, vrf=%q, peer=%q, interface=%q}\" $labels.cluster $labels.router $labels.vrf $labels.peer $labels.interface | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       - alert: VrrpMasterCount
         expr: frr:rackwatch_alert:merged{alertname="VrrpMasterCount"}
@@ -492,6 +518,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:frr_period{alert='VrrpMasterCount', cluster=%q, vrid=%q, address=%q}" $labels.cluster $labels.vrid $labels.address | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"frr:rackwatch_alert:ended{alert='VrrpMasterCount', cluster=%q, vrid=%q, address=%q}\" $labels.cluster $labels.vrid $labels.address | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       - alert: VrrpFlapping
         expr: frr:rackwatch_alert:merged{alertname="VrrpFlapping"}
@@ -514,3 +541,4 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:frr_period{alert='VrrpFlapping', cluster=%q, router=%q, vrid=%q}" $labels.cluster $labels.router $labels.vrid | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"frr:rackwatch_alert:ended{alert='VrrpFlapping', cluster=%q, router=%q, vrid=%q}\" $labels.cluster $labels.router $labels.vrid | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"

@@ -11,6 +11,15 @@ groups:
           label_replace(rackwatch_alert{rule_file="haproxy"} unless (rackwatch_alert{alert="HaproxyDown"} and on (cluster, instance) instance:rackwatch_answers:cut_off), "alertname", "$1", "alert", "(.*)")
           or (haproxy:rackwatch_alert:held and on (cluster, job, instance) last_over_time(rackwatch_replica_rank[5m]) or haproxy:rackwatch_alert:held and on (cluster, alertname, name, project, proxy, thing) ALERTS{alertstate="firing"})
           and on (cluster, job, instance) up unless on (cluster, job, instance) rackwatch_replica_rank > 0 unless on (cluster, sources) rackwatch_replica_rank > 0
+      # The firing alerts that no replica reports any more, with the reason.
+      - record: haproxy:rackwatch_alert:ended
+        expr: >-
+          max without (instance, replica, job) (label_replace(rackwatch_alert_ended_info{rule_file="haproxy"}, "alertname", "$1", "alert", "(.*)"))
+          and on (cluster, alertname, name, project, proxy, thing) ALERTS{alertstate="firing"} unless on (cluster, alertname, name, project, proxy, thing) haproxy:rackwatch_alert:held
+      # 1 in the first evaluation with that reason. Prometheus only updates annotations while an expression is true, so
+      # the alert gets its last series once more. If Prometheus stops instead, the closing message is neutral.
+      - record: haproxy:rackwatch_alert:closing
+        expr: (haproxy:rackwatch_alert:ended unless haproxy:rackwatch_alert:closing) or 0 * haproxy:rackwatch_alert:ended
       # The same for all replicas, with the label `explained` if another message covers the fault. A new label would
       # end an alert, so one that has fired stays as it is.
       - record: haproxy:rackwatch_alert:merged
@@ -22,15 +31,16 @@ groups:
           or haproxy:rackwatch_alert:held and on (cluster, away) member:rackwatch_alert:away
           ) unless on (cluster, alertname, name, project, proxy, thing) ALERTS{alertstate="firing", explained=""}, "explained", "true", "", "")
           or ignoring (explained) max without (instance, replica, job, alert, rule_file, sources, explained_by, away) (haproxy:rackwatch_alert:held)
+          or last_over_time(haproxy:rackwatch_alert:merged[2m30s]) and on (cluster, alertname, name, project, proxy, thing) haproxy:rackwatch_alert:closing == 1 and on (cluster, alertname, name, project, proxy, thing, explained) ALERTS{alertstate="firing"}
       # The time zone of rackwatch, also while it is down. See "Times in messages" in ../README.md.
       - record: haproxy:rackwatch_utc_offset_seconds:last
         expr: topk by (cluster) (1, max by (cluster, utc_offset) (rackwatch_utc_offset_seconds)) or on (cluster) haproxy:rackwatch_utc_offset_seconds:last and on (cluster) up
-      # The local time of the next scrape. Prometheus keeps the annotations from the last scrape with a fault, and the
-      # next one finds the repair. While rackwatch is absent, the times stay as long as their alerts.
+      # The local time of the next scrape, for an alert that ends before rackwatch has dated the end of its fault. While
+      # rackwatch is absent, the times stay as long as their alerts.
       - record: rackwatch_scrapes:haproxy_period
         expr: >-
           max without (instance, replica, job) ((rackwatch_alert_last_seen_timestamp_seconds{rule_file="haproxy"} + clamp_max(idelta(rackwatch_alert_last_seen_timestamp_seconds{rule_file="haproxy"}[5m]), 120) or rackwatch_alert_last_seen_timestamp_seconds{rule_file="haproxy"}) + on (cluster) group_left (utc_offset) haproxy:rackwatch_utc_offset_seconds:last)
-          or on (cluster, alert) rackwatch_scrapes:haproxy_period and on (cluster, alert) haproxy:rackwatch_alert:held
+          or on (cluster, alert) rackwatch_scrapes:haproxy_period and on (cluster, alert) (haproxy:rackwatch_alert:held or haproxy:rackwatch_alert:ended)
       # Each `rackwatch_scrapes:*` rule records the maximum of all rackwatch replicas. While scrapes fail, it keeps its last
       # values for five minutes (`:lost`). After that, it repeats them for one evaluation every few minutes (`:down`), so that
       # `keep_firing_for` keeps firing alerts active and `for` prevents new ones. See "Failed scrapes" in ../README.md.
@@ -92,6 +102,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:haproxy_period{alert='HaproxyDown', cluster=%q, project=%q, name=%q}" $labels.cluster $labels.project $labels.name | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"haproxy:rackwatch_alert:ended{alert='HaproxyDown', cluster=%q, project=%q, name=%q}\" $labels.cluster $labels.project $labels.name | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       - alert: HaproxyFrontendStopped
         expr: haproxy:rackwatch_alert:merged{alertname="HaproxyFrontendStopped"}
@@ -114,6 +125,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:haproxy_period{alert='HaproxyFrontendStopped', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"haproxy:rackwatch_alert:ended{alert='HaproxyFrontendStopped', cluster=%q, thing=%q}\" $labels.cluster $labels.thing | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       - alert: HaproxySessionsNearLimit
         expr: >-
@@ -145,6 +157,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:haproxy_period{alert='HaproxySessionsNearLimit', cluster=%q, project=%q, name=%q, proxy=%q}" $labels.cluster $labels.project $labels.name $labels.proxy | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"haproxy:rackwatch_alert:ended{alert='HaproxySessionsNearLimit', cluster=%q, project=%q, name=%q, proxy=%q}\" $labels.cluster $labels.project $labels.name $labels.proxy | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       - alert: HaproxyReloadFailed
         expr: haproxy:rackwatch_alert:merged{alertname="HaproxyReloadFailed"}
@@ -167,6 +180,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:haproxy_period{alert='HaproxyReloadFailed', cluster=%q, project=%q, name=%q}" $labels.cluster $labels.project $labels.name | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"haproxy:rackwatch_alert:ended{alert='HaproxyReloadFailed', cluster=%q, project=%q, name=%q}\" $labels.cluster $labels.project $labels.name | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       - alert: HaproxyOldWorkers
         expr: haproxy:rackwatch_alert:merged{alertname="HaproxyOldWorkers"}
@@ -189,6 +203,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:haproxy_period{alert='HaproxyOldWorkers', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"haproxy:rackwatch_alert:ended{alert='HaproxyOldWorkers', cluster=%q, thing=%q}\" $labels.cluster $labels.thing | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       # A backend without configured servers is not down. Aggregated over load balancers, because one that reaches a
       # server is sufficient.
@@ -221,6 +236,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:haproxy_period{alert='HaproxyNoServers', cluster=%q, project=%q, proxy=%q}" $labels.cluster $labels.project $labels.proxy | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"haproxy:rackwatch_alert:ended{alert='HaproxyNoServers', cluster=%q, project=%q, proxy=%q}\" $labels.cluster $labels.project $labels.proxy | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       # Aggregated over load balancers: the one that reports the most servers as down counts.
       - alert: HaproxyServerDown
@@ -252,6 +268,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:haproxy_period{alert='HaproxyServerDown', cluster=%q, project=%q, proxy=%q}" $labels.cluster $labels.project $labels.proxy | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"haproxy:rackwatch_alert:ended{alert='HaproxyServerDown', cluster=%q, project=%q, proxy=%q}\" $labels.cluster $labels.project $labels.proxy | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       - alert: HaproxyAgentSilent
         expr: haproxy:rackwatch_alert:merged{alertname="HaproxyAgentSilent"}
@@ -274,6 +291,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:haproxy_period{alert='HaproxyAgentSilent', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"haproxy:rackwatch_alert:ended{alert='HaproxyAgentSilent', cluster=%q, thing=%q}\" $labels.cluster $labels.thing | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       # Aggregated over load balancers and response codes, for the ratio. Requires more than 0.2 requests per
       # second, because with less traffic a single error gives a high ratio.

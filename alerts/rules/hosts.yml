@@ -13,6 +13,15 @@ groups:
           label_replace(rackwatch_alert{rule_file="hosts"}, "alertname", "$1", "alert", "(.*)")
           or (hosts:rackwatch_alert:held and on (cluster, job, instance) last_over_time(rackwatch_replica_rank[5m]) or hosts:rackwatch_alert:held and on (cluster, alertname, device, member, mountpoint, thing, zpool) ALERTS{alertstate="firing"})
           and on (cluster, job, instance) up unless on (cluster, job, instance) rackwatch_replica_rank > 0 unless on (cluster, sources) rackwatch_replica_rank > 0
+      # The firing alerts that no replica reports any more, with the reason.
+      - record: hosts:rackwatch_alert:ended
+        expr: >-
+          max without (instance, replica, job) (label_replace(rackwatch_alert_ended_info{rule_file="hosts"}, "alertname", "$1", "alert", "(.*)"))
+          and on (cluster, alertname, device, member, mountpoint, thing, zpool) ALERTS{alertstate="firing"} unless on (cluster, alertname, device, member, mountpoint, thing, zpool) hosts:rackwatch_alert:held
+      # 1 in the first evaluation with that reason. Prometheus only updates annotations while an expression is true, so
+      # the alert gets its last series once more. If Prometheus stops instead, the closing message is neutral.
+      - record: hosts:rackwatch_alert:closing
+        expr: (hosts:rackwatch_alert:ended unless hosts:rackwatch_alert:closing) or 0 * hosts:rackwatch_alert:ended
       # The same for all replicas, with the label `explained` if another message covers the fault. A new label would
       # end an alert, so one that has fired stays as it is.
       - record: hosts:rackwatch_alert:merged
@@ -24,6 +33,7 @@ groups:
           or hosts:rackwatch_alert:held and on (cluster, away) member:rackwatch_alert:away
           ) unless on (cluster, alertname, device, member, mountpoint, thing, zpool) ALERTS{alertstate="firing", explained=""}, "explained", "true", "", "")
           or ignoring (explained) max without (instance, replica, job, alert, rule_file, sources, explained_by, away) (hosts:rackwatch_alert:held)
+          or last_over_time(hosts:rackwatch_alert:merged[2m30s]) and on (cluster, alertname, device, member, mountpoint, thing, zpool) hosts:rackwatch_alert:closing == 1 and on (cluster, alertname, device, member, mountpoint, thing, zpool, explained) ALERTS{alertstate="firing"}
       - record: host:node_zfs_zpool_state:not_online
         expr: max without (replica, job, state) (node_zfs_zpool_state{state!="online"}) or host:node_zfs_zpool_state:not_online and on (cluster, instance) max_over_time(up[5m]) > up
       # Each `rackwatch_scrapes:*` rule records the maximum of all rackwatch replicas. While scrapes fail, it keeps its last
@@ -39,12 +49,12 @@ groups:
       # The time zone of rackwatch, also while it is down. See "Times in messages" in ../README.md.
       - record: hosts:rackwatch_utc_offset_seconds:last
         expr: topk by (cluster) (1, max by (cluster, utc_offset) (rackwatch_utc_offset_seconds)) or on (cluster) hosts:rackwatch_utc_offset_seconds:last and on (cluster) up
-      # The local time of the next scrape. Prometheus keeps the annotations from the last scrape with a fault, and the
-      # next one finds the repair. While rackwatch is absent, the times stay as long as their alerts.
+      # The local time of the next scrape, for an alert that ends before rackwatch has dated the end of its fault. While
+      # rackwatch is absent, the times stay as long as their alerts.
       - record: rackwatch_scrapes:hosts_period
         expr: >-
           max without (instance, replica, job) ((rackwatch_alert_last_seen_timestamp_seconds{rule_file="hosts"} + clamp_max(idelta(rackwatch_alert_last_seen_timestamp_seconds{rule_file="hosts"}[5m]), 120) or rackwatch_alert_last_seen_timestamp_seconds{rule_file="hosts"}) + on (cluster) group_left (utc_offset) hosts:rackwatch_utc_offset_seconds:last)
-          or on (cluster, alert) rackwatch_scrapes:hosts_period and on (cluster, alert) hosts:rackwatch_alert:held
+          or on (cluster, alert) rackwatch_scrapes:hosts_period and on (cluster, alert) (hosts:rackwatch_alert:held or hosts:rackwatch_alert:ended)
       - record: host:node_timex_sync_status:newest
         expr: max without (replica, job) (node_timex_sync_status) or host:node_timex_sync_status:newest and on (cluster, instance) max_over_time(up[5m]) > up
       - record: host:node_timex_maxerror_seconds:newest
@@ -95,6 +105,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:hosts_period{alert='HostZfsPoolUnhealthy', cluster=%q, member=%q, zpool=%q}" $labels.cluster $labels.member $labels.zpool | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"hosts:rackwatch_alert:ended{alert='HostZfsPoolUnhealthy', cluster=%q, member=%q, zpool=%q}\" $labels.cluster $labels.member $labels.zpool | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       # Without `rtcsync`, chrony does not set the kernel's sync status, so the rule also checks the maximum error.
       # That reaches 16 s, the limit of the kernel, only if nothing adjusts the clock.
@@ -144,6 +155,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:hosts_period{alert='HostArrayDegraded', cluster=%q, member=%q, device=%q}" $labels.cluster $labels.member $labels.device | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"hosts:rackwatch_alert:ended{alert='HostArrayDegraded', cluster=%q, member=%q, device=%q}\" $labels.cluster $labels.member $labels.device | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       # Notifies nobody, because the work may be intended. Probes report a service that suffers from it.
       - alert: HostCpuSaturated
@@ -166,6 +178,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:hosts_period{alert='HostCpuSaturated', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"hosts:rackwatch_alert:ended{alert='HostCpuSaturated', cluster=%q, thing=%q}\" $labels.cluster $labels.thing | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       # File systems of the operating system and of Ceph's monitors. Instances have their own disks and alerts.
       - alert: HostDiskNearlyFull
@@ -196,6 +209,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:hosts_period{alert='HostDiskNearlyFull', cluster=%q, member=%q, mountpoint=%q}" $labels.cluster $labels.member $labels.mountpoint | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"hosts:rackwatch_alert:ended{alert='HostDiskNearlyFull', cluster=%q, member=%q, mountpoint=%q}\" $labels.cluster $labels.member $labels.mountpoint | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       - alert: HostDiskReadOnly
         expr: hosts:rackwatch_alert:merged{alertname="HostDiskReadOnly"}
@@ -218,3 +232,4 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:hosts_period{alert='HostDiskReadOnly', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"hosts:rackwatch_alert:ended{alert='HostDiskReadOnly', cluster=%q, thing=%q}\" $labels.cluster $labels.thing | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"

@@ -31,6 +31,15 @@ groups:
           label_replace(rackwatch_alert{rule_file="insights"} unless (rackwatch_alert{alert=~"RedundancyBelowMinimum|RedundancyExhausted"} and on (cluster, instance) instance:rackwatch_answers:cut_off), "alertname", "$1", "alert", "(.*)")
           or (insights:rackwatch_alert:held and on (cluster, job, instance) last_over_time(rackwatch_replica_rank[5m]) or insights:rackwatch_alert:held and on (cluster, alertname, member, name, nexthop, part, prefix, thing) ALERTS{alertstate="firing"})
           and on (cluster, job, instance) up unless on (cluster, job, instance) rackwatch_replica_rank > 0 unless on (cluster, sources) rackwatch_replica_rank > 0
+      # The firing alerts that no replica reports any more, with the reason.
+      - record: insights:rackwatch_alert:ended
+        expr: >-
+          max without (instance, replica, job) (label_replace(rackwatch_alert_ended_info{rule_file="insights"}, "alertname", "$1", "alert", "(.*)"))
+          and on (cluster, alertname, member, name, nexthop, part, prefix, thing) ALERTS{alertstate="firing"} unless on (cluster, alertname, member, name, nexthop, part, prefix, thing) insights:rackwatch_alert:held
+      # 1 in the first evaluation with that reason. Prometheus only updates annotations while an expression is true, so
+      # the alert gets its last series once more. If Prometheus stops instead, the closing message is neutral.
+      - record: insights:rackwatch_alert:closing
+        expr: (insights:rackwatch_alert:ended unless insights:rackwatch_alert:closing) or 0 * insights:rackwatch_alert:ended
       # The same for all replicas, with the label `explained` if another message covers the fault. A new label would
       # end an alert, so one that has fired stays as it is.
       - record: insights:rackwatch_alert:merged
@@ -42,12 +51,13 @@ groups:
           or insights:rackwatch_alert:held and on (cluster, away) member:rackwatch_alert:away
           ) unless on (cluster, alertname, member, name, nexthop, part, prefix, thing) ALERTS{alertstate="firing", explained=""}, "explained", "true", "", "")
           or ignoring (explained) max without (instance, replica, job, alert, rule_file, sources, explained_by, away) (insights:rackwatch_alert:held)
-      # The local time of the next scrape. Prometheus keeps the annotations from the last scrape with a fault, and the
-      # next one finds the repair. While rackwatch is absent, the times stay as long as their alerts.
+          or last_over_time(insights:rackwatch_alert:merged[2m30s]) and on (cluster, alertname, member, name, nexthop, part, prefix, thing) insights:rackwatch_alert:closing == 1 and on (cluster, alertname, member, name, nexthop, part, prefix, thing, explained) ALERTS{alertstate="firing"}
+      # The local time of the next scrape, for an alert that ends before rackwatch has dated the end of its fault. While
+      # rackwatch is absent, the times stay as long as their alerts.
       - record: rackwatch_scrapes:insights_period
         expr: >-
           max without (instance, replica, job) ((rackwatch_alert_last_seen_timestamp_seconds{rule_file="insights"} + clamp_max(idelta(rackwatch_alert_last_seen_timestamp_seconds{rule_file="insights"}[5m]), 120) or rackwatch_alert_last_seen_timestamp_seconds{rule_file="insights"}) + on (cluster) group_left (utc_offset) insights:rackwatch_utc_offset_seconds:last)
-          or on (cluster, alert) rackwatch_scrapes:insights_period and on (cluster, alert) insights:rackwatch_alert:held
+          or on (cluster, alert) rackwatch_scrapes:insights_period and on (cluster, alert) (insights:rackwatch_alert:held or insights:rackwatch_alert:ended)
       - record: rackwatch_scrapes:survives_member_loss
         expr: max without (instance, replica, job) (rackwatch_survives_member_loss unless rackwatch_member_loss_by_design_info) or rackwatch_scrapes:survives_member_loss and on (cluster) insights:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:survives_member_loss[5m]) and on (cluster) insights:rackwatch_scrapes:down
       # Faults that `rackwatch accept` has accepted. The last line of an alert excludes them.
@@ -107,6 +117,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:insights_period{alert='DriveFailing', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"insights:rackwatch_alert:ended{alert='DriveFailing', cluster=%q, thing=%q}\" $labels.cluster $labels.thing | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       - alert: DriveWornOut
         expr: insights:rackwatch_alert:merged{alertname="DriveWornOut"}
@@ -129,6 +140,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:insights_period{alert='DriveWornOut', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"insights:rackwatch_alert:ended{alert='DriveWornOut', cluster=%q, thing=%q}\" $labels.cluster $labels.thing | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       - alert: DriveTooHot
         expr: insights:rackwatch_alert:merged{alertname="DriveTooHot"}
@@ -151,6 +163,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:insights_period{alert='DriveTooHot', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"insights:rackwatch_alert:ended{alert='DriveTooHot', cluster=%q, thing=%q}\" $labels.cluster $labels.thing | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       - alert: RouteMissing
         expr: insights:rackwatch_alert:merged{alertname="RouteMissing"}
@@ -175,6 +188,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:insights_period{alert='RouteMissing', cluster=%q, prefix=%q}" $labels.cluster $labels.prefix | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"insights:rackwatch_alert:ended{alert='RouteMissing', cluster=%q, prefix=%q}\" $labels.cluster $labels.prefix | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       - alert: PrefixUnreachable
         expr: insights:rackwatch_alert:merged{alertname="PrefixUnreachable"}
@@ -198,6 +212,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:insights_period{alert='PrefixUnreachable', cluster=%q, prefix=%q}" $labels.cluster $labels.prefix | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"insights:rackwatch_alert:ended{alert='PrefixUnreachable', cluster=%q, prefix=%q}\" $labels.cluster $labels.prefix | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       - alert: RouteUnexpected
         expr: insights:rackwatch_alert:merged{alertname="RouteUnexpected"}
@@ -222,6 +237,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:insights_period{alert='RouteUnexpected', cluster=%q, prefix=%q, nexthop=%q}" $labels.cluster $labels.prefix $labels.nexthop | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"insights:rackwatch_alert:ended{alert='RouteUnexpected', cluster=%q, prefix=%q, nexthop=%q}\" $labels.cluster $labels.prefix $labels.nexthop | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       - alert: ServedCertificateExpiring
         expr: insights:rackwatch_alert:merged{alertname="ServedCertificateExpiring"}
@@ -244,6 +260,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:insights_period{alert='ServedCertificateExpiring', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"insights:rackwatch_alert:ended{alert='ServedCertificateExpiring', cluster=%q, thing=%q}\" $labels.cluster $labels.thing | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       - alert: ServedCertificateInvalid
         expr: insights:rackwatch_alert:merged{alertname="ServedCertificateInvalid"}
@@ -266,6 +283,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:insights_period{alert='ServedCertificateInvalid', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"insights:rackwatch_alert:ended{alert='ServedCertificateInvalid', cluster=%q, thing=%q}\" $labels.cluster $labels.thing | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       - alert: LeaderUnstable
         expr: insights:rackwatch_alert:merged{alertname="LeaderUnstable"}
@@ -288,6 +306,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:insights_period{alert='LeaderUnstable', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"insights:rackwatch_alert:ended{alert='LeaderUnstable', cluster=%q, thing=%q}\" $labels.cluster $labels.thing | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       # Ignores storage_recovery: if a pool has as many copies as hosts, Ceph can never restore the copies of a lost
       # host. The alert fires only if the loss was survivable for most of the last day, or if the alert was already
@@ -370,6 +389,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:insights_period{alert='RedundancyBelowMinimum', cluster=%q, part=%q, member=%q, name=%q}" $labels.cluster $labels.part $labels.member $labels.name | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"insights:rackwatch_alert:ended{alert='RedundancyBelowMinimum', cluster=%q, part=%q, member=%q, name=%q}\" $labels.cluster $labels.part $labels.member $labels.name | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       - alert: RedundancyExhausted
         expr: insights:rackwatch_alert:merged{alertname="RedundancyExhausted"}
@@ -394,6 +414,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:insights_period{alert='RedundancyExhausted', cluster=%q, part=%q, member=%q, name=%q}" $labels.cluster $labels.part $labels.member $labels.name | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"insights:rackwatch_alert:ended{alert='RedundancyExhausted', cluster=%q, part=%q, member=%q, name=%q}\" $labels.cluster $labels.part $labels.member $labels.name | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       - alert: ProbeFailing
         expr: insights:rackwatch_alert:merged{alertname="ProbeFailing"}
@@ -416,6 +437,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:insights_period{alert='ProbeFailing', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"insights:rackwatch_alert:ended{alert='ProbeFailing', cluster=%q, thing=%q}\" $labels.cluster $labels.thing | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       # Notifies nobody, because the alert of the cause names the service.
       - alert: ProbePathCut
@@ -439,6 +461,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:insights_period{alert='ProbePathCut', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"insights:rackwatch_alert:ended{alert='ProbePathCut', cluster=%q, thing=%q}\" $labels.cluster $labels.thing | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       - alert: ProbeLosingRequests
         expr: insights:rackwatch_alert:merged{alertname="ProbeLosingRequests"}
@@ -461,6 +484,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:insights_period{alert='ProbeLosingRequests', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"insights:rackwatch_alert:ended{alert='ProbeLosingRequests', cluster=%q, thing=%q}\" $labels.cluster $labels.thing | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       - alert: ProbesCutOff
         expr: insights:rackwatch_alert:merged{alertname="ProbesCutOff"}
@@ -483,3 +507,4 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:insights_period{alert='ProbesCutOff', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"insights:rackwatch_alert:ended{alert='ProbesCutOff', cluster=%q, thing=%q}\" $labels.cluster $labels.thing | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"

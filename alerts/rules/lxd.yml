@@ -19,6 +19,15 @@ groups:
       # For the alerts of a second process, which reads neither LXD nor Incus.
       - record: member:rackwatch_alert:away
         expr: group by (cluster, away) (label_replace(ALERTS{alertname=~"MemberInMaintenance|MemberOffline|MemberHealedAway", alertstate="firing"}, "away", "$1", "member", "(.*)") or label_replace(ALERTS{alertname=~"MemberInMaintenance|MemberOffline|MemberHealedAway", alertstate="firing"}, "away", "*", "", ""))
+      # The firing alerts that no replica reports any more, with the reason.
+      - record: lxd:rackwatch_alert:ended
+        expr: >-
+          max without (instance, replica, job) (label_replace(rackwatch_alert_ended_info{rule_file="lxd"}, "alertname", "$1", "alert", "(.*)"))
+          and on (cluster, alertname, description, device, fingerprint, kind, member, name, network, peer, pool, project, resource, thing, volume, warning) ALERTS{alertstate="firing"} unless on (cluster, alertname, description, device, fingerprint, kind, member, name, network, peer, pool, project, resource, thing, volume, warning) lxd:rackwatch_alert:held
+      # 1 in the first evaluation with that reason. Prometheus only updates annotations while an expression is true, so
+      # the alert gets its last series once more. If Prometheus stops instead, the closing message is neutral.
+      - record: lxd:rackwatch_alert:closing
+        expr: (lxd:rackwatch_alert:ended unless lxd:rackwatch_alert:closing) or 0 * lxd:rackwatch_alert:ended
       # The same for all replicas, with the label `explained` if another message covers the fault. A new label would
       # end an alert, so one that has fired stays as it is.
       - record: lxd:rackwatch_alert:merged
@@ -30,15 +39,16 @@ groups:
           or lxd:rackwatch_alert:held and on (cluster, away) member:rackwatch_alert:away
           ) unless on (cluster, alertname, description, device, fingerprint, kind, member, name, network, peer, pool, project, resource, thing, volume, warning) ALERTS{alertstate="firing", explained=""}, "explained", "true", "", "")
           or ignoring (explained) max without (instance, replica, job, alert, rule_file, sources, explained_by, away) (lxd:rackwatch_alert:held)
+          or last_over_time(lxd:rackwatch_alert:merged[2m30s]) and on (cluster, alertname, description, device, fingerprint, kind, member, name, network, peer, pool, project, resource, thing, volume, warning) lxd:rackwatch_alert:closing == 1 and on (cluster, alertname, description, device, fingerprint, kind, member, name, network, peer, pool, project, resource, thing, volume, warning, explained) ALERTS{alertstate="firing"}
       # The time zone of rackwatch, also while it is down. See "Times in messages" in ../README.md.
       - record: lxd:rackwatch_utc_offset_seconds:last
         expr: topk by (cluster) (1, max by (cluster, utc_offset) (rackwatch_utc_offset_seconds)) or on (cluster) lxd:rackwatch_utc_offset_seconds:last and on (cluster) up
-      # The local time of the next scrape. Prometheus keeps the annotations from the last scrape with a fault, and the
-      # next one finds the repair. While rackwatch is absent, the times stay as long as their alerts.
+      # The local time of the next scrape, for an alert that ends before rackwatch has dated the end of its fault. While
+      # rackwatch is absent, the times stay as long as their alerts.
       - record: rackwatch_scrapes:lxd_period
         expr: >-
           max without (instance, replica, job) ((rackwatch_alert_last_seen_timestamp_seconds{rule_file="lxd"} + clamp_max(idelta(rackwatch_alert_last_seen_timestamp_seconds{rule_file="lxd"}[5m]), 120) or rackwatch_alert_last_seen_timestamp_seconds{rule_file="lxd"}) + on (cluster) group_left (utc_offset) lxd:rackwatch_utc_offset_seconds:last)
-          or on (cluster, alert) rackwatch_scrapes:lxd_period and on (cluster, alert) lxd:rackwatch_alert:held
+          or on (cluster, alert) rackwatch_scrapes:lxd_period and on (cluster, alert) (lxd:rackwatch_alert:held or lxd:rackwatch_alert:ended)
       # Each `rackwatch_scrapes:*` rule records the maximum of all rackwatch replicas. While scrapes fail, it keeps its last
       # values for five minutes (`:lost`). After that, it repeats them for one evaluation every few minutes (`:down`), so that
       # `keep_firing_for` keeps firing alerts active and `for` prevents new ones. See "Failed scrapes" in ../README.md.
@@ -107,6 +117,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:lxd_period{alert='MemberOffline', cluster=%q, member=%q}" $labels.cluster $labels.member | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"lxd:rackwatch_alert:ended{alert='MemberOffline', cluster=%q, member=%q}\" $labels.cluster $labels.member | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       # Immediate, because two writers on one RBD image destroy it.
       - alert: HealedMemberStillPowered
@@ -130,6 +141,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:lxd_period{alert='HealedMemberStillPowered', cluster=%q, member=%q}" $labels.cluster $labels.member | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"lxd:rackwatch_alert:ended{alert='HealedMemberStillPowered', cluster=%q, member=%q}\" $labels.cluster $labels.member | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       # Immediate, because LXD has already waited for cluster.healing_threshold.
       - alert: MemberHealedAway
@@ -153,6 +165,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:lxd_period{alert='MemberHealedAway', cluster=%q, member=%q}" $labels.cluster $labels.member | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"lxd:rackwatch_alert:ended{alert='MemberHealedAway', cluster=%q, member=%q}\" $labels.cluster $labels.member | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       - alert: MemberBlocked
         expr: lxd:rackwatch_alert:merged{alertname="MemberBlocked"}
@@ -176,6 +189,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:lxd_period{alert='MemberBlocked', cluster=%q, member=%q}" $labels.cluster $labels.member | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"lxd:rackwatch_alert:ended{alert='MemberBlocked', cluster=%q, member=%q}\" $labels.cluster $labels.member | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       - alert: EvacuatedMemberUnreachable
         expr: lxd:rackwatch_alert:merged{alertname="EvacuatedMemberUnreachable"}
@@ -198,6 +212,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:lxd_period{alert='EvacuatedMemberUnreachable', cluster=%q, member=%q}" $labels.cluster $labels.member | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"lxd:rackwatch_alert:ended{alert='EvacuatedMemberUnreachable', cluster=%q, member=%q}\" $labels.cluster $labels.member | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       # Sends no notification, but mutes the alerts of a reboot that no finding can explain. Immediate, so that it starts
       # before them. Those outlast a failure too, so it takes over when the member returns. Aggregated over the two
@@ -226,6 +241,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:lxd_period{alert='MemberInMaintenance', cluster=%q, member=%q}" $labels.cluster $labels.member | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"lxd:rackwatch_alert:ended{alert='MemberInMaintenance', cluster=%q, member=%q}\" $labels.cluster $labels.member | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       - alert: MaintenanceOverrun
         expr: >-
@@ -275,6 +291,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:lxd_period{alert='SeveralMembersInMaintenance', cluster=%q}" $labels.cluster | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"lxd:rackwatch_alert:ended{alert='SeveralMembersInMaintenance', cluster=%q}\" $labels.cluster | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       - alert: StoragePoolUnavailable
         expr: lxd:rackwatch_alert:merged{alertname="StoragePoolUnavailable"}
@@ -297,6 +314,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:lxd_period{alert='StoragePoolUnavailable', cluster=%q, member=%q, pool=%q}" $labels.cluster $labels.member $labels.pool | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"lxd:rackwatch_alert:ended{alert='StoragePoolUnavailable', cluster=%q, member=%q, pool=%q}\" $labels.cluster $labels.member $labels.pool | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       - alert: StoragePoolUnmanageable
         expr: lxd:rackwatch_alert:merged{alertname="StoragePoolUnmanageable"}
@@ -320,6 +338,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:lxd_period{alert='StoragePoolUnmanageable', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"lxd:rackwatch_alert:ended{alert='StoragePoolUnmanageable', cluster=%q, thing=%q}\" $labels.cluster $labels.thing | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       - alert: StoragePoolNearlyFull
         expr: lxd:rackwatch_alert:merged{alertname="StoragePoolNearlyFull"}
@@ -343,6 +362,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:lxd_period{alert='StoragePoolNearlyFull', cluster=%q, member=%q, pool=%q}" $labels.cluster $labels.member $labels.pool | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"lxd:rackwatch_alert:ended{alert='StoragePoolNearlyFull', cluster=%q, member=%q, pool=%q}\" $labels.cluster $labels.member $labels.pool | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       - alert: StoragePoolFull
         expr: lxd:rackwatch_alert:merged{alertname="StoragePoolFull"}
@@ -366,6 +386,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:lxd_period{alert='StoragePoolFull', cluster=%q, member=%q, pool=%q}" $labels.cluster $labels.member $labels.pool | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"lxd:rackwatch_alert:ended{alert='StoragePoolFull', cluster=%q, member=%q, pool=%q}\" $labels.cluster $labels.member $labels.pool | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       # Without a sign of a crash or a failed start, rackwatch exposes the series four minutes later.
       - alert: InstanceDown
@@ -389,6 +410,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:lxd_period{alert='InstanceDown', cluster=%q, project=%q, name=%q}" $labels.cluster $labels.project $labels.name | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"lxd:rackwatch_alert:ended{alert='InstanceDown', cluster=%q, project=%q, name=%q}\" $labels.cluster $labels.project $labels.name | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       - alert: InstanceDisplaced
         expr: lxd:rackwatch_alert:merged{alertname="InstanceDisplaced"}
@@ -411,6 +433,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:lxd_period{alert='InstanceDisplaced', cluster=%q, project=%q, name=%q}" $labels.cluster $labels.project $labels.name | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"lxd:rackwatch_alert:ended{alert='InstanceDisplaced', cluster=%q, project=%q, name=%q}\" $labels.cluster $labels.project $labels.name | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       - alert: InstanceWithoutDestination
         expr: lxd:rackwatch_alert:merged{alertname="InstanceWithoutDestination"}
@@ -433,6 +456,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:lxd_period{alert='InstanceWithoutDestination', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"lxd:rackwatch_alert:ended{alert='InstanceWithoutDestination', cluster=%q, thing=%q}\" $labels.cluster $labels.thing | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       - alert: InstanceEndedByItself
         expr: lxd:rackwatch_alert:merged{alertname="InstanceEndedByItself"}
@@ -456,6 +480,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:lxd_period{alert='InstanceEndedByItself', cluster=%q, project=%q, name=%q}" $labels.cluster $labels.project $labels.name | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"lxd:rackwatch_alert:ended{alert='InstanceEndedByItself', cluster=%q, project=%q, name=%q}\" $labels.cluster $labels.project $labels.name | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       # rackwatch exposes the series from four minutes after the stop until a day after it.
       - alert: InstanceStopUnexplained
@@ -479,6 +504,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:lxd_period{alert='InstanceStopUnexplained', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"lxd:rackwatch_alert:ended{alert='InstanceStopUnexplained', cluster=%q, thing=%q}\" $labels.cluster $labels.thing | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       # Notifies nobody, because the owner may want it that way.
       - alert: InstanceStartsAtBoot
@@ -502,6 +528,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:lxd_period{alert='InstanceStartsAtBoot', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"lxd:rackwatch_alert:ended{alert='InstanceStartsAtBoot', cluster=%q, thing=%q}\" $labels.cluster $labels.thing | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       # Ignores virtual machines that never had an agent, such as those with another operating system. The recording
       # rule `instance_agent_seen` queries the metrics of LXD and Incus separately, because max_over_time() removes
@@ -546,6 +573,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:lxd_period{alert='InstanceAddressLost', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"lxd:rackwatch_alert:ended{alert='InstanceAddressLost', cluster=%q, thing=%q}\" $labels.cluster $labels.thing | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       - alert: InstanceAddressDuplicate
         expr: lxd:rackwatch_alert:merged{alertname="InstanceAddressDuplicate"}
@@ -569,6 +597,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:lxd_period{alert='InstanceAddressDuplicate', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"lxd:rackwatch_alert:ended{alert='InstanceAddressDuplicate', cluster=%q, thing=%q}\" $labels.cluster $labels.thing | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       - alert: InstanceOutsideBridge
         expr: lxd:rackwatch_alert:merged{alertname="InstanceOutsideBridge"}
@@ -591,6 +620,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:lxd_period{alert='InstanceOutsideBridge', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"lxd:rackwatch_alert:ended{alert='InstanceOutsideBridge', cluster=%q, thing=%q}\" $labels.cluster $labels.thing | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       - alert: InstanceMemoryExhausted
         expr: lxd:rackwatch_alert:merged{alertname="InstanceMemoryExhausted"}
@@ -613,6 +643,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:lxd_period{alert='InstanceMemoryExhausted', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"lxd:rackwatch_alert:ended{alert='InstanceMemoryExhausted', cluster=%q, thing=%q}\" $labels.cluster $labels.thing | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       - alert: InstanceOutOfMemory
         expr: lxd:rackwatch_alert:merged{alertname="InstanceOutOfMemory"}
@@ -635,6 +666,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:lxd_period{alert='InstanceOutOfMemory', cluster=%q, project=%q, name=%q}" $labels.cluster $labels.project $labels.name | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"lxd:rackwatch_alert:ended{alert='InstanceOutOfMemory', cluster=%q, project=%q, name=%q}\" $labels.cluster $labels.project $labels.name | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       - alert: InstanceRestartLoop
         expr: lxd:rackwatch_alert:merged{alertname="InstanceRestartLoop"}
@@ -657,6 +689,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:lxd_period{alert='InstanceRestartLoop', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"lxd:rackwatch_alert:ended{alert='InstanceRestartLoop', cluster=%q, thing=%q}\" $labels.cluster $labels.thing | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       - alert: InstanceProcessesExhausted
         expr: lxd:rackwatch_alert:merged{alertname="InstanceProcessesExhausted"}
@@ -679,6 +712,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:lxd_period{alert='InstanceProcessesExhausted', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"lxd:rackwatch_alert:ended{alert='InstanceProcessesExhausted', cluster=%q, thing=%q}\" $labels.cluster $labels.thing | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       - alert: MemberMemoryFull
         expr: lxd:rackwatch_alert:merged{alertname="MemberMemoryFull"}
@@ -701,6 +735,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:lxd_period{alert='MemberMemoryFull', cluster=%q, member=%q}" $labels.cluster $labels.member | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"lxd:rackwatch_alert:ended{alert='MemberMemoryFull', cluster=%q, member=%q}\" $labels.cluster $labels.member | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       - alert: MemberClockOff
         expr: lxd:rackwatch_alert:merged{alertname="MemberClockOff"}
@@ -724,6 +759,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:lxd_period{alert='MemberClockOff', cluster=%q, member=%q}" $labels.cluster $labels.member | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"lxd:rackwatch_alert:ended{alert='MemberClockOff', cluster=%q, member=%q}\" $labels.cluster $labels.member | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       # Only compares members with the same architecture, because others have other kernels. Uses one architecture
       # per member, because two rackwatch replicas may report different labels. Aggregated over members, to count
@@ -772,6 +808,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:lxd_period{alert='CertificateExpiring', cluster=%q, kind=%q, name=%q, fingerprint=%q}" $labels.cluster $labels.kind $labels.name $labels.fingerprint | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"lxd:rackwatch_alert:ended{alert='CertificateExpiring', cluster=%q, kind=%q, name=%q, fingerprint=%q}\" $labels.cluster $labels.kind $labels.name $labels.fingerprint | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       - alert: CertificateExpiresSoon
         expr: lxd:rackwatch_alert:merged{alertname="CertificateExpiresSoon"}
@@ -795,6 +832,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:lxd_period{alert='CertificateExpiresSoon', cluster=%q, kind=%q, name=%q, fingerprint=%q}" $labels.cluster $labels.kind $labels.name $labels.fingerprint | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"lxd:rackwatch_alert:ended{alert='CertificateExpiresSoon', cluster=%q, kind=%q, name=%q, fingerprint=%q}\" $labels.cluster $labels.kind $labels.name $labels.fingerprint | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       - alert: OperationHangs
         expr: lxd:rackwatch_alert:merged{alertname="OperationHangs"}
@@ -817,6 +855,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:lxd_period{alert='OperationHangs', cluster=%q, member=%q, description=%q}" $labels.cluster $labels.member $labels.description | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"lxd:rackwatch_alert:ended{alert='OperationHangs', cluster=%q, member=%q, description=%q}\" $labels.cluster $labels.member $labels.description | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       - alert: ServerWarningActive
         expr: lxd:rackwatch_alert:merged{alertname="ServerWarningActive"}
@@ -839,6 +878,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:lxd_period{alert='ServerWarningActive', cluster=%q, member=%q, warning=%q}" $labels.cluster $labels.member $labels.warning | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"lxd:rackwatch_alert:ended{alert='ServerWarningActive', cluster=%q, member=%q, warning=%q}\" $labels.cluster $labels.member $labels.warning | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       - alert: ImagesNotUpdated
         expr: lxd:rackwatch_alert:merged{alertname="ImagesNotUpdated"}
@@ -861,6 +901,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:lxd_period{alert='ImagesNotUpdated', cluster=%q, project=%q}" $labels.cluster $labels.project | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"lxd:rackwatch_alert:ended{alert='ImagesNotUpdated', cluster=%q, project=%q}\" $labels.cluster $labels.project | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       - alert: ProjectQuotaNear
         expr: lxd:rackwatch_alert:merged{alertname="ProjectQuotaNear"}
@@ -883,6 +924,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:lxd_period{alert='ProjectQuotaNear', cluster=%q, project=%q, resource=%q}" $labels.cluster $labels.project $labels.resource | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"lxd:rackwatch_alert:ended{alert='ProjectQuotaNear', cluster=%q, project=%q, resource=%q}\" $labels.cluster $labels.project $labels.resource | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       - alert: SnapshotOverdue
         expr: lxd:rackwatch_alert:merged{alertname="SnapshotOverdue"}
@@ -906,6 +948,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:lxd_period{alert='SnapshotOverdue', cluster=%q, project=%q, name=%q, pool=%q, volume=%q}" $labels.cluster $labels.project $labels.name $labels.pool $labels.volume | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"lxd:rackwatch_alert:ended{alert='SnapshotOverdue', cluster=%q, project=%q, name=%q, pool=%q, volume=%q}\" $labels.cluster $labels.project $labels.name $labels.pool $labels.volume | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       - alert: InstanceDiskNearlyFull
         expr: lxd:rackwatch_alert:merged{alertname="InstanceDiskNearlyFull"}
@@ -929,6 +972,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:lxd_period{alert='InstanceDiskNearlyFull', cluster=%q, project=%q, name=%q}" $labels.cluster $labels.project $labels.name | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"lxd:rackwatch_alert:ended{alert='InstanceDiskNearlyFull', cluster=%q, project=%q, name=%q}\" $labels.cluster $labels.project $labels.name | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       - alert: NetworkUnavailable
         expr: lxd:rackwatch_alert:merged{alertname="NetworkUnavailable"}
@@ -952,6 +996,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:lxd_period{alert='NetworkUnavailable', cluster=%q, project=%q, network=%q, member=%q}" $labels.cluster $labels.project $labels.network $labels.member | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"lxd:rackwatch_alert:ended{alert='NetworkUnavailable', cluster=%q, project=%q, network=%q, member=%q}\" $labels.cluster $labels.project $labels.network $labels.member | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       - alert: NetworkAddressesFew
         expr: lxd:rackwatch_alert:merged{alertname="NetworkAddressesFew"}
@@ -975,6 +1020,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:lxd_period{alert='NetworkAddressesFew', cluster=%q, project=%q, network=%q, member=%q}" $labels.cluster $labels.project $labels.network $labels.member | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"lxd:rackwatch_alert:ended{alert='NetworkAddressesFew', cluster=%q, project=%q, network=%q, member=%q}\" $labels.cluster $labels.project $labels.network $labels.member | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       - alert: NetworkPeerDown
         expr: lxd:rackwatch_alert:merged{alertname="NetworkPeerDown"}
@@ -998,6 +1044,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:lxd_period{alert='NetworkPeerDown', cluster=%q, project=%q, network=%q, peer=%q}" $labels.cluster $labels.project $labels.network $labels.peer | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"lxd:rackwatch_alert:ended{alert='NetworkPeerDown', cluster=%q, project=%q, network=%q, peer=%q}\" $labels.cluster $labels.project $labels.network $labels.peer | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       - alert: LinkDown
         expr: lxd:rackwatch_alert:merged{alertname="LinkDown"}
@@ -1020,6 +1067,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:lxd_period{alert='LinkDown', cluster=%q, member=%q, device=%q}" $labels.cluster $labels.member $labels.device | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"lxd:rackwatch_alert:ended{alert='LinkDown', cluster=%q, member=%q, device=%q}\" $labels.cluster $labels.member $labels.device | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       - alert: MeshLinkDown
         expr: lxd:rackwatch_alert:merged{alertname="MeshLinkDown"}
@@ -1042,6 +1090,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:lxd_period{alert='MeshLinkDown', cluster=%q, member=%q, device=%q}" $labels.cluster $labels.member $labels.device | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"lxd:rackwatch_alert:ended{alert='MeshLinkDown', cluster=%q, member=%q, device=%q}\" $labels.cluster $labels.member $labels.device | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       - alert: BondLegLost
         expr: lxd:rackwatch_alert:merged{alertname="BondLegLost"}
@@ -1064,6 +1113,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:lxd_period{alert='BondLegLost', cluster=%q, member=%q, device=%q}" $labels.cluster $labels.member $labels.device | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"lxd:rackwatch_alert:ended{alert='BondLegLost', cluster=%q, member=%q, device=%q}\" $labels.cluster $labels.member $labels.device | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       - alert: MeshBondLegLost
         expr: lxd:rackwatch_alert:merged{alertname="MeshBondLegLost"}
@@ -1086,6 +1136,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:lxd_period{alert='MeshBondLegLost', cluster=%q, member=%q, device=%q}" $labels.cluster $labels.member $labels.device | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"lxd:rackwatch_alert:ended{alert='MeshBondLegLost', cluster=%q, member=%q, device=%q}\" $labels.cluster $labels.member $labels.device | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       # Above 0.8, queues and latency grow, and the average hides peaks that are already too high.
       - alert: LinkBusy
@@ -1127,6 +1178,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:lxd_period{alert='ForwardTargetMissing', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"lxd:rackwatch_alert:ended{alert='ForwardTargetMissing', cluster=%q, thing=%q}\" $labels.cluster $labels.thing | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
   - name: traffic
     rules:
       - record: role:link_receive_bytes:rate5m

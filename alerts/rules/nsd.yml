@@ -11,6 +11,15 @@ groups:
           label_replace(rackwatch_alert{rule_file="nsd"} unless (rackwatch_alert{alert="NsdDown"} and on (cluster, instance) instance:rackwatch_answers:cut_off), "alertname", "$1", "alert", "(.*)")
           or (nsd:rackwatch_alert:held and on (cluster, job, instance) last_over_time(rackwatch_replica_rank[5m]) or nsd:rackwatch_alert:held and on (cluster, alertname, name, project, thing, zone) ALERTS{alertstate="firing"})
           and on (cluster, job, instance) up unless on (cluster, job, instance) rackwatch_replica_rank > 0 unless on (cluster, sources) rackwatch_replica_rank > 0
+      # The firing alerts that no replica reports any more, with the reason.
+      - record: nsd:rackwatch_alert:ended
+        expr: >-
+          max without (instance, replica, job) (label_replace(rackwatch_alert_ended_info{rule_file="nsd"}, "alertname", "$1", "alert", "(.*)"))
+          and on (cluster, alertname, name, project, thing, zone) ALERTS{alertstate="firing"} unless on (cluster, alertname, name, project, thing, zone) nsd:rackwatch_alert:held
+      # 1 in the first evaluation with that reason. Prometheus only updates annotations while an expression is true, so
+      # the alert gets its last series once more. If Prometheus stops instead, the closing message is neutral.
+      - record: nsd:rackwatch_alert:closing
+        expr: (nsd:rackwatch_alert:ended unless nsd:rackwatch_alert:closing) or 0 * nsd:rackwatch_alert:ended
       # The same for all replicas, with the label `explained` if another message covers the fault. A new label would
       # end an alert, so one that has fired stays as it is.
       - record: nsd:rackwatch_alert:merged
@@ -22,15 +31,16 @@ groups:
           or nsd:rackwatch_alert:held and on (cluster, away) member:rackwatch_alert:away
           ) unless on (cluster, alertname, name, project, thing, zone) ALERTS{alertstate="firing", explained=""}, "explained", "true", "", "")
           or ignoring (explained) max without (instance, replica, job, alert, rule_file, sources, explained_by, away) (nsd:rackwatch_alert:held)
+          or last_over_time(nsd:rackwatch_alert:merged[2m30s]) and on (cluster, alertname, name, project, thing, zone) nsd:rackwatch_alert:closing == 1 and on (cluster, alertname, name, project, thing, zone, explained) ALERTS{alertstate="firing"}
       # The time zone of rackwatch, also while it is down. See "Times in messages" in ../README.md.
       - record: nsd:rackwatch_utc_offset_seconds:last
         expr: topk by (cluster) (1, max by (cluster, utc_offset) (rackwatch_utc_offset_seconds)) or on (cluster) nsd:rackwatch_utc_offset_seconds:last and on (cluster) up
-      # The local time of the next scrape. Prometheus keeps the annotations from the last scrape with a fault, and the
-      # next one finds the repair. While rackwatch is absent, the times stay as long as their alerts.
+      # The local time of the next scrape, for an alert that ends before rackwatch has dated the end of its fault. While
+      # rackwatch is absent, the times stay as long as their alerts.
       - record: rackwatch_scrapes:nsd_period
         expr: >-
           max without (instance, replica, job) ((rackwatch_alert_last_seen_timestamp_seconds{rule_file="nsd"} + clamp_max(idelta(rackwatch_alert_last_seen_timestamp_seconds{rule_file="nsd"}[5m]), 120) or rackwatch_alert_last_seen_timestamp_seconds{rule_file="nsd"}) + on (cluster) group_left (utc_offset) nsd:rackwatch_utc_offset_seconds:last)
-          or on (cluster, alert) rackwatch_scrapes:nsd_period and on (cluster, alert) nsd:rackwatch_alert:held
+          or on (cluster, alert) rackwatch_scrapes:nsd_period and on (cluster, alert) (nsd:rackwatch_alert:held or nsd:rackwatch_alert:ended)
       # Each `rackwatch_scrapes:*` rule records the maximum of all rackwatch replicas. While scrapes fail, it keeps its last
       # values for five minutes (`:lost`). After that, it repeats them for one evaluation every few minutes (`:down`), so that
       # `keep_firing_for` keeps firing alerts active and `for` prevents new ones. See "Failed scrapes" in ../README.md.
@@ -78,6 +88,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:nsd_period{alert='NsdDown', cluster=%q, project=%q, name=%q}" $labels.cluster $labels.project $labels.name | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"nsd:rackwatch_alert:ended{alert='NsdDown', cluster=%q, project=%q, name=%q}\" $labels.cluster $labels.project $labels.name | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       - alert: NsdCatalogInvalid
         expr: nsd:rackwatch_alert:merged{alertname="NsdCatalogInvalid"}
@@ -100,6 +111,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:nsd_period{alert='NsdCatalogInvalid', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"nsd:rackwatch_alert:ended{alert='NsdCatalogInvalid', cluster=%q, thing=%q}\" $labels.cluster $labels.thing | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       - alert: NsdZoneExpired
         expr: nsd:rackwatch_alert:merged{alertname="NsdZoneExpired"}
@@ -123,6 +135,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:nsd_period{alert='NsdZoneExpired', cluster=%q, project=%q, name=%q, zone=%q}" $labels.cluster $labels.project $labels.name $labels.zone | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"nsd:rackwatch_alert:ended{alert='NsdZoneExpired', cluster=%q, project=%q, name=%q, zone=%q}\" $labels.cluster $labels.project $labels.name $labels.zone | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       - alert: NsdZoneNotRefreshed
         expr: >-

@@ -11,6 +11,15 @@ groups:
           label_replace(rackwatch_alert{rule_file="ovn"} unless (rackwatch_alert{alert=~"OvnDatabaseServerDown|OvnDatabaseNoQuorum|OvnDatabaseNoLeader"} and on (cluster, instance) instance:rackwatch_answers:cut_off), "alertname", "$1", "alert", "(.*)")
           or (ovn:rackwatch_alert:held and on (cluster, job, instance) last_over_time(rackwatch_replica_rank[5m]) or ovn:rackwatch_alert:held and on (cluster, alertname, backend, db, device, member, name, network, peer, project, protocol, server, thing, vip) ALERTS{alertstate="firing"})
           and on (cluster, job, instance) up unless on (cluster, job, instance) rackwatch_replica_rank > 0 unless on (cluster, sources) rackwatch_replica_rank > 0
+      # The firing alerts that no replica reports any more, with the reason.
+      - record: ovn:rackwatch_alert:ended
+        expr: >-
+          max without (instance, replica, job) (label_replace(rackwatch_alert_ended_info{rule_file="ovn"}, "alertname", "$1", "alert", "(.*)"))
+          and on (cluster, alertname, backend, db, device, member, name, network, peer, project, protocol, server, thing, vip) ALERTS{alertstate="firing"} unless on (cluster, alertname, backend, db, device, member, name, network, peer, project, protocol, server, thing, vip) ovn:rackwatch_alert:held
+      # 1 in the first evaluation with that reason. Prometheus only updates annotations while an expression is true, so
+      # the alert gets its last series once more. If Prometheus stops instead, the closing message is neutral.
+      - record: ovn:rackwatch_alert:closing
+        expr: (ovn:rackwatch_alert:ended unless ovn:rackwatch_alert:closing) or 0 * ovn:rackwatch_alert:ended
       # The same for all replicas, with the label `explained` if another message covers the fault. A new label would
       # end an alert, so one that has fired stays as it is.
       - record: ovn:rackwatch_alert:merged
@@ -22,15 +31,16 @@ groups:
           or ovn:rackwatch_alert:held and on (cluster, away) member:rackwatch_alert:away
           ) unless on (cluster, alertname, backend, db, device, member, name, network, peer, project, protocol, server, thing, vip) ALERTS{alertstate="firing", explained=""}, "explained", "true", "", "")
           or ignoring (explained) max without (instance, replica, job, alert, rule_file, sources, explained_by, away) (ovn:rackwatch_alert:held)
+          or last_over_time(ovn:rackwatch_alert:merged[2m30s]) and on (cluster, alertname, backend, db, device, member, name, network, peer, project, protocol, server, thing, vip) ovn:rackwatch_alert:closing == 1 and on (cluster, alertname, backend, db, device, member, name, network, peer, project, protocol, server, thing, vip, explained) ALERTS{alertstate="firing"}
       # The time zone of rackwatch, also while it is down. See "Times in messages" in ../README.md.
       - record: ovn:rackwatch_utc_offset_seconds:last
         expr: topk by (cluster) (1, max by (cluster, utc_offset) (rackwatch_utc_offset_seconds)) or on (cluster) ovn:rackwatch_utc_offset_seconds:last and on (cluster) up
-      # The local time of the next scrape. Prometheus keeps the annotations from the last scrape with a fault, and the
-      # next one finds the repair. While rackwatch is absent, the times stay as long as their alerts.
+      # The local time of the next scrape, for an alert that ends before rackwatch has dated the end of its fault. While
+      # rackwatch is absent, the times stay as long as their alerts.
       - record: rackwatch_scrapes:ovn_period
         expr: >-
           max without (instance, replica, job) ((rackwatch_alert_last_seen_timestamp_seconds{rule_file="ovn"} + clamp_max(idelta(rackwatch_alert_last_seen_timestamp_seconds{rule_file="ovn"}[5m]), 120) or rackwatch_alert_last_seen_timestamp_seconds{rule_file="ovn"}) + on (cluster) group_left (utc_offset) ovn:rackwatch_utc_offset_seconds:last)
-          or on (cluster, alert) rackwatch_scrapes:ovn_period and on (cluster, alert) ovn:rackwatch_alert:held
+          or on (cluster, alert) rackwatch_scrapes:ovn_period and on (cluster, alert) (ovn:rackwatch_alert:held or ovn:rackwatch_alert:ended)
       # Each `rackwatch_scrapes:*` rule records the maximum of all rackwatch replicas. While scrapes fail, it keeps its last
       # values for five minutes (`:lost`). After that, it repeats them for one evaluation every few minutes (`:down`), so that
       # `keep_firing_for` keeps firing alerts active and `for` prevents new ones. See "Failed scrapes" in ../README.md.
@@ -87,6 +97,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:ovn_period{alert='OvnGatewayUnbound', cluster=%q, network=%q}" $labels.cluster $labels.network | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"ovn:rackwatch_alert:ended{alert='OvnGatewayUnbound', cluster=%q, network=%q}\" $labels.cluster $labels.network | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       - alert: OvnGatewayNotPreferred
         expr: >-
@@ -146,6 +157,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:ovn_period{alert='OvnNextHopDown', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"ovn:rackwatch_alert:ended{alert='OvnNextHopDown', cluster=%q, thing=%q}\" $labels.cluster $labels.thing | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       - alert: OvnUplinkDown
         expr: ovn:rackwatch_alert:merged{alertname="OvnUplinkDown"}
@@ -168,6 +180,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:ovn_period{alert='OvnUplinkDown', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"ovn:rackwatch_alert:ended{alert='OvnUplinkDown', cluster=%q, thing=%q}\" $labels.cluster $labels.thing | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       - alert: OvnPortMisplaced
         expr: ovn:rackwatch_alert:merged{alertname="OvnPortMisplaced"}
@@ -191,6 +204,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:ovn_period{alert='OvnPortMisplaced', cluster=%q, project=%q, name=%q, device=%q}" $labels.cluster $labels.project $labels.name $labels.device | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"ovn:rackwatch_alert:ended{alert='OvnPortMisplaced', cluster=%q, project=%q, name=%q, device=%q}\" $labels.cluster $labels.project $labels.name $labels.device | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       - alert: OvnPortDown
         expr: ovn:rackwatch_alert:merged{alertname="OvnPortDown"}
@@ -213,6 +227,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:ovn_period{alert='OvnPortDown', cluster=%q, project=%q, name=%q, device=%q}" $labels.cluster $labels.project $labels.name $labels.device | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"ovn:rackwatch_alert:ended{alert='OvnPortDown', cluster=%q, project=%q, name=%q, device=%q}\" $labels.cluster $labels.project $labels.name $labels.device | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       - alert: OvnPortMissing
         expr: ovn:rackwatch_alert:merged{alertname="OvnPortMissing"}
@@ -235,6 +250,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:ovn_period{alert='OvnPortMissing', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"ovn:rackwatch_alert:ended{alert='OvnPortMissing', cluster=%q, thing=%q}\" $labels.cluster $labels.thing | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       - alert: OvnDatabaseServerDown
         expr: ovn:rackwatch_alert:merged{alertname="OvnDatabaseServerDown"}
@@ -257,6 +273,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:ovn_period{alert='OvnDatabaseServerDown', cluster=%q, db=%q, server=%q}" $labels.cluster $labels.db $labels.server | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"ovn:rackwatch_alert:ended{alert='OvnDatabaseServerDown', cluster=%q, db=%q, server=%q}\" $labels.cluster $labels.db $labels.server | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       - alert: OvnDatabaseServerCutOff
         expr: ovn:rackwatch_alert:merged{alertname="OvnDatabaseServerCutOff"}
@@ -279,6 +296,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:ovn_period{alert='OvnDatabaseServerCutOff', cluster=%q, db=%q, server=%q}" $labels.cluster $labels.db $labels.server | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"ovn:rackwatch_alert:ended{alert='OvnDatabaseServerCutOff', cluster=%q, db=%q, server=%q}\" $labels.cluster $labels.db $labels.server | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       - alert: OvnDatabaseMemberDead
         expr: ovn:rackwatch_alert:merged{alertname="OvnDatabaseMemberDead"}
@@ -302,6 +320,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:ovn_period{alert='OvnDatabaseMemberDead', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"ovn:rackwatch_alert:ended{alert='OvnDatabaseMemberDead', cluster=%q, thing=%q}\" $labels.cluster $labels.thing | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       - alert: OvnDatabaseNoQuorum
         expr: ovn:rackwatch_alert:merged{alertname="OvnDatabaseNoQuorum"}
@@ -324,6 +343,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:ovn_period{alert='OvnDatabaseNoQuorum', cluster=%q, db=%q}" $labels.cluster $labels.db | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"ovn:rackwatch_alert:ended{alert='OvnDatabaseNoQuorum', cluster=%q, db=%q}\" $labels.cluster $labels.db | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       - alert: OvnDatabaseNoLeader
         expr: ovn:rackwatch_alert:merged{alertname="OvnDatabaseNoLeader"}
@@ -346,6 +366,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:ovn_period{alert='OvnDatabaseNoLeader', cluster=%q, db=%q}" $labels.cluster $labels.db | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"ovn:rackwatch_alert:ended{alert='OvnDatabaseNoLeader', cluster=%q, db=%q}\" $labels.cluster $labels.db | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       - alert: OvnDatabaseSplit
         expr: ovn:rackwatch_alert:merged{alertname="OvnDatabaseSplit"}
@@ -369,6 +390,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:ovn_period{alert='OvnDatabaseSplit', cluster=%q, db=%q}" $labels.cluster $labels.db | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"ovn:rackwatch_alert:ended{alert='OvnDatabaseSplit', cluster=%q, db=%q}\" $labels.cluster $labels.db | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       - alert: OvnNorthdStuck
         expr: ovn:rackwatch_alert:merged{alertname="OvnNorthdStuck"}
@@ -391,6 +413,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:ovn_period{alert='OvnNorthdStuck', cluster=%q}" $labels.cluster | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"ovn:rackwatch_alert:ended{alert='OvnNorthdStuck', cluster=%q}\" $labels.cluster | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       - alert: OvnNorthdCutOff
         expr: ovn:rackwatch_alert:merged{alertname="OvnNorthdCutOff"}
@@ -414,6 +437,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:ovn_period{alert='OvnNorthdCutOff', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"ovn:rackwatch_alert:ended{alert='OvnNorthdCutOff', cluster=%q, thing=%q}\" $labels.cluster $labels.thing | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       - alert: OvnNorthdCrashing
         expr: ovn:rackwatch_alert:merged{alertname="OvnNorthdCrashing"}
@@ -437,6 +461,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:ovn_period{alert='OvnNorthdCrashing', cluster=%q}" $labels.cluster | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"ovn:rackwatch_alert:ended{alert='OvnNorthdCrashing', cluster=%q}\" $labels.cluster | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       - alert: OvnTunnelDown
         expr: ovn:rackwatch_alert:merged{alertname="OvnTunnelDown"}
@@ -460,6 +485,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:ovn_period{alert='OvnTunnelDown', cluster=%q, member=%q, peer=%q}" $labels.cluster $labels.member $labels.peer | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"ovn:rackwatch_alert:ended{alert='OvnTunnelDown', cluster=%q, member=%q, peer=%q}\" $labels.cluster $labels.member $labels.peer | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       - alert: OvnTunnelFlapping
         expr: ovn:rackwatch_alert:merged{alertname="OvnTunnelFlapping"}
@@ -483,6 +509,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:ovn_period{alert='OvnTunnelFlapping', cluster=%q, member=%q, peer=%q}" $labels.cluster $labels.member $labels.peer | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"ovn:rackwatch_alert:ended{alert='OvnTunnelFlapping', cluster=%q, member=%q, peer=%q}\" $labels.cluster $labels.member $labels.peer | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       - alert: OvnChassisBehind
         expr: ovn:rackwatch_alert:merged{alertname="OvnChassisBehind"}
@@ -506,6 +533,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:ovn_period{alert='OvnChassisBehind', cluster=%q, member=%q}" $labels.cluster $labels.member | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"ovn:rackwatch_alert:ended{alert='OvnChassisBehind', cluster=%q, member=%q}\" $labels.cluster $labels.member | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       - alert: OvnChassisStale
         expr: ovn:rackwatch_alert:merged{alertname="OvnChassisStale"}
@@ -528,6 +556,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:ovn_period{alert='OvnChassisStale', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"ovn:rackwatch_alert:ended{alert='OvnChassisStale', cluster=%q, thing=%q}\" $labels.cluster $labels.thing | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       - alert: OvnSystemIdShared
         expr: ovn:rackwatch_alert:merged{alertname="OvnSystemIdShared"}
@@ -550,6 +579,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:ovn_period{alert='OvnSystemIdShared', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"ovn:rackwatch_alert:ended{alert='OvnSystemIdShared', cluster=%q, thing=%q}\" $labels.cluster $labels.thing | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       - alert: OvnControllerCutOff
         expr: ovn:rackwatch_alert:merged{alertname="OvnControllerCutOff"}
@@ -573,6 +603,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:ovn_period{alert='OvnControllerCutOff', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"ovn:rackwatch_alert:ended{alert='OvnControllerCutOff', cluster=%q, thing=%q}\" $labels.cluster $labels.thing | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       # Normally, ovn-controller computes flows incrementally. A full computation takes seconds of CPU time in a
       # large network.
@@ -615,6 +646,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:ovn_period{alert='OvnVswitchDown', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"ovn:rackwatch_alert:ended{alert='OvnVswitchDown', cluster=%q, thing=%q}\" $labels.cluster $labels.thing | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       - alert: OvnVswitchPortFailed
         expr: ovn:rackwatch_alert:merged{alertname="OvnVswitchPortFailed"}
@@ -637,6 +669,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:ovn_period{alert='OvnVswitchPortFailed', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"ovn:rackwatch_alert:ended{alert='OvnVswitchPortFailed', cluster=%q, thing=%q}\" $labels.cluster $labels.thing | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       # node_exporter reports the kernel's connection tracking table, if prometheus.yml scrapes it. Open vSwitch
       # reports the table of a userspace datapath.
@@ -669,6 +702,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:ovn_period{alert='ConnectionsNearlyFull', cluster=%q, member=%q}" $labels.cluster $labels.member | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"ovn:rackwatch_alert:ended{alert='ConnectionsNearlyFull', cluster=%q, member=%q}\" $labels.cluster $labels.member | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       # Packets of new flows wait for ovs-vswitchd. If the queue is full, they are dropped.
       - alert: OvnPacketsLost
@@ -733,6 +767,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:ovn_period{alert='OvnLoadBalancerDown', cluster=%q, vip=%q, protocol=%q}" $labels.cluster $labels.vip $labels.protocol | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"ovn:rackwatch_alert:ended{alert='OvnLoadBalancerDown', cluster=%q, vip=%q, protocol=%q}\" $labels.cluster $labels.vip $labels.protocol | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       - alert: OvnBackendDown
         expr: ovn:rackwatch_alert:merged{alertname="OvnBackendDown"}
@@ -756,3 +791,4 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:ovn_period{alert='OvnBackendDown', cluster=%q, network=%q, backend=%q, protocol=%q}" $labels.cluster $labels.network $labels.backend $labels.protocol | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"ovn:rackwatch_alert:ended{alert='OvnBackendDown', cluster=%q, network=%q, backend=%q, protocol=%q}\" $labels.cluster $labels.network $labels.backend $labels.protocol | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"

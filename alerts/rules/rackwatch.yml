@@ -35,6 +35,15 @@ groups:
           or on (cluster, sources) topk by (cluster, sources) (1, instance:rackwatch_replica_rank:best)
           or on (cluster, sources) (instance:rackwatch_replica_rank:speaker unless on (cluster, job, instance) rackwatch_replica_rank > 0)
           and on (cluster, job) (rackwatch_replica_rank == 0 or last_over_time(up[5m]) unless on (cluster, job, instance) rackwatch_build_info)
+      # The firing alerts that no replica reports any more, with the reason.
+      - record: rackwatch:rackwatch_alert:ended
+        expr: >-
+          max without (instance, replica, job) (label_replace(rackwatch_alert_ended_info{rule_file="rackwatch"}, "alertname", "$1", "alert", "(.*)"))
+          and on (cluster, alertname, collector, kind, member, name, source, target, thing) ALERTS{alertstate="firing"} unless on (cluster, alertname, collector, kind, member, name, source, target, thing) rackwatch:rackwatch_alert:held
+      # 1 in the first evaluation with that reason. Prometheus only updates annotations while an expression is true, so
+      # the alert gets its last series once more. If Prometheus stops instead, the closing message is neutral.
+      - record: rackwatch:rackwatch_alert:closing
+        expr: (rackwatch:rackwatch_alert:ended unless rackwatch:rackwatch_alert:closing) or 0 * rackwatch:rackwatch_alert:ended
       # The same for all replicas, with the label `explained` if another message covers the fault. A new label would
       # end an alert, so one that has fired stays as it is.
       - record: rackwatch:rackwatch_alert:merged
@@ -46,15 +55,16 @@ groups:
           or rackwatch:rackwatch_alert:held and on (cluster, away) member:rackwatch_alert:away
           ) unless on (cluster, alertname, collector, kind, member, name, source, target, thing) ALERTS{alertstate="firing", explained=""}, "explained", "true", "", "")
           or ignoring (explained) max without (instance, replica, job, alert, rule_file, sources, explained_by, away) (rackwatch:rackwatch_alert:held)
+          or last_over_time(rackwatch:rackwatch_alert:merged[2m30s]) and on (cluster, alertname, collector, kind, member, name, source, target, thing) rackwatch:rackwatch_alert:closing == 1 and on (cluster, alertname, collector, kind, member, name, source, target, thing, explained) ALERTS{alertstate="firing"}
       # The time zone of rackwatch, also while it is down. See "Times in messages" in ../README.md.
       - record: rackwatch:rackwatch_utc_offset_seconds:last
         expr: topk by (cluster) (1, max by (cluster, utc_offset) (rackwatch_utc_offset_seconds)) or on (cluster) rackwatch:rackwatch_utc_offset_seconds:last and on (cluster) up
-      # The local time of the next scrape. Prometheus keeps the annotations from the last scrape with a fault, and the
-      # next one finds the repair. While rackwatch is absent, the times stay as long as their alerts.
+      # The local time of the next scrape, for an alert that ends before rackwatch has dated the end of its fault. While
+      # rackwatch is absent, the times stay as long as their alerts.
       - record: rackwatch_scrapes:rackwatch_period
         expr: >-
           max without (instance, replica, job) ((rackwatch_alert_last_seen_timestamp_seconds{rule_file="rackwatch"} + clamp_max(idelta(rackwatch_alert_last_seen_timestamp_seconds{rule_file="rackwatch"}[5m]), 120) or rackwatch_alert_last_seen_timestamp_seconds{rule_file="rackwatch"}) + on (cluster) group_left (utc_offset) rackwatch:rackwatch_utc_offset_seconds:last)
-          or on (cluster, alert) rackwatch_scrapes:rackwatch_period and on (cluster, alert) rackwatch:rackwatch_alert:held
+          or on (cluster, alert) rackwatch_scrapes:rackwatch_period and on (cluster, alert) (rackwatch:rackwatch_alert:held or rackwatch:rackwatch_alert:ended)
       # Each `rackwatch_scrapes:*` rule records the maximum of all rackwatch replicas. While scrapes fail, it keeps its last
       # values for five minutes (`:lost`). After that, it repeats them for one evaluation every few minutes (`:down`), so that
       # `keep_firing_for` keeps firing alerts active and `for` prevents new ones. See "Failed scrapes" in ../README.md.
@@ -76,14 +86,14 @@ groups:
       - record: instance:rackwatch_outage_info:speaker
         expr: >-
           (label_replace((rackwatch_outage_alias_info and on (cluster, alias) label_replace(ALERTS{alertname="Outage"}, "alias", "$1", "outage", "(.+)"))
-          * on (cluster, job, instance, outage) group_left (member, urgency, check, title, action, hint, affected, since, until) rackwatch_outage_info
+          * on (cluster, job, instance, outage) group_left (member, urgency, check, title, action, hint, affected, since, until, end_reason) rackwatch_outage_info
           or on (cluster, job, instance, outage) rackwatch_outage_info, "outage", "$1", "alias", "(.+)")
           or instance:rackwatch_outage_info:speaker unless on (cluster, job, instance) rackwatch_replica_rank > 0) and on (cluster, job, instance) instance:rackwatch_replica_rank:speaker
-      # A warning that has become critical keeps firing, because its end would be sent as "Resolved".
+      # A warning that has become critical keeps firing, because its end would send a closing message.
       - record: outage:rackwatch_outage_info:announced
         expr: >-
           outage:rackwatch_outage_info:announced and on (cluster, outage) instance:rackwatch_outage_info:speaker
-          or on (cluster, outage, severity) max without (instance, replica, job, alias, urgency, check, title, action, hint, affected, since, until) (label_replace(instance:rackwatch_outage_info:speaker{until=""}, "severity", "$1", "urgency", "(.+)"))
+          or on (cluster, outage, severity) max without (instance, replica, job, alias, urgency, check, title, action, hint, affected, since, until, end_reason) (label_replace(instance:rackwatch_outage_info:speaker{until=""}, "severity", "$1", "urgency", "(.+)"))
           unless on (cluster, outage) outage:rackwatch_outage_info:announced{severity="critical"}
       # A scrape target counts as rackwatch if it has the label `exporter: rackwatch` from prometheus.yml, if its job
       # is called rackwatch, or if it has responded as one within the last day. The window is three minutes, but the
@@ -102,6 +112,9 @@ groups:
           or rackwatch_target_up and on (cluster, job, instance) rackwatch_build_info unless on (cluster, source) (rackwatch_target_up and on (cluster, job, instance) rackwatch_replica_rank)) or rackwatch_scrapes:without_alerts and on (cluster) rackwatch:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:without_alerts[5m]) and on (cluster) rackwatch:rackwatch_scrapes:down
       - record: instance:rackwatch_config_last_reload_successful:newest
         expr: rackwatch_config_last_reload_successful or instance:rackwatch_config_last_reload_successful:newest and on (cluster, instance) max_over_time(up[5m]) > up
+      # The same for the alerts about one process, which keep its labels.
+      - record: rackwatch:rackwatch_alert:per_replica
+        expr: max without (alert, rule_file, sources, explained_by, away) (rackwatch:rackwatch_alert:held{alertname="RackwatchStateNotSaved"} or last_over_time(rackwatch:rackwatch_alert:held{alertname="RackwatchStateNotSaved"}[2m30s]) and on (cluster, alertname, collector, kind, member, name, source, target, thing) rackwatch:rackwatch_alert:closing == 1)
       - record: instance:alertmanager_notifications_failed:increase15m
         expr: increase(alertmanager_notifications_failed_total[15m]) and last_over_time(alertmanager_notifications_failed_total[4m])
       - record: receiver:alertmanager_notification_requests_accepted:increase15m
@@ -166,6 +179,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:rackwatch_period{alert='AllSourcesSilent', cluster=%q}" $labels.cluster | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"rackwatch:rackwatch_alert:ended{alert='AllSourcesSilent', cluster=%q}\" $labels.cluster | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       - alert: ClusterCertificateChanged
         expr: rackwatch:rackwatch_alert:merged{alertname="ClusterCertificateChanged"}
@@ -188,6 +202,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:rackwatch_period{alert='ClusterCertificateChanged', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"rackwatch:rackwatch_alert:ended{alert='ClusterCertificateChanged', cluster=%q, thing=%q}\" $labels.cluster $labels.thing | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       - alert: TargetSilent
         expr: rackwatch:rackwatch_alert:merged{alertname="TargetSilent"}
@@ -211,6 +226,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:rackwatch_period{alert='TargetSilent', cluster=%q, source=%q, target=%q}" $labels.cluster $labels.source $labels.target | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"rackwatch:rackwatch_alert:ended{alert='TargetSilent', cluster=%q, source=%q, target=%q}\" $labels.cluster $labels.source $labels.target | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       - alert: ClusterSilent
         expr: rackwatch:rackwatch_alert:merged{alertname="ClusterSilent"}
@@ -233,6 +249,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:rackwatch_period{alert='ClusterSilent', cluster=%q}" $labels.cluster | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"rackwatch:rackwatch_alert:ended{alert='ClusterSilent', cluster=%q}\" $labels.cluster | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       - alert: MemberSilent
         expr: rackwatch:rackwatch_alert:merged{alertname="MemberSilent"}
@@ -255,6 +272,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:rackwatch_period{alert='MemberSilent', cluster=%q, member=%q}" $labels.cluster $labels.member | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"rackwatch:rackwatch_alert:ended{alert='MemberSilent', cluster=%q, member=%q}\" $labels.cluster $labels.member | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       - alert: CephSilent
         expr: rackwatch:rackwatch_alert:merged{alertname="CephSilent"}
@@ -277,6 +295,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:rackwatch_period{alert='CephSilent', cluster=%q}" $labels.cluster | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"rackwatch:rackwatch_alert:ended{alert='CephSilent', cluster=%q}\" $labels.cluster | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       - alert: OvnSilent
         expr: rackwatch:rackwatch_alert:merged{alertname="OvnSilent"}
@@ -299,6 +318,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:rackwatch_period{alert='OvnSilent', cluster=%q}" $labels.cluster | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"rackwatch:rackwatch_alert:ended{alert='OvnSilent', cluster=%q}\" $labels.cluster | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       - alert: OvnVswitchSilent
         expr: rackwatch:rackwatch_alert:merged{alertname="OvnVswitchSilent"}
@@ -321,6 +341,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:rackwatch_period{alert='OvnVswitchSilent', cluster=%q, member=%q}" $labels.cluster $labels.member | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"rackwatch:rackwatch_alert:ended{alert='OvnVswitchSilent', cluster=%q, member=%q}\" $labels.cluster $labels.member | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       - alert: FrrAllRoutersSilent
         expr: rackwatch:rackwatch_alert:merged{alertname="FrrAllRoutersSilent"}
@@ -343,6 +364,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:rackwatch_period{alert='FrrAllRoutersSilent', cluster=%q}" $labels.cluster | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"rackwatch:rackwatch_alert:ended{alert='FrrAllRoutersSilent', cluster=%q}\" $labels.cluster | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       - alert: FrrRouterSilent
         expr: rackwatch:rackwatch_alert:merged{alertname="FrrRouterSilent"}
@@ -365,6 +387,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:rackwatch_period{alert='FrrRouterSilent', cluster=%q, target=%q}" $labels.cluster $labels.target | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"rackwatch:rackwatch_alert:ended{alert='FrrRouterSilent', cluster=%q, target=%q}\" $labels.cluster $labels.target | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       # A BMC has standby power, so a reboot of its server does not explain this alert. Aggregated over the
       # protocols with which rackwatch reads the BMC.
@@ -392,6 +415,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:rackwatch_period{alert='BmcSilent', cluster=%q, member=%q}" $labels.cluster $labels.member | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"rackwatch:rackwatch_alert:ended{alert='BmcSilent', cluster=%q, member=%q}\" $labels.cluster $labels.member | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       - alert: RackwatchCollectorFailing
         expr: rackwatch:rackwatch_alert:merged{alertname="RackwatchCollectorFailing"}
@@ -414,6 +438,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:rackwatch_period{alert='RackwatchCollectorFailing', cluster=%q, source=%q, target=%q, collector=%q}" $labels.cluster $labels.source $labels.target $labels.collector | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"rackwatch:rackwatch_alert:ended{alert='RackwatchCollectorFailing', cluster=%q, source=%q, target=%q, collector=%q}\" $labels.cluster $labels.source $labels.target $labels.collector | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       - alert: RackwatchSeriesRepeated
         expr: rackwatch_scrapes:collector_repeated_series > 0
@@ -507,6 +532,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:rackwatch_period{alert='ExpectedMissing', cluster=%q, source=%q, target=%q, kind=%q, name=%q}" $labels.cluster $labels.source $labels.target $labels.kind $labels.name | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"rackwatch:rackwatch_alert:ended{alert='ExpectedMissing', cluster=%q, source=%q, target=%q, kind=%q, name=%q}\" $labels.cluster $labels.source $labels.target $labels.kind $labels.name | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       # Immediate, because rackwatch has confirmed the outage. See "Outages" in ../README.md.
       - alert: Outage
@@ -522,6 +548,7 @@ groups:
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
           last_seen_local: '{{ range printf "time() + rackwatch:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
           fault_period: '{{ range printf "topk(1, instance:rackwatch_outage_info:speaker{cluster=%q, outage=%q})" $labels.cluster $labels.outage | query }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ range printf "time() + rackwatch:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}'
+          end_reason: '{{ range printf "topk(1, instance:rackwatch_outage_info:speaker{cluster=%q, outage=%q})" $labels.cluster $labels.outage | query }}{{ .Labels.end_reason }}{{ end }}'
 
       # Aggregated over replicas, because one that responds is sufficient. The threshold is 25 %: an occasional
       # successful scrape is not enough to monitor the cluster, and a restart fails only two to four scrapes.
@@ -673,6 +700,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:rackwatch_period{alert='RackwatchOverloaded', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"rackwatch:rackwatch_alert:ended{alert='RackwatchOverloaded', cluster=%q, thing=%q}\" $labels.cluster $labels.thing | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       - alert: RackwatchReportNotSent
         expr: rackwatch:rackwatch_alert:merged{alertname="RackwatchReportNotSent"}
@@ -695,9 +723,10 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:rackwatch_period{alert='RackwatchReportNotSent', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"rackwatch:rackwatch_alert:ended{alert='RackwatchReportNotSent', cluster=%q, thing=%q}\" $labels.cluster $labels.thing | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       - alert: RackwatchStateNotSaved
-        expr: max without (alert, rule_file, sources, explained_by, away) (rackwatch:rackwatch_alert:held{alertname="RackwatchStateNotSaved"})
+        expr: rackwatch:rackwatch_alert:per_replica{alertname="RackwatchStateNotSaved"}
         for: 10m # rackwatch tries again at each change
         keep_firing_for: 3m
         labels: { severity: warning, component: rackwatch }
@@ -717,6 +746,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:rackwatch_period{alert='RackwatchStateNotSaved', cluster=%q}" $labels.cluster | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"rackwatch:rackwatch_alert:ended{alert='RackwatchStateNotSaved', cluster=%q}\" $labels.cluster | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       # Immediate and permanent. A dead man's switch outside of the cluster raises an alarm if it no longer receives
       # this alert. It ends while both mail and the pager fail; `rackwatch configure` names your receivers instead.
@@ -836,6 +866,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:rackwatch_period{alert='AlertingInterrupted', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"rackwatch:rackwatch_alert:ended{alert='AlertingInterrupted', cluster=%q, thing=%q}\" $labels.cluster $labels.thing | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       - alert: ConfigurationNotApplied
         expr: rackwatch:rackwatch_alert:merged{alertname="ConfigurationNotApplied"}
@@ -858,6 +889,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:rackwatch_period{alert='ConfigurationNotApplied', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"rackwatch:rackwatch_alert:ended{alert='ConfigurationNotApplied', cluster=%q, thing=%q}\" $labels.cluster $labels.thing | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       # Aggregated over the scraped Alertmanagers, each of which should know all others.
       - alert: AlertmanagerMeshBroken

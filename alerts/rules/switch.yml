@@ -12,6 +12,15 @@ groups:
           label_replace(rackwatch_alert{rule_file="switch"} unless (rackwatch_alert{alert="SwitchDown"} and on (cluster, instance) instance:rackwatch_answers:cut_off), "alertname", "$1", "alert", "(.*)")
           or (switch:rackwatch_alert:held and on (cluster, job, instance) last_over_time(rackwatch_replica_rank[5m]) or switch:rackwatch_alert:held and on (cluster, alertname, ciscoEnvMonFanStatusDescr, ciscoEnvMonSupplyStatusDescr, ciscoEnvMonTemperatureStatusDescr, ifName, part, switch, thing) ALERTS{alertstate="firing"})
           and on (cluster, job, instance) up unless on (cluster, job, instance) rackwatch_replica_rank > 0 unless on (cluster, sources) rackwatch_replica_rank > 0
+      # The firing alerts that no replica reports any more, with the reason.
+      - record: switch:rackwatch_alert:ended
+        expr: >-
+          max without (instance, replica, job) (label_replace(rackwatch_alert_ended_info{rule_file="switch"}, "alertname", "$1", "alert", "(.*)"))
+          and on (cluster, alertname, ciscoEnvMonFanStatusDescr, ciscoEnvMonSupplyStatusDescr, ciscoEnvMonTemperatureStatusDescr, ifName, part, switch, thing) ALERTS{alertstate="firing"} unless on (cluster, alertname, ciscoEnvMonFanStatusDescr, ciscoEnvMonSupplyStatusDescr, ciscoEnvMonTemperatureStatusDescr, ifName, part, switch, thing) switch:rackwatch_alert:held
+      # 1 in the first evaluation with that reason. Prometheus only updates annotations while an expression is true, so
+      # the alert gets its last series once more. If Prometheus stops instead, the closing message is neutral.
+      - record: switch:rackwatch_alert:closing
+        expr: (switch:rackwatch_alert:ended unless switch:rackwatch_alert:closing) or 0 * switch:rackwatch_alert:ended
       # The same for all replicas, with the label `explained` if another message covers the fault. A new label would
       # end an alert, so one that has fired stays as it is.
       - record: switch:rackwatch_alert:merged
@@ -23,15 +32,16 @@ groups:
           or switch:rackwatch_alert:held and on (cluster, away) member:rackwatch_alert:away
           ) unless on (cluster, alertname, ciscoEnvMonFanStatusDescr, ciscoEnvMonSupplyStatusDescr, ciscoEnvMonTemperatureStatusDescr, ifName, part, switch, thing) ALERTS{alertstate="firing", explained=""}, "explained", "true", "", "")
           or ignoring (explained) max without (instance, replica, job, alert, rule_file, sources, explained_by, away) (switch:rackwatch_alert:held)
+          or last_over_time(switch:rackwatch_alert:merged[2m30s]) and on (cluster, alertname, ciscoEnvMonFanStatusDescr, ciscoEnvMonSupplyStatusDescr, ciscoEnvMonTemperatureStatusDescr, ifName, part, switch, thing) switch:rackwatch_alert:closing == 1 and on (cluster, alertname, ciscoEnvMonFanStatusDescr, ciscoEnvMonSupplyStatusDescr, ciscoEnvMonTemperatureStatusDescr, ifName, part, switch, thing, explained) ALERTS{alertstate="firing"}
       # The time zone of rackwatch, also while it is down. See "Times in messages" in ../README.md.
       - record: switch:rackwatch_utc_offset_seconds:last
         expr: topk by (cluster) (1, max by (cluster, utc_offset) (rackwatch_utc_offset_seconds)) or on (cluster) switch:rackwatch_utc_offset_seconds:last and on (cluster) up
-      # The local time of the next scrape. Prometheus keeps the annotations from the last scrape with a fault, and the
-      # next one finds the repair. While rackwatch is absent, the times stay as long as their alerts.
+      # The local time of the next scrape, for an alert that ends before rackwatch has dated the end of its fault. While
+      # rackwatch is absent, the times stay as long as their alerts.
       - record: rackwatch_scrapes:switch_period
         expr: >-
           max without (instance, replica, job) ((rackwatch_alert_last_seen_timestamp_seconds{rule_file="switch"} + clamp_max(idelta(rackwatch_alert_last_seen_timestamp_seconds{rule_file="switch"}[5m]), 120) or rackwatch_alert_last_seen_timestamp_seconds{rule_file="switch"}) + on (cluster) group_left (utc_offset) switch:rackwatch_utc_offset_seconds:last)
-          or on (cluster, alert) rackwatch_scrapes:switch_period and on (cluster, alert) switch:rackwatch_alert:held
+          or on (cluster, alert) rackwatch_scrapes:switch_period and on (cluster, alert) (switch:rackwatch_alert:held or switch:rackwatch_alert:ended)
       # Each `rackwatch_scrapes:*` rule records the maximum of all rackwatch replicas. While scrapes fail, it keeps its last
       # values for five minutes (`:lost`). After that, it repeats them for one evaluation every few minutes (`:down`), so that
       # `keep_firing_for` keeps firing alerts active and `for` prevents new ones. See "Failed scrapes" in ../README.md.
@@ -83,6 +93,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:switch_period{alert='SwitchDown', cluster=%q, switch=%q}" $labels.cluster $labels.switch | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"switch:rackwatch_alert:ended{alert='SwitchDown', cluster=%q, switch=%q}\" $labels.cluster $labels.switch | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       - alert: SwitchSupplyFailed
         expr: switch:rackwatch_alert:merged{alertname="SwitchSupplyFailed"}
@@ -105,6 +116,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:switch_period{alert='SwitchSupplyFailed', cluster=%q, switch=%q, part=%q, ciscoEnvMonSupplyStatusDescr=%q}" $labels.cluster $labels.switch $labels.part $labels.ciscoEnvMonSupplyStatusDescr | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"switch:rackwatch_alert:ended{alert='SwitchSupplyFailed', cluster=%q, switch=%q, part=%q, ciscoEnvMonSupplyStatusDescr=%q}\" $labels.cluster $labels.switch $labels.part $labels.ciscoEnvMonSupplyStatusDescr | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       - alert: SwitchFanFailed
         expr: switch:rackwatch_alert:merged{alertname="SwitchFanFailed"}
@@ -127,6 +139,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:switch_period{alert='SwitchFanFailed', cluster=%q, switch=%q, part=%q, ciscoEnvMonFanStatusDescr=%q}" $labels.cluster $labels.switch $labels.part $labels.ciscoEnvMonFanStatusDescr | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"switch:rackwatch_alert:ended{alert='SwitchFanFailed', cluster=%q, switch=%q, part=%q, ciscoEnvMonFanStatusDescr=%q}\" $labels.cluster $labels.switch $labels.part $labels.ciscoEnvMonFanStatusDescr | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       - alert: SwitchTooWarm
         expr: switch:rackwatch_alert:merged{alertname="SwitchTooWarm"}
@@ -150,6 +163,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:switch_period{alert='SwitchTooWarm', cluster=%q, switch=%q, part=%q, ciscoEnvMonTemperatureStatusDescr=%q}" $labels.cluster $labels.switch $labels.part $labels.ciscoEnvMonTemperatureStatusDescr | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"switch:rackwatch_alert:ended{alert='SwitchTooWarm', cluster=%q, switch=%q, part=%q, ciscoEnvMonTemperatureStatusDescr=%q}\" $labels.cluster $labels.switch $labels.part $labels.ciscoEnvMonTemperatureStatusDescr | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       - alert: SwitchStackRingOpen
         expr: switch:rackwatch_alert:merged{alertname="SwitchStackRingOpen"}
@@ -172,6 +186,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:switch_period{alert='SwitchStackRingOpen', cluster=%q, switch=%q}" $labels.cluster $labels.switch | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"switch:rackwatch_alert:ended{alert='SwitchStackRingOpen', cluster=%q, switch=%q}\" $labels.cluster $labels.switch | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       - alert: SwitchPortDown
         expr: switch:rackwatch_alert:merged{alertname="SwitchPortDown"}
@@ -194,6 +209,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:switch_period{alert='SwitchPortDown', cluster=%q, switch=%q, ifName=%q}" $labels.cluster $labels.switch $labels.ifName | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"switch:rackwatch_alert:ended{alert='SwitchPortDown', cluster=%q, switch=%q, ifName=%q}\" $labels.cluster $labels.switch $labels.ifName | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       - alert: SwitchHalfDuplex
         expr: switch:rackwatch_alert:merged{alertname="SwitchHalfDuplex"}
@@ -216,6 +232,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:switch_period{alert='SwitchHalfDuplex', cluster=%q, switch=%q, ifName=%q}" $labels.cluster $labels.switch $labels.ifName | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"switch:rackwatch_alert:ended{alert='SwitchHalfDuplex', cluster=%q, switch=%q, ifName=%q}\" $labels.cluster $labels.switch $labels.ifName | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       - alert: SwitchPortErrDisabled
         expr: switch:rackwatch_alert:merged{alertname="SwitchPortErrDisabled"}
@@ -238,6 +255,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:switch_period{alert='SwitchPortErrDisabled', cluster=%q, switch=%q, ifName=%q}" $labels.cluster $labels.switch $labels.ifName | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"switch:rackwatch_alert:ended{alert='SwitchPortErrDisabled', cluster=%q, switch=%q, ifName=%q}\" $labels.cluster $labels.switch $labels.ifName | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       - alert: SwitchLagLegMissing
         expr: switch:rackwatch_alert:merged{alertname="SwitchLagLegMissing"}
@@ -261,6 +279,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:switch_period{alert='SwitchLagLegMissing', cluster=%q, switch=%q, ifName=%q}" $labels.cluster $labels.switch $labels.ifName | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"switch:rackwatch_alert:ended{alert='SwitchLagLegMissing', cluster=%q, switch=%q, ifName=%q}\" $labels.cluster $labels.switch $labels.ifName | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       - alert: SwitchFcsErrors
         expr: >-
@@ -330,6 +349,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:switch_period{alert='SwitchCableWrong', cluster=%q, switch=%q, ifName=%q}" $labels.cluster $labels.switch $labels.ifName | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"switch:rackwatch_alert:ended{alert='SwitchCableWrong', cluster=%q, switch=%q, ifName=%q}\" $labels.cluster $labels.switch $labels.ifName | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       # Fires if a neighbour that the port had during the last hour is gone, and the port now has a different one.
       - alert: SwitchNeighborChanged
@@ -373,6 +393,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:switch_period{alert='SwitchLightOutOfRange', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"switch:rackwatch_alert:ended{alert='SwitchLightOutOfRange', cluster=%q, thing=%q}\" $labels.cluster $labels.thing | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       - alert: SwitchTransceiverFailing
         expr: switch:rackwatch_alert:merged{alertname="SwitchTransceiverFailing"}
@@ -395,6 +416,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:switch_period{alert='SwitchTransceiverFailing', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"switch:rackwatch_alert:ended{alert='SwitchTransceiverFailing', cluster=%q, thing=%q}\" $labels.cluster $labels.thing | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
   - name: switch-traffic
     rules:
       # rackwatch reads a switch every one to two minutes, and the window must contain three reads. At a

@@ -11,6 +11,15 @@ groups:
           label_replace(rackwatch_alert{rule_file="unbound"} unless (rackwatch_alert{alert="UnboundDown"} and on (cluster, instance) instance:rackwatch_answers:cut_off), "alertname", "$1", "alert", "(.*)")
           or (unbound:rackwatch_alert:held and on (cluster, job, instance) last_over_time(rackwatch_replica_rank[5m]) or unbound:rackwatch_alert:held and on (cluster, alertname, name, project) ALERTS{alertstate="firing"})
           and on (cluster, job, instance) up unless on (cluster, job, instance) rackwatch_replica_rank > 0 unless on (cluster, sources) rackwatch_replica_rank > 0
+      # The firing alerts that no replica reports any more, with the reason.
+      - record: unbound:rackwatch_alert:ended
+        expr: >-
+          max without (instance, replica, job) (label_replace(rackwatch_alert_ended_info{rule_file="unbound"}, "alertname", "$1", "alert", "(.*)"))
+          and on (cluster, alertname, name, project) ALERTS{alertstate="firing"} unless on (cluster, alertname, name, project) unbound:rackwatch_alert:held
+      # 1 in the first evaluation with that reason. Prometheus only updates annotations while an expression is true, so
+      # the alert gets its last series once more. If Prometheus stops instead, the closing message is neutral.
+      - record: unbound:rackwatch_alert:closing
+        expr: (unbound:rackwatch_alert:ended unless unbound:rackwatch_alert:closing) or 0 * unbound:rackwatch_alert:ended
       # The same for all replicas, with the label `explained` if another message covers the fault. A new label would
       # end an alert, so one that has fired stays as it is.
       - record: unbound:rackwatch_alert:merged
@@ -22,15 +31,16 @@ groups:
           or unbound:rackwatch_alert:held and on (cluster, away) member:rackwatch_alert:away
           ) unless on (cluster, alertname, name, project) ALERTS{alertstate="firing", explained=""}, "explained", "true", "", "")
           or ignoring (explained) max without (instance, replica, job, alert, rule_file, sources, explained_by, away) (unbound:rackwatch_alert:held)
+          or last_over_time(unbound:rackwatch_alert:merged[2m30s]) and on (cluster, alertname, name, project) unbound:rackwatch_alert:closing == 1 and on (cluster, alertname, name, project, explained) ALERTS{alertstate="firing"}
       # The time zone of rackwatch, also while it is down. See "Times in messages" in ../README.md.
       - record: unbound:rackwatch_utc_offset_seconds:last
         expr: topk by (cluster) (1, max by (cluster, utc_offset) (rackwatch_utc_offset_seconds)) or on (cluster) unbound:rackwatch_utc_offset_seconds:last and on (cluster) up
-      # The local time of the next scrape. Prometheus keeps the annotations from the last scrape with a fault, and the
-      # next one finds the repair. While rackwatch is absent, the times stay as long as their alerts.
+      # The local time of the next scrape, for an alert that ends before rackwatch has dated the end of its fault. While
+      # rackwatch is absent, the times stay as long as their alerts.
       - record: rackwatch_scrapes:unbound_period
         expr: >-
           max without (instance, replica, job) ((rackwatch_alert_last_seen_timestamp_seconds{rule_file="unbound"} + clamp_max(idelta(rackwatch_alert_last_seen_timestamp_seconds{rule_file="unbound"}[5m]), 120) or rackwatch_alert_last_seen_timestamp_seconds{rule_file="unbound"}) + on (cluster) group_left (utc_offset) unbound:rackwatch_utc_offset_seconds:last)
-          or on (cluster, alert) rackwatch_scrapes:unbound_period and on (cluster, alert) unbound:rackwatch_alert:held
+          or on (cluster, alert) rackwatch_scrapes:unbound_period and on (cluster, alert) (unbound:rackwatch_alert:held or unbound:rackwatch_alert:ended)
       - record: unbound:queries_dropped:rate5m
         expr: >-
           rate(unbound_request_list_exceeded_total[5m]) > 0
@@ -91,6 +101,7 @@ groups:
           fault_period: >-
             {{ with printf "rackwatch_scrapes:unbound_period{alert='UnboundDown', cluster=%q, project=%q, name=%q}" $labels.cluster $labels.project $labels.name | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"unbound:rackwatch_alert:ended{alert='UnboundDown', cluster=%q, project=%q, name=%q}\" $labels.cluster $labels.project $labels.name | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
       # Aggregated over threads, because each has its own request list.
       - alert: UnboundQueriesDropped

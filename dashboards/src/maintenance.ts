@@ -69,6 +69,17 @@ const reachable = timeline({
   mappings: upOrDown,
 });
 
+const plannedWork = timeline({
+  title: 'Planned work',
+  description: 'Announced work on instances, servers or everything. Faults that it covers notify nobody.',
+  queries: orNone(
+    `group by (name) (rackwatch_planned_work_end_timestamp_seconds{${job}})`,
+    `rackwatch_verdict{${job}}`,
+    'name',
+  ),
+  mappings: texts({ value: 1, text: 'planned', color: 'neutral' }, { value: 0, text: 'none', color: 'good' }),
+});
+
 const readyForReboot = timeline({
   title: 'Ready for a reboot',
   description: 'Periods in the last week in which `rackwatch preflight` would have allowed a reboot of each member.',
@@ -137,7 +148,7 @@ const faults: FaultScope = { subjects: 'the cluster', members: 'selected', cause
 
 export const maintenance = defineDashboard({
   name: 'maintenance',
-  description: 'Rolling reboots: phases of each member, moved instances, and time without redundancy.',
+  description: 'Rolling reboots and planned work: phases of each member, moved instances, and time without redundancy.',
   variables: [jobsOf('rackwatch_member_maintenance'), membersOf('rackwatch_member_maintenance')],
   from: 'now-3h',
   rows: [
@@ -153,6 +164,7 @@ export const maintenance = defineDashboard({
       ),
       line(5, phases),
       line(5, reachable),
+      line(4, plannedWork),
       line(7, instancesByMember, componentsWithoutRedundancy, cephRecovery),
     ),
     row('Outstanding maintenance', line(7, [outstanding.versionsAndClocks, 13], outstanding.certificates)),

@@ -23,6 +23,8 @@ export interface FaultDefinition {
    * words of the monitored system other than names.
    */
   readonly stableText?: string;
+  /** By hint, its form for a card with several findings. */
+  readonly pluralHints?: ReadonlyMap<string | undefined, string>;
   /** The first of its `details` is the server's error, which the outage notification quotes. */
   readonly quotesError?: true;
   /** Plain words for "What is not monitored": `full system disks`. Faults without them are counted there. */

@@ -85,6 +85,7 @@ export const heldPerInstance = (name: string, expr: Text): Recording =>
 
 /** The names of the series that carry the findings of this file to its alerts (src/rules/finding-rules.ts). */
 export const heldAlertsOf = (file: string): string => `${file}:rackwatch_alert:held`;
+export const endedAlertsOf = (file: string): string => `${file}:rackwatch_alert:ended`;
 export const mergedAlerts: Template = { render: ({ file }) => `${file}:rackwatch_alert:merged` };
 
 /** The series of alerts whose findings are all accepted, with the label `alert` and its `thingLabels`. */
@@ -110,10 +111,10 @@ export const heldPeriods = perFile((file) => {
   const name = `rackwatch_scrapes:${file}_period`;
   const expr = promql`
     max without (instance, replica, job) ((${nextScrape}) + on (${cluster}) group_left (utc_offset) ${utcOffset})
-    or on (${cluster}, alert) ${name} and on (${cluster}, alert) ${heldAlertsOf(file)}
+    or on (${cluster}, alert) ${name} and on (${cluster}, alert) (${heldAlertsOf(file)} or ${endedAlertsOf(file)})
   `;
   return recorded(name, expr, [
-    'The local time of the next scrape. Prometheus keeps the annotations from the last scrape with a fault, and the',
-    'next one finds the repair. While rackwatch is absent, the times stay as long as their alerts.',
+    'The local time of the next scrape, for an alert that ends before rackwatch has dated the end of its fault. While',
+    'rackwatch is absent, the times stay as long as their alerts.',
   ]);
 });

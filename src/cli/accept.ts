@@ -5,6 +5,7 @@ import { sources } from '../sources/index.ts';
 import { matches, type Pattern, ThingMemory } from '../verdict/expectations/memory.ts';
 import { appendAcceptances, readState, stateFiles } from '../verdict/expectations/state-file.ts';
 import { acceptFault, revokeAcceptance } from './accept/fault.ts';
+import { requireFreeSpace } from './accept/free-space.ts';
 import { listFaults, print, refuse } from './accept/list.ts';
 import { listWork, planWork } from './accept/planned-work.ts';
 import { type Installation, readRecentFaults } from './accept/recent-faults.ts';
@@ -12,14 +13,30 @@ import type { CliOptions } from './options.ts';
 
 /** Accepts a known fault or missing things, announces work, or lists them. The running rackwatch reads the result from a file. */
 export async function accept(options: CliOptions, first = '', second = ''): Promise<number> {
-  const { config: file = '', revoke = false, until } = options;
+  const { config: file = '' } = options;
   const config = loadConfig(file, sources, insights);
   const { accepted, state_file: stateFile } = config.expectations;
   if (stateFile === undefined)
     throw new Error(`${file}: expectations: state_file: is not set; set it, or list the things under "accepted"`);
   const configured = Object.keys(config.sources).filter((source) => config.sources[source]);
   const installation = { configFile: file, stateFiles: stateFiles(stateFile), sources: configured };
-  if (options.planned) return planWork(installation, options, [first, second].filter(Boolean));
+  try {
+    return await dispatch(installation, accepted, options, [first, second]);
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code === 'ENOSPC') requireFreeSpace(installation.stateFiles);
+    throw error;
+  }
+}
+
+function dispatch(
+  installation: Installation,
+  accepted: readonly Pattern[],
+  options: CliOptions,
+  words: readonly string[],
+) {
+  const { revoke = false, until } = options;
+  const [first = '', second = ''] = words;
+  if (options.planned) return planWork(installation, options, words.filter(Boolean));
   if (revoke && (first === '' || until !== undefined))
     throw new Error('--revoke needs CHECK and THING, and no --until');
   if (first === '' && options.all && until !== undefined)
@@ -43,7 +60,8 @@ function acceptMissing(installation: Installation, accepted: readonly Pattern[],
 
 function listAll(installation: Installation, missing: readonly KnownThing[]): number {
   const { gap, known } = readRecentFaults(installation);
-  const lines = [...missing.map(describe), ...listFaults(installation, known), ...listWork(installation)];
+  const { accepted, current, past } = listFaults(installation, known);
+  const lines = [...current, ...missing.map(describe), ...accepted, ...listWork(installation), ...past];
   print(lines.length === 0 ? ['nothing is missing'] : lines);
   if (gap !== undefined && missing.length === 0) process.stderr.write(`rackwatch: there may be faults: ${gap}\n`);
   return 0;

@@ -1,4 +1,4 @@
-import { enumerate, plural } from '../checks/finding.ts';
+import { enumerate, findingKey, plural } from '../checks/finding.ts';
 import { plainText } from '../engine/plain-text.ts';
 import { shellWord } from '../engine/shell-word.ts';
 import type { ServerResponse } from '../http/responses/servers.ts';
@@ -17,21 +17,20 @@ const MAX_SERVERS = 6;
 
 export function renderStatus(status: Status, nowMs: number): string {
   const unread = status.layers.filter(({ coverage }) => coverage === 'unread').map(({ title }) => title);
-  const accepted = status.parts
-    .flatMap(({ findings }) => findings)
-    .filter(({ acceptedUntilMs, cause }) => acceptedUntilMs !== undefined && !cause).length;
   const notes = [
     ...(unread.length > 0 ? [`Not read: ${plainText(unread.join(', '))}`] : []),
-    ...(accepted > 0 ? [`Accepted: ${plural(accepted, 'fault')}`] : []),
+    ...describeAcceptances(status),
   ];
   const work = status.plannedWork?.map((one) => `${plainText(one.name)} until ${formatEnd(one)}`) ?? [];
   if (work.length > 0) notes.push(`Planned work: ${enumerate(work)}`);
   if (status.delivery?.alertmanager === 'unknown') notes.push('Notifications are not verified: see rackwatch doctor');
   // A running rackwatch before 0.6.0 has no groups.
-  const groups = status.groups ?? status.incidents;
+  const { acceptedOutages = [] } = status;
+  const groups = [...(status.groups ?? status.incidents), ...acceptedOutages];
+  const prefix = status.state === 'ok' && acceptedOutages.length > 0 ? '' : `${stateWord(status)}: `;
   const only = status.servers.length === 1 ? status.servers[0] : undefined;
   const sections = [
-    [`${stateWord(status)}: ${plainText(status.headline)}`, ...(notes.length > 0 ? [notes.join('. ')] : [])],
+    [`${prefix}${plainText(status.headline)}`, ...(notes.length > 0 ? [notes.join('. ')] : [])],
     renderIncidents(only ? groups.map((group) => ({ ...group, where: undefined })) : groups, nowMs),
     only ? [describeOnlyServer(only)] : renderServers(status.servers),
   ];
@@ -39,6 +38,15 @@ export function renderStatus(status: Status, nowMs: number): string {
     .filter((lines) => lines.length > 0)
     .map((lines) => `${lines.join('\n')}\n`)
     .join('\n');
+}
+
+function describeAcceptances({ acceptances = [], parts }: Status): readonly string[] {
+  const findings = parts.flatMap((part) => part.findings);
+  const active = findings.filter(({ acceptedUntilMs, cause }) => acceptedUntilMs !== undefined && !cause).length;
+  const keys = new Set(findings.map(({ key }) => key));
+  const dormant = acceptances.filter((acceptance) => !keys.has(findingKey(acceptance))).length;
+  const counts = [active > 0 && plural(active, 'fault'), dormant > 0 && `${plural(dormant, 'fault')} not active now`];
+  return active + dormant > 0 ? [`Accepted: ${counts.filter(Boolean).join(', and ')}`] : [];
 }
 
 function renderIncidents(incidents: Status['incidents'], nowMs: number): readonly string[] {
@@ -58,12 +66,15 @@ function renderIncidents(incidents: Status['incidents'], nowMs: number): readonl
 }
 
 function rowsOfIncident(incident: Status['incidents'][number], nowMs: number): readonly (readonly string[])[] {
-  const { affected, cause, hint, sinceMs, title, where } = incident;
+  const { acceptedUntilMs: untilMs, affected, cause, hint, sinceMs, title, where } = incident;
   const age = cause.lastReadAtMs ? ` (last read ${formatAge(nowMs - cause.lastReadAtMs)} ago)` : '';
-  const details = [where && `On ${where}.`, hint && `${hint}.`, affected && `Affected: ${affected}.`].filter(Boolean);
+  const until = untilMs !== undefined && `Accepted until ${formatEnd({ untilMs })}.`;
+  const details = [until, where && `On ${where}.`, hint && `${hint}.`, affected && `Affected: ${affected}.`].filter(
+    Boolean,
+  );
   const lines = [plainText(details.join(' ')), ...namesForAccept(incident)];
   return [
-    [stateWord(incident), formatAge(nowMs - sinceMs), `${plainText(title)}${age}`],
+    [until ? 'Accepted' : stateWord(incident), formatAge(nowMs - sinceMs), `${plainText(title)}${age}`],
     ...lines.filter(Boolean).map((line) => ['', '', line]),
   ];
 }

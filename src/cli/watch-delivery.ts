@@ -1,5 +1,5 @@
 import type { App } from '../app.ts';
-import { affectsState } from '../checks/finding.ts';
+import { affectsState, type FindingId } from '../checks/finding.ts';
 import { createLimits } from '../checks/limits.ts';
 import { alertingInterrupted, notScraped } from '../checks/watching/interruptions.ts';
 import type { AlertmanagerLink } from '../delivery/alertmanager.ts';
@@ -7,7 +7,9 @@ import { MAX_SCRAPE_GAP_MS } from '../delivery/watcher.ts';
 import { delay } from '../engine/clock.ts';
 import { describeError } from '../engine/errors.ts';
 import { durationMsOf } from '../engine/units.ts';
+import { formatEndReason } from '../telemetry/end-reason.ts';
 import { formatLocalTime } from '../telemetry/local-time.ts';
+import type { Ending } from '../verdict/endings.ts';
 import { findingsOf } from '../verdict/verdict.ts';
 import { ownLabel } from './configure/additions.ts';
 import { describeSite, type Site } from './configure/site.ts';
@@ -18,6 +20,8 @@ const INTERVAL_MS = 20_000;
 const LIFETIME_MS = 900_000;
 
 const { alert, name } = alertingInterrupted;
+
+const isAboutScrapes = ({ check, thing }: FindingId): boolean => check === name && thing === notScraped.thing.id;
 
 /** Reads Alertmanager, and posts the warning about missing scrapes, until `signal` aborts. Never rejects. */
 export async function watchDelivery(app: App, signal: AbortSignal): Promise<void> {
@@ -59,8 +63,10 @@ export class ScrapeWarning {
     if (isDue) this.#posted ??= { sinceMs: nowMs - outageMs, site: describeSite(config) };
     if (!this.#posted) return;
     const { sinceMs, site } = this.#posted;
+    const warning = describeWarning(site, sinceMs, nowMs);
     await link.post({
-      ...describeWarning(site, sinceMs, nowMs),
+      ...warning,
+      annotations: { ...warning.annotations, end_reason: isDue ? '' : formatEndReason(this.#explainEnd()) },
       startsAt: new Date(Math.min(sinceMs, nowMs)).toISOString(),
       endsAt: new Date(isDue ? nowMs + LIFETIME_MS : nowMs).toISOString(),
     });
@@ -77,12 +83,16 @@ export class ScrapeWarning {
     this.#hasTakenOver = true;
   }
 
+  #explainEnd(): Ending | undefined {
+    if (this.#app.delivery.state?.scrapes === 'works') return { reason: 'repaired' };
+    const untilMs = findingsOf(this.#app.verdict()).find(isAboutScrapes)?.acceptedUntilMs;
+    return untilMs === undefined ? undefined : { reason: 'accepted', untilMs };
+  }
+
   /** The finding keeps its start across a restart. Undefined if it is accepted or switched off. */
   #measureOutage(): number | undefined {
     const verdict = this.#app.verdict();
-    const finding = findingsOf(verdict).find(
-      (one) => one.check === name && one.thing === notScraped.thing.id && affectsState(one),
-    );
+    const finding = findingsOf(verdict).find((one) => isAboutScrapes(one) && affectsState(one));
     if (!finding) return undefined;
     return Math.max(this.#app.delivery.unscrapedMs, (verdict.atMs ?? 0) - finding.sinceMs + MAX_SCRAPE_GAP_MS);
   }

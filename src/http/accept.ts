@@ -1,18 +1,14 @@
 import { randomBytes, timingSafeEqual } from 'node:crypto';
-import type { FastifyInstance, FastifyReply } from 'fastify';
+import { dirname } from 'node:path';
+import type { FastifyInstance } from 'fastify';
 import type { App } from '../app.ts';
 import { disk } from '../archive/disk.ts';
-import type { DatedFinding } from '../checks/finding.ts';
 import { describeError } from '../engine/errors.ts';
-import { revoked } from '../verdict/acceptances/acceptance.ts';
-import { appendAcceptances } from '../verdict/acceptances/files.ts';
-import { parseEnd } from '../verdict/acceptances/until.ts';
-import { unplanned } from '../verdict/planned-work/apply.ts';
-import { appendPlannedWork } from '../verdict/planned-work/file.ts';
-import { EVERYTHING, listScopes, parseEndOfWork } from '../verdict/planned-work/work.ts';
-import { findingsOf } from '../verdict/verdict.ts';
+import type { Confirmation, Visit } from '../ui/context.ts';
+import { readForm } from './accept-forms.ts';
+import { type FormRefusal, refuseForm } from './refuse-form.ts';
 
-function findRefusal({ config }: App, requiresLogin: boolean): string | undefined {
+function findDisabled({ config }: App, requiresLogin: boolean): string | undefined {
   if (!config.accept_by_http) return 'Accepting by HTTP is disabled: set accept_by_http.';
   if (!requiresLogin) return 'Accepting by HTTP needs a login: set basic_auth_users in the web configuration.';
   if (config.expectations.state_file === undefined) return 'Accepting needs expectations.state_file.';
@@ -21,77 +17,62 @@ function findRefusal({ config }: App, requiresLogin: boolean): string | undefine
 
 const isEqual = (a: Buffer, b: Buffer): boolean => a.length === b.length && timingSafeEqual(a, b);
 
-type Refusal = readonly [status: number, message: string];
+const outdatedForm: FormRefusal = {
+  status: 403,
+  problem: 'The form is out of date, or from another web site.',
+  remedy: 'A page that was opened before rackwatch restarted has outdated buttons. Open the overview, and try again.',
+};
 
-/** What a form asks for, by a function that stores it. */
-type Change = (stateFile: string) => void;
-
-function readAcceptance({ assessment, log }: App, form: URLSearchParams): Change | Refusal {
-  const { verdict = { parts: [] } } = assessment.records.latest ?? {};
-  const keys = new Set(form.getAll('finding'));
-  const findings = findingsOf(verdict).filter(({ isPending, key }) => keys.has(key) && !isPending);
-  if (findings.length === 0) return [404, 'This fault has ended.'];
-  const until = form.get('until') ?? '';
-  const end = form.has('revoke') ? undefined : parseEnd(until, 'until');
-  const accepted = ({ check, items, state, thing }: DatedFinding) =>
-    end ? { check, thing, state, items, unread: [], ...end } : revoked({ check, thing });
-  return (stateFile) => {
-    appendAcceptances(stateFile, findings.map(unplanned).map(accepted));
-    for (const { check, thing } of findings)
-      log.info({ check, thing, until }, end ? 'fault accepted on the page' : 'acceptance ended on the page');
-  };
-}
-
-function readWork({ assessment, log }: App, form: URLSearchParams): Change | Refusal {
-  const { lastKnown, latest } = assessment.records;
-  const known = latest ? [...listScopes(latest.input.facts, lastKnown), ...(latest.verdict.plannedWork ?? [])] : [];
-  const scope = [EVERYTHING, ...known].find(({ thing }) => thing === form.get('planned'));
-  if (!scope) return [404, 'There is no such instance or server.'];
-  const until = form.get('until') ?? '';
-  const untilMs = form.has('revoke') ? 0 : parseEndOfWork(until, 'until');
-  return (stateFile) => {
-    appendPlannedWork(stateFile, { ...scope, untilMs });
-    log.info({ thing: scope.thing, until }, untilMs ? 'work announced on the page' : 'work ended on the page');
-  };
-}
-
-function readForm(app: App, form: URLSearchParams): Change | Refusal {
+function apply(app: App, form: URLSearchParams): Confirmation | FormRefusal {
+  const change = readForm(app, form);
+  if (typeof change !== 'function') return change;
+  const stateFile = app.config.expectations.state_file ?? '';
+  const folder = dirname(stateFile);
   try {
-    return form.has('planned') ? readWork(app, form) : readAcceptance(app, form);
+    return change(stateFile);
   } catch (error) {
-    return [400, describeError(error)];
+    const remedy = `Check the disk or the mount of ${folder} on the rackwatch host, and try again.`;
+    if (disk.hang) return { status: 503, problem: 'The state folder does not answer. Try again later.', remedy };
+    app.log.error({ reason: describeError(error) }, 'cannot store the change from the page');
+    return {
+      status: 500,
+      problem: `rackwatch cannot write to ${folder}: ${describeError(error)}`,
+      remedy: `Make sure that ${folder} has free space and that rackwatch may write to it, and try again.`,
+    };
   }
 }
 
-function accept(app: App, form: URLSearchParams, reply: FastifyReply): FastifyReply {
-  const change = readForm(app, form);
-  if (typeof change !== 'function') return reply.code(change[0]).send(`${change[1]}\n`);
-  if (disk.hang) return reply.code(503).send('The state folder does not answer. Try again later.\n');
-  change(app.config.expectations.state_file ?? '');
-  app.update();
-  return reply.redirect('./', 303);
-}
+/** Long enough for a slow phone to load the overview, and for its owner to read it. */
+const CONFIRMATION_MS = 30_000;
 
 /**
  * `POST /accept`, for the buttons of the pages. A browser sends the login with the requests of any web site, and old
  * ones do not name that site. So the form must also contain a token, which other sites cannot read.
- * @returns a function that returns the token while accepting is allowed
+ * @returns a function that returns what the pages need for their buttons
  */
-export function acceptRoute(server: FastifyInstance, app: App, requiresLogin: () => boolean): () => string | undefined {
+export function acceptRoute(server: FastifyInstance, app: App, requiresLogin: () => boolean) {
   const token = randomBytes(24).toString('base64url');
+  let last: { readonly confirmation: Confirmation; readonly atMs: number } | undefined;
   server.register(async (scope) => {
     scope.removeAllContentTypeParsers();
     scope.addContentTypeParser('application/x-www-form-urlencoded', { parseAs: 'string' }, (_request, text, done) =>
       done(null, text),
     );
     scope.post<{ Body: string | undefined }>('/accept', async ({ body }, reply) => {
-      const refusal = findRefusal(app, requiresLogin());
-      if (refusal) return reply.code(403).send(`${refusal}\n`);
+      const problem = findDisabled(app, requiresLogin());
+      const remedy = 'Change the configuration and reload rackwatch, or run "rackwatch accept" on its host.';
+      if (problem) return refuseForm(reply, { status: 403, problem, remedy });
       const form = new URLSearchParams(body);
-      if (!isEqual(Buffer.from(form.get('token') ?? ''), Buffer.from(token)))
-        return reply.code(403).send('The form is out of date, or from another web site. Reload the page.\n');
-      return accept(app, form, reply);
+      if (!isEqual(Buffer.from(form.get('token') ?? ''), Buffer.from(token))) return refuseForm(reply, outdatedForm);
+      const result = apply(app, form);
+      if ('status' in result) return refuseForm(reply, result);
+      app.update();
+      last = { confirmation: result, atMs: performance.now() };
+      return reply.redirect('./', 303);
     });
   });
-  return () => (findRefusal(app, requiresLogin()) ? undefined : token);
+  return (): Pick<Visit, 'acceptToken' | 'confirmation'> => ({
+    acceptToken: findDisabled(app, requiresLogin()) ? undefined : token,
+    confirmation: last && performance.now() - last.atMs < CONFIRMATION_MS ? last.confirmation : undefined,
+  });
 }

@@ -1,6 +1,7 @@
 import { isIP } from 'node:net';
 import type { FastifyInstance, FastifyRequest } from 'fastify';
 import { isMachineName } from './machine-name.ts';
+import { refuseForm } from './refuse-form.ts';
 
 /** The referrer policy is not `no-referrer`, because browsers then send `Origin: null` with the forms of the page. */
 const securityHeaders: Readonly<Record<string, string>> = {
@@ -29,14 +30,23 @@ export function controlAccess(server: FastifyInstance, getHosts: () => readonly 
   server.addHook('onRequest', async (request, reply) => {
     reply.headers(securityHeaders);
     const refusal = findRefusal(request, getHosts());
-    if (refusal) await reply.code(refusal.status).send(`${refusal.reason}\n`);
+    if (!refusal) return;
+    const { reason: problem, remedy, status } = refusal;
+    if (remedy && request.routeOptions.url === '/accept') await refuseForm(reply, { status, problem, remedy });
+    else await reply.code(status).send(`${problem}\n`);
   });
 }
 
 interface Refusal {
   readonly status: 400 | 403;
   readonly reason: string;
+  /** For someone who has pressed a button. */
+  readonly remedy?: string;
 }
+
+const PROXY_REMEDY =
+  'If you pressed a button of rackwatch, your reverse proxy changes the Host header. Make it pass on the original one. ' +
+  'In nginx, add "proxy_set_header Host $http_host;". In Apache, add "ProxyPreserveHost On".';
 
 function findRefusal(request: FastifyRequest, hosts: readonly string[]): Refusal | undefined {
   const { headers, method, raw } = request;
@@ -52,7 +62,7 @@ function findRefusal(request: FastifyRequest, hosts: readonly string[]): Refusal
   const isClick = headers['sec-fetch-user'] === '?1' && headers['sec-fetch-dest'] === 'document';
   const causesRead = readingRoutes.has(request.routeOptions.url) && !isClick;
   if (((isWrite || causesRead) && !isSameOrigin(headers, host)) || (causesRead && isForeignElement(headers, host)))
-    return { status: 403, reason: 'Another web site sent this request: Origin and Host differ.' };
+    return { status: 403, reason: 'Another web site sent this request: Origin and Host differ.', remedy: PROXY_REMEDY };
   return undefined;
 }
 

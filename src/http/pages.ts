@@ -43,12 +43,12 @@ function sendPage(request: FastifyRequest, reply: FastifyReply, { html, isFound 
 export function pageRoutes(server: FastifyInstance, app: App, requiresLogin: () => boolean): void {
   const monitoring = new MonitoringReader(() => app.config.links, app.log);
   server.addHook('onClose', () => monitoring.close());
-  const getAcceptToken = acceptRoute(server, app, requiresLogin);
+  const stateOfButtons = acceptRoute(server, app, requiresLogin);
   const visitOf = ({ params, url }: Pick<FastifyRequest, 'params' | 'url'>, reboots?: Visit['reboots']): Visit => {
     const [, path = '', query] = /^(?:https?:\/\/[^/]*)?\/([^?]*)\??(.*)$/s.exec(url) ?? [];
     const nowMs = Date.now();
     const address = { path, query: new URLSearchParams(query), params: params as Visit['params'] };
-    return { app, ...address, nowMs, monitoring: monitoring.read(nowMs), reboots, acceptToken: getAcceptToken() };
+    return { app, ...address, nowMs, monitoring: monitoring.read(nowMs), reboots, ...stateOfButtons() };
   };
 
   for (const [route, view] of Object.entries(views))

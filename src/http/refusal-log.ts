@@ -1,6 +1,7 @@
 import type { FastifyInstance } from 'fastify';
 import type { Logger } from 'pino';
 import { plainText } from '../engine/plain-text.ts';
+import { refusedForms } from './refuse-form.ts';
 import { TokenBucket } from './token-bucket.ts';
 
 /** Number of logged reasons that are remembered in order to suppress duplicates. */
@@ -16,7 +17,7 @@ export function logRefusals(server: FastifyInstance, log: Logger): void {
   server.addHook('onSend', async (request, reply, payload) => {
     const { statusCode: status } = reply;
     if (status < 400 || status >= 500 || status === 401 || request.is404 || typeof payload !== 'string') return;
-    const reason = plainText(payload.trim());
+    const reason = plainText(refusedForms.get(reply) ?? payload.trim());
     if (logged.has(reason) || !bucket.take(logRateLimit)) return;
     logged.add(reason);
     const [oldest] = logged;

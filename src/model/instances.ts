@@ -18,6 +18,7 @@ export function isInService(instance: InstanceFacts): boolean {
   if (instance.stopReason === 'pause') return expectsRunning({ ...instance, lastPowerRunning: false });
   if (instance.startError !== undefined) return true;
   if (instance.neverStarted || instance.isDormant) return false;
+  if (instance.isLeftStopped && !instance.startProtected) return true;
   return (
     expectsRunning(instance) || (instance.isExpected === true && instance.lastPowerRunning && !instance.startProtected)
   );

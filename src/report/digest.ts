@@ -117,7 +117,7 @@ function describeOutages(report: Report, count: number): string {
   if (!hasArchive) return 'No outage is on record';
   if (monitoredMs === 0)
     return report.uptime.length + incidents.length > 0 ? 'No outage is on record' : 'Nothing was recorded';
-  // An accepted outage is no incident, and lost requests are no outage.
+  // Lost requests are no outage, and 0.7.0 has recorded no incident for an accepted one.
   const down = report.uptime.filter(({ times }) => times.down > 0).map(({ title }) => title);
   if (down.length > 0) return `No new outage, but ${enumerate(down, 2)} had downtime`;
   if (monitoredMs < MOST * elapsedMs(report)) return `No outage in ${formatDuration(monitoredMs)} of monitoring`;

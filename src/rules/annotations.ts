@@ -3,6 +3,7 @@ import type { FaultDefinition } from '../checks/definition.ts';
 import { heldPeriods, utcOffset } from '../checks/recordings.ts';
 import { cluster, type RenderContext, render, template } from '../checks/template.ts';
 import { ofOutage, outage } from '../checks/watching/outage.ts';
+import { endedAlerts } from './finding-rules.ts';
 import { panelId } from './panel-id.ts';
 
 /** Addresses that complete the links. Without them, annotations have only paths, and Alertmanager adds the host. */
@@ -40,7 +41,22 @@ export function renderAnnotations(
     ...(panel && { dashboard_panel: panel }),
     ...(alert.hasVerdict !== false && !isOutage && { verdict: verdict.render(context) }),
     ...(alert.hasVerdict !== false && renderTimes(fault, context)),
+    ...((isOutage || hasFindings(fault)) && { end_reason: renderEndReason(fault, context) }),
   };
+}
+
+/** A template pipeline that queries the series with the alert's name and identity. @param wrap PromQL around them */
+function queryFor(fault: FaultDefinition, series: string, { clusterLabel }: RenderContext, wrap = '%s'): string {
+  const labels = [clusterLabel, ...(identityOf(fault) ?? [])];
+  const selector = `${series}{alert='${fault.name}'${labels.map((name) => `, ${name}=%q`).join('')}}`;
+  return `printf "${wrap.replace('%s', selector)}" ${labels.map((name) => `$labels.${name}`).join(' ')} | query`;
+}
+
+/** See "Closing messages" in alerts/README.md. `repaired` sorts last, so it needs all replicas that give a reason. */
+function renderEndReason(fault: FaultDefinition, context: RenderContext): string {
+  if (fault === outage) return ofOutage('{{ .Labels.end_reason }}').render(context);
+  const query = queryFor(fault, endedAlerts.render(context), context);
+  return `{{ with ${query} }}{{ sortByLabel "end_reason" . | first | label "end_reason" }}{{ end }}`;
 }
 
 function renderCardUrl(fault: FaultDefinition, pages: string): string {
@@ -62,15 +78,11 @@ function renderText(
 
 /** `Cause: langara is powered off. Affected: web/www1 and web/www2. `, or nothing if rackwatch has no finding. */
 function renderDiagnosis(definition: FaultDefinition, context: RenderContext): string {
-  const { alert, clusterLabel } = context;
-  const identity = identityOf(definition);
-  if (!identity) return '';
-  const labels = [clusterLabel, ...identity];
-  const selector = `rackwatch_alert_diagnosis_info{alert='${alert}'${labels.map((name) => `, ${name}=%q`).join('')}}`;
+  if (!identityOf(definition)) return '';
   const isCauseInSummary = render(definition.alert.summary, context).includes('.Labels.cause');
   const cause = isCauseInSummary ? '' : '{{ with .Labels.cause }}Cause: {{ . }}. {{ end }}';
   return [
-    `{{ range printf "topk(1, ${selector})" ${labels.map((name) => `$labels.${name}`).join(' ')} | query -}}`,
+    `{{ range ${queryFor(definition, 'rackwatch_alert_diagnosis_info', context, 'topk(1, %s)')} -}}`,
     `${cause}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}`,
     '',
   ].join('\n');
@@ -102,7 +114,7 @@ function dashboardQuery(panel: string | undefined, clusterLabel: string): string
 
 /**
  * The minute of the evaluation in UTC. Prometheus keeps the annotations during `keep_firing_for`, so in a resolved
- * alert this is the time of the repair.
+ * alert this is the time at which its condition has ended.
  */
 const lastSeen = '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}';
 
@@ -120,12 +132,9 @@ const periodOfOutage = ofOutage(
 function renderTimes(fault: FaultDefinition, context: RenderContext): Readonly<Record<string, string>> {
   const times = { last_seen: lastSeen, last_seen_local: lastSeenLocal.render(context) };
   if (fault === outage) return { ...times, fault_period: periodOfOutage.render(context) };
-  const identity = identityOf(fault);
-  if (!identity || !hasFindings(fault)) return times;
-  const labels = [context.clusterLabel, ...identity];
-  const selector = `${heldPeriods.render(context)}{alert='${fault.name}'${labels.map((name) => `, ${name}=%q`).join('')}}`;
+  if (!identityOf(fault) || !hasFindings(fault)) return times;
   const period = [
-    `{{ with printf "${selector}" ${labels.map((name) => `$labels.${name}`).join(' ')} | query -}}`,
+    `{{ with ${queryFor(fault, heldPeriods.render(context), context)} -}}`,
     `{{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}${localTime}{{ end }}{{ end }}{{ end }}`,
   ].join('\n');
   return { ...times, fault_period: period };

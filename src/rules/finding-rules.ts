@@ -1,8 +1,8 @@
 import { hasFindings, identityOf } from '../checks/alert-series.ts';
 import type { FaultDefinition } from '../checks/definition.ts';
 import { faults } from '../checks/index.ts';
-import { heldAlertsOf, mergedAlerts, onProcess, perFile, RANK, recorded } from '../checks/recordings.ts';
-import { cluster, promql, type Recording, type Template } from '../checks/template.ts';
+import { endedAlertsOf, heldAlertsOf, mergedAlerts, onProcess, perFile, RANK, recorded } from '../checks/recordings.ts';
+import { cluster, promql, type Recording, type Template, type Text } from '../checks/template.ts';
 import { speakers } from '../checks/watching/outage.ts';
 
 /* The rules that carry `rackwatch_alert` to the alerts. They judge nothing. See "How an alert is decided" in alerts/README.md. */
@@ -47,10 +47,12 @@ const absentMembers = recordedIn(
 
 const faultsOf = (file: string) => faults.filter((fault) => fault.alert.file === file && hasFindings(fault));
 
-const onAlert = perFile((file) => {
+const alertLabels = perFile((file) => {
   const labels = new Set(faultsOf(file).flatMap((fault) => identityOf(fault) ?? []));
-  return promql`on (${cluster}, alertname, ${[...labels].toSorted().join(', ')})`;
+  return promql`${cluster}, alertname, ${[...labels].toSorted().join(', ')}`;
 });
+
+const onAlert = promql`on (${alertLabels})`;
 
 const held = perFile((file) => {
   const name = heldAlertsOf(file);
@@ -77,6 +79,29 @@ const held = perFile((file) => {
   );
 });
 
+/** For the annotation `end_reason`. */
+export const endedAlerts = perFile((file) =>
+  recorded(
+    endedAlertsOf(file),
+    promql`
+      max without (instance, replica, job) (label_replace(rackwatch_alert_ended_info{rule_file="${file}"}, "alertname", "$1", "alert", "(.*)"))
+      and ${onAlert} ALERTS{alertstate="firing"} unless ${onAlert} ${held}
+    `,
+    ['The firing alerts that no replica reports any more, with the reason.'],
+  ),
+);
+
+const closing = perFile((file) => {
+  const name = `${file}:rackwatch_alert:closing`;
+  return recorded(name, promql`(${endedAlerts} unless ${name}) or 0 * ${endedAlerts}`, [
+    '1 in the first evaluation with that reason. Prometheus only updates annotations while an expression is true, so',
+    'the alert gets its last series once more. If Prometheus stops instead, the closing message is neutral.',
+  ]);
+});
+
+/** Shorter than `keep_firing_for`, so that it cannot bring back a series whose alert has already ended. */
+const lastIfClosing = (series: Text) => promql`last_over_time(${series}[2m30s]) and ${onAlert} ${closing} == 1`;
+
 const CARRIER_LABELS = 'alert, rule_file, sources, explained_by, away';
 
 const merged: Template = {
@@ -90,6 +115,7 @@ const merged: Template = {
       or ${held} and on (${cluster}, away) ${absentMembers}
       ) unless ${onAlert} ALERTS{alertstate="firing", explained=""}, "explained", "true", "", "")
       or ignoring (explained) ${ofAll}
+      or ${lastIfClosing(mergedAlerts)} and on (${alertLabels}, explained) ALERTS{alertstate="firing"}
     `;
     return recorded(mergedAlerts.render(context), expr, [
       'The same for all replicas, with the label `explained` if another message covers the fault. A new label would',
@@ -98,8 +124,18 @@ const merged: Template = {
   },
 };
 
+const perReplica = perFile((file) => {
+  const names = faultsOf(file)
+    .filter(({ alert }) => alert.isPerReplica)
+    .map(({ name }) => name);
+  const own = promql`${held}{alertname${names.length > 1 ? '=~' : '='}"${names.join('|')}"}`;
+  return recorded(
+    `${file}:rackwatch_alert:per_replica`,
+    promql`max without (${CARRIER_LABELS}) (${own} or ${lastIfClosing(own)})`,
+    ['The same for the alerts about one process, which keep its labels.'],
+  );
+});
+
 /** The expression of an alert that has findings. */
 export const selectFindings = ({ alert, name }: FaultDefinition): Template =>
-  alert.isPerReplica
-    ? promql`max without (${CARRIER_LABELS}) (${held}{alertname="${name}"})`
-    : promql`${merged}{alertname="${name}"}`;
+  promql`${alert.isPerReplica ? perReplica : merged}{alertname="${name}"}`;

@@ -2,6 +2,7 @@ import { alertLabelNames, thingLabelNames } from '../checks/alert-series.ts';
 import { type Emit, gauge, info, type Metric } from '../engine/metric.ts';
 import type { AlertReport } from '../verdict/alerts/alerts.ts';
 import type { FindingAlert } from '../verdict/alerts/finding-alerts.ts';
+import { formatEndReason } from './end-reason.ts';
 import { formatLocalTime } from './local-time.ts';
 import { emitOutages } from './outage-metrics.ts';
 
@@ -9,6 +10,10 @@ export const alertMetrics = {
   alert: gauge('rackwatch_alert', {
     help: 'A fault for which the alert fires after its delay, with the labels of that alert and the value for its texts.',
     labels: ['alert', 'rule_file', 'sources', 'explained_by', 'away', ...alertLabelNames],
+  }),
+  ended: info('rackwatch_alert_ended_info', {
+    help: 'A series of rackwatch_alert that has ended within five minutes, if rackwatch knows the reason.',
+    labels: ['alert', 'rule_file', 'end_reason', ...alertLabelNames],
   }),
   explained: info('rackwatch_alert_explained_info', {
     help: 'A series of an alert with PromQL that needs no message, with only the labels that identify its thing.',
@@ -33,6 +38,10 @@ export function emitAlerts(emit: Emit, report: AlertReport): void {
   const emitSome = (metric: Metric<string>, labels: Readonly<Record<string, string>>, value = 1) =>
     emit({ ...metric, labels: Object.keys(labels) }, labels, value);
   for (const alert of report.alerts) emitSome(alertMetrics.alert, labelsOf(alert, report), alert.value);
+  for (const { ending, fault, labels } of report.ended) {
+    const own = { alert: fault.name, rule_file: fault.alert.file, end_reason: formatEndReason(ending) };
+    emitSome(alertMetrics.ended, { ...own, ...labels });
+  }
   for (const { alert, file, labels } of report.explained)
     emitSome(alertMetrics.explained, { alert, rule_file: file, explained: 'true', ...labels });
   for (const { alert, labels } of report.accepted) emitSome(alertMetrics.accepted, { alert, ...labels });

@@ -1,6 +1,8 @@
 import { type Emit, gauge, info } from '../engine/metric.ts';
 import type { AlertReport } from '../verdict/alerts/alerts.ts';
+import type { Outage } from '../verdict/outages/outage.ts';
 import type { Outages } from '../verdict/outages/outages.ts';
+import { formatEndReason } from './end-reason.ts';
 import { formatLocalTime } from './local-time.ts';
 
 export const outageMetrics = {
@@ -10,7 +12,19 @@ export const outageMetrics = {
   }),
   outage: info('rackwatch_outage_info', {
     help: 'A confirmed outage with the texts of its message, until 90 s after its end.',
-    labels: ['outage', 'member', 'urgency', 'check', 'title', 'action', 'hint', 'affected', 'since', 'until'],
+    labels: [
+      'outage',
+      'member',
+      'urgency',
+      'check',
+      'title',
+      'action',
+      'hint',
+      'affected',
+      'since',
+      'until',
+      'end_reason',
+    ],
   }),
   alias: info('rackwatch_outage_alias_info', {
     help: 'An id that another replica or an earlier process may have given to the outage.',
@@ -18,31 +32,27 @@ export const outageMetrics = {
   }),
 };
 
-export function emitOutages(emit: Emit, { outages, sources, targets }: AlertReport): void {
+export function emitOutages(emit: Emit, { exposedOutages, outages, sources, targets }: AlertReport): void {
   // Of two that reach as many targets, one may have missed a crash.
   const knowledge = 1 - 0.5 ** outages.open.length;
   const rank = outages.isComplete ? 1 + targets.filter(({ up }) => up).length + knowledge : 0;
   emit(outageMetrics.rank, { sources }, rank);
-  if (!outages.isComplete) return;
-  for (const { absence, endedAtMs, id, isCritical, member, sinceMs, texts } of outages.open) {
+  for (const { absence, endedAtMs, ending, id, isCritical, member, sinceMs, texts } of exposedOutages) {
     const title = (endedAtMs !== undefined && absence?.closingTitle) || texts.title;
     const times = { since: formatLocalTime(sinceMs), until: endedAtMs === undefined ? '' : formatLocalTime(endedAtMs) };
-    emit(
-      outageMetrics.outage,
-      { outage: id, member, urgency: isCritical ? 'critical' : 'warning', ...texts, title, ...times },
-      1,
-    );
+    const labels = { outage: id, member, urgency: isCritical ? 'critical' : 'warning', ...texts, title, ...times };
+    emit(outageMetrics.outage, { ...labels, end_reason: formatEndReason(ending) }, 1);
   }
-  emitAliases(emit, outages);
+  emitAliases(emit, outages, exposedOutages);
 }
 
 /** An alias belongs to the oldest outage that has it, or a new one could pass for one that has been reported. */
-function emitAliases(emit: Emit, { all, open }: Outages): void {
+function emitAliases(emit: Emit, { all }: Outages, exposed: readonly Outage[]): void {
   const taken = new Set(all.map(({ id }) => id));
   for (const outage of all) {
     const free = outage.aliases.filter((alias) => !taken.has(alias));
     for (const alias of free) taken.add(alias);
-    if (!open.includes(outage)) continue;
+    if (!exposed.includes(outage)) continue;
     for (const alias of [outage.id, ...free]) emit(outageMetrics.alias, { outage: outage.id, alias }, 1);
   }
 }

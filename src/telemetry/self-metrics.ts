@@ -106,6 +106,10 @@ const metrics = {
     help: 'Pools, instances and volumes that a finding may affect, at most 50 per finding.',
     labels: ['check', 'thing', 'affected', 'name'],
   }),
+  plannedWork: gauge('rackwatch_planned_work_end_timestamp_seconds', {
+    help: 'When the announced work on an instance, a server or everything ends.',
+    labels: ['thing', 'name'],
+  }),
   utcOffset: gauge('rackwatch_utc_offset_seconds', {
     help: 'Time by which the time zone of rackwatch is ahead of UTC.',
     labels: ['utc_offset'],
@@ -190,7 +194,9 @@ export function emitTimeZone(emit: Emit, nowMs: number): void {
   emit(metrics.utcOffset, { utc_offset: formatUtcOffset(nowMs) }, utcOffsetMs(nowMs) / 1000);
 }
 
-function emitVerdict(emit: Emit, { layers, parts, state: clusterState }: Verdict): void {
+function emitVerdict(emit: Emit, { layers, parts, plannedWork = [], state: clusterState }: Verdict): void {
+  for (const { name, thing, untilMs } of plannedWork)
+    emit(metrics.plannedWork, { thing, name }, Math.round(untilMs / 1000));
   for (const { coverage, layer } of layers) if (coverage === 'unread') emit(metrics.unreadLayer, { layer }, 1);
   for (const { part, state } of [{ part: 'cluster', state: clusterState }, ...parts])
     emitState(emit, metrics.verdictState, { part }, 'state', verdictStates, state);

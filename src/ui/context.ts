@@ -24,6 +24,14 @@ export interface MonitoringData {
   readonly history?: ReadonlyMap<HistoryScope, readonly Span[]>;
 }
 
+/** What a button has done. */
+export interface Confirmation {
+  /** Without a full stop, because the time may follow. */
+  readonly text: string;
+  readonly untilMs?: number;
+  readonly note: string;
+}
+
 /** A request for a page. */
 export interface Visit {
   readonly app: Pick<App, 'assessment' | 'config' | 'configFile' | 'dashboards' | 'demo' | 'views'>;
@@ -37,6 +45,8 @@ export interface Visit {
   readonly reboots?: AnswersByMember | undefined;
   /** Set if the pages may accept faults. Their forms send it back. */
   readonly acceptToken?: string | undefined;
+  /** Set for a moment after anyone has pressed a button. */
+  readonly confirmation?: Confirmation | undefined;
 }
 
 /** The last result, prepared for the pages. */

@@ -47,6 +47,8 @@ export function formatValue(unit: Unit, value: number): string {
   return symbol === '' || symbol === '/s' ? number + symbol : `${number} ${symbol}`;
 }
 
+export const isShownAsZero = (unit: Unit, value: number): boolean => Number(splitValue(unit, value)[0]) === 0;
+
 /** A round upper end of an axis, whose half is round as well. */
 export function roundUp(unit: Unit, value: number): number {
   const [, size] = chooseSymbol(unit, value);

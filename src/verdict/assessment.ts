@@ -1,4 +1,5 @@
 import type { CheckInput } from '../checks/check.ts';
+import type { FindingId } from '../checks/finding.ts';
 import { findFaults } from '../checks/index.ts';
 import type { ExpectationsConfig } from '../config/expectations.ts';
 import { SourceError } from '../engine/errors.ts';
@@ -68,6 +69,7 @@ export class Assessment {
   readonly rebootAnswers: RebootAnswers;
   readonly alerts = new Alerts();
   readonly remembered = (kind: string) => this.#stores.expectations.remembered(kind);
+  readonly nameOfFault = (fault: FindingId) => this.#stores.seenFaults.nameOf(fault);
   readonly memoryOf = (source: string, target: string) =>
     memoryIn(() => this.#stores.expectations.things, source, target);
   readonly #lasting = this.memoryOf(lastingStore.source, lastingStore.target);
@@ -141,7 +143,8 @@ export class Assessment {
     const input = this.#createInput(views, nowMs, { ...known, past }, errors);
     const { state_file } = this.#settings.expectations;
     const { added, sightings, verdict } = this.#judge(input, views, past);
-    learnLasting(this.#lasting, input);
+    learnLasting(this.#lasting, input, verdict.plannedWork);
+    past.recoveries.update(input, verdict);
     this.#stores.acceptances.add(state_file, added, nowMs);
     const previousFindings = past.findings;
     past.advance(
@@ -150,7 +153,7 @@ export class Assessment {
       nowMs,
     );
     this.#continuity = past;
-    this.alerts.update({ input, verdict }, past.outages);
+    this.alerts.update({ input, verdict }, past, previousFindings);
     if (this.#stores.isWriter) {
       this.#stores.plannedWork.compact(state_file, nowMs);
       const stored = past.toStored();
@@ -195,7 +198,8 @@ export class Assessment {
     const draft = computeVerdict(input, previous, acceptances, evidence, work);
     const findings = allFindingsOf(draft);
     const isRebooting = listRebootSigns(findings, input).length > 0;
-    const added = settle(acceptances, { findings, previousFindings, targets, nowMs, isRebooting });
+    const recovered = past.recoveries.complete;
+    const added = settle(acceptances, { findings, previousFindings, targets, nowMs, isRebooting, recovered });
     const verdict =
       added.entries.length === 0
         ? draft

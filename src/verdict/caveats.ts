@@ -1,5 +1,6 @@
 import { hasFindings } from '../checks/alert-series.ts';
 import type { CheckInput } from '../checks/check.ts';
+import { capitalized } from '../checks/finding.ts';
 import { faultsByName } from '../checks/index.ts';
 import { plainText } from '../engine/plain-text.ts';
 import type { ActiveAlert } from '../model/delivery.ts';
@@ -26,10 +27,11 @@ export function listUnjudgedAlerts(
   );
 }
 
-/** The headline if no finding affects the state. */
+/** The headline if no finding affects the state. @param accepted describes the accepted outages */
 export function describeWithoutFaults(
   { delivery, layers, limits }: CheckInput,
   alerts: readonly ActiveAlert[],
+  accepted?: string,
 ): string {
   const caveats: string[] = [];
   const unread = describeUnreadLayers(layers);
@@ -37,10 +39,16 @@ export function describeWithoutFaults(
   const scrapes = limits.isOff('AlertingInterrupted') ? undefined : delivery?.scrapes;
   if (scrapes === 'waiting') caveats.push('notifications need Prometheus, which has not scraped rackwatch yet');
   if (scrapes === 'unknown') caveats.push('no notification can arrive unless rackwatch runs and Prometheus scrapes it');
+  const problems = [accepted, describeAlerts(alerts)].filter(Boolean);
+  if (problems.length > 0) return `${capitalized([...problems, ...caveats].join('; '))}.`;
+  return caveats.length === 0 ? 'All is well.' : `No fault was found, but ${caveats.join(', and ')}.`;
+}
+
+function describeAlerts(alerts: readonly ActiveAlert[]): string | undefined {
   const [first] = alerts;
-  if (!first) return caveats.length === 0 ? 'All is well.' : `No fault was found, but ${caveats.join(', and ')}.`;
+  if (!first) return undefined;
   const { alertname = '' } = first.labels;
   const summary = plainText(first.annotations['summary'] || alertname, MAX_SUMMARY_LENGTH).replace(/\.$/, '');
   const more = alerts.length > 1 ? ` (and ${alerts.length - 1} more)` : '';
-  return `${[`An alert is firing: ${summary}${more}`, ...caveats].join('; ')}.`;
+  return `an alert is firing: ${summary}${more}`;
 }

@@ -3,6 +3,8 @@ import { needsEvidence } from '../checks/evidence.ts';
 import type { DatedFinding } from '../checks/finding.ts';
 import type { TargetView } from '../engine/target.ts';
 import { HOUR_MS } from '../engine/units.ts';
+import { Recoveries } from './acceptances/recoveries.ts';
+import { EndedAlerts } from './alerts/ended-alerts.ts';
 import type { Sightings } from './evidence/evidence.ts';
 import { restoreCounts, storeCounts } from './files/stored-counts.ts';
 import type { StoredVerdict } from './files/verdict-format.ts';
@@ -16,6 +18,8 @@ export class Continuity {
   counts: Counts = new Map();
   sightings: Sightings = new Map();
   readonly outages: Outages = new Outages();
+  readonly recoveries: Recoveries = new Recoveries();
+  readonly endedAlerts: EndedAlerts = new EndedAlerts();
   /** See `listUnread`. */
   unread: readonly string[] = [];
   /** See `CheckInput.countedSinceMs`. */
@@ -36,7 +40,9 @@ export class Continuity {
     if (absentMs < -HOUR_MS) this.verdict = shiftVerdict(this.verdict, absentMs);
     else this.#storedStarts = new Set(this.findings.map(({ sinceMs }) => sinceMs));
     const { list = [], waits = [] } = stored.outages ?? {};
-    this.outages = new Outages({ list, waits: absentMs <= SAME_EVENT_MS ? waits : [] });
+    this.outages = new Outages({ list, waits: absentMs <= SAME_EVENT_MS ? waits : [] }, this.findings);
+    if (absentMs < HOUR_MS) this.endedAlerts = new EndedAlerts(stored.endedAlerts, nowMs);
+    this.recoveries = new Recoveries(stored.recoveries);
     if (absentMs < 0) this.outages.followClock(absentMs);
     this.unread = stored.unread ?? [];
     this.counts = restoreCounts(stored.counts ?? [], this.findings, absentMs);
@@ -79,6 +85,8 @@ export class Continuity {
     if (this.#resumption) this.#resumption.before = shiftVerdict(this.#resumption.before, stepMs, this.#storedStarts);
     this.counts = shiftCounts(this.counts, stepMs);
     this.outages.followClock(stepMs);
+    this.endedAlerts.followClock(stepMs);
+    this.recoveries.interrupt();
   }
 
   /** Undefined until this process has a verdict of its own. */
@@ -87,7 +95,10 @@ export class Continuity {
     if (!verdict || verdict.isStored) return undefined;
     const { atMs = 0, switchedOff } = verdict;
     const counts = storeCounts(this.counts, this.findings);
-    return { atMs, verdict, switchedOff, unread, counts, countedSinceMs, outages: this.outages.toStored() };
+    const outages = this.outages.toStored();
+    const recoveries = this.recoveries.toStored();
+    const endedAlerts = this.endedAlerts.toStored();
+    return { atMs, verdict, switchedOff, unread, counts, countedSinceMs, outages, recoveries, endedAlerts };
   }
 }
 

@@ -1,5 +1,5 @@
 import { type DatedFinding, enumerate, type Finding, lacksCollector, plural, titleOf } from '../checks/finding.ts';
-import { fillIn } from '../checks/index.ts';
+import { faultsByName, fillIn } from '../checks/index.ts';
 import { withoutDefaultProject } from '../checks/lone-project.ts';
 import { groupBy } from '../engine/list-at.ts';
 import type { StepKind } from '../model/paths/path.ts';
@@ -170,7 +170,8 @@ function instancesInTitle({
 export function hintOf(story: Story, finding?: DatedFinding): string | undefined {
   const { causes, effects } = story;
   const [cause] = causes;
-  const shared = causes.every(({ hint }) => hint === cause.hint) ? cause.hint : undefined;
+  const ofSeveral = causes.length > 1 ? faultsByName.get(cause.check)?.pluralHints?.get(cause.hint) : undefined;
+  const shared = causes.every(({ hint }) => hint === cause.hint) ? (ofSeveral ?? cause.hint) : undefined;
   const ofServer = effects.find(({ check }) => check === 'BmcLogCritical')?.hint;
   const hint = cause.subject.kind === 'server' ? (ofServer ?? shared) : (finding?.alertHint ?? finding?.hint ?? shared);
   return [describeVoters(story), hint].filter(Boolean).join('. ') || undefined;

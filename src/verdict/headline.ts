@@ -52,6 +52,15 @@ export function describeIncidents(incidents: readonly Incident[]): { headline: s
   return { headline: `${titles.filter(Boolean).join('; ')}.`, rest: rest.join(' ') };
 }
 
+/** A silent server is only an outage if something shows that clients are affected, as in the history. */
+export const nameAccepted = ({ state }: Incident): string => `accepted ${state === 'broken' ? 'outage' : 'fault'}`;
+
+/** `accepted outage: web/www is down`. Undefined without any. */
+export function describeAcceptedOutages([first, ...others]: readonly Incident[]): string | undefined {
+  if (!first) return undefined;
+  return `${nameAccepted(first)}: ${first.title}${others.length > 0 ? `; and ${others.length} more` : ''}`;
+}
+
 export function describeUnreadLayers(layers: CheckInput['layers']): string | undefined {
   const titles = layers.flatMap(({ coverage, title }) => (coverage === 'unread' ? title : []));
   if (titles.length === 0) return undefined;

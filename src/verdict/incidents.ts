@@ -1,4 +1,4 @@
-import { affectsState, type DatedFinding, findingKey, rankOf, stateOf, type VerdictState } from '../checks/finding.ts';
+import { affectsState, type DatedFinding, findingKey, rankOf, type VerdictState, worst } from '../checks/finding.ts';
 import type { ClusterPart } from '../engine/cluster-part.ts';
 import { groupBy, listAt } from '../engine/list-at.ts';
 import { faultKey } from './clauses.ts';
@@ -18,22 +18,28 @@ export interface Incident extends Story, Description {
   readonly state: VerdictState;
   /** A planned absence that has no outage among its effects. */
   readonly isMaintenance: boolean;
+  /** Set if all its findings are accepted: the earliest end of their acceptances. */
+  readonly acceptedUntilMs?: number | undefined;
   /** For failing probes without a cause: the worst other incident that began with them. `groupIncidents` sets it. */
   readonly coincident?: Incident | undefined;
 }
 
-/** The incidents of the findings that affect the state, the worst first. A finding whose cause is not among them is a cause itself. */
+/**
+ * The incidents of some findings, the worst first. A finding whose cause is not among them is a cause itself.
+ * @param isSelected by default, those that affect the state
+ */
 export function listIncidents(
   findings: readonly DatedFinding[],
   availability: readonly Availability[] = [],
+  isSelected = affectsState,
 ): readonly Incident[] {
-  const faults = findings.filter(affectsState);
+  const faults = findings.filter(isSelected);
   const byKey = new Map(faults.map((fault) => [fault.key, fault]));
   const rootOf = (finding: DatedFinding) => (finding.cause && byKey.get(findingKey(finding.cause))) ?? finding;
   const firstOf = joinEqualCauses(faults, rootOf);
   const losses = new Map<DatedFinding, Availability[]>();
   for (const loss of availability) {
-    const causes = loss.faults?.filter(affectsState).map((fault) => firstOf(rootOf(fault)));
+    const causes = loss.faults?.filter(isSelected).map((fault) => firstOf(rootOf(fault)));
     for (const cause of new Set(causes)) listAt(losses, cause).push(loss);
   }
   const incidents: Incident[] = [];
@@ -87,16 +93,22 @@ function toIncident(causes: Story['causes'], own: readonly DatedFinding[], losse
   const story = { causes, effects: findings.filter((finding) => !roots.has(finding)), losses };
   const ofCluster = findings.filter(({ part }) => part !== 'watching');
   const isOutage = losses.some(isLostInstance);
+  const acceptedUntilMs = findings.reduce((until, one) => Math.min(until, one.acceptedUntilMs ?? 0), Infinity);
   return {
     key: cause.key,
     cause,
     findings,
-    state: isOutage ? 'broken' : stateOf(ofCluster.length > 0 ? ofCluster : findings),
+    state: isOutage ? 'broken' : worst((ofCluster.length > 0 ? ofCluster : findings).map(({ state }) => state)),
     isMaintenance: !isOutage && findings.every(({ isMaintenance }) => isMaintenance),
+    acceptedUntilMs: acceptedUntilMs || undefined,
     ...story,
     ...describeIncident(story),
   };
 }
+
+/** Clients have lost something, or no server can tell whether they have. */
+export const isOutageIncident = ({ findings, state }: Incident): boolean =>
+  state === 'broken' || findings.some(({ silence }) => silence);
 
 /** Describes several incidents as one. Causes of another kind than the first count as effects. @param incidents the worst first */
 export function mergeIncidents(incidents: readonly Incident[]): Incident {
@@ -114,7 +126,9 @@ const MAX_SIMILAR = 2;
 
 /** What a reader sees: the same fault of several things takes one clause, card, row or task. */
 export function groupIncidents(incidents: readonly Incident[]): readonly Incident[] {
-  const byFault = groupBy(incidents, ({ cause, state }) => `${state} ${cause.work?.thing} ${faultKey(cause)}`);
+  const byFault = groupBy(incidents, ({ acceptedUntilMs, cause, state }) =>
+    [state, cause.work?.thing, acceptedUntilMs, faultKey(cause)].join(' '),
+  );
   const groups = [...byFault.values()].flatMap((similar) => {
     if (similar.length > MAX_SIMILAR) return mergeIncidents(similar);
     return [...groupBy(similar, ({ cause }) => cause.brief ?? cause.plural ?? cause.text).values()].map(mergeIncidents);

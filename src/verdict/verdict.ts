@@ -16,10 +16,11 @@ import { type ClusterPart, clusterParts } from '../engine/cluster-part.ts';
 import type { Layer } from '../model/layers.ts';
 import { describeMissingBmcs } from '../model/not-verified/servers.ts';
 import { listVerified } from '../model/verified.ts';
-import type { AcceptanceList } from './acceptances/acceptance.ts';
+import { type Acceptance, type AcceptanceList, isInForce } from './acceptances/acceptance.ts';
+import { addAcceptedIncidents } from './acceptances/incidents.ts';
 import { describeWithoutFaults, listUnjudgedAlerts } from './caveats.ts';
 import { describeLostInstances } from './description.ts';
-import { describeIncidents, describeUnreadLayers, stateWord } from './headline.ts';
+import { describeAcceptedOutages, describeIncidents, describeUnreadLayers, stateWord } from './headline.ts';
 import { groupIncidents, type Incident, listIncidents } from './incidents.ts';
 import { listAllNotVerified, type NotVerifiedItem } from './not-verified.ts';
 import { applyPlannedWork, type Judged, unplanned } from './planned-work/apply.ts';
@@ -54,10 +55,16 @@ export interface Verdict {
   readonly sinceMs: number;
   /** When it was reached. */
   readonly atMs?: number;
-  /** The worst first. */
+  /** Those that affect the state, the worst first. */
   readonly incidents: readonly Incident[];
   /** The incidents as readers see them, with one entry for the same fault of several things. */
   readonly groups: readonly Incident[];
+  /** The incidents as they would be without any acceptance. The history records these. */
+  readonly allIncidents: readonly Incident[];
+  /** Grouped like `groups`. They don't affect the state, but the headline names them. */
+  readonly acceptedOutages: readonly Incident[];
+  /** Those in force, whether or not their faults are active. */
+  readonly acceptances?: readonly Acceptance[];
   readonly states: States;
   readonly availability: readonly Availability[];
   readonly layers: readonly Layer[];
@@ -130,6 +137,7 @@ export function computeVerdict(
   );
   const incidents = listIncidents(findings, availability);
   const groups = groupIncidents(incidents);
+  const { acceptedOutages, allIncidents } = addAcceptedIncidents(incidents, findings, availability);
   const monitoredParts = new Set<ClusterPart>([
     'watching',
     // The parts that the sources cover, healthy or not.
@@ -145,11 +153,14 @@ export function computeVerdict(
   return {
     state,
     isMaintenance,
-    ...describeCluster({ state, isMaintenance, groups, notVerified }, input),
+    ...describeCluster({ state, isMaintenance, groups, acceptedOutages, notVerified }, input),
     sinceMs: startOfState(state, groups) ?? (previous?.state === state ? previous.sinceMs : nowMs),
     atMs: nowMs,
     incidents,
     groups,
+    allIncidents,
+    acceptedOutages,
+    acceptances: [...acceptances.values()].filter((acceptance) => isInForce(acceptance, nowMs)),
     states,
     availability,
     layers: input.layers,
@@ -265,15 +276,17 @@ function describeFaults(summary: Summary, incidents: readonly Incident[]): Texts
   return { headline, sentence: `${stateWord(summary)}: ${headline} ${rest}`.trimEnd() };
 }
 
-function describeCluster(verdict: Summary & Pick<Verdict, 'groups' | 'notVerified'>, input: CheckInput): Texts {
+function describeCluster(
+  verdict: Summary & Pick<Verdict, 'groups' | 'acceptedOutages' | 'notVerified'>,
+  input: CheckInput,
+): Texts {
   const { layers, targets } = input;
   const only = (sentence: string) => ({ headline: sentence, sentence });
   if (targets.length === 0) return only('Nothing is watched.');
-  if (verdict.state === 'ok') return only(describeWithoutFaults(input, listUnjudgedAlerts(input, verdict.notVerified)));
-  const unread = describeUnreadLayers(layers);
+  const accepted = describeAcceptedOutages(verdict.acceptedOutages);
+  if (verdict.state === 'ok')
+    return only(describeWithoutFaults(input, listUnjudgedAlerts(input, verdict.notVerified), accepted));
+  const add = (text: string, clause: string | undefined) => (clause ? `${text} ${capitalized(clause)}.` : text);
   const { headline, sentence } = describeFaults(verdict, headlineGroups(verdict.groups));
-  return {
-    headline,
-    sentence: unread === undefined ? sentence : `${sentence} ${capitalized(unread)}.`,
-  };
+  return { headline: add(headline, accepted), sentence: add(add(sentence, accepted), describeUnreadLayers(layers)) };
 }

@@ -57,8 +57,8 @@ function checkKeepFiring({ expr, isAlert, keep_firing_for, name, text }: LintedR
 function checkRecording({ expr, isAlert, name }: LintedRule): readonly string[] {
   const start = 'max without (instance, replica, job) (';
   if (isAlert || !name.startsWith('rackwatch_scrapes:') || !expr.startsWith(start)) return [];
-  // The times of a fault stay as long as its finding is held.
-  if (expr.endsWith(':rackwatch_alert:held')) return [];
+  // The times of a fault stay as long as its alert.
+  if (/:rackwatch_alert:held or \w+:rackwatch_alert:ended\)$/.test(expr)) return [];
   const [, file = ''] = / (\w+):rackwatch_scrapes:lost /.exec(expr) ?? [];
   const labels = file === 'bmc' ? 'cluster, member' : 'cluster';
   const end = `) or ${name} and on (${labels}) ${file}:rackwatch_scrapes:lost or last_over_time(${name}[5m]) and on (cluster) ${file}:rackwatch_scrapes:down`;

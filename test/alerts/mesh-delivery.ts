@@ -106,7 +106,10 @@ export function testMeshDelivery(lab: AlertLab): void {
     expect(mailsOf('CephOsdDown')).toEqual([]);
     await mesh[0]?.amtool('silence', 'expire', ...silences);
     await resolve(...peersDown, transitLost, supplyFailed, offline, healed);
-    await until(() => mailsOf('Resolved: ').length >= 4 && mailsOf('CephOsdDown')[0], { what: 'the mails', timeoutMs });
+    await until(() => mailsOf('No longer reported: ').length >= 4 && mailsOf('CephOsdDown')[0], {
+      what: 'the mails',
+      timeoutMs,
+    });
     for (const pages of [pagesOf('BgpTransitLost'), pagesOf('Member')])
       expect(pages.at(-1)).toMatchObject({ event_action: 'resolve', dedup_key: pages[0]?.dedup_key });
   });
@@ -118,7 +121,7 @@ export function testMeshDelivery(lab: AlertLab): void {
     await until(() => pings() >= before + 2, { what: 'two pings of the dead man’s switch', timeoutMs });
     const repaired = ['BgpTransitLost', 'BmcPsuFailed', 'MemberHealedAway', 'MemberOffline'];
     expect(mails.map(({ subject }) => subject.replace(' [rack1]', '')).sort()).toEqual(
-      ['CephOsdDown', ...repaired, ...repaired.map((name) => `Resolved: ${name}`)].sort(),
+      ['CephOsdDown', ...repaired, ...repaired.map((name) => `No longer reported: ${name}`)].sort(),
     );
     expect(pages.map(({ event_action }) => event_action).join(' ')).toBe('trigger trigger trigger resolve resolve');
   });

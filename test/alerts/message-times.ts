@@ -6,7 +6,7 @@ import type { AlertLab } from '../support/labs/needs.ts';
 import { Page, seriesOf } from '../support/labs/page.ts';
 import { runPromtool } from '../support/labs/prometheus.ts';
 import { passTimeTo } from '../support/scenarios/simulated-time.ts';
-import { watchDemo } from '../support/scenarios/watched-demo.ts';
+import { type WatchedDemo, watchDemo } from '../support/scenarios/watched-demo.ts';
 import { temporaryFile } from '../support/temporary.ts';
 import { isolateTests } from './isolated-tests.ts';
 import { alertsFolder, type LabelSet, readLabels } from './shipped.ts';
@@ -18,12 +18,14 @@ interface Outage {
   readonly start: string;
   /** The minute of the first scrape after the repair. */
   readonly repair: number;
+  /** What happens in that minute instead of the repair. */
+  readonly instead?: ((demo: WatchedDemo) => void) | undefined;
   /** The minutes in which rackwatch does not run. */
   readonly isDown?: (minute: number) => boolean;
 }
 
 /** Returns a scrape for each minute, and the outage as History has it. */
-async function record({ isDown, repair, start, zone }: Outage) {
+async function record({ instead, isDown, repair, start, zone }: Outage) {
   vi.stubEnv('TZ', zone);
   onTestFinished(() => void vi.unstubAllEnvs());
   const demo = await watchDemo({ only: ['lxd'], minAge: '15s', writesStateFile: true });
@@ -32,9 +34,9 @@ async function record({ isDown, repair, start, zone }: Outage) {
   try {
     vi.setSystemTime(new Date(start));
     await demo.restart();
-    for (let minute = 0; minute <= repair + 1; minute++) {
+    for (let minute = 0; minute <= repair + 2; minute++) {
       if (minute === 1) stop?.act(demo.state);
-      if (minute === repair) restart?.act(demo.state);
+      if (minute === repair) instead ? instead(demo) : restart?.act(demo.state);
       await passTimeTo(Date.parse(start) + 60_000 * minute);
       if (isDown?.(minute)) {
         scrapes.push('up 0\n');
@@ -53,7 +55,7 @@ async function record({ isDown, repair, start, zone }: Outage) {
 
 function toInputs(scrapes: readonly string[]) {
   const valuesBySeries = new Map<string, string[]>();
-  const isWanted = (line: string) => /^(up |rackwatch_(alert|utc|build|replica|instance_down))/.test(line);
+  const isWanted = (line: string) => /^(up |rackwatch_(alert|utc|build|replica|instance_down|outage))/.test(line);
   for (const [minute, text] of scrapes.entries())
     for (const sample of new Page(`${text.split('\n').filter(isWanted).join('\n')}\n`).samples) {
       const series = seriesOf({ ...sample, labels: { ...sample.labels, job: 'rackwatch' } });
@@ -63,15 +65,26 @@ function toInputs(scrapes: readonly string[]) {
   return Array.from(valuesBySeries, ([series, values]) => ({ series, values: values.join(' ') }));
 }
 
-/** The annotations of InstanceDown at the last scrape. promtool only prints the alerts that a test does not expect. */
-async function annotate(lab: AlertLab, scrapes: readonly string[], rules = `${alertsFolder}rules`): Promise<LabelSet> {
-  const alert_rule_test = [{ eval_time: `${scrapes.length - 1}m`, alertname: 'InstanceDown', exp_alerts: [] }];
+/** The annotations of an alert at the last scrape, or none if it doesn't fire. promtool only prints the alerts that a test does not expect. */
+async function annotate(
+  lab: AlertLab,
+  scrapes: readonly string[],
+  rules = `${alertsFolder}rules`,
+  alertname = 'InstanceDown',
+): Promise<LabelSet> {
+  const alert_rule_test = [{ eval_time: `${scrapes.length - 1}m`, alertname, exp_alerts: [] }];
+  const rule_files = [`${rules}/${alertname === 'Outage' ? 'rackwatch' : 'lxd'}.yml`];
   const tests = [{ interval: '1m', input_series: toInputs(scrapes), alert_rule_test }];
   const path = temporaryFile('times.yml');
   const log = temporaryFile('promtool.log');
-  writeFileSync(path, JSON.stringify({ rule_files: [`${rules}/lxd.yml`], evaluation_interval: '15s', tests }));
-  await expect(runPromtool(['test', 'rules', ...isolateTests(path)], lab, log)).rejects.toThrow();
-  return readLabels(/Annotations:(.*)/.exec(readFileSync(log, 'utf8'))?.[1] ?? '');
+  writeFileSync(path, JSON.stringify({ rule_files, evaluation_interval: '15s', tests }));
+  const isFiring = await runPromtool(['test', 'rules', ...isolateTests(path)], lab, log).then(
+    () => false,
+    () => true,
+  );
+  if (!isFiring) return {};
+  const output = readFileSync(log, 'utf8');
+  return readLabels(/Annotations:(.*)/.exec(output)?.[1] ?? expect.unreachable(output));
 }
 
 const evening: Outage = { zone: 'Europe/Berlin', start: '2026-12-18T22:37:05Z', repair: 7 };
@@ -136,10 +149,47 @@ export function testMessageTimes(lab: AlertLab): void {
       expect(await render(name, 'resolved', annotations)).toContain(outage.message);
   });
 
+  const closingOf = async (scrapes: readonly string[], alertname: string) => {
+    const annotations = await annotate(lab, scrapes, undefined, alertname);
+    const texts = await Promise.all(['title', 'page'].map((name) => render(name, 'resolved', annotations)));
+    return texts.map((text) => text.trim()).join('\n');
+  };
+
+  test.each<[string, Outage['instead'], RegExp]>([
+    [
+      'an acceptance',
+      (demo) => demo.acceptFor(3600),
+      /^Accepted: .*mail.*\nBegan .* still there\. Accepted until 2026-12-19 00:43 \+0100$/,
+    ],
+    [
+      'planned work',
+      (demo) => demo.plan('everything', 3600),
+      /^Planned work: .*mail.*\n.* Planned work until 2026-12-19 00:43 \+0100$/,
+    ],
+  ])('after %s, the closing message has that reason, and the rules of 0.7.0 fall silent', async (_, instead, text) => {
+    const { scrapes } = await record({ ...evening, instead });
+    for (const alertname of ['InstanceDown', 'Outage']) expect(await closingOf(scrapes, alertname)).toMatch(text);
+    const later = [...scrapes, ...Array<string>(3).fill(scrapes.at(-1) ?? '')];
+    for (const alertname of ['InstanceDown', 'Outage'])
+      expect(await annotate(lab, later, pathOf('0985e58', 'shipped-rules'), alertname)).toEqual({});
+  });
+
+  test.each(['InstanceDown', 'Outage'])('%s is only resolved if Prometheus has run until the repair', async (name) => {
+    const { scrapes } = await recordEvening();
+    expect(await closingOf(scrapes, name)).toMatch(/^Resolved: .*mail.*\n.*repaired at about 23:44 \+0100$/);
+    expect(await closingOf(scrapes.slice(0, evening.repair), name)).toMatch(
+      /^No longer reported: .*\n.*, last seen at/,
+    );
+  });
+
   test('an expression of 0.6 that outlasts its finding does not move the repair', async () => {
     const { scrapes } = await recordEvening();
     const stillDown = scrapes.at(-1)?.replace(/^(rackwatch_instance_down\{.*"mail".*) 0$/m, '$1 1') ?? '';
-    const annotations = await annotate(lab, [...scrapes, stillDown, stillDown], pathOf('31d271f', 'shipped-rules'));
+    const annotations = await annotate(
+      lab,
+      [...scrapes.slice(0, -1), stillDown, stillDown],
+      pathOf('31d271f', 'shipped-rules'),
+    );
     expect(annotations['last_seen']).toBe('1970-01-01 00:10');
     expect(annotations['fault_period']).toBe('2026-12-18 23:38 +0100/2026-12-18 23:44 +0100');
   });
@@ -172,7 +222,7 @@ export function testMessageTimes(lab: AlertLab): void {
     async (time) => {
       const last_seen_local = `1970-01-02 12:00${time.slice(16)}`;
       expect(await render('page', 'resolved', { last_seen_local })).toContain(
-        `Reported at ${time}, repaired at about ${last_seen_local}`,
+        `Reported at ${time}, last seen at about ${last_seen_local}`,
       );
     },
   );

@@ -44,7 +44,7 @@ export function testRehearsals(lab: AlertLab): void {
     const { mails, pages } = receivers.inbox;
     expect([...new Set(pages.map(({ event_action }) => event_action))]).toEqual(['trigger', 'resolve']);
     expect(pages[0]?.payload.summary).toBe(title);
-    expect([...new Set(mails.map(({ subject }) => subject))]).toEqual([title, `Resolved: ${title}`]);
+    expect([...new Set(mails.map(({ subject }) => subject))]).toEqual([title, `Test finished: ${title}`]);
   });
 
   test('a rehearsal that would notify nobody is reported at once', async () => {

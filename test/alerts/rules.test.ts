@@ -74,7 +74,8 @@ describe.each(alerts.filter(({ alert }) => alert !== OUTAGE))('$alert', (alert) 
       verdict,
       last_seen,
       last_seen_local,
-      fault_period: _,
+      fault_period,
+      end_reason,
       ...links
     } = alert.annotations;
     const description = withoutDiagnosis(full);
@@ -93,6 +94,8 @@ describe.each(alerts.filter(({ alert }) => alert !== OUTAGE))('$alert', (alert) 
     expect(verdict).toBe(alert.alert === WATCHDOG ? undefined : alerts[0]?.annotations['verdict']);
     expect(last_seen).toBe(alert.alert === WATCHDOG ? undefined : alerts[0]?.annotations['last_seen']);
     expect(last_seen_local === undefined).toBe(alert.alert === WATCHDOG);
+    // Each alert with a finding, and no other one, can close as repaired.
+    expect(end_reason === undefined).toBe(fault_period === undefined);
     const used = Object.values({ summary, description, ...links }).flatMap((text) => [
       ...text.matchAll(/\$labels\.(\w+)/g),
     ]);

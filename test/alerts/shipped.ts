@@ -50,8 +50,7 @@ export const resolveRecordings = (expr: string): string =>
       : `(${resolveRecordings(definition.replaceAll(name, 'itself'))})`;
   });
 
-const OF_FINDINGS =
-  /(?:^| or on \([^)]*\) )(?:max without \([^)]*\) \()?\w+:rackwatch_alert:\w+\{alertname="\w+"\}\)?$/;
+const OF_FINDINGS = /(?:^| or on \([^)]*\) )\w+:rackwatch_alert:\w+\{alertname="\w+"\}$/;
 
 /** Whether the alert only selects what rackwatch exposes. */
 export const lacksPromql = ({ expr }: { readonly expr: string }): boolean => expr.replace(OF_FINDINGS, '') === '';

@@ -47,7 +47,7 @@ const severalAlerts = {
     alert(
       'resolved',
       { alertname: 'BmcPsuFailed' },
-      { summary: 'Power supply PS2 of abydos has failed', last_seen: '2026-12-18 10:25' },
+      { summary: 'Power supply PS2 of abydos has failed', last_seen: '2026-12-18 10:25', end_reason: 'repaired' },
     ),
   ],
 };
@@ -151,7 +151,7 @@ export function testAlertmanagerFiles(lab: AlertLab): void {
     const commonLabels = { alertname: 'Outage', outage: 'instance.web.www' };
     const textOf = (name: string, status: string) => {
       const alerts = ['critical', 'warning'].map((severity) =>
-        alert(status, { ...commonLabels, severity }, annotations),
+        alert(status, { ...commonLabels, severity }, { ...annotations, end_reason: 'repaired' }),
       );
       return render(name, 'text', { ...severalAlerts, status, commonLabels, alerts }).then((text) => text.trim());
     };
@@ -170,6 +170,73 @@ export function testAlertmanagerFiles(lab: AlertLab): void {
     for (const status of ['firing', 'resolved'])
       expect((await textOf('mail.html', status)).match(/is down/g)).toHaveLength(1);
   });
+
+  const closed = (...reasons: readonly (string | undefined)[]) => {
+    const fault_period = '2026-12-18 09:59 +0100/2026-12-18 10:25 +0100';
+    const alerts = reasons.map((end_reason) => alert('resolved', osd, { summary: 'OSD 3', fault_period, end_reason }));
+    return { ...severalAlerts, status: 'resolved', alerts };
+  };
+
+  test.each([
+    ['repaired', 'Resolved', '09:59, repaired at about 10:25 +0100'],
+    [
+      'accepted until 2026-12-19 08:00 +0100',
+      'Accepted',
+      '09:59 +0100, and is still there. Accepted until 2026-12-19 08:00 +0100',
+    ],
+    [
+      'planned work until 2026-12-18 12:00 +0100',
+      'Planned work',
+      '09:59 +0100, and is still there. Planned work until 2026-12-18 12:00 +0100',
+    ],
+    [
+      'no further events',
+      'No further events',
+      '09:59, no further events as of 10:25 +0100. The cause may still be there',
+    ],
+    [undefined, 'No longer reported', '09:59, last seen at about 10:25 +0100'],
+    ['a reason of a later release', 'No longer reported', '09:59, last seen at about 10:25 +0100'],
+  ])('the reason "%s" closes as "%s"', async (reason, title, text) => {
+    const notification = closed(reason);
+    expect((await render('title', 'text', notification)).trim()).toBe(`${title}: OSD 3 [rack 1]`);
+    expect((await render('page', 'text', notification)).trim()).toBe(`Began 2026-12-18 ${text}`);
+    expect((await render('mail.text', 'text', notification)).trim()).toBe(`${title}: OSD 3\nBegan 2026-12-18 ${text}`);
+    const html = await render('mail.html', 'html', notification);
+    const looksRepaired = [/resolved|repaired/i.test(html), html.includes('#37872d')];
+    expect(looksRepaired).toEqual([reason === 'repaired', reason === 'repaired']);
+    expect((await render('color', 'text', notification)).trim()).toBe(reason === 'repaired' ? 'good' : '#6b7482');
+  });
+
+  test('a group is only resolved if each of its alerts was repaired', async () => {
+    expect(await render('title', 'text', closed('repaired', 'repaired'))).toMatch(/^Resolved: /);
+    const mixed = closed('repaired', 'accepted until 2026-12-19 08:00 +0100');
+    expect(await render('title', 'text', mixed)).toMatch(/^No longer reported: /);
+    expect((await render('page', 'text', mixed)).match(/^.*: OSD 3$/gm)).toEqual([
+      'Resolved: OSD 3',
+      'Accepted: OSD 3',
+    ]);
+  });
+
+  test('a long title ends with a whole word, and fits Pushover', async () => {
+    const summary = `${'unavailable '.repeat(15)}(default/web)`;
+    const notification = {
+      ...closed(),
+      commonLabels: { cluster: 'c'.repeat(99) },
+      alerts: Array(100).fill(alert('resolved', osd, { summary })),
+    };
+    const title = (await render('title', 'text', notification)).trim();
+    expect(title).toMatch(/^No longer reported: (unavailable )+unavailable… \(\+99\) \[c+\]$/);
+    expect(title.length).toBeLessThanOrEqual(250);
+  });
+
+  test.each(['http://127.0.0.1:9090/graph', 'http://localhost:9090/graph', 'http://[::1]:9090/graph'])(
+    'mails omit the link to %s',
+    async (url) => {
+      const notification = { ...severalAlerts, alerts: [alert('firing', osd, {}, url)] };
+      for (const name of ['mail.text', 'mail.html'])
+        expect(await render(name, 'text', notification)).not.toContain('9090');
+    },
+  );
 
   test('an alert without a summary and severity is named', async () => {
     const notification = { ...severalAlerts, alerts: [alert('firing', { alertname: 'Own' }, {})] };

@@ -10,5 +10,5 @@ export async function serveWithState(stateFile: string) {
   const url = await until(() => /"url":"([^"]+)"/.exec(program.output())?.[1], { what: 'the address it listens on' });
   const get = async (path: string) => (await fetch(url + path)).text();
   const hasFinding = async () => (await get('/metrics')).includes('rackwatch_finding{check="RackwatchStateNotSaved"');
-  return { ...program, get, hasFinding, url };
+  return { ...program, config, get, hasFinding, url };
 }

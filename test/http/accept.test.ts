@@ -1,9 +1,10 @@
-import { writeFileSync } from 'node:fs';
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { dirname } from 'node:path';
 import bcrypt from 'bcryptjs';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { buildServer } from '../../src/http/server.ts';
 import { loadWebConfig } from '../../src/http/web-config.ts';
-import { readAcceptances } from '../../src/verdict/acceptances/files.ts';
+import { appendAcceptances, readAcceptances } from '../../src/verdict/acceptances/files.ts';
 import { readPlannedWork } from '../../src/verdict/planned-work/file.ts';
 import { temporaryFile } from '../support/temporary.ts';
 import { appOf } from './fake-source.ts';
@@ -39,8 +40,10 @@ async function start({ hasLogin = true, isEnabled = true } = {}) {
   return {
     fields,
     get,
+    log: app.log,
     page,
     post,
+    stateFile,
     accepted: () => [...readAcceptances(stateFile).keys(), ...readPlannedWork(stateFile, Date.now())],
   };
 }
@@ -94,4 +97,75 @@ test('the overview announces work, shows it with its limits, and ends it', async
   expect(await get('/')).toMatch(/Planned work on everything.*Each replica.*Alerts without a check.*End now/);
   await post({ planned: 'everything', revoke: '' });
   expect(await get('/')).not.toContain('Planned work on');
+});
+
+test.each([
+  [{ until: '2999-01-31 08:00' }, /Accepted the fault of .+ until .*31 Jan/],
+  [{ revoke: '' }, /Ended the acceptance for /],
+  [{ planned: 'everything', until: '1h' }, /Announced work on everything until /],
+  [{ planned: 'everything', revoke: '' }, /Ended the work on everything\./],
+])('the overview confirms %j for a moment', async (form, text) => {
+  const { get, page, post } = await start();
+  const confirmationIn = (html: string) => /role="status".*?<\/p>/.exec(html)?.[0];
+  expect(confirmationIn(page)).toBeUndefined();
+  await post(form);
+  expect(confirmationIn(await get('/'))).toMatch(text);
+  const later = vi.spyOn(performance, 'now').mockReturnValue(performance.now() + 60_000);
+  onTestFinished(() => later.mockRestore());
+  expect(confirmationIn(await get('/'))).toBeUndefined();
+});
+
+const browser = { ...login, accept: 'text/html,*/*' };
+
+test.each([
+  ['behind a proxy that changes the host', {}, { origin: 'https://rack.example' }, 403, 'proxy_set_header Host'],
+  ['after a restart', { token: 'old' }, {}, 403, 'Open the overview, and try again'],
+  ['on a fault that has ended', { finding: 'InstanceDown instance.a.b' }, {}, 404, 'This fault has ended'],
+  ['with markup as its end', { until: '<b>' }, {}, 400, 'until &lt;b>: not a date'],
+])('a tap %s gets a page with the remedy and a link back', async (_, changes, headers, status, remedy) => {
+  const { log, post } = await start();
+  const warn = vi.spyOn(log, 'warn');
+  const response = await post(changes, { ...browser, ...headers });
+  expect(warn).toHaveBeenCalledWith(
+    expect.objectContaining({ reason: expect.not.stringContaining('html') }),
+    'request refused',
+  );
+  expect([response.statusCode, response.headers['content-type']]).toEqual([status, 'text/html; charset=utf-8']);
+  for (const text of [remedy, 'name="viewport"', 'href="./">Back']) expect(response.body).toContain(text);
+});
+
+test('a tap names the state folder if that cannot be written', async () => {
+  const { post, stateFile } = await start();
+  mkdirSync(`${stateFile}.planned`);
+  const { body, statusCode } = await post({ planned: 'everything', until: '1h' }, browser);
+  expect([statusCode, body]).toEqual([500, expect.stringContaining(`${dirname(stateFile)} has free space`)]);
+});
+
+test('only a request with the new field ends after the recovery', async () => {
+  const { fields, post, stateFile } = await start();
+  const endsEarly = () => readAcceptances(stateFile).get(fields.finding)?.endsAfterRecovery;
+  expect(fields).not.toHaveProperty('ends_after_recovery');
+  await post({ until: '7d', ends_after_recovery: 'true' });
+  expect(endsEarly()).toBe(true);
+  await post({ until: '7d' });
+  expect(endsEarly()).toBeUndefined();
+});
+
+test('the overview lists an acceptance whose fault is not active, and its button ends it', async () => {
+  const { get, post, stateFile } = await start();
+  appendAcceptances(stateFile, [{ check: 'InstanceDown', thing: 'instance.a.b', untilMs: Date.UTC(2999, 0) }]);
+  await get('/metrics');
+  expect(await get('/')).toMatch(/instance\.a\.b.*Not active now.*value="InstanceDown instance\.a\.b".*End acceptance/);
+  expect((await post({ finding: 'InstanceDown instance.a.b', revoke: '' })).statusCode).toBe(303);
+  expect(await get('/')).not.toContain('Not active now');
+});
+
+test('planned work has a metric until it ends', async () => {
+  const { get, post, stateFile } = await start();
+  await post({ planned: 'everything', until: '1h' });
+  const seconds = Math.round((readPlannedWork(stateFile, Date.now())[0]?.untilMs ?? 0) / 1000);
+  const name = 'rackwatch_planned_work_end_timestamp_seconds';
+  expect(await get('/metrics')).toContain(`${name}{thing="everything",name="everything"} ${seconds}\n`);
+  await post({ planned: 'everything', revoke: '' });
+  expect(await get('/metrics')).not.toContain(`${name}{`);
 });

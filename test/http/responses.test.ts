@@ -25,6 +25,7 @@ const verdictWith = <F>(finding: F) =>
     sentence: 'Degraded.',
     incidents: [],
     groups: [],
+    acceptedOutages: [],
     layers: [{ layer: 'ovn', title: 'OVN', evidence: '3 networks', coverage: 'unread' }],
     verified: ['11 of 12 OSDs are up'],
     notVerified: [],

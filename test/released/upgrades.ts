@@ -126,7 +126,12 @@ function testDuringFaults(release: string): void {
       const faultsIn = (path: string) => (readJson(path)[list] as readonly StoredFault[]).map(summarizeFault);
       const released = faultsIn(releasedFile(file)).filter(({ key }) => !key.endsWith(ACCEPTED_SOURCE));
       expect(new Set(released.map(({ hasEnded }) => hasEnded))).toEqual(new Set([true, false]));
-      expect(faultsIn(currentFile(file))).toEqual(expect.arrayContaining(released));
+      // Up to 0.7.0, an acceptance ended the history entry of a fault that was still there.
+      const findings = Object.entries(storedFieldsIn(current.json['verdict']));
+      const accepted = findings.filter(([, fields]) => Reflect.get(fields, 'acceptedUntilMs')).map(([key]) => key);
+      const isStillThere = (key: string) => file.endsWith('.history') && accepted.includes(key);
+      const expected = released.map((fault) => (isStillThere(fault.key) ? { ...fault, hasEnded: false } : fault));
+      expect(faultsIn(currentFile(file))).toEqual(expect.arrayContaining(expected));
     },
   );
 

@@ -71,6 +71,12 @@ test('a time lists the busiest instances of the cluster or of a server', () => {
   );
 });
 
+test('idle instances are not among the busiest', () => {
+  const cluster = new Cluster().run(80, [web, guest('idle', 'a', 0)]);
+  expect(cluster.busiest(`/servers/a?${PEAK}`)).toEqual(['web p: 20 B/s']);
+  expect(rowsOf(cluster.page('/'), 'Busiest instances')).toEqual([['web p', '20 B']]);
+});
+
 test('a link still works when its time has left the range', () => {
   const cluster = withPeak().run(100);
   const html = cluster.page(`/servers?${PEAK}`);

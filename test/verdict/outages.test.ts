@@ -148,3 +148,23 @@ test('a dead server does not count as back because it was evacuated', () => {
   const { open } = hold({ lxd: [...targets, { target: 'b', up: false, facts: {} }] }, 30);
   expect(open).toMatchObject([{ id: 'server.b', absence: { returnedAtMs: undefined } }]);
 });
+
+test('a long title loses its list of names, and is not cut within a phrase', () => {
+  const instances = ['a', 'b', 'c'].map((letter) => instance(letter.repeat(60), 'a', crashed));
+  const { open } = serve().hold(lxd({ instances }), 60);
+  expect(open.map(({ texts }) => texts.title)).toEqual(['3 instances are down']);
+  expect(open[0]?.texts.action).toContain('a'.repeat(60));
+});
+
+test('a scrape every two minutes still gets the end of an outage, once', () => {
+  const assessment = start();
+  let nowMs = 0;
+  const scrapeAfter = (observed: ObservedCluster, seconds: number) => {
+    for (const endMs = nowMs + 1000 * seconds; nowMs < endMs; nowMs += 15_000)
+      assessment.update(viewsOf(structuredClone(observed)), nowMs);
+    return assessment.alerts.report([])?.exposedOutages.map(({ ending }) => ending?.reason);
+  };
+  expect(scrapeAfter(withWeb(crashed), 120)).toEqual([undefined]);
+  expect(scrapeAfter(withWeb(), 120)).toEqual(['repaired']);
+  expect(scrapeAfter(withWeb(), 15)).toEqual([]);
+});

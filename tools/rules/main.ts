@@ -4,6 +4,7 @@ import { ipmiExporterRecordings } from '../../src/rules/compat-ipmi-exporter.ts'
 import { renderRecordingFile, renderRuleFiles } from '../../src/rules/render.ts';
 import { toYaml } from '../../src/rules/yaml.ts';
 import { root, updateFiles } from '../docs/generated-files.ts';
+import { renderChatTemplates } from './chat-templates.ts';
 import { withRunbookTables } from './runbook-index.ts';
 
 /* Writes all files that follow from the definitions of faults. With `--check`, exits with 1 if one is outdated. */
@@ -25,6 +26,10 @@ updateFiles(
   [
     ['src/engine/fault-names.ts', faultNames],
     [INDEX, withRunbookTables(readFileSync(root + INDEX, 'utf8'))],
+    [
+      'alerts/templates/chat.tmpl',
+      renderChatTemplates(readFileSync(`${root}alerts/templates/page.tmpl`, 'utf8'), COMMAND),
+    ],
     ...files.map((file) => [`alerts/rules/${file.name}.yml`, toYaml(file)] as const),
   ],
   COMMAND,

@@ -97,6 +97,7 @@ const kills: Counter = {
 
 const instanceOutOfMemory = defineFault({
   name: 'InstanceOutOfMemory',
+  reportsPastEvents: true,
   allowsExceptions: true,
   action: 'Raise the memory limit of NAME, and check its services',
   command: 'lxc config edit NAME',

@@ -24,7 +24,7 @@ import { isAbsence, ofMember } from '../finding.ts';
 import { fromHistory, heldAs, heldLxd } from '../recordings.ts';
 import { afterAChange } from '../settling.ts';
 import { delay, promql, template } from '../template.ts';
-import { findDownInstances, instanceFields, whileItMayRestart } from './stopped.ts';
+import { findDownInstances, instanceFields, pluralStopHints, whileItMayRestart } from './stopped.ts';
 import { instanceStopUnexplained } from './unexplained-stops.ts';
 
 /** The instances of an absent server need no alerts of their own. */
@@ -43,6 +43,7 @@ const instanceDown = defineFault({
   action: 'Start NAME',
   command: 'lxc start NAME',
   quotesError: true,
+  pluralHints: pluralStopHints,
   inputs: ['all-instances'],
   settles: [afterAChange, whileItMayRestart],
   metrics: ['lxd_instance_state'],

@@ -99,6 +99,22 @@ export function findDownInstances(context: CheckContext): readonly Fault[] {
 const mayBeRequested = (instance: InstanceFacts, isKnown: boolean): boolean =>
   isKnown && !isRunning(instance) && instance.state !== 'error' && !hasFailed(instance) && !instance.hangingStart;
 
+const hints = {
+  failedStart: ['Its last start has failed', 'Their last starts have failed'],
+  crash: ['It has stopped by itself', 'They have stopped by themselves'],
+  leftStopped: [
+    'It was not started again after the planned work',
+    'They were not started again after the planned work',
+  ],
+  noAutostart: [
+    'With boot.autostart=false, it does not start with its server',
+    'With boot.autostart=false, they do not start with their server',
+  ],
+  error: ['Its processes may still run', 'Their processes may still run'],
+} as const;
+
+export const pluralStopHints: ReadonlyMap<string, string> = new Map<string, string>(Object.values(hints));
+
 function describeReason(instance: InstanceFacts, isKnown: boolean): Partial<Fault> {
   const { autostart, hangingStart, lastPowerRunning, startError, state, stopReason } = instance;
   const name = instanceName(instance);
@@ -108,17 +124,18 @@ function describeReason(instance: InstanceFacts, isKnown: boolean): Partial<Faul
       hint: `The operation "${hangingStart.description}" has not ended`,
       possibleCauses: [thingId('operation', hangingStart.member, hangingStart.description)],
     };
-  if (startError !== undefined) return { hint: 'Its last start has failed', details: [startError] };
-  if (hasEndedByItself(instance)) return { hint: 'It has stopped by itself' };
+  if (startError !== undefined) return { hint: hints.failedStart[0], details: [startError] };
+  if (hasEndedByItself(instance)) return { hint: hints.crash[0] };
+  if (instance.isLeftStopped) return { hint: hints.leftStopped[0] };
   if (stopReason === 'pause') return { text: `${name} was paused, and is frozen`, plural: 'instances were paused' };
   if (state === 'frozen') return { text: `${name} is frozen`, plural: 'instances are frozen' };
   if (state === 'stopped' && lastPowerRunning && autostart === false && stopReason !== 'maintenance')
-    return { hint: 'With boot.autostart=false, it does not start with its server' };
+    return { hint: hints.noAutostart[0] };
   if (state !== 'error' || !isKnown) return {};
   return {
     text: `${name} is in the state Error`,
     plural: 'instances are in the state Error',
-    hint: 'Its processes may still run',
+    hint: hints.error[0],
     action: 'Read the log of the instance, and restart it with --force',
   };
 }

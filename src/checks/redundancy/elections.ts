@@ -96,6 +96,7 @@ const cephMonitorFlapping = defineFault({
 
 const leaderUnstable = defineFault({
   name: 'LeaderUnstable',
+  reportsPastEvents: true,
   action: 'Check the load and the network of NAME',
   stableText: 'NAME keeps electing a leader',
   limit: maxElections,

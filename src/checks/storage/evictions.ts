@@ -62,6 +62,7 @@ function hostOf({ address, member }: CephFacts['evictions'][number], facts: Fact
 
 export const cephClientEvicted = defineFault({
   name: 'CephClientEvicted',
+  reportsPastEvents: true,
   action: 'Mount CephFS again',
   check: { part: 'storage', find: findEvictedClients },
   alert: {

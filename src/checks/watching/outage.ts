@@ -6,7 +6,7 @@ import { cluster, promql, type Text, template } from '../template.ts';
 
 const SPEAKER = 'instance:rackwatch_replica_rank:speaker';
 const ANNOUNCED = 'outage:rackwatch_outage_info:announced';
-const TEXTS = 'check, title, action, hint, affected, since, until';
+const TEXTS = 'check, title, action, hint, affected, since, until, end_reason';
 
 const best = recorded(
   'instance:rackwatch_replica_rank:best',
@@ -59,7 +59,7 @@ const announced = recorded(
     or on (${cluster}, outage, severity) max without (instance, replica, job, alias, urgency, ${TEXTS}) (label_replace(${outages}{until=""}, "severity", "$1", "urgency", "(.+)"))
     unless on (${cluster}, outage) ${ANNOUNCED}{severity="critical"}
   `,
-  ['A warning that has become critical keeps firing, because its end would be sent as "Resolved".'],
+  ['A warning that has become critical keeps firing, because its end would send a closing message.'],
 );
 
 /** For annotations: a template in which `.Labels` has the texts of the alert's outage. */

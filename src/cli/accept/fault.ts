@@ -7,6 +7,7 @@ import { appendAcceptances } from '../../verdict/acceptances/files.ts';
 import type { SeenFault } from '../../verdict/acceptances/seen-faults.ts';
 import { equalsIgnoringCase, type FaultQuery, findByQuery } from '../../verdict/acceptances/select.ts';
 import { formatEnd, parseEnd } from '../../verdict/acceptances/until.ts';
+import { requireFreeSpace } from './free-space.ts';
 import { formatId, listCommands, print, refuse } from './list.ts';
 import { type Installation, type RecentFaults, readNamedAcceptances, readRecentFaults } from './recent-faults.ts';
 
@@ -104,6 +105,8 @@ function requireCheck({ check, word }: FaultQuery, { known }: RecentFaults): str
 }
 
 function refuseUnseen(query: FaultQuery, { seen }: RecentFaults, installation: Installation, until: string): number {
+  // On a full disk, the running rackwatch cannot write down its new faults.
+  requireFreeSpace(installation.stateFiles);
   const reason = `no fault ${formatQuery(query)} was seen within the last day`;
   const hint = 'For work that has not begun, use --planned with the name of an instance or a server.';
   if (seen.length === 0) return refuse(`${reason}, nor any other`, [hint]);
@@ -116,7 +119,9 @@ const MAX_LISTED = 20;
 
 const listSome = (faults: readonly SeenFault[], { configFile }: Installation, until: string): readonly string[] => [
   ...listCommands(faults.slice(0, MAX_LISTED), configFile, until),
-  ...(faults.length > MAX_LISTED ? [`and ${faults.length - MAX_LISTED} more; accept without a name lists all`] : []),
+  ...(faults.length > MAX_LISTED
+    ? [`and ${faults.length - MAX_LISTED} more; accept without a name lists the current causes`]
+    : []),
 ];
 
 /** Ends an acceptance before its date. */

@@ -1,4 +1,4 @@
-import { type FindingId, findingKey } from '../../checks/finding.ts';
+import { type FindingId, findingKey, plural, rankOf } from '../../checks/finding.ts';
 import { plainText } from '../../engine/plain-text.ts';
 import { shellWord } from '../../engine/shell-word.ts';
 import { type Acceptance, covers } from '../../verdict/acceptances/acceptance.ts';
@@ -19,8 +19,30 @@ export const listCommands = (faults: readonly SeenFault[], configFile: string, u
 const describeState = ({ endedMs, state }: SeenFault): string =>
   `${state ?? 'unconfirmed'}${endedMs === undefined ? '' : `, last seen ${new Date(endedMs).toISOString()}`}`;
 
-/** The faults that are not accepted, and the acceptances. */
-export function listFaults(installation: Installation, known: readonly SeenFault[]): readonly string[] {
+/** The worst causes first. An effect that their acceptance doesn't cover is listed once they are accepted. */
+function listCurrent(faults: readonly SeenFault[], { configFile }: Installation, nowMs: number): readonly string[] {
+  const keys = new Set(faults.map(findingKey));
+  const causes = faults.filter(({ cause }) => !cause || !keys.has(findingKey(cause)));
+  const worstFirst = causes.toSorted((a, b) => rankOf(a.state ?? 'info') - rankOf(b.state ?? 'info'));
+  const lines = listCommands(worstFirst, configFile, suggestedDay(nowMs));
+  const effectCount = faults.length - causes.length;
+  return effectCount > 0 ? [...lines, `  and ${plural(effectCount, 'effect')} of these`] : lines;
+}
+
+const MAX_PAST = 5;
+
+/** One line for each of the latest causes. Their effects would bury them. */
+function listPast(faults: readonly SeenFault[]): readonly string[] {
+  const causes = faults.filter(({ cause }) => !cause).toSorted((a, b) => (b.endedMs ?? 0) - (a.endedMs ?? 0));
+  const lines = causes
+    .slice(0, MAX_PAST)
+    .map((fault) => `  ${formatId(fault)}, last seen ${formatEnd({ untilMs: fault.endedMs ?? 0 })}`);
+  const omitted = faults.length - lines.length;
+  return omitted > 0 && lines.length > 0 ? [...lines, `  and ${omitted} more`] : lines;
+}
+
+/** The current faults that are not accepted, the acceptances, and the faults that are over. */
+export function listFaults(installation: Installation, known: readonly SeenFault[]) {
   const nowMs = Date.now();
   const acceptances = readNamedAcceptances(installation, known);
   const byKey = new Map(acceptances.map((acceptance) => [findingKey(acceptance), acceptance]));
@@ -30,18 +52,18 @@ export function listFaults(installation: Installation, known: readonly SeenFault
   const isInherited = ({ acceptedUntilMs = 0, cause, thing }: SeenFault) =>
     nowMs < acceptedUntilMs && things.has(cause?.thing ?? thing);
   const open = known.filter((fault) => !isCovered(byKey.get(findingKey(fault)), fault) && !isInherited(fault));
-  const commands = (isCurrent: boolean) =>
-    listCommands(
-      open.filter(({ endedMs }) => (endedMs === undefined) === isCurrent),
-      installation.configFile,
-      suggestedDay(nowMs),
-    );
-  const accepted = acceptances.map((entry) => `  ${formatId(entry)}, until ${formatEnd(entry)}`);
-  return [
-    ...section('current faults:', commands(true)),
-    ...section('other faults of the last day:', commands(false)),
-    ...section('accepted faults:', accepted),
-  ];
+  const current = open.filter(({ endedMs }) => endedMs === undefined);
+  return {
+    current: section('current faults:', listCurrent(current, installation, nowMs)),
+    accepted: section('accepted faults:', acceptances.map(describeAcceptance)),
+    past: section('other faults of the last day:', listPast(open.filter(({ endedMs }) => endedMs !== undefined))),
+  };
+}
+
+function describeAcceptance(acceptance: Acceptance): string {
+  const { endsAfterRecovery, untilMs } = acceptance;
+  const end = endsAfterRecovery ? `${formatEnd({ untilMs })}, or an hour after the repair` : formatEnd(acceptance);
+  return `  ${formatId(acceptance)}, until ${end}`;
 }
 
 export const section = (title: string, lines: readonly string[]): readonly string[] =>

@@ -24,6 +24,7 @@ export interface IntegrationContext {
 
 const title = '{{ template "rackwatch.title" . }}';
 const text = '{{ template "rackwatch.page" . }}';
+const escaped = (chat: 'slack' | 'discord', name: 'title' | 'page') => `{{ template "rackwatch.${chat}.${name}" . }}`;
 const link =
   '{{ with (index .Alerts 0).Annotations.card_url }}{{ . }}{{ else }}{{ template "rackwatch.runbook" . }}{{ end }}';
 
@@ -70,10 +71,11 @@ const builders: {
   // A locked phone shows `fallback`. Without `text` in mrkdwn_in, Slack does not read `_` and `*` in names as markup.
   slack: ({ url_file: url }, { secret }) => ({
     ...secret('api_url', revealUrl(url), 25),
-    title,
-    fallback: title,
+    title: escaped('slack', 'title'),
+    fallback: escaped('slack', 'title'),
     title_link: link,
-    text,
+    text: escaped('slack', 'page'),
+    color: '{{ template "rackwatch.color" . }}',
     mrkdwn_in: ['fallback'],
   }),
   telegram: ({ chat_id, token_file: token, url }, { inline, secret }) => ({
@@ -83,12 +85,16 @@ const builders: {
     parse_mode: '',
     message: `${title}\n\n${text}`,
   }),
-  discord: ({ url_file: url }, { secret }) => ({ ...secret('webhook_url', revealUrl(url), 28), title, message: text }),
+  discord: ({ url_file: url }, { secret }) => ({
+    ...secret('webhook_url', revealUrl(url), 28),
+    title: escaped('discord', 'title'),
+    message: escaped('discord', 'page'),
+  }),
   pushover: ({ token_file: token, user_key_file: user }, { secret, severity }) => ({
     ...secret('user_key', user.reveal(), 26),
     ...secret('token', token.reveal(), 26),
-    // Priority 2 repeats until the alert is acknowledged.
-    priority: severity === 'critical' ? '{{ if eq .Status "firing" }}2{{ else }}0{{ end }}' : '0',
+    // Priority 2 repeats until the alert is acknowledged, and -1 makes no sound.
+    priority: `{{ if eq .Status "firing" }}${severity === 'critical' ? 2 : 0}{{ else }}-1{{ end }}`,
     title,
     message: text,
     url: link,
@@ -133,6 +139,17 @@ function revealUrl(secret: Secret): string {
 
 const ntfyPriorities: Readonly<Record<Severity, string>> = { critical: 'urgent', warning: 'default', info: 'low' };
 
+/** Alertmanager gives a message for Discord this colour if all its alerts have ended. */
+const RESOLVED_COLOR = 0x2ecc71;
+
+/** ntfy 2.11 rejects a message with a template as its priority. Only the public server is known to be newer. */
+function ntfyPriority({ hostname }: URL, severity: Severity): string {
+  const priority = ntfyPriorities[severity];
+  if (hostname !== 'ntfy.sh' || priority === 'low') return priority;
+  // ntfy reads numbers as floats. Unlike `eq` on the number itself, this cannot fail if the field is missing.
+  return `{{if eq (print (index .embeds 0).color) (print ${RESOLVED_COLOR}.0)}}low{{else}}${priority}{{end}}`;
+}
+
 /** Makes ntfy take title and text from the JSON. It rejects a text of more than 4096 bytes, and from 2.27 `%.1000s`. */
 function ntfyUrl(topic: string, { isReport, severity, url }: IntegrationContext): string {
   const address = new URL(topic);
@@ -141,7 +158,7 @@ function ntfyUrl(topic: string, { isReport, severity, url }: IntegrationContext)
     title: '{{(index .embeds 0).title}}',
     message:
       '{{with (index .embeds 0).description}}{{if le (len .) 4000}}{{.}}{{else}}{{printf "%.999s" .}}{{end}}{{end}}',
-    priority: ntfyPriorities[severity],
+    priority: ntfyPriority(address, severity),
     click: `${url}/${isReport ? 'week' : ''}`,
   };
   for (const [name, value] of Object.entries(parameters))

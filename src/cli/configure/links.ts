@@ -48,9 +48,7 @@ export function describeDeadLinks({ links, listen, notify }: Config, setup: stri
       `! links.rackwatch: rackwatch listens on ${listen}. Links to ${own} need a reverse proxy, or a change of listen.`,
     );
   if (started.length === 0 || !notify.some(({ mail }) => mail)) return lines;
-  const describeLocal = (name: string, key: string) =>
-    `– the link ${name} in mails only works on this host, unless links.${key} names a reverse proxy`;
-  if (isLocal(links.prometheus?.origin)) lines.push(describeLocal('Query', 'prometheus'));
-  if (setup !== 'debian' && isLocal(links.alertmanager?.origin)) lines.push(describeLocal('Silence', 'alertmanager'));
+  if (setup !== 'debian' && isLocal(links.alertmanager?.origin))
+    lines.push('– the link Silence in mails only works on this host, unless links.alertmanager names a reverse proxy');
   return lines;
 }

@@ -46,7 +46,7 @@ export async function examine(
   const panels = readShippedPanels();
   const usedMetrics = unionOfNames([...alerts, ...panels].map(({ metrics }) => metrics));
   if (isScraped) app.recordScrape(true);
-  const { incidents, layers, notVerified, sentence, state } = app.verdict();
+  const { acceptedOutages, incidents, layers, notVerified, sentence, state } = app.verdict();
   const input: DoctorInput = { config, sources, insights, views, facts, alerts, nowMs: Date.now() };
   const alertsThatCannotFire = [...listAlertsThatCannotFire(input), ...alertsOnDroppedFamilies(input)];
   const unreported = listUnreported(facts).map(({ metrics, remedy, source, subject, target, what }) => ({
@@ -57,7 +57,7 @@ export async function examine(
   const loadedRules = await readLinkedRules(config);
   const report = {
     version,
-    verdict: { state, sentence },
+    verdict: { state, sentence, accepted_outages: acceptedOutages.length || undefined },
     targets: views.map((view) => reportTarget(view, descriptions)),
     missing: [...listFailedCollectors(views, sources), ...listFailedInsights(insightResults, insights)],
     idle_alerts: alertsThatCannotFire,

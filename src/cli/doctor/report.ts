@@ -19,7 +19,11 @@ export interface Report {
   /** True if every target was read, every name matched, and all `idle_alerts` are intended. */
   readonly ok: boolean;
   /** State of the cluster as on the status page; informational. */
-  readonly verdict: { readonly state: VerdictState; readonly sentence: string };
+  readonly verdict: {
+    readonly state: VerdictState;
+    readonly sentence: string;
+    readonly accepted_outages?: number | undefined;
+  };
   /** The reasons for which alerts reach nobody. */
   readonly notifications: readonly { readonly problem: string; readonly remedy: string }[];
   /** Not empty if Prometheus or Alertmanager runs other files than `configure` would write. */

@@ -114,8 +114,8 @@ const listSentence = (title: string, names: readonly string[]): string[] =>
 const countPhrase = (number: number, singular: string, plural = singular): string[] =>
   number === 0 ? [] : [`${number} ${number === 1 ? singular : plural}`];
 
-const describeVerdict = ({ verdict: { sentence, state } }: Report): Line => ({
-  colour: state === 'ok' ? 'green' : 'red',
+const describeVerdict = ({ verdict: { accepted_outages, sentence, state } }: Report): Line => ({
+  colour: state === 'ok' && !accepted_outages ? 'green' : 'red',
   text: `State: ${sentence}`,
 });
 

@@ -17,6 +17,18 @@ export interface VerdictResponse {
   readonly incidents: readonly IncidentResponse[];
   /** The incidents as the cards show them, with one entry for the same fault of several things. */
   readonly groups: readonly IncidentResponse[];
+  /** Grouped like `groups`. They are in neither list above, and don't affect `state`. */
+  readonly acceptedOutages?: readonly IncidentResponse[];
+  /** Those in force, whether or not their faults are active. */
+  readonly acceptances?:
+    | readonly {
+        readonly check: string;
+        readonly thing: string;
+        readonly untilMs: number;
+        readonly endsWithFault: boolean;
+        readonly endsAfterRecovery: boolean;
+      }[]
+    | undefined;
   /** `thing` is the id of an instance or a server, or `everything`. */
   readonly plannedWork?:
     | readonly { readonly thing: string; readonly name: string; readonly untilMs: number }[]
@@ -51,6 +63,7 @@ interface IncidentResponse {
   readonly where?: string | undefined;
   readonly affected?: string | undefined;
   readonly hint?: string | undefined;
+  readonly acceptedUntilMs?: number | undefined;
   /** The keys of all its findings but `cause`. */
   readonly effects: readonly string[];
 }
@@ -91,7 +104,9 @@ export interface FindingResponse {
   readonly isMaintenance?: true | undefined;
 }
 
-export const toVerdictResponse = (verdict: Omit<Verdict, 'availability' | 'states'>): VerdictResponse => ({
+export const toVerdictResponse = (
+  verdict: Omit<Verdict, 'allIncidents' | 'availability' | 'states'>,
+): VerdictResponse => ({
   state: verdict.state,
   isMaintenance: verdict.isMaintenance,
   headline: verdict.headline,
@@ -99,6 +114,16 @@ export const toVerdictResponse = (verdict: Omit<Verdict, 'availability' | 'state
   sinceMs: verdict.sinceMs,
   incidents: verdict.incidents.map(toIncidentResponse),
   groups: verdict.groups.map(toIncidentResponse),
+  acceptedOutages: verdict.acceptedOutages.map(toIncidentResponse),
+  acceptances: verdict.acceptances?.map(
+    ({ check, endsAfterRecovery = false, endsWithFault = false, thing, untilMs }) => ({
+      check,
+      thing,
+      untilMs,
+      endsWithFault: endsWithFault && !endsAfterRecovery,
+      endsAfterRecovery,
+    }),
+  ),
   plannedWork: verdict.plannedWork?.map(({ name, thing, untilMs }) => ({ thing, name, untilMs })),
   layers: verdict.layers.map(({ coverage, evidence, layer, title }) => ({ layer, title, evidence, coverage })),
   verified: verdict.verified,
@@ -125,6 +150,7 @@ const toIncidentResponse = (incident: Incident): IncidentResponse => ({
   where: incident.where,
   affected: incident.affected || undefined,
   hint: incident.hint,
+  acceptedUntilMs: incident.acceptedUntilMs,
   effects: incident.findings.filter((finding) => finding !== incident.cause).map(({ key }) => key),
 });
 

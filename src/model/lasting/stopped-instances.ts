@@ -50,7 +50,7 @@ export function withExpectations(facts: FactsView, past: Past, nowMs: number): F
 
 /** A crash and a requested stop leave the same state. The first read that shows the stop decides whether it is excused. */
 function isUnexplained(instance: InstanceFacts, past: Past, facts: FactsView): boolean {
-  const { isStopRequested, lastPowerRunning, neverStarted, startProtected, state, stopReason, uuid } = instance;
+  const { isStopRequested, lastPowerRunning, neverStarted, startProtected, state, stopReason } = instance;
   if (state !== 'stopped' && !wasStopped(instance)) return false;
   if (stopReason || isStopRequested || lastPowerRunning || neverStarted || startProtected) return false;
   if (!past.reportsUnexplained || isInService(instance)) return false;
@@ -58,9 +58,20 @@ function isUnexplained(instance: InstanceFacts, past: Past, facts: FactsView): b
   if (past.stoppedSince(instance) !== undefined) return past.wasUnexplained(instance);
   if (state !== 'stopped' || isAway(instance.member, viewCluster(facts)) || memberThatMoves(facts, instance))
     return false;
-  const entry = past.entryOf(instance);
-  return entry !== undefined && entry.scope === (uuid ?? entry.scope) && (entry.hasLasted || past.hasServed(instance));
+  return hasLastedOrServed(instance, past);
 }
+
+type Run = Pick<Past, 'entryOf' | 'hasServed' | 'stoppedSince'>;
+
+function hasLastedOrServed(instance: InstanceFacts, past: Run): boolean {
+  const entry = past.entryOf(instance);
+  if (!entry || entry.scope !== (instance.uuid ?? entry.scope)) return false;
+  return entry.hasLasted || past.hasServed(instance);
+}
+
+/** Whether a crash would have been reported at the last read. */
+export const wasExpectedToRun = (instance: InstanceFacts, past: Run): boolean =>
+  past.stoppedSince(instance) === undefined && hasLastedOrServed(instance, past);
 
 /** An evacuation leaves the same power state as an import. */
 export const isAway = (name: string, { maintenance = [], members = [] }: ClusterView): boolean =>

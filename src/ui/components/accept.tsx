@@ -1,18 +1,21 @@
-import { type DatedFinding, findingKey, mutedUntilOf } from '../../checks/finding.ts';
+import { type DatedFinding, type FindingId, findingKey, mutedUntilOf } from '../../checks/finding.ts';
+import type { Acceptance } from '../../verdict/acceptances/acceptance.ts';
 import { acceptWith } from '../../verdict/acceptances/command.ts';
-import { formatEnd, isEndOfDay, MAX_DAYS_UNTIL_END } from '../../verdict/acceptances/until.ts';
+import { type End, formatEnd, isEndOfDay, MAX_DAYS_UNTIL_END } from '../../verdict/acceptances/until.ts';
+import { isOutageIncident } from '../../verdict/incidents.ts';
 import { isWorseThanCause } from '../../verdict/relate-findings.ts';
-import { usePage } from '../context.ts';
+import { type Page, usePage } from '../context.ts';
 import { relativeTo } from '../urls.ts';
 import { type Children, Time } from './basics.tsx';
 
 interface Subjects {
   readonly field: 'finding' | 'planned';
   readonly ids: readonly string[];
+  readonly endsAfterRecovery?: boolean;
 }
 
 /** Nothing is rendered unless the configuration allows buttons. */
-function Form({ children, field, ids }: Subjects & Children) {
+function Form({ children, endsAfterRecovery, field, ids }: Subjects & Children) {
   const page = usePage();
   if (page.acceptToken === undefined) return null;
   return (
@@ -21,6 +24,7 @@ function Form({ children, field, ids }: Subjects & Children) {
       {ids.map((id) => (
         <input type="hidden" name={field} value={id} />
       ))}
+      {endsAfterRecovery && <input type="hidden" name="ends_after_recovery" value="true" />}
       {children}
     </form>
   );
@@ -46,11 +50,13 @@ interface MenuProps extends Subjects, Children {
   readonly commands: readonly (readonly string[])[];
 }
 
+/** Only root and the service can read its configuration. */
+const commandOf = ({ configFile }: Page['app'], words: readonly string[]): string =>
+  `${configFile?.startsWith('/etc/') ? 'sudo ' : ''}${acceptWith(configFile, words)}`;
+
 /** A button for each end, or the commands if the configuration allows no buttons. */
 export function UntilMenu({ children, choices, commands, label, ...subjects }: MenuProps) {
   const { acceptToken, app } = usePage();
-  // Only root and the service can read its configuration.
-  const sudo = app.configFile?.startsWith('/etc/') ? 'sudo ' : '';
   return (
     <details class="menu accept">
       <summary class="button">{label}</summary>
@@ -70,7 +76,7 @@ export function UntilMenu({ children, choices, commands, label, ...subjects }: M
         )}
         {acceptToken === undefined && (
           <>
-            <code class="command">{commands.map((words) => sudo + acceptWith(app.configFile, words)).join('\n')}</code>
+            <code class="command">{commands.map((words) => commandOf(app, words)).join('\n')}</code>
             <p class="soft">
               With <code>accept_by_http</code> and a login, this menu has buttons.
             </p>
@@ -91,8 +97,14 @@ const choices: readonly Choice[] = [
 /** The keys have to fit into the body of one request. */
 const MAX_FINDINGS = 100;
 
+function isOfOutage({ verdict }: Page, findings: readonly DatedFinding[]): boolean {
+  const causes = new Set(verdict.groups.filter(isOutageIncident).flatMap((group) => group.causes));
+  return findings.some((finding) => finding.state === 'broken' || finding.silence || causes.has(finding));
+}
+
 /** Accepts the faults of a card or a row. An effect that is worse than its cause needs an acceptance of its own. */
 export function Accept({ findings }: { readonly findings: readonly DatedFinding[] }) {
+  const page = usePage();
   const open = findings.filter((one) => mutedUntilOf(one) === undefined && !one.isPending && !one.isUnconfirmed);
   const byKey = new Map(open.map((finding) => [finding.key, finding]));
   const needsOwn = (finding: DatedFinding) => {
@@ -102,10 +114,39 @@ export function Accept({ findings }: { readonly findings: readonly DatedFinding[
   const own = open.filter(needsOwn).slice(0, MAX_FINDINGS);
   if (own.length === 0) return null;
   const commands = own.map(({ check, thing }) => [check, thing, '--until', '8h']);
+  const endsAfterRecovery = isOfOutage(page, own);
+  const subjects = { field: 'finding', ids: own.map(({ key }) => key), endsAfterRecovery } as const;
   return (
-    <UntilMenu label="Accept…" field="finding" ids={own.map(({ key }) => key)} choices={choices} commands={commands}>
-      <p>An accepted fault stays listed, but no longer affects the state, and its alert ends.</p>
+    <UntilMenu label="Accept…" {...subjects} choices={choices} commands={commands}>
+      <p>
+        An accepted fault stays visible, but no longer notifies you or affects the state.
+        {endsAfterRecovery && page.acceptToken !== undefined && ` ${AFTER_RECOVERY}`}
+      </p>
     </UntilMenu>
+  );
+}
+
+const AFTER_RECOVERY = 'The acceptance ends early after an hour without the outage.';
+
+/** One button for these acceptances, or their commands if the configuration allows no buttons. */
+export function EndAcceptances({ of }: { readonly of: readonly FindingId[] }) {
+  const { acceptToken, app } = usePage();
+  const some = of.slice(0, MAX_FINDINGS);
+  if (some.length === 0) return null;
+  if (acceptToken !== undefined)
+    return (
+      <RevokeButton field="finding" ids={some.map(findingKey)}>
+        End acceptance
+      </RevokeButton>
+    );
+  const commands = some.map(({ check, thing }) => commandOf(app, [check, thing, '--revoke']));
+  return (
+    <details class="menu accept">
+      <summary class="button">End acceptance…</summary>
+      <div class="popup">
+        <code class="command">{commands.join('\n')}</code>
+      </div>
+    </details>
   );
 }
 
@@ -118,22 +159,23 @@ export function EndAcceptance({ finding }: { readonly finding: DatedFinding }) {
     effect.cause && findingKey(effect.cause) === cause.key;
   if (together.some((cause) => explains(cause, finding))) return null;
   const effects = together.filter((effect) => explains(finding, effect) && isWorseThanCause(effect, finding));
-  return (
-    <RevokeButton field="finding" ids={[finding, ...effects].slice(0, MAX_FINDINGS).map(({ key }) => key)}>
-      End acceptance
-    </RevokeButton>
-  );
+  return <EndAcceptances of={[finding, ...effects]} />;
 }
+
+const until = ({ endsWithFault, untilMs }: End) =>
+  endsWithFault || isEndOfDay(untilMs) ? formatEnd({ untilMs, endsWithFault }) : <Time atMs={untilMs} />;
+
+export const AcceptedUntil = (end: End & Pick<Acceptance, 'endsAfterRecovery'>) => (
+  <p class="soft">
+    Accepted until {until(end.endsAfterRecovery ? { untilMs: end.untilMs } : end)}
+    {end.endsAfterRecovery && `. ${AFTER_RECOVERY}`}
+  </p>
+);
 
 /** Why a finding notifies nobody. */
 export function MutedUntil({ finding }: { readonly finding: DatedFinding }) {
-  const untilMs = mutedUntilOf(finding);
-  if (untilMs === undefined) return null;
-  const { acceptedUntilMs, isAcceptedUntilEnd: endsWithFault } = finding;
-  return (
-    <p class="soft">
-      {acceptedUntilMs === undefined ? 'Planned work' : 'Accepted'} until{' '}
-      {endsWithFault || isEndOfDay(untilMs) ? formatEnd({ untilMs, endsWithFault }) : <Time atMs={untilMs} />}
-    </p>
-  );
+  const { acceptedUntilMs, isAcceptedUntilEnd, work } = finding;
+  if (acceptedUntilMs !== undefined)
+    return <AcceptedUntil untilMs={acceptedUntilMs} endsWithFault={isAcceptedUntilEnd} />;
+  return work ? <p class="soft">Planned work until {until(work)}</p> : null;
 }

@@ -1,14 +1,16 @@
-import { affectsState, enumerate, findingKey, plural } from '../../checks/finding.ts';
+import { capitalized, enumerate, plural } from '../../checks/finding.ts';
 import { isChangeByUser } from '../../model/events/lxd.ts';
+import { isFaultOf } from '../../verdict/acceptances/acceptance.ts';
 import { adviceOf, needsAction } from '../../verdict/advice.ts';
 import { affectedBeyond } from '../../verdict/description.ts';
 import { eventsOfIncident } from '../../verdict/events/relations.ts';
+import { nameAccepted } from '../../verdict/headline.ts';
 import type { Incident } from '../../verdict/incidents.ts';
 import { lookOf } from '../../verdict/states/looks.ts';
-import { serverNote, usePage } from '../context.ts';
+import { type Page, serverNote, usePage } from '../context.ts';
 import { partName } from '../looks.ts';
 import { urlOfThing } from '../urls.ts';
-import { Accept } from './accept.tsx';
+import { Accept, AcceptedUntil, EndAcceptances } from './accept.tsx';
 import { Link, Since, State } from './basics.tsx';
 import { EventRows } from './events.tsx';
 import { Action, Details, Effects, EvidenceAge, FindingRows, RunbookLink } from './findings.tsx';
@@ -26,12 +28,17 @@ interface OfIncident {
   readonly incident: Incident;
 }
 
+const listAcceptances = ({ verdict }: Page, { findings }: Incident) =>
+  verdict.acceptances?.filter((acceptance) => findings.some((finding) => isFaultOf(acceptance, finding))) ?? [];
+
 /** Each fact once, and then what to do. */
 function Summary({ incident }: OfIncident) {
   const page = usePage();
   const { cause, causes, effects, what, where, worstEffect } = incident;
   const affected = affectedBeyond(`${what} ${worstEffect ?? ''}`, incident.affected);
   const { hint } = needsAction(incident) ? adviceOf(causes, incident.hint) : incident;
+  const acceptances = incident.acceptedUntilMs ? listAcceptances(page, incident) : [];
+  const firstToEnd = acceptances.find(({ untilMs }) => untilMs === incident.acceptedUntilMs);
   return (
     <div class="summary">
       <div class="text">
@@ -39,11 +46,13 @@ function Summary({ incident }: OfIncident) {
           <Link to={urlOfThing(page.facts, cause)}>{what}</Link>
         </h2>
         <p>
-          <State look={lookOf(incident)} /> <Since atMs={incident.sinceMs} />
+          <State look={lookOf(incident)}>{incident.acceptedUntilMs && capitalized(nameAccepted(incident))}</State>{' '}
+          <Since atMs={incident.sinceMs} />
           {serverNote(page, where) && ` · on ${where}`}
           {worstEffect && ` · ${worstEffect}`}
         </p>
         {affected && <p>Affected: {affected}.</p>}
+        {firstToEnd && <AcceptedUntil {...firstToEnd} />}
         <EvidenceAge of={incident.state === 'unknown' ? [...causes, ...effects] : causes} />
         {causes.length === 1 ? <Details finding={cause} hint={hint} /> : hint && <p>{hint}.</p>}
         {needsAction(incident) && <Action causes={causes} hint={incident.hint} />}
@@ -51,6 +60,7 @@ function Summary({ incident }: OfIncident) {
       <div class="actions">
         <RunbookLink check={cause.check} />
         {!cause.isUnconfirmed && <Accept findings={[...causes, ...effects]} />}
+        <EndAcceptances of={acceptances} />
       </div>
     </div>
   );
@@ -93,11 +103,11 @@ export function IncidentCard({ incident }: OfIncident) {
   );
 }
 
-const MAX_CARDS = 6;
+export const MAX_CARDS = 6;
 
-/** A card for each incident, the worst first. */
+/** A card for each incident, the worst first, and for each accepted outage. */
 export function Incidents() {
-  const { groups } = usePage().verdict;
+  const { acceptedOutages, groups } = usePage().verdict;
   const rest = groups.slice(MAX_CARDS).flatMap(({ causes }) => causes);
   return (
     <>
@@ -110,25 +120,21 @@ export function Incidents() {
           <FindingRows findings={rest} />
         </details>
       )}
+      {acceptedOutages.slice(0, MAX_CARDS).map((outage) => (
+        <IncidentCard incident={outage} />
+      ))}
     </>
   );
 }
 
-/** Accepted faults and information, which do not affect the state. */
-export function QuietFindings() {
-  const findings = usePage().findings.filter((finding) => !affectsState(finding));
-  if (findings.length === 0) return null;
-  const accepted = findings.filter(({ acceptedUntilMs }) => acceptedUntilMs !== undefined);
-  const keys = new Set(accepted.map(({ key }) => key));
-  const causes = accepted.filter(({ cause }) => !cause || !keys.has(findingKey(cause)));
-  const counts = [
-    ...(causes.length > 0 ? [plural(causes.length, 'accepted fault')] : []),
-    ...(findings.length > accepted.length ? [plural(findings.length - accepted.length, 'note')] : []),
-  ];
+/** Information, which does not affect the state. */
+export function Notes() {
+  const notes = usePage().findings.filter(({ acceptedUntilMs, state }) => state === 'info' && !acceptedUntilMs);
+  if (notes.length === 0) return null;
   return (
     <details class="card more" id="notes">
-      <summary>{enumerate(counts)}</summary>
-      <FindingRows findings={findings} />
+      <summary>{plural(notes.length, 'note')}</summary>
+      <FindingRows findings={notes} />
     </details>
   );
 }

@@ -16,6 +16,7 @@ const AUTO_REFRESH_SECONDS = 5;
 export function lookOfCluster(page: Page | undefined): Look {
   if (!page || page.isOutdated) return 'unknown';
   const { result, verdict } = page;
+  if (verdict.state === 'ok' && verdict.acceptedOutages.length > 0) return 'accepted';
   const hasOnlyAlerts = verdict.state === 'ok' && listUnjudgedAlerts(result.input, verdict.notVerified).length > 0;
   return hasOnlyAlerts ? 'info' : lookOf(verdict);
 }

@@ -20,7 +20,8 @@ export function PlanWork({ on: { name, thing } }: { readonly on: WorkScope }) {
     <UntilMenu label="Plan work…" field="planned" ids={[thing]} choices={choices} commands={[command]}>
       <p>
         From now on, {isAll ? 'all faults' : `faults of ${inWordsOf(page, name)}`} count as maintenance, and notify
-        nobody. {isAll ? 'What' : 'An outage of anything else notifies. What'} is still broken at the end notifies then.
+        nobody. {isAll ? 'Whatever' : 'An outage of anything else notifies. Whatever'} is still broken or stopped at the
+        end notifies then.
       </p>
       <p class="soft">{LIMITS_OF_WORK}</p>
     </UntilMenu>

@@ -12,7 +12,7 @@ const MIN_WIDTH = 0.5;
 export function stateBar(periods: readonly (Period & Span)[], within: Period, nowMs: number) {
   const percentAt = (atMs: number) =>
     (100 * overlapMs(within, { fromMs: 0, toMs: atMs })) / (within.toMs - within.fromMs);
-  const faulty = periods.filter(({ state }) => state !== 'ok');
+  const faulty = periods.filter((period) => lookOf(period) !== 'ok');
   const words = [...new Set(faulty.map((period) => wordOf(lookOf(period)).toLowerCase()))];
   const summary = faulty.length === 0 ? 'no fault' : `${plural(faulty.length, 'time')} not ok: ${words.join(', ')}`;
   const rects = periods

@@ -32,7 +32,7 @@ const absent = ({ verdict }: Page, name: string) => (
       title="rackwatch does not see this fault now"
       facts={[<Link to="history">History</Link>, <Link to={urlOf('runbooks', name)}>Runbook</Link>]}
     />
-    {verdict.groups.length > 0 && <h2>Other faults</h2>}
+    {verdict.groups.length + verdict.acceptedOutages.length > 0 && <h2>Other faults</h2>}
     <Incidents />
     <Alerts />
   </>
@@ -47,8 +47,9 @@ export const fault: View = (page) => {
   if (reported.length === 0) return { title: name, body: absent(page, name) };
   const keys = new Set(reported.map(({ key }) => key));
   const isReported = ({ key }: DatedFinding) => keys.has(key);
-  const cards = page.verdict.groups.filter(({ findings }) => findings.some(isReported));
-  const otherCount = page.verdict.groups.length - cards.length;
+  const all = [...page.verdict.groups, ...page.verdict.acceptedOutages];
+  const cards = all.filter(({ findings }) => findings.some(isReported));
+  const otherCount = all.length - cards.length;
   return {
     title: cards[0]?.what ?? name,
     body: (

@@ -36,7 +36,9 @@ function periodsOf({ app, atMs, monitoring }: Page, scope: HistoryScope): readon
 
 function bars(page: Page) {
   const scopes: readonly HistoryScope[] = ['cluster', ...page.verdict.parts.map(({ part }) => part)];
-  const legend = (['ok', 'maintenance', 'degraded', 'broken', 'unknown'] as const).map((look) => <State look={look} />);
+  const legend = (['ok', 'maintenance', 'degraded', 'broken', 'accepted', 'unknown'] as const).map((look) => (
+    <State look={look} />
+  ));
   return (
     <Card title="The last 24 hours" aside={legend}>
       <div class="bars">

@@ -13,6 +13,7 @@ import { formatCount, formatDuration, formatValue } from '../../usage/format.ts'
 import { describeCounts } from '../../verdict/headline.ts';
 import { scopeOfInstance, scopeOfServer } from '../../verdict/planned-work/work.ts';
 import { countInstances } from '../../verdict/states/counts.ts';
+import { DormantAcceptances } from '../components/acceptances.tsx';
 import { Alerts } from '../components/alerts.tsx';
 import { Empty, Link } from '../components/basics.tsx';
 import { Chart, Charts, diskLines, trafficLines } from '../components/chart.tsx';
@@ -178,6 +179,7 @@ export const instance: View = (page) => {
         <PlanWork on={scopeOfInstance(found)} />
       </Heading>
       <PlannedWork of={[scopeOfInstance(found), scopeOfServer(found.member)]} />
+      <DormantAcceptances thing={scopeOfInstance(found).thing} />
       <Faults of={(finding) => isOwn(finding) || isOfProgram(finding) || finding.silence !== undefined} />
       <Alerts labels={{ project, name }} />
       {lacksAgent(facts, instanceName(found)) && (

@@ -1,16 +1,19 @@
 import { plural } from '../../checks/finding.ts';
 import { isRunning } from '../../model/cluster-view.ts';
 import { toleratedFailures } from '../../model/services/rows.ts';
-import { formatCount, formatDuration } from '../../usage/format.ts';
+import { formatCount, formatDuration, isShownAsZero } from '../../usage/format.ts';
+import { units } from '../../usage/measures.ts';
 import { EVERYTHING } from '../../verdict/planned-work/work.ts';
 import { lookOf, rankOfLook } from '../../verdict/states/looks.ts';
+import { Acceptances } from '../components/acceptances.tsx';
 import { Alerts } from '../components/alerts.tsx';
 import { Link, More, Time } from '../components/basics.tsx';
 import { Chart, Charts, trafficLines } from '../components/chart.tsx';
 import { usageColumn } from '../components/columns.tsx';
+import { Confirmation } from '../components/confirmation.tsx';
 import { UnexplainedErrors } from '../components/events.tsx';
 import { Heading, Ranges } from '../components/heading.tsx';
-import { Incidents, QuietFindings } from '../components/incidents.tsx';
+import { Incidents, Notes } from '../components/incidents.tsx';
 import { Age, lookOfCluster } from '../components/layout.tsx';
 import { PlannedWork, PlanWork } from '../components/planned-work.tsx';
 import { type Column, Table } from '../components/table.tsx';
@@ -58,19 +61,19 @@ export function headline(page: Page) {
     <Link to="monitoring#verified">What was verified</Link>,
     gapCount > 0 && <Link to="monitoring#gaps">What is not monitored ({gapCount})</Link>,
     <span class="since">
-      read <Age atMs={page.result.readAtMs} /> ago
+      {page.findings.some(({ silence }) => silence) ? 'last tried' : 'read'} <Age atMs={page.result.readAtMs} /> ago
     </span>,
   ];
   return { look, title: page.isOutdated ? `Last known: ${text}` : text, facts };
 }
 
+/** If no instance uses the CPU, or before the second read, the memory decides. */
 function busiestInstances(page: Page): readonly InstanceRow[] {
   const rows = listInstances(page).map(toInstanceRow);
-  // CPU time needs two reads.
   for (const measure of ['instanceCpu', 'instanceMemory'] as const) {
     const { value } = tableValues(page, measure);
-    const known = rows.map((row) => ({ row, used: value(row.id) ?? -1 })).filter(({ used }) => used >= 0);
-    const busiest = known.sort((a, b) => b.used - a.used).slice(0, MAX_ROWS);
+    const all = rows.map((row) => ({ row, used: value(row.id) ?? 0 })).sort((a, b) => b.used - a.used);
+    const busiest = all.slice(0, MAX_ROWS).filter(({ used }) => !isShownAsZero(units[measure], used));
     if (busiest.length > 0) return busiest.map(({ row }) => row);
   }
   return rows.slice(0, MAX_ROWS);
@@ -172,14 +175,16 @@ export const overview: View = (page) => ({
   section: 'overview',
   body: (
     <>
+      <Confirmation />
       <Heading {...headline(page)}>
         <Ranges dashboard={{ kind: 'finding' }} />
         <PlanWork on={EVERYTHING} />
       </Heading>
       <Incidents />
       <PlannedWork />
+      <Acceptances />
       <UnexplainedErrors />
-      <QuietFindings />
+      <Notes />
       <Tiles />
       <Alerts />
       {page.onlyServer ? tablesOfServer(page) : tables(page)}

@@ -9,6 +9,7 @@ import { formatDuration, formatValue } from '../../usage/format.ts';
 import { WHOLE } from '../../usage/measures.ts';
 import { listSamples } from '../../usage/samples.ts';
 import { scopeOfServer } from '../../verdict/planned-work/work.ts';
+import { DormantAcceptances } from '../components/acceptances.tsx';
 import { Alerts } from '../components/alerts.tsx';
 import { Empty, Link } from '../components/basics.tsx';
 import { Chart, Charts, diskLines, trafficLines } from '../components/chart.tsx';
@@ -189,6 +190,7 @@ function showServer(page: Page, name: string): Content | undefined {
         <PlanWork on={scopeOfServer(name)} />
       </Heading>
       <PlannedWork of={[scopeOfServer(name)]} />
+      <DormantAcceptances thing={scopeOfServer(name).thing} />
       <Faults of={(finding) => isOfServer(page, name, finding)} />
       <Alerts labels={{ member: name }} />
       {!page.onlyServer && <Reboot member={name} />}

@@ -1,6 +1,7 @@
 import { isRunning } from '../../model/cluster-view.ts';
 import { inWordsOf } from '../../report/words.ts';
 import type { InstanceFacts } from '../../sources/lxd/facts.ts';
+import { isShownAsZero } from '../../usage/format.ts';
 import { units } from '../../usage/measures.ts';
 import { Name, showValue } from '../components/basics.tsx';
 import { type Column, Table } from '../components/table.tsx';
@@ -75,9 +76,13 @@ export function listBusiest(page: Page, { by, moment, server }: Question) {
   const readings = readResource(page, moment, by);
   const all = rankInstances(page, moment, readings);
   const isOwn = ({ instance }: Row) => server === undefined || instance?.member === server;
-  const own = all.filter(isOwn).slice(0, MAX_ROWS);
+  const isBusy = ({ value }: Row) => !isShownAsZero(units[resources[by].measures[0]], value);
+  const ranked = all.filter(isOwn).slice(0, MAX_ROWS);
+  // An empty list would look like missing data.
+  const own = ranked.some(isBusy) ? ranked.filter(isBusy) : ranked;
   const least = own[MAX_ROWS - 1]?.value ?? 0;
-  const others = all.filter((row) => !isOwn(row) && row.mayHaveMoved && row.value > least).slice(0, MAX_OTHERS);
+  const mayBelong = (row: Row) => !isOwn(row) && row.mayHaveMoved && row.value > least && isBusy(row);
+  const others = all.filter(mayBelong).slice(0, MAX_OTHERS);
   const rest = resourceNames.filter((name) => name !== by);
   const values = [
     valueColumn(by, readings, true),

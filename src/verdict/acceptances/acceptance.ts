@@ -1,4 +1,4 @@
-import { type Fault, type FindingId, type FindingState, isWorse } from '../../checks/finding.ts';
+import { type Fault, type Finding, type FindingId, type FindingState, isWorse } from '../../checks/finding.ts';
 
 /** An operator's decision to ignore a known fault for some time. */
 export interface Acceptance extends FindingId {
@@ -6,6 +6,8 @@ export interface Acceptance extends FindingId {
   readonly untilMs: number;
   /** Otherwise it also covers the fault if that ends and returns. */
   readonly endsWithFault?: boolean | undefined;
+  /** It ends after an hour of observed health. This overrides `endsWithFault`, which earlier releases still read. */
+  readonly endsAfterRecovery?: boolean | undefined;
   /** The worst state that is covered. Undefined until the fault has been seen. */
   readonly state?: FindingState | undefined;
   /** The items that are covered (see `Fault.items`). Undefined until the fault has been seen with items. */
@@ -26,6 +28,10 @@ export type AcceptanceList = ReadonlyMap<string, Acceptance>;
 
 export const isInForce = ({ isReplaced, untilMs }: Acceptance, nowMs: number): boolean =>
   nowMs < untilMs && !isReplaced;
+
+/** Whether the finding is the accepted fault, or a lesser form of it. */
+export const isFaultOf = ({ check, thing }: FindingId, finding: Finding): boolean =>
+  finding.thing === thing && (finding.check === check || finding.supersededBy === check);
 
 /** The line that ends an acceptance. */
 export const revoked = ({ check, thing }: FindingId): Acceptance => ({ check, thing, untilMs: 0 });

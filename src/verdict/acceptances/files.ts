@@ -16,6 +16,7 @@ const entrySchema = z.strictObject({
 const scopeSchema = z.object({
   ...entrySchema.shape,
   endsWithFault: z.boolean().optional(),
+  endsAfterRecovery: z.boolean().optional(),
   items: z.array(z.string()).optional(),
   unread: z.array(z.string()).optional(),
   isReplaced: z.boolean().optional(),

@@ -2,7 +2,7 @@ import { readFileSync, readlinkSync } from 'node:fs';
 import { hostname } from 'node:os';
 import type { Logger } from 'pino';
 import * as z from 'zod';
-import { type DatedFinding, findingKey, findingStates } from '../../checks/finding.ts';
+import { type DatedFinding, type FindingId, findingKey, findingStates } from '../../checks/finding.ts';
 import { parseJson, readIfExists, replaceFile } from '../files/line-file.ts';
 import { FileFailures } from '../files/stored-file.ts';
 import { readOrMoveAside, readVersioned } from '../files/versioned-file.ts';
@@ -131,6 +131,11 @@ export class SeenFaults {
     this.#write({ atMs: nowMs, process: { pid: process.pid, namespace: pidNamespace() }, ...content });
     this.#writtenText = text;
     this.#writtenAtMs = nowMs;
+  }
+
+  /** The display name of a fault of the last day. */
+  nameOf({ check, thing }: FindingId): string | undefined {
+    return this.#faults.find((fault) => fault.check === check && fault.thing === thing)?.name;
   }
 
   /** Records that the process has stopped. */

@@ -1,6 +1,6 @@
 import type { WatchedTarget } from '../../checks/check.ts';
 import { type DatedFinding, findingKey, isWorse } from '../../checks/finding.ts';
-import { type Acceptance, type AcceptanceList, isInForce, revoked } from './acceptance.ts';
+import { type Acceptance, type AcceptanceList, isFaultOf, isInForce, revoked } from './acceptance.ts';
 import type { AcceptanceLines } from './files.ts';
 import { findByName } from './select.ts';
 
@@ -10,6 +10,8 @@ export interface Situation {
   readonly targets: readonly WatchedTarget[];
   readonly nowMs: number;
   readonly isRebooting?: boolean;
+  /** The keys of the accepted outages that have been healthy for long enough. */
+  readonly recovered?: ReadonlySet<string>;
 }
 
 /**
@@ -28,17 +30,22 @@ export function settle(acceptances: AcceptanceList, situation: Situation): Accep
       .filter(({ key }) => acceptance.revision !== undefined || !acceptances.has(key))
       .map((heir) => inherit(acceptance, heir));
     entries.push(...inherited);
-    if (acceptance.endsWithFault && hasEnded(acceptance, situation)) entries.push(revoked(acceptance));
+    if (isOver(acceptance, situation)) entries.push(revoked(acceptance));
     scopes.push(...inherited, ...(isSameScope(settled, acceptance) ? [] : [settled]));
   }
   return { entries, scopes };
 }
 
+function isOver(acceptance: Acceptance, situation: Situation): boolean {
+  if (acceptance.endsAfterRecovery) return situation.recovered?.has(findingKey(acceptance)) === true;
+  return acceptance.endsWithFault === true && hasEnded(acceptance, situation);
+}
+
 /** A failed read keeps a finding, but before the first read and during a reboot it may be absent. */
-const hasEnded = ({ check, thing }: Acceptance, { findings, isRebooting, targets }: Situation): boolean =>
+const hasEnded = (acceptance: Acceptance, { findings, isRebooting, targets }: Situation): boolean =>
   !isRebooting &&
   !targets.some(({ isOutdated, isPending }) => isPending && !isOutdated) &&
-  !findings.some((one) => one.thing === thing && (one.check === check || one.supersededBy === check));
+  !findings.some((finding) => isFaultOf(acceptance, finding));
 
 const isSameScope = (a: Acceptance, b: Acceptance): boolean =>
   (['state', 'items', 'unread', 'isReplaced'] as const).every(
@@ -66,8 +73,10 @@ function narrow(acceptance: Acceptance, { isPending, isUnconfirmed, items, state
   return { ...acceptance, state: acceptance.state ?? state, items: acceptance.items ?? items };
 }
 
-function inherit({ endsWithFault, state: formerState, untilMs }: Acceptance, heir: DatedFinding): Acceptance {
-  const acceptance = narrow({ check: heir.check, thing: heir.thing, untilMs, endsWithFault, unread: [] }, heir);
+function inherit(former: Acceptance, heir: DatedFinding): Acceptance {
+  const { endsAfterRecovery, endsWithFault, state: formerState, untilMs } = former;
+  const end = { untilMs, endsWithFault, endsAfterRecovery };
+  const acceptance = narrow({ check: heir.check, thing: heir.thing, ...end, unread: [] }, heir);
   return formerState && isWorse(heir.state, formerState) ? { ...acceptance, state: formerState } : acceptance;
 }
 

@@ -1,12 +1,14 @@
 import { sourcesOfAlert } from '../../checks/alert-inputs.ts';
 import { listAlertSeries } from '../../checks/alert-series.ts';
-import { findingKey } from '../../checks/finding.ts';
+import { type DatedFinding, findingKey } from '../../checks/finding.ts';
+import type { Continuity } from '../continuity.ts';
 import type { Outages } from '../outages/outages.ts';
 import type { Evaluation } from '../records.ts';
 import { allFindingsOf, findingsOf } from '../verdict.ts';
 import { AcceptedAlerts } from './accepted-alerts.ts';
 import { AlertPeriods } from './alert-periods.ts';
-import { listDiagnoses } from './diagnoses.ts';
+import { type Diagnosis, listDiagnoses } from './diagnoses.ts';
+import type { EndedAlert } from './ended-alerts.ts';
 import { ExplainedAlerts } from './explained-alerts.ts';
 import { type FindingAlert, FindingAlerts } from './finding-alerts.ts';
 
@@ -18,7 +20,7 @@ export class Alerts {
   readonly #periods = new AlertPeriods();
   readonly #explained = new ExplainedAlerts();
   readonly #ofFindings = new FindingAlerts();
-  #latest: (Evaluation & { readonly outages: Outages }) | undefined;
+  #latest: (Evaluation & Pick<Continuity, 'endedAlerts' | 'outages'>) | undefined;
 
   get openOutages(): Outages['open'] {
     return this.#latest?.outages.open ?? [];
@@ -28,22 +30,29 @@ export class Alerts {
     for (const tracker of [this.#accepted, this.#explained, this.#ofFindings]) tracker.followClock(stepMs);
   }
 
-  /** Also updates the outages. */
-  update({ input, verdict }: Evaluation, outages: Outages): void {
+  /** Also updates the outages and the ended alerts. @param previous the findings of the last verdict */
+  update(
+    { input, verdict }: Evaluation,
+    { endedAlerts, outages }: Continuity,
+    previous: readonly DatedFinding[],
+  ): void {
     const series = listAlertSeries(findingsOf(verdict), input);
     const explain = this.#ofFindings.update(allFindingsOf(verdict), outages.update(verdict, series, input), input);
     this.#explained.update(series, explain, input.nowMs);
     this.#accepted.update(allFindingsOf(verdict), input);
     this.#periods.update(findingsOf(verdict), input);
-    this.#latest = { input, verdict, outages };
+    endedAlerts.update(this.#ofFindings.exposed, { input, verdict }, previous);
+    this.#latest = { input, verdict, outages, endedAlerts };
   }
 
   /** Undefined before the first update. @param scraped the sources of a scrape that selects some */
   report(configured: readonly string[], scraped?: readonly string[]) {
     if (!this.#latest) return undefined;
     const { exposed } = this.#ofFindings;
+    const ended = this.#latest.endedAlerts.explained;
     return {
       outages: this.#latest.outages,
+      exposedOutages: this.#latest.outages.listForScrape(),
       targets: this.#latest.input.targets,
       sources: (scraped ?? configured).toSorted().join(),
       knowsMembers: configured.includes('lxd') || configured.includes('incus'),
@@ -51,9 +60,15 @@ export class Alerts {
       explained: this.#explained.series,
       accepted: this.#accepted.series,
       periods: this.#periods.all,
-      diagnoses: listDiagnoses(this.#latest),
+      ended,
+      diagnoses: withEnded(listDiagnoses(this.#latest), ended),
     };
   }
+}
+
+function withEnded(current: readonly Diagnosis[], ended: readonly EndedAlert[]): readonly Diagnosis[] {
+  const all = [...ended.map(({ diagnosis }) => diagnosis).filter((one) => one !== undefined), ...current];
+  return [...new Map(all.map((one) => [JSON.stringify([one.alert, one.labels]), one])).values()];
 }
 
 /** The alerts about these sources or about none, and those that notify in their place. */

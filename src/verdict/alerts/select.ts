@@ -11,6 +11,9 @@ export interface FindingSeries extends Pick<AlertSeries, 'labels' | 'findings'> 
   readonly value: number;
 }
 
+export const keyOfSeries = ({ fault, labels }: Pick<FindingSeries, 'fault' | 'labels'>): string =>
+  JSON.stringify([fault.name, labels]);
+
 /** Missing information raises no alert, except for the silence of a target, which is its reason. */
 export function isFault({ ifConfirmed, isPending, isSwitchedOff, oldEvidence, state, subject }: DatedFinding): boolean {
   if (isPending || isSwitchedOff || oldEvidence?.isExpired) return false;
@@ -27,7 +30,7 @@ export function selectSeries(all: readonly DatedFinding[], input: CheckInput): M
     const selected = fault.alert.firesFor?.(findings, input) ?? byCheck.get(fault.name) ?? [];
     for (const finding of selected.filter((one) => mutedUntilOf(one) === undefined))
       for (const [index, labels] of listLabels(fault, finding).entries()) {
-        const key = JSON.stringify([fault.name, labels]);
+        const key = keyOfSeries({ fault, labels });
         const entry = series.get(key) ?? { fault, labels, value: valueAt(finding, index), findings: [] };
         entry.findings.push(finding);
         series.set(key, entry);

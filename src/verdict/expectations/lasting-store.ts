@@ -1,12 +1,15 @@
+import type { CheckInput } from '../../checks/check.ts';
 import type { FactsView, HasSeen } from '../../engine/insight.ts';
 import { type Memory, rememberNames } from '../../engine/memory.ts';
 import { isRunning } from '../../model/cluster-view.ts';
 import { instanceName, instancesByName, knownInstances } from '../../model/index-of-instances.ts';
 import { hasHadAnyAddress } from '../../model/inventories/address-things.ts';
 import { advance, type Device, type Entry, instanceKey, lastingStore } from '../../model/lasting/lasting.ts';
-import { withExpectations } from '../../model/lasting/stopped-instances.ts';
+import { type Past, wasExpectedToRun, withExpectations } from '../../model/lasting/stopped-instances.ts';
 import { listServing, listSubjects, mayExist } from '../../model/lasting/subjects.ts';
 import type { InstanceFacts } from '../../sources/lxd/facts.ts';
+import { learnReminders, withReminders } from '../planned-work/reminders.ts';
+import type { PlannedWork } from '../planned-work/work.ts';
 import { StopMemory } from './stop-memory.ts';
 
 const SERVING = 'serving_instance';
@@ -20,15 +23,16 @@ interface Observed {
 }
 
 /** Adds to the facts what is known about the past of the stopped instances. */
-export function withLasting(
-  memory: Memory,
-  { facts, hasSeen, nowMs }: Observed,
-  reportsUnexplained: boolean,
-): FactsView {
+export function withLasting(memory: Memory, observed: Observed, reportsUnexplained: boolean): FactsView {
+  const { facts, nowMs } = observed;
+  const past = { ...readPast(memory, observed), reportsUnexplained };
+  return withExpectations(withReminders(memory, facts, nowMs), past, nowMs);
+}
+
+function readPast(memory: Memory, { facts, hasSeen }: Observed): Omit<Past, 'reportsUnexplained'> {
   const stops = new StopMemory(memory);
   let entries: ReadonlyMap<string, Entry> | undefined;
-  const past = {
-    reportsUnexplained,
+  return {
     stoppedSince: (instance: InstanceFacts) => stops.stoppedSince(instance),
     wasUnexplained: (instance: InstanceFacts) => stops.wasUnexplained(instance),
     isFirstLook: !hasSeen({ ...lastingStore, ...LISTED }),
@@ -39,13 +43,14 @@ export function withLasting(
     hasServed: (instance: InstanceFacts) => hasSeen({ ...lastingStore, kind: SERVING, name: instanceName(instance) }),
     hasHadAddress: (instance: InstanceFacts) => hasHadAnyAddress(facts, hasSeen, instance),
   };
-  return withExpectations(facts, past, nowMs);
 }
 
 /** Updates the entries after a read. */
-export function learnLasting(memory: Memory, observed: Observed): void {
+export function learnLasting(memory: Memory, observed: CheckInput, work: readonly PlannedWork[] = []): void {
   const { facts, hasSeen, nowMs } = observed;
   if (!knownInstances(facts)) return;
+  const past = work.length > 0 ? readPast(memory, observed) : undefined;
+  learnReminders(memory, observed, work, (instance) => past !== undefined && wasExpectedToRun(instance, past));
   rememberNames(memory, LISTED.kind, [LISTED.name]);
   const stops = new StopMemory(memory);
   stops.update(facts, nowMs);

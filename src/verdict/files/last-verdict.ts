@@ -58,12 +58,13 @@ export class LastVerdict {
 }
 
 /** Omits what changes at each read, such as measured values in texts, and the count of the writes of a healthy Ceph. */
-function describeChanges({ counts = [], outages, switchedOff = [], verdict }: StoredVerdict): string {
+function describeChanges({ counts = [], endedAlerts, outages, switchedOff = [], verdict }: StoredVerdict): string {
   const findings = [...findingsOf(verdict), ...switchedOff];
   const checks = new Set<string>(findings.map(({ check }) => check));
   return JSON.stringify([
     findings.map(({ items, key, oldEvidence, sinceMs, state }) => [key, state, sinceMs, items, oldEvidence?.unread]),
     counts.filter(({ check }) => checks.has(check)).map(({ sinceMs }) => sinceMs),
     outages?.list.map(({ endedAtMs, id, isCritical }) => [id, isCritical, endedAtMs]),
+    endedAlerts?.map(({ ending }) => ending.reason),
   ]);
 }

@@ -2,6 +2,9 @@ import * as z from 'zod';
 import { type DatedFinding, findingStates, verdictStates } from '../../checks/finding.ts';
 import { clusterParts } from '../../engine/cluster-part.ts';
 import { opaqueThing } from '../../model/things.ts';
+import type { StoredRecovery } from '../acceptances/recoveries.ts';
+import type { StoredEnd } from '../alerts/ended-alerts.ts';
+import { endReasons } from '../endings.ts';
 import type { StoredOutages } from '../outages/outages.ts';
 import type { PreviousVerdict } from '../verdict.ts';
 
@@ -17,6 +20,7 @@ const texts = optional(z.array(z.string()));
 const flag = optional(z.boolean());
 const number = optional(z.number());
 const findingId = optional(z.object({ check: z.string(), thing: z.string() }));
+const subject = z.object({ kind: z.string(), keys: z.array(z.string()), id: z.string() });
 const labelSet = z.record(z.string(), text);
 
 /** A new field of a finding does not compile until it is listed here, or excluded from this type. */
@@ -24,7 +28,7 @@ const findingFields = {
   key: z.string(),
   check: z.string(),
   thing: z.string(),
-  subject: optional(z.object({ kind: z.string(), keys: z.array(z.string()), id: z.string() })),
+  subject: optional(subject),
   formerId: findingId,
   part: z.enum(clusterParts),
   state: z.enum(findingStates),
@@ -109,6 +113,8 @@ const countSchema = z.object({
 
 export type StoredCount = z.output<typeof countSchema>;
 
+const ending = z.object({ reason: z.enum(endReasons), untilMs: optional(time) });
+
 const outageSchema = z.object({
   id: z.string(),
   member: z.string(),
@@ -116,6 +122,7 @@ const outageSchema = z.object({
   sinceMs: time,
   growsUntilMs: time,
   endedAtMs: optional(time),
+  ending: optional(ending),
   signs: z.array(z.object({ key: z.string(), endedAtMs: optional(time) })),
   texts: z.object({ check: z.string(), title: z.string(), action: z.string(), hint: z.string(), affected: z.string() }),
   absence: optional(
@@ -145,6 +152,8 @@ const fileWith = (finding: z.ZodType) =>
     counts: optional(z.array(countSchema)),
     countedSinceMs: optional(time),
     outages: optional(z.object({ list: z.array(outageSchema), waits: z.array(z.tuple([z.string(), time])) })),
+    endedAlerts: optional(z.array(z.object({ alert: z.string(), labels: z.record(z.string(), z.string()), ending }))),
+    recoveries: optional(z.array(z.object({ key: z.string(), subject, healthyMs: z.number() }))),
   });
 
 export interface StoredVerdict {
@@ -155,6 +164,8 @@ export interface StoredVerdict {
   readonly counts?: readonly StoredCount[] | undefined;
   readonly countedSinceMs?: number | undefined;
   readonly outages?: StoredOutages | undefined;
+  readonly endedAlerts?: readonly StoredEnd[] | undefined;
+  readonly recoveries?: readonly StoredRecovery[] | undefined;
 }
 
 const readFinding = z

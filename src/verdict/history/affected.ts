@@ -13,7 +13,7 @@ export interface Affected extends Period {
   /** Their worst condition, and the monitored time in it. */
   readonly condition: (typeof losses)[number];
   readonly durationMs: number;
-  /** They were not back at the last update of the incident, which may have ended by an acceptance. */
+  /** They were not back at the last update of the incident. */
   readonly lasts?: true | undefined;
 }
 

@@ -38,7 +38,8 @@ const entrySchema = z.object({
   affected: z.array(affectedSchema).optional(),
   causeKeys: z.array(z.string()).optional(),
 });
-const spanSchema = z.object({ state, isMaintenance: z.literal(true).optional(), fromMs: time });
+const flag = z.literal(true).optional();
+const spanSchema = z.object({ state, isMaintenance: flag, hasAcceptedOutage: flag, fromMs: time });
 const fileSchema = z.object({
   atMs: time,
   entries: z.array(entrySchema).max(MAX_ENTRIES),

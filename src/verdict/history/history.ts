@@ -1,6 +1,8 @@
 import type { DatedFinding, VerdictState } from '../../checks/finding.ts';
 import type { ClusterPart } from '../../engine/cluster-part.ts';
 import { listAt } from '../../engine/list-at.ts';
+import { isLostInstance } from '../states/availability.ts';
+import { lookOf } from '../states/looks.ts';
 import { findingsOf, type Verdict } from '../verdict.ts';
 import { IncidentLog } from './incident-log.ts';
 import type { Interval } from './intervals.ts';
@@ -10,6 +12,8 @@ import type { LogEntry } from './log-entry.ts';
 export interface Span {
   readonly state: VerdictState;
   readonly isMaintenance?: true | undefined;
+  /** The state is ok only because an outage is accepted. */
+  readonly hasAcceptedOutage?: true | undefined;
   readonly fromMs: number;
 }
 
@@ -28,6 +32,16 @@ export interface Past {
   readonly atMs: number;
   readonly entries: readonly LogEntry[];
   readonly spans: Readonly<Partial<Record<HistoryScope, readonly Span[]>>>;
+}
+
+function listAcceptedScopes({ acceptedOutages }: Verdict): ReadonlySet<HistoryScope> {
+  const scopes = new Set<HistoryScope>();
+  for (const { findings, losses } of acceptedOutages) {
+    scopes.add('cluster');
+    for (const { part } of findings) scopes.add(part);
+    if (losses.some(isLostInstance)) scopes.add('instances');
+  }
+  return scopes;
 }
 
 /** Records the states of the last 24 hours, and the incidents of the last month. */
@@ -54,12 +68,13 @@ export class VerdictHistory {
       for (const scope of this.#spans.keys()) this.#addState(scope, { state: 'unknown' }, this.#gapFromMs);
     this.#gapFromMs = undefined;
     const isReading = findingsOf(verdict).some(({ isPending }) => isPending);
-    const confirmed = verdict.incidents.filter(({ cause, state }) => !cause.isUnconfirmed || state === 'broken');
+    const confirmed = verdict.allIncidents.filter(({ cause, state }) => !cause.isUnconfirmed || state === 'broken');
     // An incident that is gone after a restart was last seen before it.
     this.#log.update(confirmed, interval, isReading ? undefined : (this.#restoredAtMs ?? nowMs));
     if (!isReading) this.#restoredAtMs = undefined;
-    this.#addState('cluster', verdict, nowMs);
-    for (const part of verdict.parts) this.#addState(part.part, part, nowMs);
+    const accepted = listAcceptedScopes(verdict);
+    this.#addState('cluster', verdict, nowMs, accepted.has('cluster'));
+    for (const part of verdict.parts) this.#addState(part.part, part, nowMs, accepted.has(part.part));
     // A part that no source monitors is in `parts` only while it has a finding. Afterwards, its state is unknown.
     for (const part of verdict.unwatched) if (this.#spans.has(part)) this.#addState(part, { state: 'unknown' }, nowMs);
   }
@@ -93,11 +108,22 @@ export class VerdictHistory {
     this.#gapFromMs = atMs;
   }
 
-  #addState(subject: HistoryScope, now: { state: VerdictState; isMaintenance?: boolean }, nowMs: number): void {
+  #addState(
+    subject: HistoryScope,
+    now: { state: VerdictState; isMaintenance?: boolean },
+    nowMs: number,
+    isAccepted = false,
+  ): void {
     const spans = listAt(this.#spans, subject);
-    const span: Span = { state: now.state, ...(now.isMaintenance && { isMaintenance: true }), fromMs: nowMs };
+    const hasAcceptedOutage = (isAccepted && now.state === 'ok') || undefined;
+    const span: Span = {
+      state: now.state,
+      isMaintenance: now.isMaintenance || undefined,
+      hasAcceptedOutage,
+      fromMs: nowMs,
+    };
     const last = spans.at(-1);
-    if (last?.state !== span.state || last.isMaintenance !== span.isMaintenance) spans.push(span);
+    if (!last || lookOf(last) !== lookOf(span) || last.state !== span.state) spans.push(span);
     // Removes spans that ended more than 24 hours ago. A span ends when the next one starts.
     while ((spans[1] && spans[1].fromMs < nowMs - HISTORY_MS) || spans.length > MAX_SPANS) spans.shift();
   }

@@ -124,7 +124,7 @@ export class IncidentLog {
 
   #begin(incident: Incident): OpenEntry {
     const { check, sinceMs, thing } = incident.cause;
-    // A fault that was accepted or explained for a while continues its entry.
+    // A fault that was explained or switched off for a while continues its entry.
     const isEarlierPart = (entry: LogEntry) =>
       entry.check === check && entry.thing === thing && entry.fromMs === sinceMs;
     const { toMs: _, ...earlier } = this.#ended.find(isEarlierPart) ?? { toMs: undefined };

@@ -1,3 +1,5 @@
+import type { DatedFinding } from '../../checks/finding.ts';
+import type { Ending } from '../endings.ts';
 import type { OutageTexts } from './texts.ts';
 
 /** What the owner is told once: a confirmed incident in which clients have lost something. See README.md. */
@@ -13,6 +15,10 @@ export interface Outage {
   growsUntilMs: number;
   /** Set while it has no sign. */
   endedAtMs?: number | undefined;
+  /** Why it has ended, if rackwatch knows. */
+  ending?: Ending | undefined;
+  /** Each sign that this process has seen, by the key of its finding. It is not stored. */
+  readonly seenSigns: Map<string, DatedFinding>;
   /** The keys of its signs, each with the time at which it has ended. */
   readonly signs: Map<string, number | undefined>;
   /** Set if it reports failed servers. */
@@ -52,7 +58,7 @@ export const isOpen = ({ endedAtMs }: Outage, nowMs: number): boolean => nowMs -
 
 export const hasLiveSign = ({ signs }: Outage, key: string): boolean => signs.has(key) && signs.get(key) === undefined;
 
-export const storeOutage = (outage: Outage) => ({
+export const storeOutage = ({ seenSigns: _, ...outage }: Outage) => ({
   ...outage,
   signs: [...outage.signs].map(([key, endedAtMs]) => ({ key, endedAtMs })),
   causes: [...outage.causes],
@@ -61,12 +67,13 @@ export const storeOutage = (outage: Outage) => ({
 
 export type StoredOutage = ReturnType<typeof storeOutage>;
 
-export const restoreOutage = (stored: StoredOutage): Outage => ({
-  ...stored,
-  signs: new Map(stored.signs.map(({ endedAtMs, key }) => [key, endedAtMs])),
-  causes: new Set(stored.causes),
-  lost: new Set(stored.lost),
-});
+/** @param findings those that were stored with it */
+export function restoreOutage(stored: StoredOutage, findings: readonly DatedFinding[]): Outage {
+  const signs = new Map(stored.signs.map(({ endedAtMs, key }) => [key, endedAtMs]));
+  const own = findings.filter(({ silence, state, thing }) => signs.has(thing) && (state === 'broken' || silence));
+  const seenSigns = new Map(own.map((sign) => [sign.key, sign]));
+  return { ...stored, signs, seenSigns, causes: new Set(stored.causes), lost: new Set(stored.lost) };
+}
 
 export function shiftOutage(outage: Outage, stepMs: number): void {
   outage.sinceMs += stepMs;

@@ -4,11 +4,13 @@ import { type DatedFinding, isAbsence } from '../../checks/finding.ts';
 import { listAt } from '../../engine/list-at.ts';
 import { MINUTE_MS } from '../../engine/units.ts';
 import { faultKey } from '../clauses.ts';
+import { Endings } from '../endings.ts';
 import { listRebootSigns } from '../reboots.ts';
 import type { Evaluation } from '../records.ts';
 import { findingsOf, type Verdict } from '../verdict.ts';
 import { readBootQueue } from './boot-queue.ts';
 import { type Claim, isSameEvent, listClaims } from './claims.ts';
+import { followEnd } from './ending.ts';
 import type { Cover } from './outage.ts';
 import {
   CONFIRM_MS,
@@ -53,14 +55,24 @@ export class Outages {
   #waits: Map<string, number>;
   #earlierWaits = new Map<string, number>();
   #nowMs = 0;
+  #scrapedAtMs = 0;
 
-  constructor({ list, waits }: StoredOutages = { list: [], waits: [] }) {
-    this.all = list.map(restoreOutage);
+  constructor({ list, waits }: StoredOutages = { list: [], waits: [] }, findings: readonly DatedFinding[] = []) {
+    this.all = list.map((stored) => restoreOutage(stored, findings));
     this.#waits = new Map(waits);
   }
 
   get open(): readonly Outage[] {
     return this.all.filter((outage) => isOpen(outage, this.#nowMs));
+  }
+
+  /** The open ones, and those that have ended since the last scrape, which may have been longer ago than they stay open. */
+  listForScrape(): readonly Outage[] {
+    if (!this.isComplete) return [];
+    const sinceMs = this.#scrapedAtMs;
+    this.#scrapedAtMs = this.#nowMs;
+    const due = this.all.filter((outage) => isOpen(outage, this.#nowMs) || (outage.endedAtMs ?? 0) > sinceMs);
+    return [...new Map(due.map((outage) => [outage.id, outage])).values()];
   }
 
   /** @returns how the outages report each finding, by its key */
@@ -83,6 +95,8 @@ export class Outages {
     const delayOf = indexDelays(series, limits);
     this.#confirm(claims, delayOf, { input, verdict });
     const covers = this.#followAll({ input, verdict }, claims, !isReading);
+    const endings = new Endings(input, verdict);
+    for (const outage of this.all) followEnd(outage, endings, verdict);
     const imminent = unconfirmed.filter(
       ({ sinceMs, wait }) => Math.max(nowMs - sinceMs, wait?.afterMs ?? 0) < MAX_EXPECTED_WAIT_MS,
     );
@@ -168,6 +182,7 @@ export class Outages {
       isCritical: isUrgent(story),
       sinceMs: unclaimed.length > 0 ? storyOf(unclaimed).sinceMs : sinceMs,
       growsUntilMs: this.#nowMs - ageMs + GROWTH_MS,
+      seenSigns: new Map(),
       signs: new Map(suspects.map((server) => [server.thing, this.#nowMs])),
       ...describe(
         story,
@@ -183,6 +198,8 @@ export class Outages {
   #follow(outage: Outage, claims: readonly Claim[], doubts: readonly DatedFinding[], isRead: boolean) {
     const keys = new Set([...claims.flatMap((claim) => listOwnKeys(outage, claim)), ...doubts.flatMap(keysOf)]);
     followSigns(outage, keys, this.#nowMs, isRead);
+    for (const sign of claims.flatMap(({ signs }) => signs))
+      if (keys.has(sign.thing)) outage.seenSigns.set(sign.key, sign);
     if (outage.endedAtMs !== undefined) return [];
     const told = claims.filter(({ news, outages }) => news.length === 0 && outages.at(-1) === outage);
     if (told.length > 0 && isRead) {
@@ -211,6 +228,7 @@ export class Outages {
   }
 
   followClock(stepMs: number): void {
+    this.#scrapedAtMs += stepMs;
     for (const [key, sinceMs] of this.#waits) this.#waits.set(key, sinceMs + stepMs);
     for (const outage of this.all) shiftOutage(outage, stepMs);
   }

@@ -17,6 +17,16 @@ export interface OutageTexts {
 
 const MAX_LENGTH = 240;
 
+/** alerts/templates/page.tmpl cuts a longer title. */
+const MAX_TITLE_LENGTH = 180;
+
+/** Drops the lists of names, and then the effect, until the title fits. The action and `affected` have names too. */
+function shortenTitle(title: string, cause: string): string {
+  const withoutLists = (text: string) => text.replaceAll(/ \([^()]*\)/g, '');
+  const candidates = [title, title.replace(/ \([^()]*\)$/, ''), withoutLists(title), cause, withoutLists(cause)];
+  return plainText(candidates.find(({ length }) => length <= MAX_TITLE_LENGTH) ?? title, MAX_TITLE_LENGTH);
+}
+
 const MAX_ERROR_LENGTH = 190;
 
 function quoteError(causes: Incident['causes']): string | undefined {
@@ -31,6 +41,7 @@ export function textsOf(incident: Incident): OutageTexts {
   const { affected, cause, causes, coincident, findings, hint = '' } = incident;
   let { title } = incident;
   for (const finding of findings) title = title.replace(finding.text, () => stableTextOf(finding));
+  const shortTitle = shortenTitle(title, incident.stableWhat);
   const { action, commands, hint: rest } = adviceOf(causes, hint);
   // A full stop follows, which must not be copied with the command.
   const withCommands = `${action}: \`${commands.join('; ')}\``;
@@ -40,9 +51,9 @@ export function textsOf(incident: Incident): OutageTexts {
   const hints = [ownHint, quoteError(causes), coincident && `At the same time, ${coincident.stableWhat}`];
   return {
     check: cause.check,
-    title: plainText(title, MAX_LENGTH),
+    title: shortTitle,
     action: hasCommands ? withCommands : plainText(action, MAX_LENGTH),
     hint: plainText(hints.filter(Boolean).join('. '), MAX_LENGTH),
-    affected: plainText(affectedBeyond(title, affected), MAX_LENGTH),
+    affected: plainText(affectedBeyond(shortTitle, affected), MAX_LENGTH),
   };
 }

@@ -15,7 +15,8 @@ export function lookOf(subject: {
   readonly state: VerdictState | FindingState;
   readonly isMaintenance?: boolean | undefined;
   readonly acceptedUntilMs?: number | undefined;
+  readonly hasAcceptedOutage?: true | undefined;
 }): Look {
-  if (subject.acceptedUntilMs !== undefined) return 'accepted';
+  if (subject.acceptedUntilMs !== undefined || subject.hasAcceptedOutage) return 'accepted';
   return subject.isMaintenance && subject.state !== 'info' ? 'maintenance' : subject.state;
 }

@@ -42,7 +42,7 @@ interface Group {
   dueAt: number;
 }
 
-export const keyOf = (labels: LabelSet): string => JSON.stringify(Object.entries(labels).sort());
+export const keyOf = ({ end_reason: _, ...labels }: LabelSet): string => JSON.stringify(Object.entries(labels).sort());
 
 function follow({ routes = [], ...own }: Route, labels: LabelSet): readonly Route[] {
   const ends: Route[] = [];

@@ -82,6 +82,7 @@ function judgeOutage(scrapes: readonly Scrape[], alarm: Message, mails: readonly
   if (isCritical(card) !== (severity === 'critical')) return `${outage} must not be ${severity}`;
   const end = mails.find(({ at, resolved }) => at > alarm.at && resolved[0]?.['outage'] === outage);
   if (!end || end.firing.length > 0) return `${outage} has no end`;
+  if (end.resolved[0]?.['end_reason'] !== 'repaired') return `the repair of ${outage} is not called one`;
   const later = scrapes.filter(({ at }) => at > alarm.at);
   if (later.every(({ at, cards }) => at > end.at || cards.some(hasThing))) return `${outage} is resolved too early`;
   const gone =

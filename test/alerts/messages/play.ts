@@ -37,10 +37,11 @@ export async function play(script: Script, ...others: readonly Script[]) {
   return { recording, timeline, messages: messagesOf(timeline) };
 }
 
-/** `critical server.langara`, `warning CephOsdDown`, `resolved server.langara`. */
+/** `critical server.langara` or `warning CephOsdDown`. An end is `resolved` after a repair, or has its reason, or is `ended`. */
 export function describeMessage({ news: [news], resolved: [resolved] }: Message): string {
-  const { alertname, outage, severity } = news ?? resolved ?? {};
-  return `${news ? severity : 'resolved'} ${outage ?? alertname}`;
+  const { alertname, end_reason = 'ended', outage, severity } = news ?? resolved ?? {};
+  const end = end_reason === 'repaired' ? 'resolved' : end_reason.replace(/ until .*/, '');
+  return `${news ? severity : end} ${outage ?? alertname}`;
 }
 
 /** The changes of the red cards, for the message of a failed test. */

@@ -6,7 +6,7 @@ import { hasChanged, type Series } from '../replay/series.ts';
 import { type LabelSet, readLabels, secondsOf } from '../shipped.ts';
 import { type Recording, STEP_SECONDS } from './recording.ts';
 
-/** The firing alerts at each evaluation. */
+/** The firing alerts at each evaluation. One that is ending also has its annotation `end_reason` among its labels. */
 export type Timeline = readonly (readonly LabelSet[])[];
 
 /** One value per step. Until the next scrape, counters grow evenly, and other values stay. */
@@ -38,12 +38,27 @@ export function toTimeline(rules: readonly object[], series: readonly Series[]):
   const length = series[0]?.values.length ?? 0;
   // If the label `absent` of a rule is empty in an alert, ALERTS has its template instead.
   const times = 'label_replace(timestamp(ALERTS{alertstate="firing"}), "absent", "", "absent", "[{].*")';
-  const expr = `count_over_time(count_values without (alertstate) ("at", ${times})[${length * STEP_SECONDS}s:${STEP_SECONDS}s])`;
-  const timeline = Array.from({ length }, (): LabelSet[] => []);
-  for (const { at, ...labels } of query(expr, rules, series, STEP_SECONDS))
-    timeline[Number(at) / STEP_SECONDS]?.push(labels);
-  return timeline;
+  const reasons = `label_replace(timestamp(${REASONS}), "is_reason", "true", "", "")`;
+  const expr = `count_over_time(count_values without (alertstate) ("at", ${times} or ${reasons})[${length * STEP_SECONDS}s:${STEP_SECONDS}s])`;
+  const steps = Array.from({ length }, () => ({ alerts: [] as LabelSet[], reasons: [] as LabelSet[] }));
+  for (const { at, is_reason, ...labels } of query(expr, rules, series, STEP_SECONDS))
+    steps[Number(at) / STEP_SECONDS]?.[is_reason ? 'reasons' : 'alerts'].push(labels);
+  // Prometheus keeps the annotations of an outage after its series has gone.
+  const ofOutages = new Map<string | undefined, string | undefined>();
+  return steps.map(({ alerts, reasons }) => {
+    for (const { end_reason, outage } of reasons) if (outage) ofOutages.set(outage, end_reason);
+    return alerts.map((alert) => {
+      const reason = ofOutages.get(alert['outage']) ?? reasons.find((one) => isAbout(one, alert))?.['end_reason'];
+      return reason ? { ...alert, end_reason: reason } : alert;
+    });
+  });
 }
+
+/** What the annotation `end_reason` reads. message-times.ts tests the annotation itself. */
+const REASONS = '{__name__=~".+:rackwatch_alert:ended|instance:rackwatch_outage_info:speaker"}';
+
+const isAbout = ({ alert: _, end_reason: __, rule_file: ___, ...labels }: LabelSet, alert: LabelSet): boolean =>
+  Object.entries(labels).every(([name, value]) => alert[name] === value);
 
 /** An alert that fires has been pending for a minute, unless it has no delay. A cheap pass finds those. */
 function findCandidates(series: readonly Series[]): readonly LabelSet[] {

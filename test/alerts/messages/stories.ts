@@ -29,6 +29,8 @@ const absent = (from: number, to: number): readonly Event[] => [
   [to, 'start'],
 ];
 
+const accept: Event[1] = (_, demo) => demo.acceptFor(3600);
+
 const LANGARA = 'server.langara';
 const REGISTRY = 'instance.ci.registry';
 const MAIL = 'instance.infra.mail';
@@ -58,6 +60,11 @@ const stories: readonly Story[] = [
     mails: [[700, 'warning CephOsdDown']],
   },
   {
+    name: 'an accepted outage and an accepted warning close as accepted, and their repair sends nothing', setup: { ...lxd, ...ceph },
+    events: [[0, crash('ci/registry')], [0, cause('osd-fails')], [400, accept], [1000, start('ci/registry')], [1000, repair('osd-fails')]],
+    mails: [[0, `warning ${REGISTRY}`], [300, 'warning CephOsdDown'], [400, `accepted ${REGISTRY}`], [640, 'accepted CephOsdDown']],
+  },
+  {
     name: 'a short crash is no outage', setup: lxd,
     events: [[0, crash('ci/registry')], [30, start('ci/registry')]],
     mails: [],
@@ -85,7 +92,7 @@ const stories: readonly Story[] = [
   {
     name: 'an outage goes on while rackwatch is absent, and its alerts stay explained', setup: ceph,
     events: [...during(0, 1000, 'quorum-lost'), ...absent(120, 840)],
-    mails: [[0, `critical ${QUORUM}`], [300, 'critical RackwatchDown'], [1000, `resolved ${QUORUM}`], [1140, 'resolved RackwatchDown']],
+    mails: [[0, `critical ${QUORUM}`], [300, 'critical RackwatchDown'], [1000, `resolved ${QUORUM}`], [1140, 'ended RackwatchDown']],
   },
   {
     name: 'a repair while rackwatch is absent is resolved after its start', setup: ceph,

@@ -40,7 +40,7 @@ export const workStories: readonly Story[] = [
   {
     name: 'work that is announced after the page ends the outage', setup: lxd,
     events: [[0, kill('langara')], plan(200, LANGARA)],
-    mails: [[0, `critical ${LANGARA}`], [200, `resolved ${LANGARA}`]],
+    mails: [[0, `critical ${LANGARA}`], [200, `planned work ${LANGARA}`]],
   },
   {
     name: 'a blackout during work on everything sends nothing', setup: rack,

@@ -12,9 +12,13 @@ export interface Outcome {
   readonly recording: Recording;
   readonly findings: readonly DatedFinding[];
   readonly alerts: readonly LabelSet[];
+  readonly textAfterAcceptance: string;
   /** The alerts that still fire after all findings are accepted. */
   readonly despiteAcceptance: readonly LabelSet[];
 }
+
+/** With these series, an alert stays for one more evaluation, to take over the reason. */
+const withoutEnds = (metrics: string): string => metrics.replaceAll(/^rackwatch_alert_ended_info.*\n/gm, '');
 
 /** Plays the steps, and then accepts the findings. Without steps, the cluster stays healthy. */
 export async function play(
@@ -24,10 +28,11 @@ export async function play(
 ): Promise<Outcome> {
   const recording = await record(demo, steps, observe);
   const findings = findingsOf(demo.app.verdict());
-  const accepted = findings.length > 0 ? withLastScrape(recording, await demo.accept(findings)) : undefined;
+  const textAfterAcceptance = findings.length > 0 ? await demo.accept(findings) : '';
+  const accepted = textAfterAcceptance ? withLastScrape(recording, withoutEnds(textAfterAcceptance)) : undefined;
   const series = toSeries(recording, familiesOfAlerts);
   // The healthy cluster is the test of those alerts whose series keep their healthy values.
   const alerts = evaluate(rulesThatRead(steps.length > 0 ? series.filter(hasChanged) : series), series);
   const despiteAcceptance = accepted ? evaluate(rulesOf(alerts), toSeries(accepted, familiesOfAlerts)) : [];
-  return { recording, findings, alerts, despiteAcceptance };
+  return { recording, findings, alerts, textAfterAcceptance, despiteAcceptance };
 }

@@ -102,6 +102,33 @@ export function testConfiguredFiles(lab: AlertLab): void {
     expect(description.slice(0, 1024)).toContain(RUNBOOK);
   });
 
+  test.each([{ alertname: 'Outage', outage: 'any' }, { alertname: 'InstanceDown' }])(
+    'Slack and Discord get the names in $alertname as text, and its links unchanged',
+    async (own) => {
+      const sink = await openSink();
+      const kinds = ['slack', 'discord', 'ntfy'];
+      const name = '<!channel>&[go](x.example)_*';
+      const card_url = 'http://10.0.0.5:9947/faults/Outage?outage=redundancy.bgp_transit';
+      const annotations = { summary: name, description: name, verdict: name, card_url };
+      const alertmanager = await startInstalled(lab, await installWith(receiversOf(kinds, sink.url), sink.url));
+      await post(alertmanager, [{ labels: { ...own, severity: 'critical', cluster: name }, annotations }]);
+      const [slack, discord, ntfy] = await Promise.all(
+        kinds.map(async (kind) => JSON.parse(await until(() => sink.bodiesOf(kind)[0], { what: kind }))),
+      );
+      const { fallback, text, title } = slack.attachments[0];
+      const cases = [
+        [[title, fallback, text], '&lt;!channel&gt;&amp;[go](x.example)_*'],
+        [[discord.embeds[0].title, discord.embeds[0].description], String.raw`\<!channel>&\[go](x.example)\_\*`],
+        [[ntfy.embeds[0].title, ntfy.embeds[0].description], name],
+      ] as const;
+      for (const [texts, escaped] of cases) {
+        expect(texts[0]).toBe(`${escaped} [${escaped}]`);
+        expect(texts.at(-1)).toContain(card_url);
+        expect(texts.join().replaceAll(escaped, '')).not.toContain('channel');
+      }
+    },
+  );
+
   test('a failing receiver is also reported to those that get no critical alerts', async () => {
     const [mail, ntfy, slack] = receiversOf(['mail', 'ntfy', 'slack']);
     const folder = await installWith([

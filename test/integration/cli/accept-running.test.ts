@@ -22,7 +22,7 @@ function serverWith(...failed: readonly string[]): ObservedCluster {
     isPresent: true,
     hasFailed: failed.includes(id),
   });
-  return { bmc: [{ target: 'a', facts: { powerOn: true, powerSupplies: ['1', '2', '3', '4'].map(supply) } }] };
+  return { bmc: [{ target: 'a', facts: { powerOn: true, powerSupplies: [...'123456789'].map(supply) } }] };
 }
 
 /** An installation with the source `bmc`. Its process is this one, once it has scraped. */
@@ -137,15 +137,25 @@ test('lists current, recent and accepted faults, and revokes an acceptance', asy
     ...[
       'current faults:',
       'supply.a.1',
-      'other faults of the last day:',
-      'supply.a.2',
       'accepted faults:',
       'supply.a.3',
+      'other faults of the last day:',
+      'supply.a.2',
     ],
   ]);
   expect(await accept('PS3 of a', '--revoke')).toMatchObject({ code: 0 });
   expect(scrape(serverWith('1', '3'))).toEqual([]);
   expect(await accept('PS3 of a', '--revoke')).toMatchObject({ code: 1 });
+});
+
+test('lists only the five latest faults that have ended, each in one line', async () => {
+  const { accept, scrape } = install();
+  scrape(serverWith('1', '2', '3', '4'));
+  scrape(serverWith('5', '6', '7', '8'));
+  scrape(serverWith());
+  const [title, ...lines] = (await accept()).stdout.trimEnd().split('\n');
+  expect([title, lines.length, lines.at(-1)]).toEqual(['other faults of the last day:', 6, '  and 3 more']);
+  expect(lines[0]).toMatch(/^ {2}BmcPsuFailed supply\.a\.\d, last seen [-\d]+ \d\d:\d\d$/);
 });
 
 test('concurrent commands all take effect beside a process that compacts the file', async () => {

@@ -200,6 +200,14 @@ test.each([
   expect([...linked.posts, ...onHost.posts]).toEqual([]);
 });
 
+test('the warning closes as repaired when the scrapes return', async () => {
+  const { linked, pass } = await setUp();
+  await pass(620, 'unscraped');
+  expect(linked.posts.at(-1)).toMatchObject([{ annotations: { end_reason: '' } }]);
+  await pass(40);
+  expect(linked.posts.at(-1)).toMatchObject([{ annotations: { end_reason: 'repaired' } }]);
+});
+
 test('a restart of rackwatch does not delay the warning', async () => {
   const first = await setUp();
   await first.pass(400, 'unscraped');

@@ -13,6 +13,7 @@ import { cheapLxd, type Setup, setupOf } from '../../support/scenarios/setups.ts
 import { passTimeTo } from '../../support/scenarios/simulated-time.ts';
 import { type WatchedDemo, watchDemo } from '../../support/scenarios/watched-demo.ts';
 import { pictureOf } from '../../ui/render.ts';
+import { ClosingReasons } from './closing-reasons.ts';
 import { countCompared, expectOneRedundancy, expectOneState } from './one-model.ts';
 import { expectOneStory } from './one-story.ts';
 
@@ -57,13 +58,16 @@ async function expectOutputsToAgree(demo: WatchedDemo, states: PartStates): Prom
 }
 
 async function expectRecovery(demo: WatchedDemo): Promise<void> {
+  demo.acceptFor(0);
+  const reasons = new ClosingReasons(await demo.render());
   demo.state.resetAll();
   for (const minutes of pausesForRepair) {
     await passTimeTo(Date.now() + minutes * 60_000);
-    await demo.scrape();
+    reasons.add(await demo.scrape());
     if (demo.app.verdict().state === 'ok') break;
   }
   expect(readStates(demo), 'after the repair').toEqual({});
+  reasons.expectAll(/^(repaired|no further events)$/);
 }
 
 /** Reads are expensive, so all laws share one run: the fault, its acceptance, and its repair. */
@@ -85,6 +89,9 @@ async function expectLaws({ name, steps }: Scenario, setup: Setup | undefined): 
   });
   expect(states).toEqual(expected ? expect.objectContaining(expected) : {});
   await expectAlerts(name, outcome);
+  new ClosingReasons(outcome.recording.scrapes.at(-1)?.text ?? '')
+    .add(outcome.textAfterAcceptance)
+    .expectAll(/^accepted until /);
   await expectRecovery(demo);
 }
 

@@ -1,7 +1,8 @@
 import { execFileSync, spawnSync } from 'node:child_process';
-import { existsSync } from 'node:fs';
+import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
+import { runCommand } from '../../cli/run-command.ts';
 import { serveWithState } from '../../cli/serve-state.ts';
 import { describeLab, until } from '../../support/labs/lab.ts';
 import { temporaryFile, temporaryFolder } from '../../support/temporary.ts';
@@ -34,5 +35,21 @@ describeLab('loop mount', () => {
     expect(['', '.verdict', '.history', '.seen'].filter((suffix) => !existsSync(stateFile + suffix))).toEqual([]);
     child.kill();
     expect((await ended).code).toBe(0);
+  });
+
+  test('accept names a full state folder, and does not claim that the fault was never seen', async () => {
+    const folder = temporaryFolder();
+    execFileSync('mount', ['-t', 'tmpfs', '-o', 'size=1m', 'tmpfs', folder]);
+    onTestFinished(() => void execFileSync('umount', ['--lazy', folder]));
+    const { config, get } = await serveWithState(join(folder, 'state.json'));
+    await get('/metrics');
+    expect(() => writeFileSync(join(folder, 'filler'), Buffer.alloc(2 ** 21))).toThrow('ENOSPC');
+    for (const words of [
+      ['InstanceDown', 'web'],
+      ['--planned', '--all'],
+    ]) {
+      const { code, stderr } = await runCommand('accept', '--config', config, ...words, '--until', '1h');
+      expect([code, stderr]).toEqual([1, expect.stringContaining(`${folder} is full`)]);
+    }
   });
 });

@@ -1,10 +1,18 @@
-import { readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { createIdentity } from '../../../src/self-signed.ts';
 import { shortenIntervals } from '../../alerts/copies.ts';
 import { createFolder, receiversOf, SECRET } from '../../cli/configure/folder.ts';
-import { install, largeGroup, openSink, post, startInstalled, versionOf } from '../../cli/configure/installation.ts';
+import {
+  editFile,
+  install,
+  largeGroup,
+  openSink,
+  post,
+  startInstalled,
+  versionOf,
+} from '../../cli/configure/installation.ts';
 import { createSite, expectations, longDigest, withReport } from '../../cli/weekly/site.ts';
 import { moveToNoon } from '../../cli/weekly/with-alertmanager.ts';
 import { freePort } from '../../support/free-port.ts';
@@ -54,6 +62,26 @@ describeLab(['alertmanager', 'newest alertmanager', 'newest ntfy'], () => {
         expect(message).toContain('/runbooks/InstanceDown.md');
       }
     });
+
+    test.each(ntfyPrograms)(
+      '%s gets the closing message, at low priority if it is as new as ntfy.sh',
+      async (program) => {
+        const ntfy = await startNtfy(program);
+        const isNew = program !== ntfyPrograms[0];
+        const { file, folder } = createFolder({ notify: [{ ntfy: { url_file: 'secrets/ntfy' } }] });
+        writeFileSync(join(folder, 'secrets/ntfy'), isNew ? 'https://ntfy.sh/rack' : ntfy.topic);
+        const installed = await install(lab, file);
+        for (const name of ['alertmanager.yml', 'secrets/ntfy-critical.webhook_url'].map((one) => join(installed, one)))
+          if (existsSync(name)) editFile(name, (text) => text.replaceAll('https://ntfy.sh/rack', ntfy.topic));
+        const alertmanager = await startInstalled(lab, installed);
+        const alert = { labels: { alertname: 'Outage', outage: 'any', severity: 'critical' }, startsAt: new Date() };
+        await post(alertmanager, [alert]);
+        await until(async () => (await ntfy.read()).length === 1, { what: 'the outage' });
+        await post(alertmanager, [{ ...alert, endsAt: new Date() }]);
+        await until(async () => (await ntfy.read()).length === 2, { what: 'its end' });
+        expect((await ntfy.read()).map(({ priority }) => priority)).toEqual([5, isNew ? 2 : 5]);
+      },
+    );
 
     test.each(ntfyPrograms)('%s shows a long weekly report with its link', async (program) => {
       moveToNoon();

@@ -27,7 +27,7 @@ const empty = verdictOf({});
 function verdict(...findings: readonly DatedFinding[]): Verdict {
   const summary = { state: stateOf(findings), isMaintenance: false, sentence: '', sinceMs: 0 };
   const parts = [{ part: 'storage' as const, ...summary, findings }];
-  return { ...empty, ...summary, parts, incidents: listIncidents(findings), unwatched: [] };
+  return { ...empty, ...summary, parts, allIncidents: listIncidents(findings), unwatched: [] };
 }
 
 /** The findings at some minutes. */
@@ -59,7 +59,7 @@ test('lists each incident with its start and end, the newest first', () => {
   ]);
 });
 
-test('a fault that was accepted for a while is one line', () => {
+test('a fault that was switched off for a while is one line', () => {
   const story = { 10: [osd(1, 10)], 20: [], 30: [osd(1, 10)], 40: [] };
   expect(linesOf(play(story))).toEqual([[10, 40, 'osd.1: CephOsdDown', undefined]]);
 });

@@ -2,6 +2,7 @@ import { expect } from 'vitest';
 import type { Limits } from '../../../src/checks/template.ts';
 import type { TargetView } from '../../../src/engine/target.ts';
 import { appendAcceptances } from '../../../src/verdict/acceptances/files.ts';
+import { appendPlannedWork } from '../../../src/verdict/planned-work/file.ts';
 import { findingsOf, type Verdict } from '../../../src/verdict/verdict.ts';
 import { temporaryFile } from '../../support/temporary.ts';
 import { start, viewsOf } from '../assessing.ts';
@@ -19,7 +20,7 @@ const failures = {
 /** A single server with four instances that have run for a day. A probed forward leads to `web`. */
 export class HomeServer {
   readonly names = ['web', 'db', 'git', 'job'];
-  /** Each new outage, each end of one, and each alert series that begins without an explanation. */
+  /** Each new outage, each end of one with its reason, and each alert series that begins without an explanation. */
   readonly messages: string[] = [];
   daemon: 'up' | keyof typeof failures = 'up';
   isPortOpen = true;
@@ -28,7 +29,7 @@ export class HomeServer {
   nowMs = Date.parse('2027-01-01');
   verdict!: Verdict;
   readonly #stateFile = temporaryFile('state');
-  readonly #limits: Limits | undefined;
+  #limits: Limits | undefined;
   readonly #changes = new Map<string, object>();
   #assessment: ReturnType<typeof start>;
   #lastRead = { atMs: 0, views: [] as TargetView[] };
@@ -64,16 +65,34 @@ export class HomeServer {
     this.daemon = 'up';
   }
 
-  async restartRackwatch(absentMinutes = 0): Promise<void> {
+  get endReasons() {
+    return this.#assessment.alerts.report([])?.ended.map(({ ending }) => ending.reason);
+  }
+
+  get records() {
+    return this.#assessment.records;
+  }
+
+  async restartRackwatch(absentMinutes = 0, limits = this.#limits): Promise<void> {
+    this.#limits = limits;
     await this.#assessment.close();
     this.nowMs += 60_000 * absentMinutes;
     this.#assessment = start(this.#stateFile, undefined, [], this.#limits);
   }
 
-  acceptUntilItEnds(): void {
-    const until = { unread: [], untilMs: Date.UTC(2100, 0), endsWithFault: true } as const;
-    const accepted = findingsOf(this.verdict).map(({ check, state, thing }) => ({ check, state, thing, ...until }));
-    appendAcceptances(this.#stateFile, accepted);
+  /** Accepts all findings, or those of one thing, by default for a week. */
+  accept(end: object = {}, only?: string): void {
+    const until = { unread: [], untilMs: this.nowMs + 7 * 86_400_000, ...end };
+    const findings = findingsOf(this.verdict).filter(({ thing }) => thing === (only ?? thing));
+    appendAcceptances(
+      this.#stateFile,
+      findings.map(({ check, state, thing }) => ({ check, state, thing, ...until })),
+    );
+  }
+
+  /** Announces work, or ends it with 0 minutes. */
+  plan(thing: string, minutes: number): void {
+    appendPlannedWork(this.#stateFile, { thing, name: thing, untilMs: this.nowMs + 60_000 * minutes });
   }
 
   /** Returns the messages of this time. */
@@ -115,21 +134,25 @@ export class HomeServer {
   }
 
   #notify(): void {
-    const { alerts, outages } = this.#assessment.alerts.report([]) ?? expect.unreachable();
-    const ofOutages = outages.open.map(({ absence, id, isCritical, texts: { hint, title } }) => ({
+    const { alerts, ended, outages } = this.#assessment.alerts.report([]) ?? expect.unreachable();
+    const ofOutages = outages.open.map(({ absence, ending, id, isCritical, texts: { hint, title } }) => ({
       id,
       text: `${isCritical ? 'critical' : 'warning'}: ${title}${hint && `. ${hint}`}`,
-      end: absence?.closingTitle ?? title,
+      end: `${ending?.reason ?? 'ended'}: ${absence?.closingTitle ?? title}`,
     }));
     // These have the shortest delay. The stories in test/alerts/messages run the real rules.
     const ofAlerts = alerts.flatMap(({ explanation, fault, labels }) => {
       const id = `${fault.name} ${labels['name']}`;
-      return fault.alert.for?.[0] === '1m' && (!explanation || this.#open.has(id)) ? { id, text: id, end: id } : [];
+      return fault.alert.for?.[0] === '1m' && (!explanation || this.#open.has(id)) ? { id, text: id, end: '' } : [];
     });
     const firing = [...ofOutages, ...ofAlerts];
     const open = new Map(firing.map(({ end, id }) => [id, end]));
     for (const { id, text } of firing) if (!this.#open.has(id)) this.messages.push(text);
-    for (const [id, end] of this.#open) if (!open.has(id)) this.messages.push(`Resolved: ${end}`);
+    const reasons = new Map(
+      ended.map(({ ending, fault, labels }) => [`${fault.name} ${labels['name']}`, ending.reason]),
+    );
+    for (const [id, end] of this.#open)
+      if (!open.has(id)) this.messages.push(end || `${reasons.get(id) ?? 'ended'}: ${id}`);
     this.#open = open;
   }
 }

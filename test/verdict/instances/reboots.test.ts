@@ -2,7 +2,9 @@ import { describe, expect, test } from 'vitest';
 import { HomeServer } from './home-server.ts';
 
 const AWAY = 'a does not answer, and clients cannot use 203.0.113.20:80';
-const PARTLY_BACK = 'Resolved: a answers again, but not everything is back yet';
+const PARTLY_BACK = 'repaired: a answers again, but not everything is back yet';
+/** This process has not seen the server's own fault end. */
+const UNPROVEN = PARTLY_BACK.replace('repaired', 'ended');
 const matching = (pattern: RegExp | string) => expect.stringMatching(pattern);
 
 const missingPool = { failedPools: [{ name: 'local', member: 'a' }] };
@@ -24,7 +26,7 @@ describe('a healthy boot sends nothing extra', () => {
   test('if it is quick', () => {
     const home = rebooted();
     startAll(home);
-    expect(home.pass(8)).toEqual([`Resolved: ${AWAY}`]);
+    expect(home.pass(8)).toEqual([`repaired: ${AWAY}`]);
   });
 
   test('if a port closes before the daemon does', () => {
@@ -73,7 +75,7 @@ describe('what is still broken gets its own notification', () => {
     home.facts = missingPool;
     home.pass(2);
     await home.restartRackwatch();
-    expect(home.pass(8)).toEqual([matching(/^critical: the storage pool local of a cannot be used/), PARTLY_BACK]);
+    expect(home.pass(8)).toEqual([matching(/^critical: the storage pool local of a cannot be used/), UNPROVEN]);
   });
 
   test('a bridge, with its error', () => {
@@ -90,7 +92,7 @@ describe('what is still broken gets its own notification', () => {
     Object.assign(home, { facts: {}, isBridgeUp: true });
     home.pass(1);
     startAll(home);
-    expect(home.pass(10)).toEqual([matching(/^Resolved: the network/)]);
+    expect(home.pass(10)).toEqual([matching(/^repaired: the network/)]);
   });
 
   test('a failed start, with its error and without its secret', () => {
@@ -123,7 +125,7 @@ describe('what is still broken gets its own notification', () => {
   test('a daemon that does not start', () => {
     const home = rebooted();
     home.daemon = 'refuses';
-    expect(home.pass(12)).toEqual([matching(/^critical: LXD on a does not answer/), PARTLY_BACK]);
+    expect(home.pass(12)).toEqual([matching(/^critical: LXD on a does not answer/), UNPROVEN]);
   });
 
   test('a missing pool that also explains an older outage', () => {
@@ -146,11 +148,11 @@ describe.each([
     const home = rebooted((before) => {
       before.stop('git', reason);
       expect(before.pass(10)).toHaveLength(1);
-      if (how === 'accepted') before.acceptUntilItEnds();
+      if (how === 'accepted') before.accept({ endsWithFault: true });
       before.pass(5);
     });
     startAll(home, 'git');
-    expect(home.pass(8)).toEqual([matching(/^Resolved: a /)]);
+    expect(home.pass(8)).toEqual([matching(/^repaired: a /)]);
   });
 });
 
@@ -158,7 +160,7 @@ test.each(['notified', 'accepted'])('a closed port that was %s does not notify a
   const home = new HomeServer();
   home.isPortOpen = false;
   expect(home.pass(10)).toHaveLength(1);
-  if (how === 'accepted') home.acceptUntilItEnds();
+  if (how === 'accepted') home.accept({ endsWithFault: true });
   home.pass(5);
   home.reboot();
   home.pass(2);

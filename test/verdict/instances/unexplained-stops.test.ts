@@ -17,21 +17,21 @@ test('a stop during a restart of rackwatch is one warning, which becomes a note 
   expect(home.verdict.headline).toMatch(/^p.web has stopped for an unknown reason, and clients cannot use/);
   await home.restartRackwatch();
   expect(home.pass(23 * 60)).toEqual([]);
-  expect(home.pass(61)).toEqual([`Resolved: ${WARNING}`]);
+  expect(home.pass(61)).toEqual([`ended: ${WARNING}`]);
   expect(findingsOf(home.verdict)).toContainEqual(expect.objectContaining({ state: 'info', thing: 'instance.p.web' }));
   expect(home.verdict.state).toBe('ok');
 });
 
-test.each<[string, (home: HomeServer) => void]>([
-  ['starts', (home) => home.start('job')],
-  ['is deleted', (home) => home.names.pop()],
-  ['gets may_stop', (home) => home.change('job', { exceptions: [['may_stop', 'true']] })],
-])('the warning ends when the instance %s', (_, act) => {
+test.each<[string, string, (home: HomeServer) => void]>([
+  ['starts', 'repaired', (home) => home.start('job')],
+  ['is deleted', 'ended', (home) => home.names.pop()],
+  ['gets may_stop', 'ended', (home) => home.change('job', { exceptions: [['may_stop', 'true']] })],
+])('the warning ends when the instance %s', (_, reason, act) => {
   const home = new HomeServer();
   home.stop('job');
   expect(home.pass(6)).toEqual(['InstanceStopUnexplained p/job']);
   act(home);
-  expect(home.pass(1)).toEqual(['Resolved: InstanceStopUnexplained p/job']);
+  expect(home.pass(1)).toEqual([`${reason}: InstanceStopUnexplained p/job`]);
 });
 
 test('a short backup stays quiet', () => {
@@ -81,7 +81,7 @@ test('with boot.autostart, the instance stays down, and removing the key raises 
   home.stop('web', { autostart: true });
   expect(home.pass(48 * 60)).toEqual(['InstanceDown web']);
   home.change('web', { autostart: false });
-  expect(home.pass(8)).toEqual(['Resolved: InstanceDown web']);
+  expect(home.pass(8)).toEqual(['ended: InstanceDown web']);
 });
 
 test.each([

@@ -35,6 +35,18 @@ test('no written file has a placeholder, and only the files of secrets have a se
   for (const path of withSecret) expect(statSync(join(folder, path)).mode & 0o007, path).toBe(0);
 });
 
+test.each([
+  ['https://ntfy.sh/topic', /^\{\{if .*\}\}low\{\{else\}\}urgent\{\{end\}\}$/],
+  ['https://ntfy.example.org/topic', /^urgent$/],
+  ['https://ntfy.sh/topic?priority=high', /^high$/],
+])('only ntfy.sh gets a template that lowers the priority of closing messages: %s', async (url, priority) => {
+  const { file, folder, read } = createFolder({ notify: only('ntfy', 'pushover') });
+  writeFileSync(join(folder, 'secrets/ntfy'), url);
+  await configure(file);
+  expect(new URL(read('alerts/secrets/ntfy-critical.webhook_url')).searchParams.get('priority')).toMatch(priority);
+  expect(read('alerts/alertmanager.yml')).toContain('}}2{{ else }}-1{{ end }}');
+});
+
 test('links lead to rackwatch, and to Grafana only if its address is known', async () => {
   const { change, file, read } = createFolder({ notify });
   await configure(file);

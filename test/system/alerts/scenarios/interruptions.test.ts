@@ -99,7 +99,7 @@ describeLab('alertmanager', () => {
       // Longer than the group_interval of mails.
       await waitForPings(6);
       expect(await episodesOf(stack.prometheus, 'alertname="BmcPsuFailed"', began)).toMatchObject([{ count: 1 }]);
-      expect(subjects()).toEqual([aboutSupply, aboutOutage, `Resolved: ${subjects()[1]}`]);
+      expect(subjects()).toEqual([aboutSupply, aboutOutage, `No longer reported: ${subjects()[1]}`]);
       expect(stack.inbox.pages.map(({ event_action }) => event_action)).toEqual(['trigger', 'resolve']);
     },
     300_000 * slowdown,

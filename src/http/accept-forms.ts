@@ -1,0 +1,99 @@
+import type { App } from '../app.ts';
+import { type DatedFinding, enumerate, type FindingId, findingKey, titleOf } from '../checks/finding.ts';
+import { describeError } from '../engine/errors.ts';
+import type { Confirmation } from '../ui/context.ts';
+import { revoked } from '../verdict/acceptances/acceptance.ts';
+import { appendAcceptances } from '../verdict/acceptances/files.ts';
+import { parseEnd } from '../verdict/acceptances/until.ts';
+import { unplanned } from '../verdict/planned-work/apply.ts';
+import { appendPlannedWork } from '../verdict/planned-work/file.ts';
+import { EVERYTHING, listScopes, parseEndOfWork } from '../verdict/planned-work/work.ts';
+import { findingsOf } from '../verdict/verdict.ts';
+import type { FormRefusal } from './refuse-form.ts';
+
+/** What a form asks for, by a function that stores it. */
+type Change = (stateFile: string) => Confirmation;
+
+const hasEnded: FormRefusal = {
+  status: 404,
+  problem: 'This fault has ended.',
+  remedy: 'The page was out of date. The overview shows the current faults and acceptances.',
+};
+
+function listFindings({ assessment }: App, form: URLSearchParams): readonly DatedFinding[] {
+  const { verdict = { parts: [] } } = assessment.records.latest ?? {};
+  const keys = new Set(form.getAll('finding'));
+  return findingsOf(verdict).filter(({ isPending, key }) => keys.has(key) && !isPending);
+}
+
+/** The causes, because the effects of a dead server would hide its name. */
+function nameFaults(findings: readonly DatedFinding[]): string {
+  const causes = findings.filter(({ cause }) => !cause);
+  return enumerate([...new Set((causes.length > 0 ? causes : findings).map(titleOf))]);
+}
+
+function readAcceptance(app: App, form: URLSearchParams): Change | FormRefusal {
+  const findings = listFindings(app, form).map(unplanned);
+  if (findings.length === 0) return hasEnded;
+  const until = form.get('until') ?? '';
+  const endsAfterRecovery = form.get('ends_after_recovery') === 'true' || undefined;
+  const end = { ...parseEnd(until, 'until'), endsAfterRecovery };
+  const accepted = findings.map(({ check, items, state, thing }) => ({
+    check,
+    thing,
+    state,
+    items,
+    unread: [],
+    ...end,
+  }));
+  return (stateFile) => {
+    appendAcceptances(stateFile, accepted);
+    for (const { check, thing } of findings) app.log.info({ check, thing, until }, 'fault accepted on the page');
+    const text = `Accepted the fault of ${nameFaults(findings)}`;
+    const note = 'If it has already notified you, one closing message follows.';
+    return { text, untilMs: end.untilMs, note };
+  };
+}
+
+/** An acceptance can outlast its fault. */
+function readRevocation(app: App, form: URLSearchParams): Change | FormRefusal {
+  const findings = listFindings(app, form);
+  const keys = new Set(form.getAll('finding'));
+  for (const { key } of findings) keys.delete(key);
+  const dormant = app.assessment.records.latest?.verdict.acceptances?.filter((one) => keys.has(findingKey(one))) ?? [];
+  const all: readonly FindingId[] = [...findings, ...dormant];
+  if (all.length === 0) return hasEnded;
+  return (stateFile) => {
+    appendAcceptances(stateFile, all.map(revoked));
+    for (const { check, thing } of all) app.log.info({ check, thing }, 'acceptance ended on the page');
+    const names = nameFaults(findings) || enumerate(dormant.map((one) => app.assessment.nameOfFault(one) ?? one.thing));
+    return { text: `Ended the acceptance for ${names}`, note: 'This fault can notify you again.' };
+  };
+}
+
+function readWork({ assessment, log }: App, form: URLSearchParams): Change | FormRefusal {
+  const { lastKnown, latest } = assessment.records;
+  const known = latest ? [...listScopes(latest.input.facts, lastKnown), ...(latest.verdict.plannedWork ?? [])] : [];
+  const scope = [EVERYTHING, ...known].find(({ thing }) => thing === form.get('planned'));
+  const remedy = 'It may have been deleted or renamed. Open its current page, and try again.';
+  if (!scope) return { status: 404, problem: 'There is no such instance or server.', remedy };
+  const until = form.get('until') ?? '';
+  const untilMs = form.has('revoke') ? 0 : parseEndOfWork(until, 'until');
+  return (stateFile) => {
+    appendPlannedWork(stateFile, { ...scope, untilMs });
+    log.info({ thing: scope.thing, until }, untilMs ? 'work announced on the page' : 'work ended on the page');
+    if (untilMs) return { text: `Announced work on ${scope.name}`, untilMs, note: 'You can start now.' };
+    return { text: `Ended the work on ${scope.name}`, note: 'Whatever is still broken will notify you.' };
+  };
+}
+
+export function readForm(app: App, form: URLSearchParams): Change | FormRefusal {
+  try {
+    if (form.has('planned')) return readWork(app, form);
+    return form.has('revoke') ? readRevocation(app, form) : readAcceptance(app, form);
+  } catch (error) {
+    const remedy =
+      'Choose another duration. If that fails too, compare the clocks of this device and the rackwatch host.';
+    return { status: 400, problem: describeError(error), remedy };
+  }
+}

@@ -1,0 +1,16 @@
+import type { Ending } from '../verdict/endings.ts';
+import { formatLocalTime } from './local-time.ts';
+
+const phrases: Readonly<Record<Ending['reason'], string>> = {
+  repaired: 'repaired',
+  quiet: 'no further events',
+  accepted: 'accepted',
+  planned: 'planned work',
+};
+
+/** `repaired`, or `accepted until 2027-01-02 08:00 +0100`. alerts/templates/page.tmpl parses this. */
+export function formatEndReason(ending: Ending | undefined): string {
+  if (!ending) return '';
+  const { reason, untilMs } = ending;
+  return untilMs === undefined ? phrases[reason] : `${phrases[reason]} until ${formatLocalTime(untilMs)}`;
+}
