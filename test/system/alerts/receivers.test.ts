@@ -54,7 +54,7 @@ describeLab(['alertmanager', 'newest alertmanager', 'newest ntfy'], () => {
       // JSON needs six bytes for the second character, and UTF-8 four for the third.
       for (const character of ['x', '<', '🔥']) {
         await post(alertmanager, largeGroup(character));
-        const isComplete = ({ title }: { title: string }) => title.includes(`${character} (+299)`);
+        const isComplete = ({ title }: { title: string }) => title.includes(`${character}… (+299)`);
         const { message, title } = await until(async () => (await ntfy.read()).find(isComplete), {
           what: `a message with ${character}`,
         });
