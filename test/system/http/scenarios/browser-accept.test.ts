@@ -43,7 +43,7 @@ describeLab('chromium', () => {
     };
     await tap('Accept…');
     await tap('Until the morning (08:00)');
-    await tap('1 accepted fault');
+    await page.getByRole('heading', { level: 1, name: /^Accepted outage: / }).waitFor();
     const [acceptance] = readAcceptances(stateFile).values();
     expect(new Date(acceptance?.untilMs ?? 0).toISOString()).toContain('T02:30:00');
     await tap('End acceptance');
