@@ -61,6 +61,8 @@ export interface WatchedTarget {
   readonly cycleSeconds?: number | undefined;
 }
 
+export const awaitsFirstRead = ({ isOutdated, isPending }: WatchedTarget): boolean => isPending && !isOutdated;
+
 export interface CheckInput {
   readonly facts: FactsView;
   readonly nowMs: WallMs;

@@ -7,7 +7,7 @@ import { partOf, thingId, thingOf } from '../../model/things.ts';
 import { lxdFacts } from '../../sources/lxd/facts.ts';
 import { LOSS_ROUNDS, probesFacts } from '../../sources/probes/facts.ts';
 import { servedBy } from '../affected-instances.ts';
-import type { CheckContext, Find, LacksInput } from '../check.ts';
+import { awaitsFirstRead, type CheckContext, type Find, type LacksInput } from '../check.ts';
 import { enumerate, type Fault, type Finding, type NamedFault, plural } from '../finding.ts';
 import { countLimit } from '../limit.ts';
 import { maxAgeMsOf } from '../missing-input.ts';
@@ -100,7 +100,7 @@ const isAboutToStart = (name: string, { facts }: CheckContext): boolean =>
 function mayHaveUnreadCause({ instances, owner, passedAtMs, thing }: PlacedProbe, context: CheckContext): boolean {
   const { facts, nowMs, previousFindings = [], targets } = context;
   if (previousFindings.some((one) => one.check === 'ProbeFailing' && one.thing === thing.id)) return false;
-  if (targets.some(({ isOutdated, isPending }) => isPending && !isOutdated)) return true;
+  if (targets.some(awaitsFirstRead)) return true;
   const isOld = passedAtMs === undefined ? Boolean(owner) : nowMs - passedAtMs > maxAgeMsOf(context, lxdFacts);
   const isUnplaced = !knownInstances(facts) || (instances.length === 0 && !knowsNetworks(facts));
   return isOld && facts.reachability(lxdFacts).length > 0 && isUnplaced;

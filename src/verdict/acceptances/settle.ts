@@ -1,4 +1,4 @@
-import type { WatchedTarget } from '../../checks/check.ts';
+import { awaitsFirstRead, type WatchedTarget } from '../../checks/check.ts';
 import { type DatedFinding, findingKey, isWorse } from '../../checks/finding.ts';
 import { type Acceptance, type AcceptanceList, isFaultOf, isInForce, revoked } from './acceptance.ts';
 import type { AcceptanceLines } from './files.ts';
@@ -43,9 +43,7 @@ function isOver(acceptance: Acceptance, situation: Situation): boolean {
 
 /** A failed read keeps a finding, but before the first read and during a reboot it may be absent. */
 const hasEnded = (acceptance: Acceptance, { findings, isRebooting, targets }: Situation): boolean =>
-  !isRebooting &&
-  !targets.some(({ isOutdated, isPending }) => isPending && !isOutdated) &&
-  !findings.some((finding) => isFaultOf(acceptance, finding));
+  !isRebooting && !targets.some(awaitsFirstRead) && !findings.some((finding) => isFaultOf(acceptance, finding));
 
 const isSameScope = (a: Acceptance, b: Acceptance): boolean =>
   (['state', 'items', 'unread', 'isReplaced'] as const).every(
@@ -116,7 +114,6 @@ function followReads(before: ReadonlySet<string>, targets: readonly WatchedTarge
     if (read.includes(idOf(target))) for (const id of stillUnread) unread.add(id);
     if (read.length > 0) readSources.add(target.source);
   }
-  for (const target of targets)
-    if (target.isPending && !target.isOutdated && readSources.has(target.source)) unread.add(idOf(target));
+  for (const target of targets) if (awaitsFirstRead(target) && readSources.has(target.source)) unread.add(idOf(target));
   return { hasFirstRead: readSources.size > 0, unread: [...unread] };
 }

@@ -1,4 +1,4 @@
-import type { CheckInput } from '../../checks/check.ts';
+import { awaitsFirstRead, type CheckInput } from '../../checks/check.ts';
 import type { Finding } from '../../checks/finding.ts';
 import { faultsByName } from '../../checks/index.ts';
 import { hasKnownState, isRunning, viewCluster } from '../../model/cluster-view.ts';
@@ -24,7 +24,7 @@ export function isSeenWorking(
   { availability, states }: Judged,
 ): boolean {
   const { facts, hasSeen, targets } = input;
-  if (targets.some(({ isOutdated, isPending }) => isPending && !isOutdated)) return false;
+  if (targets.some(awaitsFirstRead)) return false;
   const [first = '', second = '', third = '', fourth = ''] = subject.keys;
   switch (subject.kind) {
     case 'instance':
