@@ -6,6 +6,10 @@ import { type Finding, type Labels, labelSetsOf, lacksCollector } from './findin
 
 /** Fills in the command of the definition, unless the finding lacks a label for it, or has an action of its own. */
 export function withCommand(finding: Finding, { command }: FaultDefinition, input: CheckInput): Finding {
+  if (typeof command === 'function') {
+    const own = command(finding, input);
+    return own === undefined ? finding : { ...finding, command: own };
+  }
   if (!command || finding.action || lacksCollector(finding)) return finding;
   const { keys, kind } = finding.subject;
   const ofInstance = kind === 'instance' || kind === 'nic' ? { project: keys[0], name: keys[1] } : {};
@@ -25,7 +29,7 @@ export function withCommand(finding: Finding, { command }: FaultDefinition, inpu
 /** A program would read such a name as an option, or as that of a remote. */
 const asArgument = (name = ''): string => (/^-|:/.test(name) ? '' : name);
 
-function clientOf({ facts, targets }: CheckInput): string {
+export function clientOf({ facts, targets }: CheckInput): string {
   const server = facts.of(lxdFacts).find((target) => target.facts.server)?.facts.server;
   const isIncus = server ? server === 'incus' : targets.some(({ source }) => source === 'incus');
   return isIncus ? 'incus' : 'lxc';

@@ -2,7 +2,7 @@ import type { FaultName } from '../engine/fault-names.ts';
 import type { InputName } from '../model/not-verified/item.ts';
 import type { Applies } from './applies.ts';
 import type { Check, CheckInput } from './check.ts';
-import { type DatedFinding, type Labels, labelSetsOf } from './finding.ts';
+import { type DatedFinding, type Finding, type Labels, labelSetsOf } from './finding.ts';
 import type { Settling } from './settling.ts';
 import type { Limit } from './template.ts';
 import { type Comment, cluster, type Text, template } from './template.ts';
@@ -15,9 +15,9 @@ export interface FaultDefinition {
   readonly action?: string;
   /**
    * The command for `action`: `lxc start NAME`. A word in capitals stands for that label of the finding. `lxc` becomes
-   * the client of the server, and gets the project.
+   * the client of the server, and gets the project. A function returns the whole command, quoted for a shell.
    */
-  readonly command?: string;
+  readonly command?: string | ((finding: Finding, input: CheckInput) => string | undefined);
   /**
    * Replaces the text of its findings in labels: `NAME is nearly full`. Required if that text has a measured value, or
    * words of the monitored system other than names.

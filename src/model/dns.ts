@@ -1,6 +1,7 @@
 import type { FactsView } from '../engine/insight.ts';
 import { groupBy, listAt } from '../engine/list-at.ts';
 import { type DnsFacts, dnsFacts, newerBy, type ServerFacts, type ZoneSerial } from '../sources/dns/facts.ts';
+import { isExcused } from './bridge-dns.ts';
 import { oncePerView } from './once-per-view.ts';
 
 /** Version of a zone on a server, compared with the other servers. */
@@ -19,9 +20,13 @@ export interface ServedSerial {
 
 export type DnsServerFacts = Partial<DnsFacts> & Pick<DnsFacts, 'server'>;
 
-/** Monitored servers with their facts. */
+/** Monitored servers with their facts. Omits the DNS of a bridge while it fails and need not work. */
 export const dnsServers = oncePerView((facts): readonly DnsServerFacts[] =>
-  facts.of(dnsFacts).flatMap(({ facts: { server, ...rest }, up }) => (up && server ? [{ ...rest, server }] : [])),
+  facts
+    .of(dnsFacts)
+    .flatMap(({ facts: { server, ...rest }, up }) =>
+      up && server && !isExcused(facts, server) ? [{ ...rest, server }] : [],
+    ),
 );
 
 export const servedSerials = oncePerView((facts): readonly ServedSerial[] => {

@@ -1,4 +1,5 @@
 import type { FactsView, HasSeen } from '../engine/insight.ts';
+import { bridgeDnsNotVerified } from './bridge-dns.ts';
 import { drivesNotVerified } from './drives/health.ts';
 import { hostsNotVerified } from './not-verified/hosts.ts';
 import type { NotVerified } from './not-verified/item.ts';
@@ -11,6 +12,7 @@ import {
 } from './not-verified/sources.ts';
 import { suppliesNotVerified } from './not-verified/supplies.ts';
 import { probesNotVerified } from './probes/probes.ts';
+import { sitesNotVerified } from './probes/sites.ts';
 
 const listers: readonly ((facts: FactsView, hasSeen: HasSeen) => readonly NotVerified[])[] = [
   hostsNotVerified,
@@ -22,6 +24,8 @@ const listers: readonly ((facts: FactsView, hasSeen: HasSeen) => readonly NotVer
   routersNotVerified,
   targetsNotVerified,
   probesNotVerified,
+  sitesNotVerified,
+  bridgeDnsNotVerified,
 ];
 
 export const listNotVerified = (facts: FactsView, hasSeen: HasSeen = () => false): readonly NotVerified[] =>

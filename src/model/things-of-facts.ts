@@ -1,7 +1,7 @@
+import type { ServerFacts } from '../sources/dns/facts.ts';
 import type { FrrPeer } from '../sources/frr/facts.ts';
 import type { InstanceFacts, LinkFacts } from '../sources/lxd/facts.ts';
 import type { SwitchComponentFacts } from '../sources/switch/facts.ts';
-import type { DnsServerFacts } from './dns.ts';
 import type { KnownThing } from './inventories/things.ts';
 import type { Thing } from './things.ts';
 import { thingOf } from './things.ts';
@@ -28,5 +28,4 @@ export const missingThing = ({ kind, name, source, target }: KnownThing): Thing 
 export const programThing = (program: string, { name, project }: Pick<InstanceFacts, 'name' | 'project'>): Thing =>
   thingOf('program', program, project, name);
 
-export const dnsThing = ({ name, project, role }: DnsServerFacts['server']): Thing =>
-  thingOf('dns', role, project, name);
+export const dnsThing = ({ name, project, role }: ServerFacts): Thing => thingOf('dns', role, project, name);

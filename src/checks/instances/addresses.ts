@@ -1,4 +1,5 @@
 import { familyTitle } from '../../engine/units.ts';
+import { dnsOfPort } from '../../model/bridge-dns.ts';
 import { switchesOff } from '../../model/exceptions.ts';
 import { instanceName } from '../../model/index-of-instances.ts';
 import {
@@ -13,6 +14,7 @@ import { families } from '../../model/routes/announcements.ts';
 import { hasInnerAddress, lacksLease, listPorts, type Port } from '../../model/segments.ts';
 import { strandedPorts } from '../../model/stranded-ports.ts';
 import { partOf, type Thing, thingId } from '../../model/things.ts';
+import { dnsThing } from '../../model/things-of-facts.ts';
 import { type InstanceFacts, lxdFacts } from '../../sources/lxd/facts.ts';
 import type { CheckContext, CheckInput } from '../check.ts';
 import { defineFault, type FaultDefinition, findingsOfCheck, mutedWithMember } from '../definition.ts';
@@ -106,6 +108,8 @@ function describeMissing(port: Port, family: Family, isLost: boolean, context: C
     mayHaveOtherAddress(instance, context) &&
     context.previousFindings?.some((one) => one.thing === thing.id && one.state === 'degraded');
   const state = isDown && !staysDegraded ? 'broken' : 'degraded';
+  // One dnsmasq serves both DNS and DHCP.
+  const dhcpServers = dnsOfPort(context.facts, port).map((server) => dnsThing(server).id);
   return {
     state,
     thing,
@@ -114,7 +118,7 @@ function describeMissing(port: Port, family: Family, isLost: boolean, context: C
     text: `${instanceName(instance)} has ${isLost ? 'lost its' : 'no'} ${familyTitle(family)} address on ${nic.device}`,
     plural: 'addresses of running instances are missing',
     mayStopService: !isLost || !isCutOff || state === 'degraded',
-    possibleCauses: [portThing(port).id, ...networkIds(port)],
+    possibleCauses: [portThing(port).id, ...networkIds(port), ...dhcpServers],
   };
 }
 

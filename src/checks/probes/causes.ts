@@ -1,7 +1,9 @@
 import { bracketIPv6 } from '../../engine/brackets.ts';
 import type { FactsView } from '../../engine/insight.ts';
 import { listAt } from '../../engine/list-at.ts';
+import { dnsOfPort } from '../../model/bridge-dns.ts';
 import { isRunning } from '../../model/cluster-view.ts';
+import { networkOfNic } from '../../model/index-of-networks.ts';
 import { isIdle } from '../../model/instances.ts';
 import {
   familyOfProbe,
@@ -16,7 +18,7 @@ import { listProbes, type PlacedProbe } from '../../model/probes/probes.ts';
 import { mappingsOf } from '../../model/probes/published.ts';
 import { servedCertificateThing } from '../../model/served-certificates.ts';
 import { type Thing, thingOf } from '../../model/things.ts';
-import { instanceThing, programThing } from '../../model/things-of-facts.ts';
+import { dnsThing, instanceThing, programThing } from '../../model/things-of-facts.ts';
 import type { InstanceFacts } from '../../sources/lxd/facts.ts';
 import type { CheckContext } from '../check.ts';
 import { asConfirmed } from '../confirmation.ts';
@@ -152,6 +154,7 @@ function listSuspects(evidence: Evidence, probe: PlacedProbe, episode: readonly 
     const own = [
       ...(isAlone ? about(instanceThing(instance)) : []),
       ...ofSteps(stepsToInstance(facts, probe, instance, paths)),
+      ...(mayBeNetwork(probe) ? [] : outagesOfResolvers(evidence, instance)),
     ];
     return own.filter(isOnWay).filter(isSuspect);
   });
@@ -161,6 +164,12 @@ function listSuspects(evidence: Evidence, probe: PlacedProbe, episode: readonly 
     ...[...ofSteps(toAddress), ...faultsOfBackends(evidence, probe)].filter(isSuspect),
   ];
 }
+
+/** A reverse proxy or an application that cannot resolve its backend accepts connections, and then fails. */
+const outagesOfResolvers = ({ about, facts }: Evidence, instance: InstanceFacts): readonly Finding[] =>
+  instance.nics
+    .flatMap((nic) => dnsOfPort(facts, { instance, network: networkOfNic(facts, instance, nic) }))
+    .flatMap((server) => about(dnsThing(server)).filter(isOutage));
 
 function faultsOfStep({ about, affecting }: Evidence, { fault, needs = [], things = [] }: Step): readonly Finding[] {
   const ofThings = [...things, ...needs].flatMap((thing) => [...about(thing), ...(affecting.get(thing.id) ?? [])]);

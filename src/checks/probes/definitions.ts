@@ -14,7 +14,7 @@ const title = template`{{ range printf "topk(1, last_over_time(rackwatch_alert_d
 const probeFailing = defineFault({
   name: 'ProbeFailing',
   action: 'Repair the service(s) NAME',
-  inputs: ['probe-route'],
+  inputs: ['probe-route', 'site-probe'],
   settles: [inALaterRound],
   explains: 'ProbeLosingRequests',
   check: { ...check, needs: { source: probesFacts, collectors: ['results'], subject: 'the result of the probes' } },

@@ -1,4 +1,5 @@
 import type { Service } from '../../config/services.ts';
+import { bridgeDnsByServer } from '../../model/bridge-dns.ts';
 import { anycastAnswers, type DnsServerFacts, dnsServers } from '../../model/dns.ts';
 import { thingId } from '../../model/things.ts';
 import { dnsThing } from '../../model/things-of-facts.ts';
@@ -10,18 +11,22 @@ import { dependingOn, type Fault, rankOf } from '../finding.ts';
 import { awaitedIf } from '../missing-input.ts';
 import { ifItRepeats } from '../settling.ts';
 import { template } from '../template.ts';
+import { commandToRestart, describeSilentBridge, untilNetworksAreListed, whileBridgeIsUnread } from './bridge-dns.ts';
 import { findUnmatchedRules, memberAndDependenciesOf } from './programs.ts';
 
 const dnsServiceDown = defineFault({
   name: 'DnsServiceDown',
   action: 'Restore the DNS service of NAME',
-  settles: [ifItRepeats],
+  command: commandToRestart,
+  settles: [ifItRepeats, untilNetworksAreListed],
+  inputs: ['bridge-dns'],
   explains: 'DnsOriginDown',
   metrics: ['dns_up'],
   check: {
     part: 'services',
     needs: { source: dnsFacts, collectors: ['answers', 'instances'], subject: 'the state of the DNS servers' },
     find: findUnresponsiveServers,
+    lacksInput: whileBridgeIsUnread,
   },
   alert: {
     file: 'dns',
@@ -49,10 +54,11 @@ const dnsServiceDown = defineFault({
  * An outage belongs to DnsServiceDown, and a server that others replace to DnsOriginDown. A hung instance has a finding
  * for both roles, authoritative and resolver. The worse one explains the other.
  */
-function findUnresponsiveServers({ check, facts }: CheckContext): readonly Fault[] {
+function findUnresponsiveServers(context: CheckContext): readonly Fault[] {
+  const { check, facts } = context;
   const all = dnsServers(facts);
   const down = all.flatMap(({ server }) =>
-    server.hasAnswered ? [] : [{ server, fault: describeUnresponsive(server, all) }],
+    server.hasAnswered ? [] : [{ server, fault: describeUnresponsive(server, all, context) }],
   );
   const worstFirst = down
     .map(({ fault }) => fault)
@@ -86,9 +92,11 @@ const isGroupDown = (
   works: (server: Server) => boolean,
 ): boolean => !all.some(({ server }) => server.role === role && server.group === group && works(server));
 
-/** The state is `broken` for an anycast address, or if no server of the group answers. Otherwise it is `degraded`. */
-function describeUnresponsive(server: Server, all: readonly DnsServerFacts[]): Fault {
+/** The state is `degraded` if another server of the group replaces it, and otherwise `broken`. */
+function describeUnresponsive(server: Server, all: readonly DnsServerFacts[], context: CheckContext): Fault {
   const { group, name, role } = server;
+  const { member, network } = bridgeDnsByServer(context.facts).get(server) ?? {};
+  if (network) return { ...serverFields(server), ...describeSilentBridge(network, member, context) };
   const fields = { ...serverFields(server), isOutOfService: true };
   if (role === 'anycast') {
     const origins = all.filter((other) => other.server.role !== 'anycast' && other.server.group === group);

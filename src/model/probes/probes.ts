@@ -18,7 +18,7 @@ import { canonicalAddress, contains, parsePrefix } from '../routes/prefix.ts';
 import type { Thing } from '../things.ts';
 import { thingOf } from '../things.ts';
 import type { Publication } from './published.ts';
-import { isRoutable, listPublications, mappingsOf } from './published.ts';
+import { isLoopback, isRoutable, listPublications, mappingsOf, WILDCARDS } from './published.ts';
 import { type Candidate, devicesOf, listCandidates, probeTargets } from './targets.ts';
 
 /**
@@ -46,15 +46,19 @@ const publicationsByAddress = oncePerView((facts) =>
   groupBy(listPublications(facts), ({ address }) => (address.includes('/') ? 'prefixes' : address)),
 );
 
-function locate(
+/** The published address and the instances that a connection reaches. */
+export function locateAddress(
   facts: FactsView,
-  result: ProbeResult,
-  hasSeen: HasSeen,
+  result: Pick<ProbeResult, 'address' | 'failure' | 'owner' | 'port'>,
+  hasSeen: HasSeen = () => false,
 ): Pick<PlacedProbe, 'instances' | 'publication'> {
   const address = canonicalAddress(result.address ?? '') ?? '';
-  const publication = [address, 'prefixes']
+  const keys = [address, 'prefixes', ...(isLoopback(address) ? WILDCARDS : [])];
+  const hasAddress = (one: Publication) =>
+    WILDCARDS.includes(one.address) || contains(parsePrefix(one.address), parsePrefix(address));
+  const publication = keys
     .flatMap((key) => publicationsByAddress(facts).get(key) ?? [])
-    .find((one) => contains(parsePrefix(one.address), parsePrefix(address)) && mappingsOf(one, result.port).length > 0);
+    .find((one) => hasAddress(one) && mappingsOf(one, result.port).length > 0);
   if (!publication) {
     const owner =
       result.owner && knownInstances(facts)?.find((instance) => result.owner?.startsWith(devicesOf(instance)));
@@ -114,7 +118,7 @@ function placeProbes(facts: FactsView, hasSeen: HasSeen): readonly PlacedProbe[]
     results
       .filter(({ name, owner }) => up && (!owner || published?.has(name) !== false))
       .map((result) => {
-        const place = locate(facts, result, hasSeen);
+        const place = locateAddress(facts, result, hasSeen);
         return {
           thing: probeThing(result.name),
           condition: conditionOf(result, place.instances),

@@ -45,6 +45,14 @@ for (const prefix of ['0.0.0.0/8', '127.0.0.0/8', '169.254.0.0/16', '224.0.0.0/3
 export const isRoutable = (address: string): boolean =>
   isIP(address) !== 0 && !address.includes('%') && !unroutable.check(address, familyOf(address));
 
+export const isLoopback = (address: string): boolean => address === '::1' || address.startsWith('127.');
+
+/**
+ * A publication only keeps such an address if the API of its server is not on the network. rackwatch then runs on that
+ * server, and reaches the port on loopback.
+ */
+export const WILDCARDS: readonly string[] = ['0.0.0.0', '::'];
+
 function ofListener(listener: Listener): readonly Publication[] {
   const { address, hasNoPorts, kind, network, targets, thing } = listener;
   // The pools of LXD name no targets.
@@ -75,7 +83,7 @@ function addressOfServer(facts: FactsView, name: string, wildcard: string): stri
 const ofProxies = (facts: FactsView, instance: InstanceFacts): readonly Publication[] =>
   (instance.proxies ?? []).map(({ address: text, device, isNat, ...ports }) => {
     const address = canonicalAddress(text) ?? text;
-    const isWildcard = address === '0.0.0.0' || address === '::';
+    const isWildcard = WILDCARDS.includes(address);
     return {
       kind: 'proxy device',
       id: partOf(instanceThing(instance), device).id,

@@ -28,6 +28,7 @@ import {
   listPublications,
   mappingsOf,
   targetPortOf,
+  WILDCARDS,
 } from './published.ts';
 
 const protocols: Readonly<Record<number, Protocol>> = { 80: 'http', 8080: 'http', 443: 'https', 8443: 'https' };
@@ -109,7 +110,7 @@ function describePort(facts: FactsView, publication: Publication, port: number):
     sensitiveServices.find(([, first, last]) => [port, ...targetPorts].some((one) => one >= first && one <= last)) ??
     [];
   if (service) return { ...candidate, obstacle: `${service} does not tolerate empty connections` };
-  if (host === '0.0.0.0' || host === '::')
+  if (WILDCARDS.includes(host))
     return { ...candidate, obstacle: 'its server reports no address: set core.https_address', needsProbe: true };
   if (!isRoutable(host)) return { ...candidate, obstacle: 'it is a local address' };
   const isClosed = kind === 'proxy device' && mappings.every(({ instances }) => instances.every(isIdle));
@@ -126,7 +127,7 @@ function describePort(facts: FactsView, publication: Publication, port: number):
  * LXD accepts any address for a proxy device without `nat`. A port that has answered keeps its probe if the server loses
  * the address, because that is an outage.
  */
-function listensOnItsServer(facts: FactsView, { address, id, mappings }: Publication, name: string): boolean {
+export function listensOnItsServer(facts: FactsView, { address, id, mappings }: Publication, name: string): boolean {
   const instances = mappings.flatMap((mapping) => mapping.instances);
   if (instances.some(({ member }) => addressesOfServer(facts, member).includes(address))) return true;
   const bridges = (knownList(facts, lxdFacts, 'networks') ?? []).filter(({ kind }) => kind === 'bridge');

@@ -1,6 +1,7 @@
 import { groupBy } from '../../engine/list-at.ts';
 import { nsdFacts } from '../../sources/nsd/facts.ts';
 import { unboundFacts } from '../../sources/unbound/facts.ts';
+import { bridgeDnsByServer } from '../bridge-dns.ts';
 import { type DnsServerFacts, dnsServers, isOutdated, servedSerials } from '../dns.ts';
 import type { Thing } from '../things.ts';
 import { thingOf } from '../things.ts';
@@ -12,7 +13,9 @@ const dns: ServiceKind = {
 
 /** Each group of servers, and each zone or name that it must answer correctly. */
 export function listDnsServices(survey: Survey): readonly Service[] {
-  const servers = dnsServers(survey.facts).filter(({ server }) => server.role !== 'anycast');
+  // The DNS of a bridge only serves the instances on its own member, so no reboot or failure needs a spare one.
+  const ofBridges = bridgeDnsByServer(survey.facts);
+  const servers = dnsServers(survey.facts).filter(({ server }) => server.role !== 'anycast' && !ofBridges.has(server));
   return [
     ...[...groupBy(servers, ({ server }) => server.group)].flatMap(([group, all]) => listOfGroup(survey, group, all)),
     ...listPrograms(survey, servers),

@@ -61,6 +61,8 @@ export interface ServerFacts {
    * different versions of a zone.
    */
   readonly group: string;
+  /** Set for a configured resolver that is asked only for `_gateway.DOMAIN`, as the dnsmasq of a bridge is. */
+  readonly gateway?: { readonly name: string; readonly address: string };
   /** Whether it has answered any query in this cycle. */
   readonly hasAnswered: boolean;
   /** Set if it has not answered because all queries have timed out. */

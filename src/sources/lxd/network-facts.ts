@@ -1,3 +1,5 @@
+import type { BridgeDnsSettings } from '../../protocols/lxd/bridge-dns.ts';
+
 /** A managed network. Subnets include the host part, as in the configuration of LXD: 10.100.0.1/24. */
 export interface NetworkFacts {
   readonly project: string;
@@ -20,6 +22,10 @@ export interface NetworkFacts {
   readonly isIncomplete?: true;
   /** Set if external interfaces or tunnels connect it to devices that are no instances. */
   readonly isExtended?: true;
+  /** Only for a bridge. */
+  readonly dns?: BridgeDnsSettings;
+  /** Set for a fan bridge, whose address differs on each member. */
+  readonly isFan?: true;
   readonly acls?: readonly string[];
   /** Undefined if unknown, like `loadBalancers`. */
   readonly forwards: readonly ListenerFacts[] | undefined;

@@ -10,7 +10,7 @@ import { isInService } from '../../model/instances.ts';
 import type { Step } from '../../model/paths/path.ts';
 import { listProbes, type PlacedProbe } from '../../model/probes/probes.ts';
 import { dnsThing, instanceThing } from '../../model/things-of-facts.ts';
-import { dnsFacts } from '../../sources/dns/facts.ts';
+import { dnsFacts, type ServerFacts } from '../../sources/dns/facts.ts';
 import type { InstanceFacts } from '../../sources/lxd/facts.ts';
 import { STOPPED_INSTANCE } from '../../sources/lxd/facts.ts';
 import { SAME_EVENT_MS } from '../start-times.ts';
@@ -75,6 +75,12 @@ function judgeInstance(instance: InstanceFacts, states: States): Judgement {
 function judgeProbe({ condition, thing }: PlacedProbe, states: States): Judgement {
   if (condition === 'fails') return judgeFailure(states.findingsOf(thing));
   return { condition: condition === 'passes' ? 'up' : condition === 'idle' ? 'stopped' : 'unknown' };
+}
+
+function judgeDns(server: ServerFacts, states: States): Judgement {
+  if (server.hasAnswered) return { condition: 'up' };
+  const thing = dnsThing(server);
+  return states.of(thing) === 'off' ? { condition: 'stopped' } : judgeFailure(states.findingsOf(thing));
 }
 
 const hidesInstances = ({ part, state, subject }: DatedFinding): boolean =>
@@ -144,11 +150,7 @@ export function listAvailability(judged: Judged, earlier: readonly Availability[
     ...listProbes(input).map((one): Availability => ({ kind: 'probe', name: one.name, ...judgeProbe(one, states) })),
     ...facts.of(dnsFacts).flatMap(({ facts: { server }, target: name, up }): Availability | [] => {
       if (!server || !up) return [];
-      return {
-        kind: 'dns',
-        name,
-        ...(server.hasAnswered ? { condition: 'up' } : judgeFailure(states.findingsOf(dnsThing(server)))),
-      };
+      return { kind: 'dns', name, ...judgeDns(server, states) };
     }),
   ];
 }

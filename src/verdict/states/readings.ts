@@ -1,6 +1,7 @@
 import type { DatedFinding } from '../../checks/finding.ts';
 import type { FactsOf, FactsView } from '../../engine/insight.ts';
 import { backendsOf } from '../../model/backends.ts';
+import { type BridgeDnsCondition, bridgeDnsByServer } from '../../model/bridge-dns.ts';
 import { isFresh, isOsdUp } from '../../model/ceph-layout.ts';
 import { lacksWear, listDrives } from '../../model/drives/drives.ts';
 import { nodesByMember } from '../../model/hosts.ts';
@@ -73,9 +74,15 @@ export function listUnread(facts: FactsView): readonly Thing[] {
     ...namesOfSilent(frrFacts).flatMap((target) => all(kindsOfRouter, target)),
     ...(facts.of(frrFacts).some(({ up }) => up) ? [] : all(['vrrp'])),
     ...silent(dnsFacts).flatMap(({ facts: { server } }) => (server ? dnsThing(server) : [])),
+    ...listSilentBridgeDns(facts, ['unread']),
     ...listPrograms(facts).flatMap(({ answers, thing }) => (answers ? [] : thing)),
   ];
 }
+
+const listSilentBridgeDns = (facts: FactsView, conditions: readonly BridgeDnsCondition[]): readonly Thing[] =>
+  [...bridgeDnsByServer(facts).values()]
+    .filter(({ condition, isCorrect }) => !isCorrect && conditions.includes(condition))
+    .map(({ server }) => dnsThing(server));
 
 /** The kinds of things whose first key is the name of a router, or of a switch. */
 export const kindsOfRouter: readonly ThingKind[] = ['router', 'daemon', 'session', 'bfd', 'route'];
@@ -97,6 +104,7 @@ export const listIdle = (facts: FactsView): readonly Thing[] => [
     servers.some(({ isUp }) => isUp) ? [] : thingOf('backend', name),
   ),
   ...currentList(facts, cephFacts, 'osds').flatMap((osd) => (isOsdUp(osd) ? [] : thingOf('osd', osd.id))),
+  ...listSilentBridgeDns(facts, ['stopped', 'outdated']),
 ];
 
 /** What the cluster and its BMC say about a server. */

@@ -4,8 +4,9 @@ import { merge } from '../../../engine/merge.ts';
 import { type Emit, emitKnown, gauge, info } from '../../../engine/metric.ts';
 import type { Collector, TargetSettings } from '../../../engine/source.ts';
 import { findFirstToExpire } from '../../../protocols/dns/message.ts';
+import { asGatewayName } from '../../../protocols/lxd/bridge-dns.ts';
 import type { DnsFacts, ZoneSerial } from '../facts.ts';
-import { type DnsClient, isCorrect, type Reply } from '../server.ts';
+import { type DnsClient, type DnsServer, isCorrect, type Reply } from '../server.ts';
 
 const serverLabels = ['project', 'name', 'member', 'role'] as const;
 /** A query is for a zone or a domain name, so only one of the labels `zone` and `domain` is set. */
@@ -68,10 +69,12 @@ export const answers: Collector<DnsClient, DnsFacts, TargetSettings> = {
       client.recordSerials(replies, memory, clock),
       ([domain, zone]) => [domain, inWallTime(zone, clock)] as const,
     );
+    const gatewayName = findGatewayName(client.server);
     return {
       server: {
         ...labels,
         group,
+        ...(gatewayName && { gateway: { name: gatewayName, address } }),
         ...capabilities,
         hasAnswered: isUp,
         ...(hasTimedOut && { hasTimedOut }),
@@ -90,6 +93,11 @@ export const answers: Collector<DnsClient, DnsFacts, TargetSettings> = {
     };
   },
 };
+
+function findGatewayName({ project, role, subjects }: DnsServer): string | undefined {
+  const [only, other] = subjects;
+  return role === 'resolver' && project === '' && only && !other ? asGatewayName(only.domain) : undefined;
+}
 
 function emitReply(reply: Reply, server: Readonly<Record<(typeof serverLabels)[number], string>>, emit: Emit): void {
   const { answer, domain, error, kind } = reply;

@@ -1,5 +1,6 @@
 import { isIPv4 } from 'node:net';
 import type { Instance } from '../../../protocols/lxd/api.ts';
+import { readDnsSettings } from '../../../protocols/lxd/bridge-dns.ts';
 import { parseBoolean } from '../../../protocols/lxd/limits.ts';
 import { hasBgpPeers, type Network, type NetworkListener } from '../../../protocols/lxd/network-api.ts';
 import { isIncomplete, type ListedNetwork } from '../../../protocols/lxd/network-list.ts';
@@ -20,6 +21,8 @@ export function readNetworkFacts({ failures, forwards, loadBalancers, network, p
       up: network.status && network.status !== 'Unknown' ? network.status === 'Created' : undefined,
       isConfigHidden: Object.keys(config).length === 0 || undefined,
       isExtended: isExtended(network) || undefined,
+      dns: network.type === 'bridge' ? readDnsSettings(config) : undefined,
+      isFan: config['bridge.mode'] === 'fan' || undefined,
       acls: readAcls(config),
       isIncomplete: isIncomplete(network) || undefined,
     }),

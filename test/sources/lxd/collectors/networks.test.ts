@@ -27,6 +27,7 @@ test('the facts contain the routes that the networks announce', async () => {
       ipv6: emptyFamily,
       hasBgpPeers: true,
       dhcpRanges: [],
+      dns: {},
       forwards: [
         { address: '203.0.113.66', member: 'm1' },
         { address: '203.0.113.66', member: 'm2' },
