@@ -15,9 +15,11 @@ import { type Host, systemHost } from './host.ts';
 import { chooseAccess } from './init/access.ts';
 import { type Addition, listAdditions, listTestedAdditions, offerAdditions } from './init/additions.ts';
 import { findNewBmcs } from './init/ask-bmcs.ts';
+import { offerBridgeDns } from './init/ask-bridge-dns.ts';
 import { askForCephKey } from './init/ask-ceph-key.ts';
 import { askForReceivers, offerWeeklyReport } from './init/ask-notify.ts';
 import { offerRouters } from './init/ask-routers.ts';
+import { askForSites, trySites } from './init/ask-sites.ts';
 import { logInToBmcs } from './init/bmc-logins.ts';
 import { sourcesIn } from './init/configured-sources.ts';
 import { discover, offerOvnKeys, preferAuthority, type Search } from './init/discover.ts';
@@ -40,6 +42,7 @@ import { setPendingKey } from './init/pending-key.ts';
 import { acceptDefaults, askUser, type Prompt } from './init/prompt.ts';
 import { type Discovery, renderConfig, type Settings } from './init/render.ts';
 import { describeStart, findServiceObstacle, mentionService } from './init/service.ts';
+import { parseSites, type Site } from './init/sites.ts';
 import { offerStart } from './init/start.ts';
 import { describeDiscovery } from './init/summary.ts';
 import type { CliOptions } from './options.ts';
@@ -91,6 +94,7 @@ async function createConfig(file: string, options: CliOptions, prompt: Prompt, l
   if (folder === SERVICE_FOLDER) process.umask(0o022);
   const old = existsSync(file) ? loadConfig(file, sources, insights) : undefined;
   const bmcAddresses = options.bmc === undefined ? [] : expandAddressRange(options.bmc);
+  const givenSites = options.site && parseSites(options.site);
   const access = await chooseAccess(options, prompt, folder, old);
   const search = { access, bmcAddresses, folder, lookups, old: sourcesIn(old) };
   let discovery = await preferAuthority(await discover(search));
@@ -106,9 +110,14 @@ async function createConfig(file: string, options: CliOptions, prompt: Prompt, l
   // Newer questions come later, so that the answers of existing scripts keep their meaning.
   const wantsProbes = !old?.sources['probes'] && (await offerProbes(prompt));
   const settings = await withWeeklyReport(answered, prompt, folder, old);
-  discovery = copyKeys(await askForLogins({ ...discovery, wantsProbes }, search, prompt), folder);
-  const tested = [...listTestedAdditions(discovery, search.old), ...(await offerVswitches(discovery, search, prompt))];
-  const result = writeConfig(file, discovery, settings, [...additions, ...tested]);
+  discovery = await askForLogins({ ...discovery, wantsProbes }, search, prompt);
+  const vswitches = await offerVswitches(discovery, search, prompt);
+  discovery = copyKeys(await askForServices(discovery, search, prompt, givenSites), folder);
+  const result = writeConfig(file, discovery, settings, [
+    ...additions,
+    ...listTestedAdditions(discovery, search.old),
+    ...vswitches,
+  ]);
   setPendingKey(folder, undefined);
   const config = loadConfig(file, sources, insights);
   print(...describeDiscovery(discovery, config, file), '', result);
@@ -161,6 +170,13 @@ async function askForLogins(discovery: Discovery, search: Search, prompt: Prompt
 async function offerVswitches({ lxd }: Discovery, { lookups, old }: Search, prompt: Prompt) {
   const entries = await discoverVswitches(lxd, old.ovn, lookups);
   return offerAdditions([{ path: ['sources', 'ovn', 'vswitches'], entries }], prompt);
+}
+
+async function askForServices(discovery: Discovery, { lookups, old }: Search, prompt: Prompt, given?: readonly Site[]) {
+  const sites = given ?? (await askForSites(prompt));
+  const newSites = await trySites(sites, discovery, { lookups, prompt, old: old.probes });
+  const newResolvers = await offerBridgeDns(discovery, { lookups, prompt, old: old.dns });
+  return { ...discovery, newSites, newResolvers };
 }
 
 /** @returns a sentence about the change */

@@ -22,6 +22,12 @@ export const options = {
   certificate: { type: 'string', value: 'FILE', help: 'client certificate that the server trusts' },
   key: { type: 'string', value: 'FILE', help: 'private key of the client certificate' },
   bmc: { type: 'string', value: 'RANGE', help: 'addresses to search for BMCs: 192.0.2.11-13 or 192.0.2.0/27' },
+  site: {
+    type: 'string',
+    multiple: true,
+    value: 'SITE',
+    help: 'web site to check: a host name or a URL; can be repeated',
+  },
   for: {
     type: 'string',
     value: 'SETUP',

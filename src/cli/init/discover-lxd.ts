@@ -37,6 +37,8 @@ export interface FoundLxd {
   /** Parent devices of the OVN uplink networks. */
   readonly uplinks: readonly string[];
   readonly hosts: readonly Host[];
+  /** The managed ones. */
+  readonly bridges: readonly Network[];
 }
 
 export interface Member extends Machine {
@@ -77,6 +79,7 @@ export async function discoverLxd(access: LxdAccess, progress: Progress): Promis
       northbound: String(config['network.ovn.northbound_connection'] ?? '') || undefined,
       ovnKeys: readServerKeys(config),
       cephPools: pools.flatMap(cephPoolsOf),
+      bridges: networks.filter(({ managed, type }) => managed && type === 'bridge'),
       ...links,
       ...instances,
     };

@@ -1,15 +1,17 @@
 import { lookup } from 'node:dns/promises';
 import { existsSync, readdirSync } from 'node:fs';
-import { connect, type Socket } from 'node:net';
+import { connect, isIPv6, type Socket } from 'node:net';
 import { networkInterfaces } from 'node:os';
 import { connect as connectWithTls } from 'node:tls';
 import { tryReadText } from '../../config/configured-file.ts';
 import { parseMonitor } from '../../protocols/ceph/monitor/address.ts';
 import { MonitorProbe } from '../../protocols/ceph/monitor/probe.ts';
+import { askDns } from '../../protocols/dns/ask.ts';
 import { fetchUrl } from '../../protocols/http/fetch.ts';
+import { type Network, sourceAddressFor, systemNetwork } from '../../protocols/probe/network.ts';
 import { isInImage } from '../configure/shipped.ts';
 
-/** All that `init` tries on its own: default ports on the addresses of the cluster, and files of this host. */
+/** All that `init` tries on its own: default ports on the addresses of the cluster, the user's sites, and files of this host. */
 export interface Lookups {
   /** The metrics of a Ceph manager: empty for a standby, undefined if no manager answers. */
   readManager(url: string): Promise<string | undefined>;
@@ -26,6 +28,12 @@ export interface Lookups {
   listOwnAddresses(): readonly string[];
   /** Empty if the name is unknown. */
   resolve(name: string): Promise<readonly string[]>;
+  /** Unlike Node's list of interfaces, this also finds the address of a bridge that has no running instance. */
+  sourceAddressFor(address: string): Promise<string | undefined>;
+  /** Whether the DNS server has an address for the name. Rejects if it doesn't answer. */
+  askResolver(address: string, name: string): Promise<boolean>;
+  /** For the web sites. */
+  readonly network: Network;
 }
 
 /** Bridges of containers, which other hosts do not reach. */
@@ -85,6 +93,12 @@ export const systemLookups: Lookups = {
       .flatMap(([name, addresses = []]) => (localBridges.test(name) ? [] : addresses))
       .flatMap(({ address, internal, scopeid }) => (internal || scopeid ? [] : [address])),
   resolve: async (name) => (await lookup(name, { all: true }).catch(() => [])).map(({ address }) => address),
+  sourceAddressFor,
+  async askResolver(address, name) {
+    const question = { name, type: isIPv6(address) ? 'AAAA' : 'A', recurse: true } as const;
+    return (await askDns({ address, port: 53 }, question, AbortSignal.timeout(TIMEOUT_MS))).recordCount > 0;
+  },
+  network: systemNetwork,
 };
 
 /** Closes the socket after the event or a failure. Returns the argument of the event, the error, or `unreachable`. */

@@ -1,4 +1,4 @@
-import { type Document, isMap, parseDocument, type YAMLMap } from 'yaml';
+import { type Document, isMap, isSeq, parseDocument, type YAMLMap } from 'yaml';
 import { groupBy } from '../../engine/list-at.ts';
 import type { Addition } from './additions.ts';
 import { type Discovery, renderConfig, type Settings } from './render.ts';
@@ -31,7 +31,9 @@ export function mergeConfig(
   const changed = values.filter(([path, value]) => document.getIn(path) !== value && !isDecided(path));
   for (const [path, value] of changed) document.setIn(path, document.createNode(value));
   for (const { entries, path } of additions) {
-    if (!document.hasIn(path)) document.setIn(path, document.createNode([]));
+    const existing = document.getIn(path, true);
+    // Some keys also take a single entry in place of a list.
+    if (!isSeq(existing)) document.setIn(path, document.createNode(existing ? [existing] : []));
     for (const entry of entries) document.addIn(path, document.createNode(entry));
   }
   const added = [

@@ -17,6 +17,7 @@ export type Subject =
   | 'instances'
   | 'instances of Ceph'
   | 'routers'
+  | 'published ports'
   | 'boards'
   | 'node_exporter'
   | 'Ceph'

@@ -36,6 +36,15 @@ export interface NewBmcs {
   readonly isPowerDenied: boolean;
 }
 
+/** An entry of `sources.probes.targets`. With an address, its name would otherwise change with that address. */
+export type SiteEntry = string | { readonly url: string; readonly name: string; readonly address: string };
+
+/** A group of `sources.dns.resolvers`. */
+export interface BridgeResolver {
+  readonly names: readonly [string];
+  readonly servers: readonly [{ readonly name: string; readonly address: string; readonly member?: string }];
+}
+
 export interface Discovery {
   readonly access: LxdAccess;
   readonly lxd: FoundLxd;
@@ -53,6 +62,8 @@ export interface Discovery {
   readonly cephKeyring?: string | undefined;
   /** The user has allowed derived probes. */
   readonly wantsProbes?: boolean;
+  readonly newSites?: readonly SiteEntry[];
+  readonly newResolvers?: readonly BridgeResolver[];
 }
 
 const schemaFile = fileURLToPath(new URL('../../../src/config/rackwatch.schema.json', import.meta.url));
@@ -71,9 +82,8 @@ export interface Settings {
 
 /** Renders a valid configuration with comments on what to check or add. */
 export function renderConfig(discovery: Discovery, { listen, ...settings }: Settings = {}): string {
-  const sections = [renderLxd, renderNodes, renderCeph, renderOvn, renderProbes, renderFrr, renderBmc].map((render) =>
-    render(discovery),
-  );
+  const renderers = [renderLxd, renderNodes, renderCeph, renderOvn, renderProbes, renderDns, renderFrr, renderBmc];
+  const sections = renderers.map((render) => render(discovery));
   return [
     // Some rackwatch packages do not include the schema file.
     ...(existsSync(schemaFile) ? [`# yaml-language-server: $schema=${schemaFile}`] : []),
@@ -138,14 +148,22 @@ function renderCeph({ ceph: { managers, monitors }, cephKeyring, lxd }: Discover
     : [];
 }
 
-function renderProbes({ wantsProbes }: Discovery): string[] {
-  if (!wantsProbes) return [];
+function renderProbes({ newSites = [], wantsProbes }: Discovery): string[] {
+  const targets = newSites.length > 0 ? newSites : undefined;
+  if (!wantsProbes && !targets) return [];
   return [
     '',
-    '# Tests the TCP ports of forwards, load balancers and proxy devices from this host, as a client would.',
-    '# Add your sites as well: targets: [https://www.example.net/]',
-    ...yamlLines({ probes: { derived: true } }),
+    ...(wantsProbes
+      ? ['# Tests the TCP ports of forwards, load balancers and proxy devices from this host, as a client would.']
+      : []),
+    '# To add a web site, run: rackwatch init --site www.example.net',
+    ...yamlLines({ probes: { derived: wantsProbes || undefined, targets } }),
   ];
+}
+
+function renderDns({ newResolvers: resolvers = [] }: Discovery): string[] {
+  if (resolvers.length === 0) return [];
+  return ['', '# Asks the dnsmasq of each bridge for its own address.', ...yamlLines({ dns: { resolvers } })];
 }
 
 function renderOvn({ ovn }: Discovery): string[] {

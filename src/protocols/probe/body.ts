@@ -14,10 +14,15 @@ const endlessTypes = /^(text\/event-stream|multipart\/x-mixed-replace)/i;
 const DECLARATION_BYTES = 1024;
 
 /** Reads until the text, the limit or the end. @returns false if the question has a text that the body lacks */
-export async function readBody(response: IncomingMessage, { maxBodyBytes, text }: HttpQuestion): Promise<boolean> {
+export async function readBody(response: IncomingMessage, question: HttpQuestion): Promise<boolean> {
+  const { maxBodyBytes, onBody, text } = question;
   const { 'content-encoding': encoding = '', 'content-type': type = '' } = response.headers;
   if (text === undefined) {
-    if (maxBodyBytes > 0 && !endlessTypes.test(type)) await scan(response, maxBodyBytes, () => false);
+    const passOn = (chunk: Buffer) => {
+      onBody?.(chunk);
+      return false;
+    };
+    if (maxBodyBytes > 0 && !endlessTypes.test(type)) await scan(response, maxBodyBytes, passOn);
     return true;
   }
   const decompressor = createDecompressor(encoding);

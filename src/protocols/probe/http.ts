@@ -11,6 +11,8 @@ export interface HttpQuestion {
   /** The rest of the body is not read. */
   readonly maxBodyBytes: number;
   readonly text?: string | undefined;
+  /** Gets the body as it was sent, unless the question has a `text`. */
+  readonly onBody?: (chunk: Buffer) => void;
 }
 
 const MAX_HEAD_BYTES = MAX_HEAD_KIB * 1024;

@@ -17,19 +17,25 @@ export const systemNetwork: Network = {
   resolve: createResolver(),
   connect: (host, port) => connect({ host, port, noDelay: true }),
   async canSendTo(address) {
-    // To connect a UDP socket only selects the route and the source address.
-    const socket = createSocket(isIPv6(address) ? 'udp6' : 'udp4');
-    try {
-      socket.connect(9, address);
-      await once(socket, 'connect');
-      return hasCarrier(socket.address().address);
-    } catch {
-      return false;
-    } finally {
-      socket.close();
-    }
+    const source = await sourceAddressFor(address);
+    return source !== undefined && hasCarrier(source);
   },
 };
+
+/** The address of this host from which packets to `address` would leave. Undefined without a route. Sends nothing. */
+export async function sourceAddressFor(address: string): Promise<string | undefined> {
+  // To connect a UDP socket only selects the route and the source address.
+  const socket = createSocket(isIPv6(address) ? 'udp6' : 'udp4');
+  try {
+    socket.connect(9, address);
+    await once(socket, 'connect');
+    return socket.address().address;
+  } catch {
+    return undefined;
+  } finally {
+    socket.close();
+  }
+}
 
 /** Node only lists running interfaces. A sandbox without netlink allows no list. */
 function hasCarrier(ownAddress: string): boolean {

@@ -31,3 +31,6 @@ export const startDialogue = [
   ['Start or restart the service', ''],
   ['Configure and start Prometheus', ''],
 ] as const;
+
+/** The last question before `init` writes its files. */
+export const sitesQuestion = ['Web sites to check', ''] as const;

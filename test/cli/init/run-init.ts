@@ -1,4 +1,5 @@
 import { readFileSync } from 'node:fs';
+import { Socket } from 'node:net';
 import { dirname } from 'node:path';
 import { PassThrough, Readable } from 'node:stream';
 import { vi } from 'vitest';
@@ -9,6 +10,7 @@ import { acceptDefaults, askUser, type Prompt } from '../../../src/cli/init/prom
 import { setUp } from '../../../src/cli/init.ts';
 import type { CliOptions } from '../../../src/cli/options.ts';
 import { updatePins } from '../../../src/cli/trust.ts';
+import type { Network } from '../../../src/protocols/probe/network.ts';
 import { temporaryFile } from '../../support/temporary.ts';
 import { hostWithoutSystemd } from './fake-host.ts';
 
@@ -25,12 +27,23 @@ export interface Surroundings {
   readonly ownAddresses?: readonly string[];
   /** Addresses by host name. */
   readonly names?: Readonly<Record<string, readonly string[]>>;
+  /** The address of this host for each address that it has a route to. */
+  readonly routes?: Readonly<Record<string, string>>;
+  /** The names that each DNS server knows, by its address. */
+  readonly resolvers?: Readonly<Record<string, readonly string[]>>;
+  readonly network?: Network;
   readonly host?: Host;
   /** Replaces the fakes above. */
   readonly lookups?: Lookups;
   /** Whether the answers are typed, and not piped. */
   readonly isTerminal?: boolean;
 }
+
+const noNetwork: Network = {
+  resolve: () => Promise.reject(Object.assign(new Error('not found'), { code: 'ENOTFOUND' })),
+  connect: () => new Socket().destroy(Object.assign(new Error('refused'), { code: 'ECONNREFUSED' })),
+  canSendTo: async () => true,
+};
 
 /** Lookups that open no connection, and read real files only in `folder`. */
 export const fakeLookups = (
@@ -40,7 +53,10 @@ export const fakeLookups = (
     managers = {},
     monitors = [],
     names = {},
+    network = noNetwork,
     nodes = [],
+    resolvers = {},
+    routes = {},
     ownAddresses = ['10.0.0.5'],
   }: Surroundings,
   folder = '/nowhere',
@@ -55,6 +71,10 @@ export const fakeLookups = (
   exists: (path) => path in files,
   listOwnAddresses: () => ownAddresses,
   resolve: async (name) => names[name] ?? [],
+  sourceAddressFor: async (address) => routes[address],
+  askResolver: async (address, name) =>
+    resolvers[address]?.includes(name) ?? Promise.reject(new Error('connection refused')),
+  network,
 });
 
 function tryRead(file: string): string | undefined {

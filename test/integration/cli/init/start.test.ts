@@ -13,8 +13,8 @@ import { runInit } from '../../../cli/init/run-init.ts';
 const RESTART = 'systemctl restart rackwatch';
 const ALL_RESTARTS = [RESTART, 'systemctl restart prometheus-alertmanager', 'systemctl restart prometheus'];
 
-/** Ends with Enter for the address, the login, probes, the weekly report and the BMCs. */
-const withNtfy = ['ntfy', 'https://192.0.2.1/hunter2', '', '', '', '', '', '', ''];
+/** Ends with Enter for the address, the login, probes, the weekly report, the BMCs and the web sites. */
+const withNtfy = ['ntfy', 'https://192.0.2.1/hunter2', '', '', '', '', '', '', '', ''];
 
 async function initOn(host: Host, options: CliOptions, answers?: readonly string[], isTerminal = false) {
   const readEtc = () =>

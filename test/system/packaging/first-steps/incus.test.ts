@@ -1,6 +1,6 @@
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, test } from 'vitest';
-import { startDialogue } from '../../../cli/init/first-dialogue.ts';
+import { sitesQuestion, startDialogue } from '../../../cli/init/first-dialogue.ts';
 import { block, firstCommands } from '../../../docs/recipes.ts';
 import { incusLab } from '../../../support/labs/incus.ts';
 import { describeLab, run } from '../../../support/labs/lab.ts';
@@ -32,6 +32,7 @@ describeLab(['incus6', 'monitoring host', 'debian package'], () => {
           screen: await host.type(`set -e\n${firstCommands}`, [
             ...dialogue,
             ['Addresses of the BMCs', ''],
+            sitesQuestion,
             ...startDialogue,
           ]),
           cwd: '~',

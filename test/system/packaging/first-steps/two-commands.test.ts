@@ -1,7 +1,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { parseDocument } from 'yaml';
-import { PASSWORD, readLogin, startDialogue, TOPIC } from '../../../cli/init/first-dialogue.ts';
+import { PASSWORD, readLogin, sitesQuestion, startDialogue, TOPIC } from '../../../cli/init/first-dialogue.ts';
 import { adapt, block, firstCommands } from '../../../docs/recipes.ts';
 import { openHttpSink } from '../../../support/labs/http-sink.ts';
 import { describeLab, run, until } from '../../../support/labs/lab.ts';
@@ -28,6 +28,7 @@ const dialogue = [
   ['Require a login', ''],
   ['Test the TCP ports', ''],
   ['Send a report', ''],
+  sitesQuestion,
   ...startDialogue,
 ] as const;
 
@@ -157,7 +158,11 @@ describeLab(['lxd', 'monitoring host', 'debian package'], () => {
     test('Ctrl-C at a question starts nothing, and shows how to log in', async () => {
       const readPid = () => host.asRoot('systemctl show -P MainPID rackwatch');
       const pid = await readPid();
-      const interrupted = host.type('sudo rackwatch init', [startDialogue[0], [startDialogue[1][0], '\x03']]);
+      const interrupted = host.type('sudo rackwatch init', [
+        sitesQuestion,
+        startDialogue[0],
+        [startDialogue[1][0], '\x03'],
+      ]);
       await expect(interrupted).rejects.toThrow('Log in as rackwatch');
       expect(await readPid()).toBe(pid);
     });
