@@ -17,7 +17,7 @@ export const homeInstances: Readonly<Record<string, HomeInstance>> = {
   postgres: { cpus: 2, memoryBytes: 4 * GIB },
   jellyfin: { cpus: 4, memoryBytes: 4 * GIB, proxyPort: 8096 },
   homeassistant: { cpus: 2, memoryBytes: 4 * GIB, kind: 'virtual-machine' },
-  gitea: { cpus: 1, memoryBytes: GIB, proxyPort: 3000 },
+  gitea: { cpus: 1, memoryBytes: GIB, proxyPort: 80 },
   minecraft: { cpus: 4, memoryBytes: 6 * GIB, proxyPort: 25565 },
   wireguard: { cpus: 1, memoryBytes: GIB / 4 },
   sandbox: { cpus: 2, memoryBytes: 2 * GIB, stopped: true },

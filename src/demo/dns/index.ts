@@ -1,9 +1,8 @@
-import { createServer } from 'node:net';
 import { type DemoInstance, instances } from '../rack.ts';
-import { listen, listenUdp, type RunningServer } from '../server.ts';
 import type { RackState } from '../state.ts';
 import type { SimulatedSystem } from '../system.ts';
 import { decodeQuestion, encodeReply, type Question, soaData, TYPE_A, TYPE_SOA } from './message.ts';
+import { startDnsServer } from './server.ts';
 import { zoneSerial, zones } from './zones.ts';
 
 const resolvableHost = 'www.example.net';
@@ -16,10 +15,10 @@ const dnsInstances = instances.filter(({ name }) => /^dns\d$/.test(name));
 /** Simulates NSD and unbound in the instances dns1 to dns3. Each has its own port; a further port simulates anycast. */
 export async function startDns(state: RackState): Promise<SimulatedSystem> {
   const areAllSilent = () => dnsInstances.every((instance) => state.isSilent(instance));
-  const anycast = await startServer((datagram) => answerAnycast(state, datagram), areAllSilent);
+  const anycast = await startDnsServer((datagram) => answerAnycast(state, datagram), areAllSilent);
   const unicast = await Promise.all(
     dnsInstances.map((instance) =>
-      startServer(
+      startDnsServer(
         (datagram) => answer(state, instance, datagram),
         () => state.isSilent(instance),
       ),
@@ -35,31 +34,6 @@ export async function startDns(state: RackState): Promise<SimulatedSystem> {
     },
     close: async () => void (await Promise.all([anycast, ...unicast].map((server) => server.close()))),
   };
-}
-
-/** Listens on the same port for UDP and TCP. */
-async function startServer(
-  reply: (datagram: Buffer) => Buffer | undefined,
-  isSilent: () => boolean,
-): Promise<RunningServer> {
-  const tcpServer = createServer((connection) => {
-    connection.on('error', () => undefined);
-    connection.once('data', (message) => {
-      const response = reply(message.subarray(2));
-      const length = Buffer.alloc(2);
-      length.writeUInt16BE(response?.length ?? 0);
-      connection.end(response ? Buffer.concat([length, response]) : '');
-    });
-  });
-  const udp = await listenUdp(reply);
-  try {
-    const tcp = await listen(tcpServer, udp.port, isSilent);
-    return { port: udp.port, close: async () => void (await Promise.all([udp.close(), tcp.close()])) };
-  } catch {
-    // The TCP port is already in use, so retry with another port.
-    await udp.close();
-    return startServer(reply, isSilent);
-  }
 }
 
 const isServing = (state: RackState, instance: DemoInstance): boolean =>

@@ -10,7 +10,8 @@ interface Reply {
   readonly authoritative: boolean;
   /** Type and data of the only record. */
   readonly record?: readonly [type: number, data: Buffer];
-  readonly nsid: string;
+  /** dnsmasq sends none. */
+  readonly nsid?: string;
 }
 
 const HEADER_BYTES = 12;
@@ -39,9 +40,8 @@ export function encodeReply(
   const header = packWords(datagram.readUInt16BE(0), flags, 1, record ? 1 : 0, 0, 1);
   // 0xc00c is a pointer to the name in the question.
   const answer = record ? [packWords(0xc00c, record[0], 1, 0, 300, record[1].length), record[1]] : [];
-  const nsidBytes = Buffer.from(nsid, 'latin1');
-  const { length } = nsidBytes;
-  const optRecord = [Buffer.from([0]), packWords(TYPE_OPT, 1232, 0, 0, length + 4, NSID_OPTION, length), nsidBytes];
+  const options = Buffer.concat(nsid ? [packWords(NSID_OPTION, nsid.length), Buffer.from(nsid, 'latin1')] : []);
+  const optRecord = [Buffer.from([0]), packWords(TYPE_OPT, 1232, 0, 0, options.length), options];
   return Buffer.concat([header, question.bytes, ...answer, ...optRecord]);
 }
 

@@ -15,6 +15,20 @@ export const homeServerScenarios: readonly Scenario[] = [
     'the media server in jellyfin crashes',
     'the media server in jellyfin runs again',
   ),
+  faultScenario(
+    'site-fails',
+    'A web site loses its database, while the default site of its web server still works.',
+    addToSet((state) => state.faults.deadWebServers, 'postgres'),
+    'the database in postgres crashes',
+    'the database in postgres runs again',
+  ),
+  faultScenario(
+    'bridge-dns-dies',
+    'The dnsmasq of the bridge crashes, so the web site no longer finds its database.',
+    addToSet((state) => state.faults.deadDnsServers, 'lxdbr0'),
+    'the dnsmasq of lxdbr0 crashes',
+    'the dnsmasq of lxdbr0 runs again',
+  ),
   ...hostScenarios(name),
   faultScenario(
     'server-dies',

@@ -14,6 +14,8 @@ const { connect } = await import('../../demo/lxd/connect.ts');
 const causes: Readonly<Record<string, readonly [check: string, text: RegExp]>> = {
   'instance-down': ['InstanceDown', /nextcloud/],
   'service-dies': ['ProbeFailing', /jellyfin/],
+  'site-fails': ['ProbeFailing', /^cloud.example.net of nextcloud returns 502/],
+  'bridge-dns-dies': ['DnsServiceDown', /^the DNS server of the network lxdbr0 does not answer$/],
   'system-disk-fills': ['HostDiskNearlyFull', /94/],
   'zfs-degrades': ['HostZfsPoolUnhealthy', /degraded/],
   'disk-read-only': ['HostDiskReadOnly', /read-only/],
@@ -36,7 +38,7 @@ describe.each(['lxd', 'incus'] as const)('a single server with %s', (server) => 
     };
     await demo.render();
     expect(await findingsAfter(30)).toEqual([]);
-    expect(new Set(demo.app.views().map(({ source }) => source))).toEqual(new Set([server, 'node', 'probes']));
+    expect(new Set(demo.app.views().map(({ source }) => source))).toEqual(new Set([server, 'dns', 'node', 'probes']));
     const runner = new ScenarioRunner(demo.state);
     runner.play(name);
     const [check, text = ''] = causes[name] ?? [];
