@@ -61,6 +61,7 @@ const binaries = {
   'vm lxd': `${tree('vm', 'usr/bin/lxd-agent')} mke2fs socat`,
   reboot: 'ethtool rados unbound busybox dig curl jq',
   haproxy: 'haproxy perl',
+  nginx: 'nginx ldd nft socat',
   pyghmi: 'fakebmc ipmitool',
   snmp: 'snmpd snmpsimd snmpget snmpwalk',
   'snmp exporter': `snmpsimd ${exporter('snmp')}`,

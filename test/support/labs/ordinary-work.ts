@@ -1,70 +1,17 @@
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { parse } from 'yaml';
 import type { ReportResponse } from '../../../src/http/responses/report.ts';
-import { describeMessage, messagesOf, sentTo } from '../../alerts/messages/play.ts';
-import { evaluate } from '../../alerts/messages/prometheus.ts';
-import { type Recording, STEP_SECONDS } from '../../alerts/messages/recording.ts';
-import { run, script, until } from './lab.ts';
-import { type Rackwatch, startRackwatch } from './rackwatch.ts';
+import { script } from './lab.ts';
+import { install, record } from './ordinary-work/watch.ts';
+import type { Rackwatch } from './rackwatch.ts';
 import { applyReadOnlyRecipe } from './read-only.ts';
 
-const program = fileURLToPath(new URL('../../../dist/main.js', import.meta.url));
 const UNKNOWN_REASON = 'warning InstanceStopUnexplained';
 /** The only instance that the owner leaves stopped without `may_stop`. */
 const UNSEEN_STOP = 'supervised has stopped for an unknown reason';
 const slow = { timeout: 600_000 };
-const clock = new URL('ordinary-work/clock.mjs', import.meta.url);
-
-/** Runs `init` with its defaults, and returns a function that starts `serve` with a clock that can be advanced. */
-async function install(token: string, folder: string): Promise<() => Promise<Rackwatch>> {
-  const file = join(folder, 'rackwatch.yaml');
-  await run(process.execPath, [program, 'init', '--yes', '--token', token, '--config', file]);
-  const config = parse(readFileSync(file, 'utf8'));
-  // `serve` gets its file in another folder.
-  const source = config.sources.lxd ?? config.sources.incus;
-  for (const key of ['certificate', 'key_file']) source[key] = join(folder, source[key]);
-  config.expectations.state_file = join(folder, 'state.json');
-  return () => startRackwatch(config, undefined, ['--import', `${clock}?skips=${join(folder, 'skips.json')}`]);
-}
-
-/** Scrapes in simulated time. */
-function record(urlOf: () => string) {
-  const startMs = Date.now();
-  const scrapes: { step: number; text: string }[] = [];
-  let steps = 0;
-  let mailCount = 0;
-  const scrape = async (skipMs: number) =>
-    (await fetch(`${urlOf()}/metrics`, { headers: { 'x-skip-ms': `${skipMs}` } })).text();
-  return {
-    async pass(minutes: number, skipSeconds = 120) {
-      for (let seconds = 0; seconds < 60 * minutes; seconds += skipSeconds) {
-        await scrape(1000 * skipSeconds);
-        // A scrape only starts a round of the probes.
-        const hasRound = (text: string) =>
-          Number(/^rackwatch_snapshot_age_seconds.*"derived".* (\S+)$/m.exec(text)?.[1] ?? 0) < 30 && text;
-        const text = await until(async () => hasRound(await scrape(0)), { what: 'a round of the probes' });
-        scrapes.push({ step: steps, text });
-        steps += skipSeconds / STEP_SECONDS;
-      }
-    },
-    /** What the shipped rules and routes would have mailed since the last call. */
-    mails() {
-      const recording = { scrapes, startMs, steps } as unknown as Recording;
-      const mails = sentTo('mail', messagesOf(evaluate([recording]))).slice(mailCount);
-      mailCount += mails.length;
-      return mails.map((mail) => describeMessage(mail).replace(/target\.\w+\.cluster/, 'server'));
-    },
-    /** The last texts of an outage, which its closing message has too. */
-    outage(id: string) {
-      const pattern = new RegExp(`^rackwatch_outage_info.*outage="${id}.*`, 'm');
-      return scrapes.findLast(({ text }) => pattern.test(text))?.text.match(pattern)?.[0];
-    },
-  };
-}
 
 /** @param release `lxd`, or that of Incus. Its standalone server must run. */
 export function testOrdinaryWork(release: 'lxd' | '6' | '7', { isReadOnly = false } = {}): void {
@@ -85,7 +32,7 @@ export function testOrdinaryWork(release: 'lxd' | '6' | '7', { isReadOnly = fals
 
   beforeAll(async () => {
     await work('morning');
-    serve = await install((await work('token')).trim(), folder);
+    ({ serve } = install(['--yes', '--token', (await work('token')).trim()], folder));
     if (isReadOnly && release !== 'lxd') await applyReadOnlyRecipe(release, 's1', join(folder, 'incus.crt'));
     rackwatch = await serve();
     day = record(() => rackwatch.url);

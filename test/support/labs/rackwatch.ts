@@ -47,7 +47,7 @@ export interface Rackwatch {
 }
 
 /** Command and arguments that run Node, in a network namespace if there is one. */
-const node = (args: readonly string[], namespace?: string): [string, readonly string[]] =>
+export const inNamespace = (args: readonly string[], namespace?: string): [string, readonly string[]] =>
   namespace === undefined ? [process.execPath, args] : ['ip', ['netns', 'exec', namespace, process.execPath, ...args]];
 
 /** Forwards a port of 127.0.0.1 to the same port in a network namespace. */
@@ -77,7 +77,7 @@ export async function startRackwatch(
   const port = await freePort();
   const url = `http://127.0.0.1:${port}`;
   const args = [...flags, program, 'serve', '--config', file, '--listen', `127.0.0.1:${port}`];
-  const child = start('rackwatch', ...node(args, namespace));
+  const child = start('rackwatch', ...inNamespace(args, namespace));
   if (namespace !== undefined) void child.ended.then(forwardPort(port, namespace).stop);
   await waitHealthy(url, child);
   return {
@@ -144,7 +144,7 @@ async function runOnce(command: readonly string[], config: object, namespace?: s
   const file = join(folder, 'rackwatch.yaml');
   writeFileSync(file, JSON.stringify(config));
   try {
-    return await execute(...node([...shortRunFlags, program, ...command, '--config', file], namespace));
+    return await execute(...inNamespace([...shortRunFlags, program, ...command, '--config', file], namespace));
   } finally {
     rmSync(folder, { recursive: true });
   }

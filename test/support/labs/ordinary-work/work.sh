@@ -1,48 +1,10 @@
 #!/bin/bash
 # work.sh lxd|6|7 STEP : does one step of a day of ordinary work on the standalone server of LXD, or of that release of Incus.
 # The containers run busybox, and imitate the programs that they are named after.
-RELEASE_NAME=$1 STEP=$2
-if [ "$RELEASE_NAME" = lxd ]; then
-  . "$(dirname "$0")/../lxd/common.sh"
-  HOST=$(netns s1) ADDRESS=$(address s1) BRIDGE=lxdbr9 SUBNET=10.99.0
-  c() { on s1 lxc -q "$@"; }
-  snapshot() { c snapshot "$@"; }
-  restore() { c restore "$@"; }
-  token() { c config trust add --name rackwatch; }
-  shut_down() { on s1 lxd shutdown --timeout 120; retry 60 'LXD ends' eval '! pid_of s1 >/dev/null'; }
-  boot() { start_lxd s1; wait_lxd s1; }
-else
-  V=$RELEASE_NAME
-  set -eu
-  . "$(dirname "$0")/../newer/incus/lib.sh"
-  use_tree "incus$RELEASE"
-  HOST=$NS-s1 ADDRESS=$(addr s1) BRIDGE=incbr9 SUBNET=10.96.$V
-  c() { inc s1 incus -q "$@"; }
-  snapshot() { c snapshot create "$@"; }
-  restore() { c snapshot restore "$@"; }
-  token() { c config trust add rackwatch; }
-  shut_down() { inc s1 incus admin shutdown --timeout 120; wait_for eval '! alive "$LAB/run/s1.pid"'; }
-  boot() { start_incusd s1; ready s1; }
-fi
-
-wait_for() {
-  for _ in $(seq 600); do "$@" && return; sleep 0.1; done
-  echo "gave up waiting for: $*" >&2
-  return 1
-}
-# The busybox image only runs /etc/rc at its start.
-at_boot() { c exec "$1" -- sh -c 'echo "$0" >>/etc/rc; eval "$0"' "$2" </dev/null >/dev/null; }
-run_in() { c exec "$1" -- sh -c "$2" </dev/null >/dev/null; }
-has_address() { c list "^$1\$" -f csv -c "$2" | grep -q .; }
-is_stopped() { [ "$(c list "^$1\$" -f csv -c s)" = STOPPED ]; }
-is_gone() { [ -z "$(c list "^$1\$" -f csv -c n)" ]; }
-publish() { c config device add "$1" "port$2" proxy "listen=tcp:$ADDRESS:$2" connect=tcp:127.0.0.1:80; }
-have_started() { ! c list -f csv volatile.last_state.power=RUNNING -c s | grep -qv RUNNING; }
-power_off() { run_in "$1" 'poweroff -f' || true; }
+. "$(dirname "$0")/lib.sh"
 
 morning() {
-  c list --all-projects -f csv -c en | while IFS=, read -r project name; do c delete -f --project "$project" "$name" </dev/null; done
-  c query '/1.0/certificates' | jq -r '.[]' | while read -r url; do c query -X DELETE "$url" </dev/null; done
+  delete_all
   c network set $BRIDGE ipv6.address=fd42:94::1/64
   c network create v6only ipv4.address=none ipv6.address=fd42:95::1/64
   ip -n "$HOST" link add br0 type bridge
@@ -156,25 +118,15 @@ boot_without_pool() {
   wait_for eval '[ "$(c list -f csv volatile.last_state.power=RUNNING -c ns | grep -v RUNNING)" = files,STOPPED ]'
 }
 
-# The server tries a failed pool or network again every minute.
-wait_for_retry() { wait_for have_started || wait_for have_started; }
-
 return_pool() {
   mv "$LAB/data.away" "$LAB/data"
   wait_for_retry
 }
 
 boot_beside_resolver() {
-  ip netns exec "$HOST" node -e 'net.createServer().listen(53, "0.0.0.0")' </dev/null &>/dev/null &
-  echo $! >"$LAB/resolver.pid"
-  wait_for eval 'ss -N "$HOST" -ltn | grep -q 0.0.0.0:53'
+  occupy_dns_port
   boot
   for name in modern macvlan routed mover; do wait_for eval "! is_stopped $name"; done
-}
-
-stop_resolver() {
-  kill "$(cat "$LAB/resolver.pid")"
-  wait_for_retry
 }
 
 "$STEP"
