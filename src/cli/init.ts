@@ -172,10 +172,10 @@ async function offerVswitches({ lxd }: Discovery, { lookups, old }: Search, prom
   return offerAdditions([{ path: ['sources', 'ovn', 'vswitches'], entries }], prompt);
 }
 
-async function askForServices(discovery: Discovery, { lookups, old }: Search, prompt: Prompt, given?: readonly Site[]) {
+async function askForServices(discovery: Discovery, search: Search, prompt: Prompt, given?: readonly Site[]) {
   const sites = given ?? (await askForSites(prompt));
-  const newSites = await trySites(sites, discovery, { lookups, prompt, old: old.probes });
-  const newResolvers = await offerBridgeDns(discovery, { lookups, prompt, old: old.dns });
+  const newSites = await trySites(sites, discovery, search, prompt);
+  const newResolvers = await offerBridgeDns(discovery, search, prompt);
   return { ...discovery, newSites, newResolvers };
 }
 

@@ -3,9 +3,10 @@ import { describeError } from '../../engine/errors.ts';
 import { canonicalAddress, contains, parsePrefix } from '../../model/routes/prefix.ts';
 import { gatewayNameOf, readDnsSettings } from '../../protocols/lxd/bridge-dns.ts';
 import type { Network, NetworkState } from '../../protocols/lxd/network-api.ts';
-import { type DnsConfig, groupsOf } from '../../sources/dns/config.ts';
+import { groupsOf } from '../../sources/dns/config.ts';
 import { print } from '../print.ts';
 import { printable } from '../printable.ts';
+import type { Search } from './discover.ts';
 import type { FoundLxd } from './discover-lxd.ts';
 import type { Lookups } from './lookups.ts';
 import { connectTo } from './lxd-access.ts';
@@ -16,13 +17,10 @@ import type { BridgeResolver, Discovery } from './render.ts';
 /** Offers a check for each managed bridge on which this host has an address. @returns the groups for `sources.dns.resolvers` */
 export async function offerBridgeDns(
   discovery: Discovery,
-  {
-    lookups,
-    old,
-    prompt,
-  }: { readonly lookups: Lookups; readonly old?: DnsConfig | undefined; readonly prompt: Prompt },
+  { lookups, old }: Search,
+  prompt: Prompt,
 ): Promise<readonly BridgeResolver[]> {
-  const known = groupsOf('', old?.resolvers).flatMap(({ servers }) => servers);
+  const known = groupsOf('', old.dns?.resolvers).flatMap(({ servers }) => servers);
   const added: BridgeResolver[] = [];
   for (const resolver of await findOwnBridges(discovery, lookups)) {
     const [[query], [{ address, name }]] = [resolver.names, resolver.servers];
@@ -68,7 +66,7 @@ async function findOwnMember({ clustered, members }: FoundLxd, lookups: Lookups)
 }
 
 /** The state has the addresses if the settings are hidden, and for a fan bridge, where they differ on each member. */
-async function readPrefixes({ config = {}, name }: Network, target: string | undefined, read: Read) {
+async function readPrefixes({ config, name }: Network, target: string | undefined, read: Read) {
   const configured = [config?.['ipv4.address'], config?.['ipv6.address']].filter((text) => text?.includes('/'));
   if (configured.length > 0) return configured as string[];
   const state = await read<NetworkState>(`/1.0/networks/${encodeURIComponent(name)}/state`, target ? { target } : {});

@@ -3,9 +3,10 @@ import { withoutDefaultProject } from '../../checks/lone-project.ts';
 import { bracketIPv6 } from '../../engine/brackets.ts';
 import { describeError } from '../../engine/errors.ts';
 import { WebUrl } from '../../protocols/http/web-url.ts';
-import { nameOfProbe, type ProbesConfig, partsOfUrl } from '../../sources/probes/config.ts';
+import { nameOfProbe, partsOfUrl } from '../../sources/probes/config.ts';
 import { print } from '../print.ts';
 import { printable } from '../printable.ts';
+import type { Search } from './discover.ts';
 import { locateSite, type Route, type SiteSearch, type SiteTrial } from './locate-site.ts';
 import type { Lookups } from './lookups.ts';
 import { Progress } from './progress.ts';
@@ -40,18 +41,15 @@ export async function askForSites(prompt: Prompt): Promise<readonly Site[]> {
 export async function trySites(
   sites: readonly Site[],
   discovery: Discovery,
-  {
-    lookups,
-    old,
-    prompt,
-  }: { readonly lookups: Lookups; readonly old?: ProbesConfig | undefined; readonly prompt: Prompt },
+  { lookups, old }: Search,
+  prompt: Prompt,
 ): Promise<readonly SiteEntry[]> {
-  const names = new Set(old?.targets.map(nameOfProbe));
+  const names = new Set(old.probes?.targets.map(nameOfProbe));
   const entries: SiteEntry[] = [];
   let search: SiteSearch | undefined;
   for (const site of sites) {
     const known = site.map(nameOf).find((name) => names.has(name));
-    if (known || old?.targets.some((target) => site.some((url) => isSameUrl(target.url, url)))) {
+    if (known || old.probes?.targets.some((target) => site.some((url) => isSameUrl(target.url, url)))) {
       print(`– ${known ?? nameOf(site[0])} already has a probe.`);
       continue;
     }

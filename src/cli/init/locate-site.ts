@@ -44,8 +44,15 @@ export async function locateSite(url: URL, search: SiteSearch): Promise<SiteTria
   const result = await tryAsProbe(url, undefined, network);
   const instances = facts ? locateAddress(facts, { ...result, port }).instances.map(instanceName) : [];
   const direct = { url, result, instances };
-  if (!facts || instances.length > 0 || isIP(host)) return { route: direct, isProven: false, guesses: [] };
-  const inDns = result.address && result.status ? await askForStartPage(url, result.address, network) : undefined;
+  if (!facts || isIP(host)) return { route: direct, isProven: false, guesses: [] };
+  const { address = '', status } = result;
+  const inDns = status === undefined ? undefined : await askForStartPage(url, address, network);
+  if (instances.length > 0)
+    return {
+      route: direct,
+      isProven: inDns !== undefined && (await knowsName(url, inDns, address, network)),
+      guesses: [],
+    };
   const ports = listWebPorts(facts, { port, protocol, isOnServer }).slice(0, MAX_PORTS);
   const tried = await Promise.all(ports.map((one) => tryPort(url, one, inDns, network)));
   // A site that works at its address in DNS keeps that, unless the probe passes at the port too.
@@ -55,7 +62,7 @@ export async function locateSite(url: URL, search: SiteSearch): Promise<SiteTria
   const proven = distinctRoutes(usable.filter(({ isProven }) => isProven).map(({ route }) => route));
   const [only, other] = proven;
   if (only && !other) return { route: only, isProven: true, guesses: [] };
-  if (!result.failure || result.status !== undefined) return { route: direct, isProven: false, guesses: [] };
+  if (status !== undefined) return { route: direct, isProven: false, guesses: [] };
   const passing = usable.map(({ route }) => route).filter((route) => !route.result.failure);
   return { route: direct, isProven: false, guesses: only ? proven : distinctRoutes(passing) };
 }
@@ -70,7 +77,8 @@ async function tryPort(site: URL, { address, instances, port }: WebPort, inDns: 
   // Over HTTP, nothing shows who owns a port that is not proven, so it doesn't get the path and the query.
   const mayGetUrl = isKnown || url.protocol === 'https:';
   const result = await tryAsProbe(mayGetUrl ? url : new URL(url.origin), address, network);
-  const hasCertificate = url.protocol === 'https:' && result.status !== undefined;
+  // A wildcard certificate also fits the sites that are hosted elsewhere.
+  const hasCertificate = result.status !== undefined && result.certificate?.subject === url.hostname;
   const route: Route = { url, address, result, instances: instances.map(instanceName) };
   // Another server that answers at the address in DNS may have a certificate for the name too.
   return { route, isProven: isKnown || (hasCertificate && !inDns) };

@@ -18,7 +18,7 @@ import { canonicalAddress, contains, parsePrefix } from '../routes/prefix.ts';
 import type { Thing } from '../things.ts';
 import { thingOf } from '../things.ts';
 import type { Publication } from './published.ts';
-import { isLoopback, isRoutable, listPublications, mappingsOf, WILDCARDS } from './published.ts';
+import { isLoopback, isRoutable, listPublications, mappingsOf } from './published.ts';
 import { type Candidate, devicesOf, listCandidates, probeTargets } from './targets.ts';
 
 /**
@@ -53,12 +53,11 @@ export function locateAddress(
   hasSeen: HasSeen = () => false,
 ): Pick<PlacedProbe, 'instances' | 'publication'> {
   const address = canonicalAddress(result.address ?? '') ?? '';
-  const keys = [address, 'prefixes', ...(isLoopback(address) ? WILDCARDS : [])];
-  const hasAddress = (one: Publication) =>
-    WILDCARDS.includes(one.address) || contains(parsePrefix(one.address), parsePrefix(address));
-  const publication = keys
+  const atAddress = [address, 'prefixes']
     .flatMap((key) => publicationsByAddress(facts).get(key) ?? [])
-    .find((one) => hasAddress(one) && mappingsOf(one, result.port).length > 0);
+    .filter((one) => contains(parsePrefix(one.address), parsePrefix(address)));
+  const onLoopback = isLoopback(address) ? listPublications(facts).filter(({ isOnOwnHost }) => isOnOwnHost) : [];
+  const publication = [...atAddress, ...onLoopback].find((one) => mappingsOf(one, result.port).length > 0);
   if (!publication) {
     const owner =
       result.owner && knownInstances(facts)?.find((instance) => result.owner?.startsWith(devicesOf(instance)));

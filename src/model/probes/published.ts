@@ -33,6 +33,8 @@ export interface Publication {
   readonly mappings: readonly PortMapping[];
   readonly listener?: Listener;
   readonly isProxied?: boolean;
+  /** It listens on all addresses of a server whose API is not on the network, so rackwatch reaches it on loopback. */
+  readonly isOnOwnHost?: boolean;
 }
 
 const unroutable = new BlockList();
@@ -47,12 +49,6 @@ export const isRoutable = (address: string): boolean =>
 
 export const isLoopback = (address: string): boolean => address === '::1' || address.startsWith('127.');
 
-/**
- * A publication only keeps such an address if the API of its server is not on the network. rackwatch then runs on that
- * server, and reaches the port on loopback.
- */
-export const WILDCARDS: readonly string[] = ['0.0.0.0', '::'];
-
 function ofListener(listener: Listener): readonly Publication[] {
   const { address, hasNoPorts, kind, network, targets, thing } = listener;
   // The pools of LXD name no targets.
@@ -63,14 +59,18 @@ function ofListener(listener: Listener): readonly Publication[] {
   return [{ kind, id: thing.id, address: canonicalAddress(address) ?? address, projects, mappings, listener }];
 }
 
+const routableAmong = (addresses: readonly string[]): readonly string[] =>
+  addresses.map((address) => canonicalAddress(address.replace(/\/.*/, '')) ?? '').filter(isRoutable);
+
+function apiAddressesOf(facts: FactsView, name: string): readonly string[] {
+  const member = membersByName(facts).get(name);
+  return routableAmong([member ? apiHostOf(member) : '', ...(knownList(facts, lxdFacts, 'apiAddresses') ?? [])]);
+}
+
 /** The routable addresses of a server: first those of its API, then the last known ones of its links. */
 export function addressesOfServer(facts: FactsView, name: string): readonly string[] {
-  const member = membersByName(facts).get(name);
   const links = (knownList(facts, lxdFacts, 'links') ?? []).filter((link) => link.member === name);
-  const ofLinks = links.flatMap(({ addresses = [] }) => addresses);
-  return [member ? apiHostOf(member) : '', ...(knownList(facts, lxdFacts, 'apiAddresses') ?? []), ...ofLinks]
-    .map((address) => canonicalAddress(address.replace(/\/.*/, '')) ?? '')
-    .filter(isRoutable);
+  return [...apiAddressesOf(facts, name), ...routableAmong(links.flatMap(({ addresses = [] }) => addresses))];
 }
 
 /** For a device that listens on all addresses of a server: that of its API, or else another one. */
@@ -83,7 +83,7 @@ function addressOfServer(facts: FactsView, name: string, wildcard: string): stri
 const ofProxies = (facts: FactsView, instance: InstanceFacts): readonly Publication[] =>
   (instance.proxies ?? []).map(({ address: text, device, isNat, ...ports }) => {
     const address = canonicalAddress(text) ?? text;
-    const isWildcard = WILDCARDS.includes(address);
+    const isWildcard = address === '0.0.0.0' || address === '::';
     return {
       kind: 'proxy device',
       id: partOf(instanceThing(instance), device).id,
@@ -91,6 +91,7 @@ const ofProxies = (facts: FactsView, instance: InstanceFacts): readonly Publicat
       projects: [instance.project],
       mappings: [{ ports, instances: [instance] }],
       isProxied: !isNat,
+      isOnOwnHost: isWildcard && apiAddressesOf(facts, instance.member).length === 0,
     };
   });
 

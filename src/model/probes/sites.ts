@@ -7,7 +7,7 @@ import { instanceName } from '../index-of-instances.ts';
 import { isIdle } from '../instances.ts';
 import type { NotVerified } from '../not-verified/item.ts';
 import { listProbes } from './probes.ts';
-import { isLoopback, isRoutable, listPublications, mappingsOf, type Publication, WILDCARDS } from './published.ts';
+import { isLoopback, isRoutable, listPublications, mappingsOf, type Publication } from './published.ts';
 import { listCandidates, listensOnItsServer } from './targets.ts';
 
 /** A published port that may serve a web site. */
@@ -33,7 +33,7 @@ export function listWebPorts(
     if (target?.protocol === site.protocol && target.port !== site.port) ports.push({ publication, port: target.port });
   const reached: WebPort[] = [];
   for (const { port, publication } of ports) {
-    const address = WILDCARDS.includes(publication.address) ? '127.0.0.1' : publication.address;
+    const address = publication.isOnOwnHost ? '127.0.0.1' : publication.address;
     const isOwn = !publication.isProxied || listensOnItsServer(facts, publication, `${bracketIPv6(address)}:${port}`);
     if (isLoopback(address) ? site.isOnServer : isRoutable(address) && isOwn)
       reached.push({ address, port, instances: instancesBehind(publication, port) });

@@ -28,7 +28,6 @@ import {
   listPublications,
   mappingsOf,
   targetPortOf,
-  WILDCARDS,
 } from './published.ts';
 
 const protocols: Readonly<Record<number, Protocol>> = { 80: 'http', 8080: 'http', 443: 'https', 8443: 'https' };
@@ -110,7 +109,7 @@ function describePort(facts: FactsView, publication: Publication, port: number):
     sensitiveServices.find(([, first, last]) => [port, ...targetPorts].some((one) => one >= first && one <= last)) ??
     [];
   if (service) return { ...candidate, obstacle: `${service} does not tolerate empty connections` };
-  if (WILDCARDS.includes(host))
+  if (host === '0.0.0.0' || host === '::')
     return { ...candidate, obstacle: 'its server reports no address: set core.https_address', needsProbe: true };
   if (!isRoutable(host)) return { ...candidate, obstacle: 'it is a local address' };
   const isClosed = kind === 'proxy device' && mappings.every(({ instances }) => instances.every(isIdle));

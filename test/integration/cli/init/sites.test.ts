@@ -39,7 +39,7 @@ const proxyFor =
   (request, response) =>
     (request.headers.host === SITE ? site : page('Welcome'))(request, response);
 
-type Listener = readonly [answer: RequestListener, identity?: typeof own];
+type Listener = readonly [answer: RequestListener, identity?: typeof own | undefined];
 
 /** The site's name has the address `resolvesTo`. Only the `listeners` accept connections, by `ADDRESS:PORT`. */
 async function internet(listeners: Readonly<Record<string, Listener>>, resolvesTo = PUBLIC): Promise<Surroundings> {
@@ -133,6 +133,18 @@ describe('a bare host name', () => {
     const { config, output } = await runInit({ ...access, site: [SITE] }, await internet(listeners));
     expect(config.sources.probes).toEqual({ derived: true, targets: [entry] });
     expect(output).toContain(text);
+  });
+
+  test('gets HTTP if DNS has the address of the server, and only port 80 knows the site', async () => {
+    const listeners = { [`${SERVER}:443`]: [page('Welcome'), untrusted], [`${SERVER}:80`]: [shop] } as const;
+    const { config } = await runInit({ ...access, site: [SITE] }, await internet(listeners, SERVER));
+    expect(config.sources.probes.targets).toEqual([plain]);
+  });
+
+  test('that is misspelled does not pass on a default site with a wildcard certificate', async () => {
+    const surroundings = await internet({ [`${SERVER}:443`]: [page('Welcome'), wildcard] });
+    const { output } = await runInit({ ...access, site: ['shpo.example.net'] }, surroundings);
+    expect(output).toContain('! shpo.example.net has no address in DNS.');
   });
 
   test('needs no address if DNS has that of the server', async () => {

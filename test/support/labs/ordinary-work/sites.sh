@@ -42,12 +42,15 @@ build() {
   wait_for site_works
 }
 
+# The nft of Debian 12 crashes on the rules that a newer one has written.
+server_nft() { if [ "$RELEASE_NAME" = lxd ]; then ip netns exec "$HOST" nft "$@"; else inc s1 nft "$@"; fi; }
+
 # Docker loads br_netfilter and sets the policy of FORWARD to DROP, which has the effect of this rule.
 drop_forwarded() {
-  ip netns exec "$HOST" nft 'add table bridge docker; add chain bridge docker forward { type filter hook forward priority 0; }; add rule bridge docker forward ether type ip drop'
+  server_nft 'add table bridge docker; add chain bridge docker forward { type filter hook forward priority 0; }; add rule bridge docker forward ether type ip drop'
   wait_for site_fails
 }
-allow_forwarded() { ip netns exec "$HOST" nft delete table bridge docker; wait_for site_works; }
+allow_forwarded() { server_nft delete table bridge docker; wait_for site_works; }
 
 kill_dnsmasq() {
   kill -9 "$(sed -n 's/^pid: //p' "$LAB/s1/networks/$BRIDGE/dnsmasq.pid")"
