@@ -65,6 +65,8 @@ export const noFaults = () => ({
   /** Ratio of used space. */
   systemDiskRatios: new Map<string, number>(),
   readOnlySystemDisks: new Set<string>(),
+  /** Servers whose CPU is at its critical temperature, as node_exporter sees it. */
+  overheatedHosts: new Set<string>(),
   degradedZpools: new Set<string>(),
   degradedArrays: new Set<string>(),
 

@@ -1,11 +1,10 @@
+import { type Family, gauge, type Sample } from './host-families.ts';
+import { sensorFamilies } from './host-sensors.ts';
 import { hostCountersOf, hostCpu, hostLoadOf, hostMemoryBytes } from './load.ts';
 import { formatLabels, formatValue } from './lxd/exposition.ts';
 import { isStandalone, members } from './rack.ts';
 import type { RackState } from './state.ts';
 import { fractionOf } from './wave.ts';
-
-type Sample = readonly [labels: Readonly<Record<string, string>>, value: number];
-type Family = readonly [name: string, type: 'counter' | 'gauge' | 'untyped', help: string, samples: readonly Sample[]];
 
 const GIB = 2 ** 30;
 /** Shares of the busy time, in the order of node_exporter. */
@@ -20,8 +19,8 @@ export const relaysHostMetrics = ({ server }: RackState): boolean => server === 
 
 /** Lines of node_exporter's page. Only some families are simulated. */
 export function hostMetricLines(member: string, state: RackState): string[] {
-  const families = [kernelFamilies, memoryFamilies, filesystemFamilies, mirrorFamilies].flatMap((list) =>
-    list(member, state),
+  const families = [kernelFamilies, memoryFamilies, filesystemFamilies, mirrorFamilies, sensorFamilies].flatMap(
+    (list) => list(member, state),
   );
   families.sort(([a], [b]) => (a < b ? -1 : 1));
   return families.flatMap(([name, type, help, samples]) => [
@@ -30,13 +29,6 @@ export function hostMetricLines(member: string, state: RackState): string[] {
     ...samples.map(([labels, value]) => `${name}${formatLabels(labels)} ${formatValue(value)}`),
   ]);
 }
-
-const gauge = (name: string, help: string, value: number, labels: Sample[0] = {}): Family => [
-  name,
-  'gauge',
-  help,
-  [[labels, value]],
-];
 
 function kernelFamilies(member: string, state: RackState): readonly Family[] {
   const { busySeconds, disks, uptimeSeconds } = hostCountersOf(member, state);

@@ -1,6 +1,8 @@
 import { homeServer } from '../home-server.ts';
 import type { Scenario } from '../scenario.ts';
 import { addToSet, faultScenario } from './fault.ts';
+import { heatScenarios } from './heat.ts';
+import { hostDriveScenarios } from './host-drives.ts';
 import { hostScenarios } from './hosts.ts';
 import { stopInstanceScenario } from './lxd.ts';
 
@@ -30,6 +32,8 @@ export const homeServerScenarios: readonly Scenario[] = [
     'the dnsmasq of lxdbr0 runs again',
   ),
   ...hostScenarios(name),
+  ...hostDriveScenarios(name),
+  ...heatScenarios(name),
   faultScenario(
     'server-dies',
     'The server loses its power. rackwatch runs on another machine.',

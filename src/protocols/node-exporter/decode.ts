@@ -1,5 +1,6 @@
 import { readFamily } from '../../engine/text/read-family.ts';
 import type { FilesystemFacts, NodeFacts } from './facts.ts';
+import { readHwmon } from './hwmon.ts';
 
 /** Omits the facts whose collector is disabled or has failed. */
 export function decodeHost(page: Buffer): Partial<NodeFacts> {
@@ -12,6 +13,7 @@ export function decodeHost(page: Buffer): Partial<NodeFacts> {
     hostFilesystems: ifCollected(page, 'filesystem', readFilesystems(page)),
     zpools: ifCollected(page, 'zfs', readZpools(page)),
     arrays: ifCollected(page, 'mdadm', readArrays(page)),
+    hostSensors: readHwmon(page),
     carriers: carriers.size > 0 ? new Map([...carriers].map(([device, value]) => [device, value === 1])) : undefined,
     packagesNeedReboot: readValue(page, 'node_reboot_required') === 1,
     ...readMissedErrors(page),

@@ -1,5 +1,7 @@
+import type { HwmonFacts } from './hwmon.ts';
+
 /** What node_exporter reports about a host, directly or through IncusOS. */
-export interface NodeFacts {
+export interface NodeFacts extends HwmonFacts {
   /** Sums of all CPUs since the boot. */
   readonly hostCpu: { readonly cpus: number; readonly busySeconds: number; readonly totalSeconds: number };
   readonly hostMemory: {
