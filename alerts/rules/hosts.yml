@@ -233,3 +233,26 @@ groups:
             {{ with printf "rackwatch_scrapes:hosts_period{alert='HostDiskReadOnly', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
           end_reason: "{{ with printf \"hosts:rackwatch_alert:ended{alert='HostDiskReadOnly', cluster=%q, thing=%q}\" $labels.cluster $labels.thing | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+
+      - alert: HostOverheating
+        expr: hosts:rackwatch_alert:merged{alertname="HostOverheating"}
+        for: 2m # short, because the check has already waited for five minutes
+        keep_firing_for: 3m
+        labels: { severity: warning, component: hardware }
+        annotations:
+          summary: '{{ reReplaceAll "(^| )default/" "$1" $labels.name }} is overheating'
+          description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='HostOverheating', cluster=%q, thing=%q})" $labels.cluster $labels.thing | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
+            {{ reReplaceAll "(^| )default/" "$1" $labels.name }} stays at its own critical temperature. It slows down, and may switch off. Check the fans, the
+            heat sink and the dust filters of that server.
+          runbook_url: /runbooks/HostOverheating.md
+          dashboard_url: /d/rackwatch-server
+          dashboard_panel: "59633" # Faults
+          verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + hosts:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: >-
+            {{ with printf "rackwatch_scrapes:hosts_period{alert='HostOverheating', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
+            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"hosts:rackwatch_alert:ended{alert='HostOverheating', cluster=%q, thing=%q}\" $labels.cluster $labels.thing | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"

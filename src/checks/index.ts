@@ -11,6 +11,7 @@ import { enumerate, titleOf } from './finding.ts';
 import { componentFaults } from './hardware/components.ts';
 import { driveFaults } from './hardware/drives.ts';
 import { eventLogFaults } from './hardware/event-log.ts';
+import { hostOverheating } from './hardware/overheating.ts';
 import { sensorFaults } from './hardware/sensors.ts';
 import { supplyFaults } from './hardware/supplies.ts';
 import { addressFaults } from './instances/addresses.ts';
@@ -107,6 +108,7 @@ const listed: readonly FaultDefinition[] = [
   ...resourceFaults,
   ...supplyFaults,
   ...driveFaults,
+  hostOverheating,
   ...componentFaults,
   ...sensorFaults,
   ...eventLogFaults,

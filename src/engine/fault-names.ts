@@ -108,6 +108,7 @@ export type FaultName =
   | 'HostCpuSaturated'
   | 'HostDiskNearlyFull'
   | 'HostDiskReadOnly'
+  | 'HostOverheating'
   | 'HostZfsPoolUnhealthy'
   | 'ImagesNotUpdated'
   | 'InstanceAddressDuplicate'

@@ -14,6 +14,7 @@ import { networks, ports } from './networks.ts';
 import { placement } from './placement.ts';
 import { redundancy } from './redundancy.ts';
 import { routes } from './routes.ts';
+import { sensors } from './sensors.ts';
 import { survival } from './survival.ts';
 import { unreported } from './unreported.ts';
 import { vrrp } from './vrrp.ts';
@@ -32,6 +33,7 @@ export const insights: readonly AnyInsight[] = [
   cables,
   links,
   memory,
+  sensors,
   redundancy,
   survival,
   routes,

@@ -4,6 +4,7 @@ import { drivesNotVerified } from './drives/health.ts';
 import { hostsNotVerified } from './not-verified/hosts.ts';
 import type { NotVerified } from './not-verified/item.ts';
 import { ovnNotVerified } from './not-verified/ovn.ts';
+import { sensorsNotVerified } from './not-verified/sensors.ts';
 import {
   instancesNotVerified,
   routersNotVerified,
@@ -21,6 +22,7 @@ const listers: readonly ((facts: FactsView, hasSeen: HasSeen) => readonly NotVer
   ovnNotVerified,
   routingNotVerified,
   suppliesNotVerified,
+  sensorsNotVerified,
   routersNotVerified,
   targetsNotVerified,
   probesNotVerified,

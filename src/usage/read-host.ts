@@ -2,6 +2,7 @@ import type { FactsView } from '../engine/insight.ts';
 import type { Snapshot } from '../engine/snapshot.ts';
 import { hostMemories } from '../model/host-memory.ts';
 import { currentNodeFacts, distinctFilesystems, nodesByMember } from '../model/hosts.ts';
+import { devicesOf, fastestFan, hottestCelsius } from '../model/sensors/sensors.ts';
 import type { Recording } from './recording.ts';
 
 /** Needs the facts of all targets, because the server stands in for node_exporter. */
@@ -16,6 +17,8 @@ export function readHost({ source, target: member }: Snapshot, recording: Record
   const { hostCpu: cpu, hostLoad } = currentNodeFacts(facts, member);
   if (cpu) recording.counter('serverCpu', member, { total: cpu.busySeconds, parts: cpu.cpus }, cpu.totalSeconds);
   recording.gauge('serverLoad', member, hostLoad);
+  recording.gauge('serverTemperature', member, hottestCelsius(devicesOf(facts, member)));
+  recording.gauge('serverFans', member, fastestFan(facts, member)?.value);
   if (node.oldLists?.includes('hostFilesystems')) return;
   for (const { availableBytes, mountpoint, sizeBytes } of distinctFilesystems(node.facts.hostFilesystems)) {
     recording.gauge('filesystemUsed', member + mountpoint, sizeBytes - availableBytes);

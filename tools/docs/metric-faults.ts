@@ -9,7 +9,7 @@ const informativeMetrics = `
   lxd_volume_size_bytes lxd_volume_newest_backup_timestamp_seconds lxd_volume_snapshots lxd_bucket_limit_bytes
   lxd_project_images lxd_project_images_size_bytes lxd_network_forwards lxd_network_load_balancers lxd_operations_running
   lxd_events_connected rackwatch_lifecycle_events_total lxd_link_receive_packets_total lxd_link_transmit_packets_total
-  lxd_link_mtu_bytes rackwatch_layer_unread
+  lxd_link_mtu_bytes rackwatch_layer_unread rackwatch_member_fan_speed_rpm
 
   rackwatch_ceph_mons rackwatch_ceph_mon_leader rackwatch_ceph_quorum_age_seconds
   rackwatch_ceph_filesystem_ranks_wanted rackwatch_ceph_daemons rackwatch_ceph_pool_copies rackwatch_ceph_pool_min_copies
@@ -160,6 +160,7 @@ const metricsByAlert = {
   RackwatchConfigReloadFailed: 'rackwatch_config_last_reload_success_timestamp_seconds',
   InstanceDiskNearlyFull: 'lxd_instance_disk_size_bytes lxd_volume_used_bytes',
   SnapshotOverdue: 'lxd_instance_newest_snapshot_timestamp_seconds lxd_volume_newest_snapshot_timestamp_seconds',
+  HostOverheating: 'rackwatch_member_temperature_celsius rackwatch_member_temperature_critical_celsius',
   MemberMemoryFull:
     'lxd_cluster_member_memory_total_bytes rackwatch_member_memory_used_bytes rackwatch_member_memory_total_bytes',
   StoragePoolNearlyFull: 'lxd_storage_pool_size_bytes lxd_storage_pool_inodes lxd_storage_pool_inodes_used',

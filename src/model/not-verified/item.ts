@@ -16,6 +16,7 @@ export type InputName =
   | 'node-exporter'
   | 'node-filesystem'
   | 'node-read-only'
+  | 'node-sensors'
   | 'node-zfs'
   | 'ovn-controller'
   | 'ovn-databases'

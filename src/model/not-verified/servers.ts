@@ -3,6 +3,7 @@ import { bmcFacts } from '../../sources/bmc/facts.ts';
 import { ovnFacts } from '../../sources/ovn/facts.ts';
 import { membersByName } from '../index-of-members.ts';
 import { currentList } from '../known-list.ts';
+import { devicesOf, hottestCelsius } from '../sensors/sensors.ts';
 import type { NotVerified } from './item.ts';
 
 const MAX_NAMES = 5;
@@ -22,6 +23,17 @@ export function describeMissingBmcs(facts: FactsView): string {
   return missing.length > 0 ? `, but no BMC is read for ${nameServers(missing)}` : '';
 }
 
+/** What stays unknown about servers without a BMC. node_exporter may report their CPU and drive temperatures. */
+export function describeUnreadHardware(
+  facts: FactsView,
+  members: readonly string[] = [...membersByName(facts).keys()],
+): string {
+  const isMeasured = (member: string) => hottestCelsius(devicesOf(facts, member)) !== undefined;
+  return members.length > 0 && members.every(isMeasured)
+    ? 'power supplies, fan failures and mainboard sensors'
+    : 'power supplies, fans and temperatures';
+}
+
 type Gap = Omit<NotVerified, 'input'>;
 
 /** The servers that lack a target which their peers have. @param fleet the servers whose BMCs Prometheus probes */
@@ -39,7 +51,7 @@ function listMissingBmcs(facts: FactsView, fleet: readonly string[]): readonly G
   return [
     {
       source: bmcFacts.source,
-      subject: `the hardware of ${nameServers(missing)}: power supplies, fans and temperatures`,
+      subject: `the hardware of ${nameServers(missing)}: ${describeUnreadHardware(facts, missing)}`,
       reason: `\`sources.bmc\` has no BMC for ${missing.length === 1 ? 'this server' : 'these servers'}`,
       remedy: `run \`rackwatch init --bmc RANGE\`${orRename}`,
     },

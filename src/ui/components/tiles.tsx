@@ -1,6 +1,7 @@
 import { plural } from '../../checks/finding.ts';
 import { hostMemories } from '../../model/host-memory.ts';
 import { hostSizes, systemDisksOf } from '../../model/hosts.ts';
+import { devicesOf, fastestFan, hottestCelsius } from '../../model/sensors/sensors.ts';
 import { formatCount, formatValue, splitValue } from '../../usage/format.ts';
 import { type Measure, units, WHOLE } from '../../usage/measures.ts';
 import { type Page, usePage } from '../context.ts';
@@ -38,6 +39,15 @@ function describeOther(page: Page, measure: Measure, describe: (text: string, va
 }
 
 const memoryOf = (page: Page): number => sumOf(hostsWith(page, 'serverMemory').map((host) => host.memoryTotalBytes));
+
+/** Names the server. For the only server, it names the device if node_exporter has measured it. */
+function describeHottest({ facts, onlyServer, usage }: Page): string {
+  const devices = onlyServer === undefined ? [] : devicesOf(facts, onlyServer);
+  const highest = hottestCelsius(devices);
+  const device = devices.find(({ celsius }) => celsius !== undefined && celsius === highest);
+  if (device) return device.kind === 'drive' ? `drive ${device.name}` : device.name;
+  return `in ${usage.top('serverTemperature', 1)[0] ?? 'a server'}`;
+}
 
 const tiles: readonly Tile[] = [
   {
@@ -96,7 +106,7 @@ const tiles: readonly Tile[] = [
     measure: 'totalTemperature',
     limit: () => 100,
     url: 'servers?sort=-hottest',
-    describe: ({ usage }) => `in ${usage.top('serverTemperature', 1)[0] ?? 'a server'}`,
+    describe: describeHottest,
   },
 ];
 
@@ -107,9 +117,16 @@ function describeTile(page: Page, { describe, summand }: Tile, value: number, is
   return `only ${plural(known.length, 'server')}`;
 }
 
-/** The load and the fullest system disk of the only server. */
+/** The fastest fan, the load and the fullest system disk of the only server. */
 function tilesOfServer({ facts, onlyServer: id, usage }: Page): readonly Tile[] {
   if (id === undefined) return [];
+  const fan: Tile = {
+    title: 'Fastest fan',
+    measure: 'serverFans',
+    id,
+    url: 'servers#sensors',
+    describe: () => fastestFan(facts, id)?.name ?? `in ${id}`,
+  };
   const load: Tile = {
     title: 'Load',
     measure: 'serverLoad',
@@ -130,7 +147,7 @@ function tilesOfServer({ facts, onlyServer: id, usage }: Page): readonly Tile[] 
         limit: () => sizeBytes,
       }),
     );
-  return [load, ...disks.slice(0, 1)].filter((tile) => usage.now(tile.measure, tile.id ?? WHOLE) !== undefined);
+  return [fan, load, ...disks.slice(0, 1)].filter((tile) => usage.now(tile.measure, tile.id ?? WHOLE) !== undefined);
 }
 
 /** The main values of the cluster. Those that no source reports are left out. */

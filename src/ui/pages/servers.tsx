@@ -22,6 +22,7 @@ import { Table } from '../components/table.tsx';
 import { type Content, type Page, serverNote, type View } from '../context.ts';
 import { hardwareItems } from '../rack/hardware-items.ts';
 import { DriveTable, driveRows } from '../tables/drives.tsx';
+import { HostSensors } from '../tables/host-sensors.tsx';
 import { Arrays, Filesystems } from '../tables/hosts.tsx';
 import { InstancesOf } from '../tables/instances.tsx';
 import { ItemTable } from '../tables/items.tsx';
@@ -215,6 +216,7 @@ function showServer(page: Page, name: string): Content | undefined {
       />
       <ItemTable id="components" title="Components" items={components.map((item) => ({ item, member: '' }))} />
       <Sensors rows={serverSensorRows(page, name)} />
+      <HostSensors member={name} />
       {page.onlyServer && <Reboot member={name} />}
     </>
   );

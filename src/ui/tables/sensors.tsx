@@ -10,7 +10,7 @@ import { type Status, stateColumn } from '../components/columns.tsx';
 import { type Column, Table } from '../components/table.tsx';
 import type { Page } from '../context.ts';
 
-const formatCelsius = (value: number) => `${Math.round(value)} °C`;
+export const formatCelsius = (value: number) => `${Math.round(value)} °C`;
 
 const quantities = [
   { family: 'bmc_temperature_celsius', format: formatCelsius },
@@ -21,15 +21,15 @@ const quantities = [
   { family: 'bmc_voltage_volts', format: (value: number) => `${value.toFixed(2)} V` },
 ];
 
-interface SensorRow {
+export interface SensorRow {
   readonly name: string;
   readonly value: number;
   readonly format: (value: number) => string;
   /** Absent if the system reports none. */
-  readonly status?: Status;
+  readonly status?: Status | undefined;
   /** The limits that the reading reaches first. */
-  readonly lower: number | undefined;
-  readonly upper: number | undefined;
+  readonly lower?: number | undefined;
+  readonly upper?: number | undefined;
 }
 
 export const bmcOf = ({ facts }: Page, member: string) =>
@@ -118,13 +118,19 @@ export const switchSensorRows = ({
   }),
 ];
 
+interface SensorsProps {
+  readonly rows: readonly SensorRow[];
+  readonly note?: string | undefined;
+}
+
 /** Readings beside their limits. */
-export const Sensors = ({ rows }: { readonly rows: readonly SensorRow[] }) => (
+export const Sensors = ({ note, rows }: SensorsProps) => (
   <Table
     id="sensors"
     title="Sensors"
     pageSize={25}
     rows={rows}
+    note={note}
     columns={[
       {
         title: 'Name',
