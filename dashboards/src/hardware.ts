@@ -16,10 +16,13 @@ const faults: FaultScope = {
   checks: { pattern: 'Bmc.+', isRead: isSelectedAnswering },
 };
 
+const withHardware = '(bmc_up|rackwatch_member_temperature_celsius)';
+
 export const hardware = defineDashboard({
   name: 'hardware',
-  description: 'Power supplies, temperatures, fans, voltages and event logs of all servers, from their BMCs.',
-  variables: [jobsOf('bmc_up'), membersOf('bmc_up')],
+  description:
+    'Power supplies, temperatures, fans, voltages and event logs of all servers, from their BMCs. Without a BMC, it only has temperatures and fans.',
+  variables: [jobsOf(withHardware), membersOf(withHardware)],
   inputs: [{ name: 'price', label: 'Price per kWh', value: '0.30' }],
   rows: [
     top(

@@ -1,12 +1,13 @@
 import { graph, stat } from '../kit/panels.ts';
 import { highestSeries } from '../kit/query.ts';
+import { fanSpeedsOf, needsFans, peakTemperaturesOf, temperaturesOf } from '../kit/sensors.ts';
 import { ofMembers } from '../kit/shared.ts';
 
 export const hottestSensor = stat({
   title: 'Hottest sensor',
   details: 'Temperatures and their limits',
   description: 'Highest temperature of all sensors.',
-  queries: { temperature: `max(bmc_temperature_celsius{${ofMembers}})` },
+  queries: { temperature: `max(${temperaturesOf(ofMembers)})` },
   unit: 'celsius',
   decimals: 0,
 });
@@ -17,9 +18,9 @@ export const temperatures = graph({
   queries: {
     '{{member}} {{sensor}}': highestSeries(
       10,
-      `max by (member, sensor) (bmc_temperature_celsius{${ofMembers}})`,
+      `max by (member, sensor) (${temperaturesOf(ofMembers)})`,
       'member, sensor',
-      `max_over_time(bmc_temperature_celsius{${ofMembers}}[$__range] @ end())`,
+      peakTemperaturesOf(ofMembers),
     ),
   },
   unit: 'celsius',
@@ -46,9 +47,10 @@ export const fanSpeedInPercent = graph({
 
 export const fans = graph({
   title: 'Fans',
-  needs: 'a BMC that reports RPM',
-  description: 'Speed of each fan. A fan at 0 has failed, was removed, or is stopped while the server is cool.',
-  queries: { '{{member}} {{sensor}}': `max by (member, sensor) (bmc_fan_speed_rpm{${ofMembers}})` },
+  needs: needsFans,
+  description:
+    'Speed of each fan. A fan at 0 has failed, was removed, or is stopped while the server is cool. Without a BMC, the line of a stopped fan ends.',
+  queries: { '{{member}} {{sensor}}': `max by (member, sensor) (${fanSpeedsOf(ofMembers)})` },
   unit: 'rotrpm',
   table: true,
 });

@@ -1,6 +1,7 @@
 import { steps, texts, yesIsBad } from '../kit/colors.ts';
 import type { PanelDefinition } from '../kit/definition.ts';
 import { orNoRow } from '../kit/query.ts';
+import { needsTemperatures, temperaturesOf } from '../kit/sensors.ts';
 import { memberColumn } from '../kit/shared.ts';
 import { type Column, table } from '../kit/table.ts';
 
@@ -205,17 +206,17 @@ export const partFirmware = (bmcs: string): PanelDefinition =>
   });
 
 const upperCritical = (bmcs: string) =>
-  `min by (${perSensor}) (bmc_sensor_threshold{${bmcs}, threshold="upper_critical"})`;
+  `min by (${perSensor}) (bmc_sensor_threshold{${bmcs}, threshold="upper_critical"} or rackwatch_member_temperature_critical_celsius{${bmcs}})`;
 
 export const temperatures = (bmcs: string): PanelDefinition =>
   table({
     title: 'Temperatures and their limits',
-    needs: 'the source bmc',
+    needs: needsTemperatures,
     description: 'Temperatures with their critical limits. The sensors closest to their limit come first.',
     queries: [
-      `max by (${perSensor}) (bmc_temperature_celsius{${bmcs}})`,
-      `${upperCritical(bmcs)} and on(${perSensor}) bmc_temperature_celsius{${bmcs}}`,
-      `${upperCritical(bmcs)} - on(${perSensor}) max by (${perSensor}) (bmc_temperature_celsius{${bmcs}})`,
+      `max by (${perSensor}) (${temperaturesOf(bmcs)})`,
+      `${upperCritical(bmcs)} and on(${perSensor}) (${temperaturesOf(bmcs)})`,
+      `${upperCritical(bmcs)} - on(${perSensor}) max by (${perSensor}) (${temperaturesOf(bmcs)})`,
     ],
     columns: [
       memberColumn,

@@ -1,26 +1,26 @@
 import { graph, stat } from '../kit/panels.ts';
+import { fanSpeedsOf, needsFans, needsTemperatures, temperaturesOf } from '../kit/sensors.ts';
 import { job } from '../kit/shared.ts';
 import { perMember } from './servers.ts';
 
-const needs = 'the source bmc';
-
 export const temperature = graph({
   title: 'Temperature',
-  description: 'Hottest sensor of each server.',
+  description: 'Hottest sensor of each server. Without a BMC, that is the hottest CPU or drive.',
   next: 'hardware',
-  queries: { '{{member}}': perMember(`max by (member) (bmc_temperature_celsius{${job}})`) },
+  queries: { '{{member}}': perMember(`max by (member) (${temperaturesOf(job)})`) },
   unit: 'celsius',
   fromZero: false,
-  needs,
+  needs: needsTemperatures,
 });
 
 export const fans = graph({
   title: 'Fans',
-  description: 'Mean speed of the fans of each server. A fan that stops lowers it.',
+  description:
+    'Mean speed of the fans of each server. With a BMC, a fan that stops lowers it. Without one, only turning fans count.',
   next: 'hardware',
-  queries: { '{{member}}': perMember(`avg by (member) (max by (member, sensor) (bmc_fan_speed_rpm{${job}}))`) },
+  queries: { '{{member}}': perMember(`avg by (member) (max by (member, sensor) (${fanSpeedsOf(job)}))`) },
   unit: 'rotrpm',
-  needs: 'a BMC that reports RPM',
+  needs: needsFans,
 });
 
 export const power = graph({
@@ -29,7 +29,7 @@ export const power = graph({
   next: 'hardware',
   queries: { '{{member}}': perMember(`max by (member) (bmc_power_consumption_watts{${job}})`) },
   unit: 'watt',
-  needs,
+  needs: 'the source bmc',
 });
 
 /** Kilowatt-hours in a day at the mean power of the time range. */

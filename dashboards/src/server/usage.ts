@@ -1,5 +1,6 @@
 import { graph } from '../kit/panels.ts';
 import { highestSeries, preferring } from '../kit/query.ts';
+import { fanSpeedsOf, needsFans, needsTemperatures, peakTemperaturesOf, temperaturesOf } from '../kit/sensors.ts';
 import { lxdOrIncus } from '../kit/shared.ts';
 import { limitStyle } from '../kit/styles.ts';
 import { asInstancesOnly, totalMemory } from '../overview/servers.ts';
@@ -81,32 +82,32 @@ export const disk = graph({
   unit: 'Bps',
 });
 
-const needs = 'the source bmc';
-
 export const temperature = graph({
   title: 'Temperature',
-  description: 'The four sensors with the highest peak temperature in the time range.',
+  description:
+    'The four sensors with the highest peak temperature in the time range. Without a BMC, only CPUs and drives are shown.',
   queries: {
     '{{sensor}}': highestSeries(
       4,
-      `max by (sensor) (bmc_temperature_celsius{${selected}})`,
+      `max by (sensor) (${temperaturesOf(selected)})`,
       'sensor',
-      `max_over_time(bmc_temperature_celsius{${selected}}[$__range] @ end())`,
+      peakTemperaturesOf(selected),
     ),
   },
   unit: 'celsius',
   fromZero: false,
   lines: true,
-  needs,
+  needs: needsTemperatures,
 });
 
 export const fans = graph({
   title: 'Fans',
-  description: 'Speed of each fan. A fan at 0 has failed, was removed, or is stopped while the server is cool.',
-  queries: { '{{sensor}}': `max by (sensor) (bmc_fan_speed_rpm{${selected}})` },
+  description:
+    'Speed of each fan. A fan at 0 has failed, was removed, or is stopped while the server is cool. Without a BMC, the line of a stopped fan ends.',
+  queries: { '{{sensor}}': `max by (sensor) (${fanSpeedsOf(selected)})` },
   unit: 'rotrpm',
   lines: true,
-  needs: 'a BMC that reports RPM',
+  needs: needsFans,
 });
 
 export const power = graph({
@@ -118,5 +119,5 @@ export const power = graph({
     '{{psu}}': `max by (psu, id) (bmc_psu_input_power_watts{${selected}} or bmc_psu_output_power_watts{${selected}})`,
   },
   unit: 'watt',
-  needs,
+  needs: 'the source bmc',
 });

@@ -6,6 +6,7 @@ import { failedSupplies } from './failed-supplies.ts';
 import { foreignAlerts, worstFault } from './faults.ts';
 import { instanceDisks } from './instance-disks.ts';
 import { machines } from './machines.ts';
+import { hostSensors } from './sensors.ts';
 import { deadMember, hostCpu, hostMemory, serverColors, witnessedLink } from './servers.ts';
 import { silentBmc } from './silent-bmc.ts';
 import { steadyLoad } from './steady-load.ts';
@@ -19,6 +20,7 @@ describeLab('promtool', () => {
     ['dashboards ignore the alerts of other rules', foreignAlerts],
     ['dashboards show the CPU usage of hosts, or mark the sum of their instances', hostCpu],
     ['dashboards show the used memory of hosts, or mark the sum of their instances', hostMemory],
+    ['dashboards show the sensors of servers with and without a BMC', hostSensors],
     ['dashboards count links whose state comes from a switch or node_exporter', witnessedLink],
     ['dashboards give a server the same colour in each panel of the overview', serverColors],
     ['dashboards show the instances of a dead member as down', deadMember],
