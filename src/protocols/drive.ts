@@ -127,6 +127,33 @@ export function judgeNvmeWarnings({ hasOtherWarning, isDegraded, isSpareLow, use
   return { hasCriticalWarning, isWornOut, isSpareLow, wearRatio: percentToRatio(usedPercent) };
 }
 
+/** `isExplained`: wear or heat is a sufficient reason for a failed self-assessment. */
+export type Health = Smart & { readonly isExplained: boolean };
+
+/** `spare` and `minSpare` have the same unit. */
+type NvmeLog = { readonly warning: number } & Optional<
+  Record<'spare' | 'minSpare' | 'usedPercent' | 'mediaErrors', number>
+>;
+
+/** Bits of the critical warning. */
+const TEMPERATURE = 0x02;
+const RELIABILITY = 0x04;
+
+export function judgeNvmeLog({ mediaErrors, minSpare = 0, spare = minSpare, usedPercent, warning }: NvmeLog): Health {
+  const health = judgeNvmeWarnings({
+    isDegraded: (warning & RELIABILITY) !== 0,
+    hasOtherWarning: (warning & ~(TEMPERATURE | RELIABILITY)) !== 0,
+    isSpareLow: spare < minSpare,
+    usedPercent,
+  });
+  return {
+    ...health,
+    isTooHot: (warning & TEMPERATURE) !== 0,
+    isExplained: warning !== 0 && !health.hasCriticalWarning,
+    errors: { media: mediaErrors },
+  };
+}
+
 const placeholder =
   /^(n\/?a|none|null|unknown|unavailable|unspecified|default( string)?|not ?(available|specified|applicable|provided|present)|(no |system )?serial ?(number)?|to be filled.*|0?12345678(90?)?(abc(def?)?)?|f{4,}|x{4,}|(0x)?[0\W]*)$/i;
 
