@@ -34,7 +34,7 @@ const sampled = gauge('rackwatch_drive_smart_timestamp_seconds', {
 
 export const drives = defineInsight({
   name: 'drives',
-  help: 'The physical drives, joined by member and serial number from LXD or Incus, Ceph, Redfish and IncusOS.',
+  help: 'The physical drives, joined by member and serial number from LXD or Incus, Ceph, Redfish, IncusOS and node_exporter.',
   metrics: [driveInfo, healthy, size, wear, temperature, errors, sampled],
   derive({ emit, facts, nowMs }) {
     for (const one of listDrives(facts)) {

@@ -175,5 +175,12 @@ export const isDrive = ({ device = '', model = '', path = '' }: Omit<DriveReport
     model,
   );
 
+/** A disk of a virtual machine, which has no SMART data. */
+export const isVirtualDrive = ({ device = '', model = '' }: Omit<DriveReport, 'id'>): boolean =>
+  /^x?vd[a-z]/.test(device) || /qemu|vbox|vmware|virtual[ _]disk|elastic[ _]block|persistentdisk/i.test(model);
+
+/** `nvme0` for its namespace `nvme0n1`. Other names don't change. */
+export const controllerOf = (device: string): string => /^nvme\d+/.exec(device)?.[0] ?? device;
+
 /** LXD reports 1 for a device that only the kernel calls rotational, such as a virtual disk. */
 export const mediaOf = (rpm = 1): string | undefined => (rpm === 0 ? 'SSD' : rpm > 1 ? 'HDD' : undefined);

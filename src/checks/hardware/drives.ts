@@ -5,6 +5,7 @@ import {
   drivesOfDaemon,
   driveTitle,
   listDrives,
+  samplesOf,
   thingsOfDrive,
 } from '../../model/drives/drives.ts';
 import { symptomsOf } from '../../model/drives/health.ts';
@@ -114,12 +115,10 @@ const forEachDrive =
 function isUnread({ member, thing }: DatedFinding, { facts, targets }: CheckInput): boolean {
   const drive = listDrives(facts).find((one) => one.thing.id === thing);
   if (drive?.reports.some(({ unread }) => unread?.isPending)) return true;
-  return (
-    !drive?.smart &&
-    targets.some(
-      ({ source, target, up }) => !up && (drive ? target === member : source === 'ceph' || target === member),
-    )
-  );
+  const silent = targets.filter(({ up }) => !up);
+  if (!drive) return silent.some(({ source, target }) => source === 'ceph' || target === member);
+  // If node_exporter is silent, the sample of another source can be from before the fault.
+  return silent.some(({ source, target }) => target === member && (!drive.smart || source === 'node'));
 }
 
 function toFault(drive: Drive, fault: DriveFault, input: CheckInput): Fault {
@@ -146,7 +145,7 @@ const driveAlert = {
   file: 'insights',
   component: 'hardware',
   severity: 'warning',
-  sources: ['ceph', 'bmc', 'incus'],
+  sources: ['ceph', 'bmc', 'incus', 'node'],
   dashboard: ['rackwatch-hardware', 'Faults'],
 } as const;
 
@@ -194,14 +193,12 @@ const driveWornOut = defineFault({
   check: {
     part: 'hardware',
     lacksInput: awaitedIf(isUnread),
-    find: forEachDrive(({ smart, wearRatio = 0 }, { limits }) =>
-      wearRatio > limits.of(maxWear) || smart?.isWornOut
-        ? {
-            text: `is worn: it has used ${Math.round(100 * wearRatio)} % of its rated writes`,
-            plural: 'drives are worn',
-          }
-        : undefined,
-    ),
+    find: forEachDrive((drive, { limits }) => {
+      const { wearRatio = 0 } = drive;
+      const isWorn = wearRatio > limits.of(maxWear) || samplesOf(drive).some(({ isWornOut }) => isWornOut);
+      const text = `is worn: it has used ${Math.round(100 * wearRatio)} % of its rated writes`;
+      return isWorn ? { text, plural: 'drives are worn' } : undefined;
+    }),
   },
   alert: {
     ...driveAlert,
@@ -223,13 +220,14 @@ const driveTooHot = defineFault({
   check: {
     part: 'hardware',
     lacksInput: awaitedIf(isUnread),
-    find: forEachDrive(({ smart: { celsius, isTooHot } = {} }) =>
-      isTooHot ? { text: `is too hot${celsius ? `: ${celsius} °C` : ''}`, plural: 'drives are too hot' } : undefined,
-    ),
+    find: forEachDrive((drive) => {
+      const hot = samplesOf(drive).find(({ isTooHot }) => isTooHot);
+      return hot && { text: `is too hot${hot.celsius ? `: ${hot.celsius} °C` : ''}`, plural: 'drives are too hot' };
+    }),
   },
   alert: {
     ...driveAlert,
-    sources: ['ceph'],
+    sources: ['ceph', 'node'],
     for: ['15m', 'DriveFailing fires first'],
     summary: template`${driveOfAlert} is too hot`,
     description: template`

@@ -1,4 +1,5 @@
 import { bracketIPv6, stripBrackets } from '../../engine/brackets.ts';
+import { lacksSmart } from '../../protocols/node-exporter/smart/readings.ts';
 import type { FoundLxd } from './discover-lxd.ts';
 import type { Lookups } from './lookups.ts';
 
@@ -22,4 +23,13 @@ export async function discoverNodes(lxd: FoundLxd, endpoint: string, lookups: Lo
     return url && (await lookups.hasNodeExporter(url)) ? { member, url } : undefined;
   });
   return (await Promise.all(found)).filter((node) => node !== undefined);
+}
+
+/** The members whose node_exporter has no SMART data, unless all their disks are virtual. */
+export async function listMembersWithoutSmart(
+  nodes: readonly FoundNode[],
+  readMetrics: (url: string) => Promise<string | undefined>,
+): Promise<readonly string[]> {
+  const pages = await Promise.all(nodes.map(({ url }) => readMetrics(url)));
+  return nodes.filter((_, index) => pages[index] && lacksSmart(Buffer.from(pages[index]))).map(({ member }) => member);
 }

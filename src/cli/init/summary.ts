@@ -5,7 +5,7 @@ import type { Config } from '../../config/schema.ts';
 import { type Layer, listLayersOf } from '../../model/layers.ts';
 import { pinnedAcmeAdvice } from '../../protocols/lxd/acme.ts';
 import { serverTitles } from '../../protocols/lxd/api.ts';
-import { INSTALL_NODE_EXPORTER } from '../../sources/node/facts.ts';
+import { INSTALL_SMART_COLLECTORS, INSTALL_WITH_SMART } from '../../sources/node/facts.ts';
 import { printable } from '../printable.ts';
 import { suggestCommand } from '../suggest-command.ts';
 import { describeAuthority } from '../trust/authority.ts';
@@ -29,6 +29,7 @@ interface Row {
 }
 
 interface Input extends Discovery {
+  readonly withoutSmart?: readonly string[];
   readonly file: string;
   readonly isConfigured: (source: string) => boolean;
   readonly layers: readonly Layer[];
@@ -55,7 +56,7 @@ export function describeDiscovery(discovery: Discovery, config: Config, file: st
       text: `${plural(lxd.members.length, lxd.clustered ? 'member' : 'server')}, ${product}`,
       steps: describeTrust(discovery, config),
     },
-    describeNodes(input, config),
+    withSteps(describeNodes(input, config), describeSmart(input)),
     ...[
       withSteps(describeCeph(input), describeCephKey(input)),
       withSteps(describeOvn(input), describeVswitches(input)),
@@ -123,13 +124,21 @@ function describeNodes({ file, lxd }: Input, { sources }: Config): Row {
   return {
     mark: '–',
     name: 'node',
-    text: `no node_exporter is read on ${enumerate(missing)}. For CPU, system disks, ZFS and RAID, run there:`,
+    text: `no node_exporter is read on ${enumerate(missing)}. For CPU, system disks, ZFS, RAID and SMART, run there:`,
     steps: [
-      INSTALL_NODE_EXPORTER,
+      INSTALL_WITH_SMART,
       `It listens on port ${NODE_PORT} of all addresses. Then run: ${suggestCommand('init', file)}`,
       'One with TLS, a password or another port is not found: add it to sources.node.',
     ],
   };
+}
+
+function describeSmart({ withoutSmart: names = [] }: Input): readonly string[] {
+  if (names.length === 0) return [];
+  return [
+    `! node_exporter has no SMART data on ${enumerate(names)}, so a failing disk can go unnoticed. Run there:`,
+    `  ${INSTALL_SMART_COLLECTORS}`,
+  ];
 }
 
 function describeCeph(input: Input): Row {

@@ -4,10 +4,12 @@ import type { BmcFacts } from '../../sources/bmc/facts.ts';
 import { bmcFacts } from '../../sources/bmc/facts.ts';
 import { cephFacts } from '../../sources/ceph/facts.ts';
 import { type DriveReport, isDrive, lxdFacts, serialOf } from '../../sources/lxd/facts.ts';
+import { nodeFacts } from '../../sources/node/facts.ts';
 import { oncePerView } from '../once-per-view.ts';
 import type { Thing } from '../things.ts';
 import { thingOf } from '../things.ts';
 import { joinReports, normalSerial } from './join.ts';
+import { isRemoved, listNodeReports, withoutOutdatedSample } from './node-reports.ts';
 
 interface Report extends DriveReport {
   readonly source: string;
@@ -27,13 +29,20 @@ export interface Drive extends Omit<Report, 'source'> {
 }
 
 export const drivesByMember = oncePerView((facts): ReadonlyMap<string, readonly Drive[]> => {
-  const byMember = groupBy([...reportsOfSystems(facts), ...reportsOfBmcs(facts)], ({ member }) => member);
+  // The first report gives a drive its id, which must not change when the SMART collectors are installed.
+  const all: readonly Report[] = [...reportsOfSystems(facts), ...reportsOfBmcs(facts), ...listNodeReports(facts)];
+  const byMember = groupBy(all, ({ member }) => member);
   return new Map(
     [...byMember].map(([member, reports]) => {
-      const groups = joinReports(groupBy(reports, ({ source }) => source).values());
+      const groups = joinReports(groupBy(reports, ({ source }) => source).values())
+        .filter((group) => !isRemoved(group, member, facts))
+        .map(withoutOutdatedSample);
       const ids = groups.map(idsOf);
+      const isOnlyOfNode = (index: number) => groups[index]?.[0]?.source === nodeFacts.source;
+      const rivalsOf = (index: number) =>
+        ids.filter((_, i) => i !== index && (isOnlyOfNode(index) || !isOnlyOfNode(i)));
       const uniqueId = (index: number) =>
-        ids[index]?.find((id, rank) => ids.every((other, i) => i === index || other[rank] !== id)) ?? String(index);
+        ids[index]?.find((id, rank) => rivalsOf(index).every((other) => other[rank] !== id)) ?? String(index);
       return [member, groups.map((group, index) => toDrive(member, uniqueId(index), group))];
     }),
   );
@@ -108,7 +117,9 @@ const idsOf = (group: readonly Report[]): readonly string[] =>
 function toDrive(member: string, id: string, reports: readonly Report[]): Drive {
   const first = <K extends keyof Report>(key: K, among = reports) =>
     among.find((report) => report[key] !== undefined)?.[key];
-  const [component, hostsFirst] = [first('component'), reports.toReversed()];
+  const component = first('component');
+  // node_exporter can have an old device name, or that of an NVMe controller.
+  const hostsFirst = reports.filter(({ source }) => source !== nodeFacts.source).toReversed();
   // smartctl and the BMC have the number on the label, but udev may not.
   const serial =
     first(
@@ -116,7 +127,7 @@ function toDrive(member: string, id: string, reports: readonly Report[]): Drive 
       reports.filter((report) => report.smart ?? report.component),
     ) ?? first('serial');
   // Ceph has the name of the device from the start of the daemon.
-  const device = first('device', hostsFirst);
+  const device = first('device', hostsFirst) ?? first('device');
   // Ceph's own figure only repeats the device statistics of the sample.
   const isImplausible = reports.some(({ smart }) => smart?.hasImplausibleWear);
   const wear = reports
@@ -125,6 +136,7 @@ function toDrive(member: string, id: string, reports: readonly Report[]): Drive 
         smart?.wearRatio ?? (isImplausible && source === 'ceph' ? undefined : wearRatio),
     )
     .filter((ratio) => ratio !== undefined);
+  const sampled = reports.filter(({ isVerified, smart }) => isVerified && smart?.atMs);
   return {
     id,
     member,
@@ -133,7 +145,7 @@ function toDrive(member: string, id: string, reports: readonly Report[]): Drive 
     serial,
     device,
     model: first('model'),
-    media: first('media', hostsFirst),
+    media: first('media', hostsFirst) ?? first('media'),
     sizeBytes: first('sizeBytes'),
     bay: first('bay'),
     daemons: first('daemons') ?? [],
@@ -141,11 +153,7 @@ function toDrive(member: string, id: string, reports: readonly Report[]): Drive 
     isRemovable: reports.some(({ isRemovable }) => isRemovable),
     wearRatio: wear.length > 0 ? Math.max(...wear) : undefined,
     failsByMs: first('failsByMs'),
-    smart:
-      first(
-        'smart',
-        reports.filter(({ isVerified, smart }) => isVerified && smart?.atMs),
-      ) ?? first('smart'),
+    smart: first('smart', sampled) ?? first('smart'),
     isVerified: reports.some(({ isVerified }) => isVerified),
     reports,
     ...(component && { component }),
@@ -157,6 +165,10 @@ export const wearOf = ({ component, wearRatio }: Drive): number | undefined =>
   component?.lifeLeftRatio === undefined
     ? wearRatio
     : Math.max(wearRatio ?? 0, Number((1 - component.lifeLeftRatio).toFixed(4)));
+
+/** The samples that can show heat or the end of the rated writes. node_exporter's is usually newer than Ceph's. */
+export const samplesOf = ({ reports, smart }: Drive): readonly NonNullable<Drive['smart']>[] =>
+  [reports.find(({ source }) => source === nodeFacts.source)?.smart, smart].filter((sample) => sample !== undefined);
 
 /** An SSD whose health is known, but not its wear. */
 export const lacksWear = (drive: Drive): boolean =>

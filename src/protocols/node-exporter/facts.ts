@@ -1,4 +1,5 @@
 import type { HwmonFacts } from './hwmon.ts';
+import type { SmartDrive } from './smart/host-drives.ts';
 
 /** What node_exporter reports about a host, directly or through IncusOS. */
 export interface NodeFacts extends HwmonFacts {
@@ -23,6 +24,8 @@ export interface NodeFacts extends HwmonFacts {
   readonly zpools: readonly { readonly name: string; readonly state: string }[];
   /** Software RAID, with numbers of disks. */
   readonly arrays: readonly { readonly device: string; readonly active: number; readonly required: number }[];
+  /** From the smartmon and nvme collectors, which IncusOS lacks. */
+  readonly smartDrives?: readonly SmartDrive[];
   /** By network device. */
   readonly carriers: ReadonlyMap<string, boolean>;
   /** From `node_reboot_required` of a textfile collector. Present for every host that reports anything. */

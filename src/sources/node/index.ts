@@ -6,6 +6,7 @@ import { HttpClient } from '../../protocols/http/client.ts';
 import { notMetricsError, requireOk } from '../../protocols/http/require-ok.ts';
 import type { WebUrl } from '../../protocols/http/web-url.ts';
 import { findHostPage, hostEntryKeys, readHost } from '../../protocols/node-exporter/host-reader.ts';
+import { readSmartDrives } from '../../protocols/node-exporter/smart/host-drives.ts';
 import { type NodeFacts, nodeFacts } from './facts.ts';
 
 const target = z
@@ -26,7 +27,7 @@ const nodeConfig = z
       .refine((all) => new Set(all.map(({ member }) => member)).size === all.length, 'two targets have the same member')
       .describe('The servers that run node_exporter.'),
   })
-  .describe('node_exporter: CPU, memory, file systems, ZFS pools and RAID arrays of the servers.');
+  .describe('node_exporter: CPU, memory, file systems, ZFS pools, RAID arrays and SMART data of the servers.');
 
 interface NodeClient {
   readonly url: WebUrl;
@@ -45,7 +46,8 @@ const hosts: Collector<NodeClient, NodeFacts> = {
     requireOk(response);
     const page = findHostPage(response.body);
     if (!page) throw notMetricsError(response.body, 'node_exporter');
-    return readHost(page, { clock, memory, reportUnread });
+    const facts = readHost(page, { clock, memory, reportUnread });
+    return { ...facts, smartDrives: readSmartDrives(response.body, memory, clock.now(), facts.hostBootTime) };
   },
 };
 

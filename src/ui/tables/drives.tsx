@@ -16,6 +16,7 @@ import { urlOf, withQuery } from '../urls.ts';
 export interface DriveRow extends Drive {
   readonly status: Status;
   readonly findings: readonly DatedFinding[];
+  readonly whyUnknown: string | undefined;
 }
 
 /** By server and bay, including the drives that are gone. */
@@ -36,6 +37,7 @@ export function driveRows({ facts, result, states }: Page, isShown = (_: Drive) 
         ...drive,
         bay,
         findings,
+        whyUnknown: whyUnverified(drive, facts)?.reason,
         status: { look, word },
         order: naturalKey(`${drive.member} ${bay ?? '~'} ${drive.device}`),
       };
@@ -78,7 +80,7 @@ const smartColumn = (
   value,
   cell(row) {
     const known = value(row);
-    return known === undefined ? <Unknown reason={whyUnverified(row)?.reason} /> : show(known, row);
+    return known === undefined ? <Unknown reason={row.whyUnknown} /> : show(known, row);
   },
 });
 

@@ -4,14 +4,18 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { factsView } from '../../../src/engine/insight.ts';
+import { listDrives } from '../../../src/model/drives/drives.ts';
 import { nodesByMember } from '../../../src/model/hosts.ts';
 import { decodeHost } from '../../../src/protocols/node-exporter/decode.ts';
 import { lxd } from '../../../src/sources/lxd/index.ts';
 import { node } from '../../../src/sources/node/index.ts';
 import { Usage } from '../../../src/usage/usage.ts';
+import { findingsOf } from '../../../src/verdict/verdict.ts';
+import { start } from '../../verdict/assessing.ts';
 import { collectOnce } from '../lxd/collect.ts';
 import { cluster, serveLxd } from '../lxd/fake-cluster.ts';
 import { openSource } from '../open-source.ts';
+import { pageOf, smartmon } from './smart-host.ts';
 
 const recorded = (release: string) =>
   readFileSync(new URL(`../../fixtures/node-exporter/${release}.txt`, import.meta.url), 'utf8');
@@ -93,6 +97,25 @@ test('exports nothing, and refuses the page of another exporter', async () => {
   expect(await read(page)).toMatchObject({ text: '', failures: {} });
   expect((await read('# TYPE nsd_queries_total counter\n')).failures).toEqual({
     'm1/hosts': { code: 'protocol', message: 'not the metrics of node_exporter' },
+  });
+});
+
+describe('a disk that has failed its self-assessment', () => {
+  const disks = pageOf(smartmon('sda', 'WS21GOOD'), smartmon('sdb', 'WS21BAD7', { device_smart_healthy: 0 }));
+  const text = page + disks.replaceAll('NOW', String(Math.floor(Date.now() / 1000)));
+
+  test('degrades a server without a BMC', async () => {
+    const { views } = await (await openNode())(text);
+    const { verdict } = start().update(views, Date.now());
+    expect(verdict.state).toBe('degraded');
+    expect(findingsOf(verdict).filter(({ part }) => part === 'hardware')).toMatchObject([
+      { check: 'DriveFailing', text: 'drive WS21BAD7 of m1 is failing: failed SMART self-assessment' },
+    ]);
+  });
+
+  test('is ignored in the metrics of LXD or Incus, into which a guest can inject lines', async () => {
+    const { views } = await (await openRelay())(text);
+    expect(listDrives(factsView(views)).filter(({ smart }) => smart)).toEqual([]);
   });
 });
 

@@ -1,0 +1,38 @@
+import type { FactsView } from '../../engine/insight.ts';
+import type { Unread } from '../../sources/lxd/facts.ts';
+import { INSTALL_SMART_COLLECTORS, INSTALL_WITH_SMART, nodeFacts, unlistedDrive } from '../../sources/node/facts.ts';
+import { hasNodeExporter } from '../hosts.ts';
+import type { Drive } from './drives.ts';
+
+export const virtualDrive: Unread = {
+  reason: 'a virtual disk has no SMART data',
+  remedy: 'monitor the physical drives on the hypervisor, which rackwatch cannot see',
+};
+
+const reason = 'no source reports it';
+
+const onIncusOs: Unread = { reason, remedy: 'set `incusos_smart`, or read the BMC by Redfish' };
+
+const withoutExporter: Unread = {
+  reason,
+  remedy: `install node_exporter and its SMART collectors (\`${INSTALL_WITH_SMART}\`), and run \`rackwatch init\` again, or read the BMC by Redfish`,
+};
+
+const withoutCollectors: Unread = {
+  reason: 'node_exporter reports no SMART data',
+  remedy: `on the server, run \`${INSTALL_SMART_COLLECTORS}\``,
+};
+
+const silentExporter: Unread = { reason: 'node_exporter does not answer', remedy: 'make sure that it runs' };
+
+/** For a drive whose sources have neither its health nor a reason for that. */
+export function whyUnreported({ device = '', member }: Drive, facts: FactsView): Unread {
+  const node = facts.of(nodeFacts).find(({ target }) => target === member);
+  if (!node?.up) {
+    if (facts.reachability(nodeFacts).some(({ target }) => target === member)) return silentExporter;
+    return hasNodeExporter(facts, member) ? onIncusOs : withoutExporter;
+  }
+  return node.facts.smartDrives?.length
+    ? unlistedDrive(device.startsWith('nvme') ? 'nvme' : 'smartmon')
+    : withoutCollectors;
+}
