@@ -1,5 +1,6 @@
 import { type Family, gauge, type Sample } from './host-families.ts';
 import { sensorFamilies } from './host-sensors.ts';
+import { smartFamilies } from './host-smart.ts';
 import { hostCountersOf, hostCpu, hostLoadOf, hostMemoryBytes } from './load.ts';
 import { formatLabels, formatValue } from './lxd/exposition.ts';
 import { isStandalone, members } from './rack.ts';
@@ -19,9 +20,14 @@ export const relaysHostMetrics = ({ server }: RackState): boolean => server === 
 
 /** Lines of node_exporter's page. Only some families are simulated. */
 export function hostMetricLines(member: string, state: RackState): string[] {
-  const families = [kernelFamilies, memoryFamilies, filesystemFamilies, mirrorFamilies, sensorFamilies].flatMap(
-    (list) => list(member, state),
-  );
+  const families = [
+    kernelFamilies,
+    memoryFamilies,
+    filesystemFamilies,
+    mirrorFamilies,
+    sensorFamilies,
+    smartFamilies,
+  ].flatMap((list) => list(member, state));
   families.sort(([a], [b]) => (a < b ? -1 : 1));
   return families.flatMap(([name, type, help, samples]) => [
     `# HELP ${name} ${help}`,
