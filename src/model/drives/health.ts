@@ -6,7 +6,7 @@ import { isVirtualDrive, nodeFacts } from '../../sources/node/facts.ts';
 import type { NotVerified } from '../not-verified/item.ts';
 import type { Drive } from './drives.ts';
 import { describeDrive, lacksWear, listDrives } from './drives.ts';
-import { virtualDrive, whyUnreported } from './unreported.ts';
+import { listServersWithoutDrives, virtualDrive, whyUnreported } from './unreported.ts';
 
 const errorNouns = {
   reallocated: 'reallocated sector',
@@ -72,7 +72,11 @@ const nameDrives = (drives: readonly Drive[]): string =>
 
 export function drivesNotVerified(facts: FactsView): readonly NotVerified[] {
   const drives = listDrives(facts).filter(({ daemons, isRemovable }) => !isRemovable || daemons.length > 0);
-  return [...healthNotVerified(drives, facts), ...wearNotVerified(drives.filter(lacksWear))];
+  return [
+    ...healthNotVerified(drives, facts),
+    ...listServersWithoutDrives(facts),
+    ...wearNotVerified(drives.filter(lacksWear)),
+  ];
 }
 
 function healthNotVerified(drives: readonly Drive[], facts: FactsView): readonly NotVerified[] {

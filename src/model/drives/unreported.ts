@@ -2,7 +2,9 @@ import type { FactsView } from '../../engine/insight.ts';
 import type { Unread } from '../../sources/lxd/facts.ts';
 import { INSTALL_SMART_COLLECTORS, INSTALL_WITH_SMART, nodeFacts, unlistedDrive } from '../../sources/node/facts.ts';
 import { hasNodeExporter } from '../hosts.ts';
-import type { Drive } from './drives.ts';
+import type { NotVerified } from '../not-verified/item.ts';
+import { nameServers } from '../not-verified/servers.ts';
+import { type Drive, drivesByMember } from './drives.ts';
 
 export const virtualDrive: Unread = {
   reason: 'a virtual disk has no SMART data',
@@ -35,4 +37,15 @@ export function whyUnreported({ device = '', member }: Drive, facts: FactsView):
   return node.facts.smartDrives?.length
     ? unlistedDrive(device.startsWith('nvme') ? 'nvme' : 'smartmon')
     : withoutCollectors;
+}
+
+/** A server has disks even if no source lists them, as with a restricted certificate. */
+export function listServersWithoutDrives(facts: FactsView): readonly NotVerified[] {
+  const members = facts
+    .of(nodeFacts)
+    .filter(({ facts: node, target, up }) => up && node.smartDrives?.length === 0 && !drivesByMember(facts).has(target))
+    .map(({ target }) => target);
+  if (members.length === 0) return [];
+  const subject = `the SMART health of the drives of ${nameServers(members)}`;
+  return [{ source: nodeFacts.source, input: 'smart', subject, ...withoutCollectors }];
 }

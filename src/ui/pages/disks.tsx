@@ -13,6 +13,7 @@ import { RunbookLink } from '../components/findings.tsx';
 import { Filter, Heading } from '../components/heading.tsx';
 import { sparkline } from '../components/sparkline.tsx';
 import { containsAll, searchWords } from '../components/table.tsx';
+import { withCode } from '../components/with-code.tsx';
 import type { Page, View } from '../context.ts';
 import { useVisit } from '../context.ts';
 import type { DriveRow } from '../tables/drives.tsx';
@@ -161,7 +162,7 @@ export const disks: View = (page) => {
         <Card title="Not verified">
           <ul class="rows">
             {unverified.map(({ reason, remedy, subject }) =>
-              markedLine('unknown', `${capitalized(subject)}: ${reason}`, capitalized(remedy).replaceAll('`', '')),
+              markedLine('unknown', `${capitalized(subject)}: ${reason}`, withCode(capitalized(remedy))),
             )}
           </ul>
         </Card>

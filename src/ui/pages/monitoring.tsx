@@ -4,6 +4,7 @@ import type { Look } from '../../verdict/states/looks.ts';
 import { Card, markedLine } from '../components/basics.tsx';
 import { Faults } from '../components/findings.tsx';
 import { Heading } from '../components/heading.tsx';
+import { withCode } from '../components/with-code.tsx';
 import type { Page, View } from '../context.ts';
 import { RedundancyTables } from '../tables/redundancy.tsx';
 import { Targets } from '../tables/targets.tsx';
@@ -37,8 +38,6 @@ export function listGaps({ verdict }: Page): readonly Gap[] {
     })),
   ];
 }
-
-const withCode = (text: string) => text.split('`').map((piece, index) => (index % 2 ? <code>{piece}</code> : piece));
 
 const list = (look: Look, items: readonly (readonly [ComponentChildren, ComponentChildren?])[]) => (
   <ul class="rows compact">{items.map(([text, second]) => markedLine(look, text, second))}</ul>

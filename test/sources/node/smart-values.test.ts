@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { listMembersWithoutSmart } from '../../../src/cli/init/discover-nodes.ts';
+import { renderAt, textOf } from '../../ui/render.ts';
 import { hostDisk, NVME_FILE, nvme, pageOf, recorded, releases, SmartHost, smartmon } from './smart-host.ts';
 
 describe.each(releases)('the collectors of %s', (release) => {
@@ -146,6 +147,11 @@ describe('the install command', () => {
     const host = new SmartHost([disk]);
     host.others = { ...others };
     expect(host.read('').gaps.map(({ remedy }) => remedy.includes(packages))).toEqual([isShown]);
+  });
+
+  test('on the Disks page, even if no source lists a disk', () => {
+    const page = renderAt('/disks', { node: [{ target: 'm1', facts: { smartDrives: [] } }] });
+    expect(textOf(page)).toContain(packages);
   });
 
   test('in init, for servers with physical disks', async () => {
