@@ -7,7 +7,7 @@ import type { ConfiguredSources } from './configured-sources.ts';
 import { discoverBmcs, type FoundBmc } from './discover-bmc.ts';
 import { discoverCeph } from './discover-ceph.ts';
 import { discoverBoards, discoverLxd } from './discover-lxd.ts';
-import { discoverNodes } from './discover-nodes.ts';
+import { discoverNodes, listMembersWithoutSmart } from './discover-nodes.ts';
 import { discoverOvn, needsKeys } from './discover-ovn.ts';
 import { saveOvnKeys } from './files.ts';
 import type { Lookups } from './lookups.ts';
@@ -45,11 +45,12 @@ export async function discover(search: Search): Promise<Discovery> {
     searchBmcs(search, progress),
     progress.watch('node_exporter', discoverNodes(lxd, access.endpoint, lookups)),
   ]);
+  const withoutSmart = await listMembersWithoutSmart(nodes, lookups.readMetrics);
   const { missed } = progress;
   // Roles that are derived from a part of the devices can be wrong, and a later run would keep them.
   const hosts = missed.has('networks') || missed.has('links') || missed.has('uplinks') ? [] : lxd.hosts;
   const links = proposeLinks({ ...lxd, hosts, storage: ceph.addresses, bmcs: bmcs.map(({ address }) => address) });
-  return { access, lxd, ceph, ovn, bmcs, nodes, links, missed };
+  return { access, lxd, ceph, ovn, bmcs, nodes, withoutSmart, links, missed };
 }
 
 export async function searchBmcs(

@@ -16,6 +16,8 @@ export interface Lookups {
   /** The metrics of a Ceph manager: empty for a standby, undefined if no manager answers. */
   readManager(url: string): Promise<string | undefined>;
   hasNodeExporter(url: string): Promise<boolean>;
+  /** Undefined if the request fails. */
+  readMetrics(url: string): Promise<string | undefined>;
   /** The hosts on which a Ceph monitor answers. */
   findMonitors(hosts: readonly string[], signal: AbortSignal): Promise<readonly string[]>;
   /** The scheme of an OVN database server, or undefined if none answers. */
@@ -63,6 +65,7 @@ export const systemLookups: Lookups = {
   },
   // NSD has the same default port.
   hasNodeExporter: async (url) => (await readMetrics(url))?.includes('# TYPE node_') === true,
+  readMetrics,
   async findMonitors(hosts, signal) {
     const candidates = hosts.map((host) => ({ label: host, addresses: parseMonitor(host) }));
     const results = await new MonitorProbe(candidates).run(signal);

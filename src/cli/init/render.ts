@@ -49,6 +49,8 @@ export interface Discovery {
   readonly access: LxdAccess;
   readonly lxd: FoundLxd;
   readonly nodes: readonly FoundNode[];
+  /** The members whose node_exporter has no SMART data. */
+  readonly withoutSmart?: readonly string[];
   readonly ceph: FoundCeph;
   readonly ovn: FoundOvn;
   readonly links: readonly ProposedLink[];

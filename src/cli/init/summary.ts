@@ -29,7 +29,6 @@ interface Row {
 }
 
 interface Input extends Discovery {
-  readonly withoutSmart?: readonly string[];
   readonly file: string;
   readonly isConfigured: (source: string) => boolean;
   readonly layers: readonly Layer[];

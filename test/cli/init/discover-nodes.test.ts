@@ -28,3 +28,11 @@ test.each([
   expect(await discoverNodes(lxd, endpoint, probes)).toEqual([{ member: 'home', url }]);
   expect(await discoverNodes({ ...lxd, platform: 'IncusOS' }, endpoint, probes)).toEqual([]);
 });
+
+test('prints the line that installs the SMART collectors where node_exporter has no SMART data', async () => {
+  const nodes = apiHosts.map((host) => `http://${host}:9100`);
+  const lookups = { ...fakeLookups({ nodes }), readMetrics: async () => '# TYPE node_load1 gauge\nnode_load1 1\n' };
+  const { output } = await runInit({ endpoint: await startPlatform({}) }, { lookups });
+  expect(output).toContain('node_exporter has no SMART data on m1, m2 and m3');
+  expect(output).toContain(`${INSTALL}-collectors smartmontools nvme-cli jq`);
+});

@@ -63,6 +63,7 @@ export const fakeLookups = (
 ): Lookups => ({
   readManager: async (url) => managers[url],
   hasNodeExporter: async (url) => nodes.includes(url),
+  readMetrics: async () => undefined,
   findMonitors: async (hosts) => hosts.filter((host) => monitors.includes(host)),
   findDatabase: async (host, port) => databases[`${host}:${port}`],
   readFile: (file) => (file.startsWith(`${folder}/`) ? tryRead(file) : files[file]),

@@ -19,6 +19,8 @@ const causes: Readonly<Record<string, readonly [check: string, text: RegExp]>> =
   'system-disk-fills': ['HostDiskNearlyFull', /94/],
   'zfs-degrades': ['HostZfsPoolUnhealthy', /degraded/],
   'disk-read-only': ['HostDiskReadOnly', /read-only/],
+  'drive-failing': ['DriveFailing', /16 pending sectors/],
+  'drive-worn': ['DriveWornOut', /96 %/],
   'server-dies': ['ClusterSilent', /homelab/],
 };
 
