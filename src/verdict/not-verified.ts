@@ -10,7 +10,7 @@ import { instanceName, knownInstances } from '../model/index-of-instances.ts';
 import { currentList } from '../model/known-list.ts';
 import type { NotVerified } from '../model/not-verified/item.ts';
 import { listMissingHostValues } from '../model/not-verified/node-exporter.ts';
-import { listUncoveredServers } from '../model/not-verified/servers.ts';
+import { describeUnreadHardware, listUncoveredServers } from '../model/not-verified/servers.ts';
 import type { Feature } from '../model/not-verified/setup.ts';
 import { listNotVerified } from '../model/not-verified.ts';
 import { listUnreported } from '../model/unreported.ts';
@@ -172,11 +172,11 @@ function listExceptions({ facts, limits }: CheckInput): readonly NotVerifiedItem
 }
 
 /** Every cluster has servers, hardware and services. `layers` names the other sources that it needs. */
-const basicSources = [
+const listBasicSources = ({ facts }: CheckInput) => [
   { source: 'lxd', subject: 'the servers and their instances', remedy: 'configure `sources.lxd` or `sources.incus`' },
   {
     source: 'bmc',
-    subject: 'the hardware: power supplies, fans and temperatures',
+    subject: `the hardware: ${describeUnreadHardware(facts)}`,
     remedy: 'configure `sources.bmc` with `rackwatch init --bmc RANGE`, if there is a BMC',
   },
   {
@@ -187,7 +187,7 @@ const basicSources = [
 ];
 
 const listAbsentSources = (input: CheckInput, index: FaultIndex): readonly NotVerifiedItem[] =>
-  basicSources
+  listBasicSources(input)
     .filter(({ source }) => sourcesOf(source).every((name) => input.setup?.absentSources.includes(name)))
     .map((basic) => {
       const faults = index.ofSource(basic.source).filter((fault) => !hasSource(fault, input) && applies(fault, input));

@@ -51,7 +51,7 @@ test('without Prometheus and node_exporter, every fault is either judged, not ap
   for (const { judgedAs, name } of faults) {
     const expr = rules.find(({ alert }) => alert === name)?.expr ?? '';
     const needsNodeExporter =
-      ['HostDiskReadOnly', 'HostCpuSaturated'].includes(name) ||
+      ['HostDiskReadOnly', 'HostCpuSaturated', 'HostOverheating'].includes(name) ||
       (/\bnode_/.test(expr) && name !== 'ConnectionsNearlyFull');
     const isJudged = (hasCheck(name) || hasCheck(judgedAs)) && !needsNodeExporter;
     const isAboutPrometheus = /^(Watchdog|Outage|Prometheus|Alert|Rackwatch(Scrapes|Replica|TooOld|Label))/.test(name);

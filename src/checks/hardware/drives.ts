@@ -10,6 +10,7 @@ import {
 } from '../../model/drives/drives.ts';
 import { symptomsOf } from '../../model/drives/health.ts';
 import { listMissingDrives } from '../../model/inventories/drive-things.ts';
+import { sensorsOfDrive } from '../../model/sensors/sensors.ts';
 import { isUnhealthy } from '../../sources/bmc/facts.ts';
 import type { CheckInput, Find } from '../check.ts';
 import type { FaultDefinition } from '../definition.ts';
@@ -101,7 +102,7 @@ const bmcDriveUnhealthy = defineFault({
 });
 
 /** `text` is the part of the message after the name of the drive. */
-type DriveFault = Pick<Fault, 'text' | 'items' | 'plural'>;
+type DriveFault = Pick<Fault, 'text' | 'items' | 'plural' | 'possibleCauses'>;
 
 const forEachDrive =
   (find: (drive: Drive, input: CheckInput) => DriveFault | undefined): Find =>
@@ -133,7 +134,7 @@ function toFault(drive: Drive, fault: DriveFault, input: CheckInput): Fault {
     name: member ? `${id} of ${member}` : id,
     title: driveTitle(drive),
     text: `${describeDrive(drive)} ${fault.text}`,
-    possibleCauses: [...goneAs(drive, input), ...ofBmc],
+    possibleCauses: [...goneAs(drive, input), ...ofBmc, ...(fault.possibleCauses ?? [])],
     ...(member && { member }),
     ...(smart?.atMs && { details: [`SMART data of ${new Date(smart.atMs).toISOString().slice(0, 10)}`] }),
   };
@@ -220,9 +221,12 @@ const driveTooHot = defineFault({
   check: {
     part: 'hardware',
     lacksInput: awaitedIf(isUnread),
-    find: forEachDrive((drive) => {
+    find: forEachDrive((drive, { facts }) => {
       const hot = samplesOf(drive).find(({ isTooHot }) => isTooHot);
-      return hot && { text: `is too hot${hot.celsius ? `: ${hot.celsius} °C` : ''}`, plural: 'drives are too hot' };
+      if (!hot) return undefined;
+      const text = `is too hot${hot.celsius ? `: ${hot.celsius} °C` : ''}`;
+      // Its sensor is read more often, and may have been reported first.
+      return { text, plural: 'drives are too hot', possibleCauses: sensorsOfDrive(facts, drive) };
     }),
   },
   alert: {

@@ -219,10 +219,12 @@ function describeBmc(input: Input): Row {
     : [];
   if (missing.length === 0)
     return { mark: '✓', name: 'bmc', text: enumerate(lxd.members.map(({ name }) => name)), steps };
+  const hasNodes = missing.every((name) => input.nodes.some(({ member }) => member === name));
+  const unknown = hasNodes ? 'power supplies and fan failures' : 'power supplies, fans and temperatures';
   return {
     mark: configured.bmc || bmcs.length > 0 ? '!' : '–',
     name: 'bmc',
-    text: `no BMC is read for ${enumerate(missing)}, so power supplies, fans and temperatures stay unknown`,
+    text: `no BMC is read for ${enumerate(missing)}, so ${unknown} stay unknown`,
     steps: [`To add one, run: ${suggestCommand('init --bmc RANGE', file)}`, ...steps],
   };
 }

@@ -21,11 +21,12 @@ const causes: Readonly<Record<string, readonly [check: string, text: RegExp]>> =
   'disk-read-only': ['HostDiskReadOnly', /read-only/],
   'drive-failing': ['DriveFailing', /16 pending sectors/],
   'drive-worn': ['DriveWornOut', /96 %/],
+  'cpu-overheats': ['HostOverheating', /overheating/],
   'server-dies': ['ClusterSilent', /homelab/],
 };
 
 describe.each(['lxd', 'incus'] as const)('a single server with %s', (server) => {
-  test.each(scenarios.map(({ name }) => name))('%s is one incident within a minute, and ends', async (name) => {
+  test.each(scenarios.map(({ name }) => name))('%s is one incident, and ends', async (name) => {
     const demo = await watchDemo({
       server,
       keysOf: (source) => ({ min_age: source === 'probes' ? '10s' : undefined }),
@@ -44,7 +45,7 @@ describe.each(['lxd', 'incus'] as const)('a single server with %s', (server) => 
     const runner = new ScenarioRunner(demo.state);
     runner.play(name);
     const [check, text = ''] = causes[name] ?? [];
-    const incidents = (await findingsAfter(60)).filter(({ cause }) => !cause);
+    const incidents = (await findingsAfter(name === 'cpu-overheats' ? 330 : 60)).filter(({ cause }) => !cause);
     expect(incidents).toMatchObject([{ check, text: expect.stringMatching(text) }]);
     expect(demo.app.verdict().state).toMatch(/broken|degraded/);
     runner.reset();
