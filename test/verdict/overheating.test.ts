@@ -108,7 +108,11 @@ test('a fault that SMART confirms later goes on, so that its alert does not clos
   const drives = [{ id: 'S1', member: 'c', device: 'nvme0n1', smart: { hasPassed: true, isTooHot: true } }];
   const read = watch();
   read(server, 6);
-  expect(statesOf(read({ ...server, ceph: [{ facts: { drives } }] }, 5))).toEqual(['degraded']);
+  const verdict = read({ ...server, ceph: [{ facts: { drives } }] }, 5);
+  expect([statesOf(verdict), verdict.incidents.filter(({ cause }) => cause.check === 'DriveTooHot')]).toEqual([
+    ['degraded'],
+    [],
+  ]);
 });
 
 describe('"What is not monitored"', () => {
