@@ -33,18 +33,20 @@ function cpuChip(celsius: number): Chip {
 }
 
 const driveChips = (member: string): readonly Chip[] =>
-  drivesOf(member).map((drive) => {
-    const celsius = nvmeHealthOf(drive, undefined).celsius - 0.15;
-    return {
-      chip: `nvme_nvme${drive.bay}`,
-      driver: 'nvme',
-      temperatures: [
-        { label: 'Composite', celsius, critical: 84.85 },
-        { label: 'Sensor 1', celsius },
-        { label: 'Sensor 2', celsius: celsius + 24 },
-      ],
-    };
-  });
+  drivesOf(member)
+    .filter(({ isSsd }) => isSsd)
+    .map((drive) => {
+      const celsius = nvmeHealthOf(drive, undefined).celsius - 0.15;
+      return {
+        chip: `nvme_${drive.device.replace(/n1$/, '')}`,
+        driver: 'nvme',
+        temperatures: [
+          { label: 'Composite', celsius, critical: 84.85 },
+          { label: 'Sensor 1', celsius },
+          { label: 'Sensor 2', celsius: celsius + 24 },
+        ],
+      };
+    });
 
 /** As on most desktop boards, the AUXTIN inputs and three fan headers are not connected. */
 const boardChip = (cpuFanRpm: number, caseFanRpm: number): Chip => ({

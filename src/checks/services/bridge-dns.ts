@@ -39,7 +39,7 @@ export function describeSilentBridge(
   const title = `the network ${name}${isSingleServer(input) ? '' : memberSuffix(member)}`;
   const how = network.isConfigHidden
     ? ': change a setting of the network, such as dns.mode, and change it back'
-    : ' with this harmless change';
+    : ' by changing a setting';
   return {
     state: 'broken',
     title: `the DNS of ${title}`,

@@ -25,8 +25,12 @@ const causes: Readonly<Record<string, readonly [check: string, text: RegExp]>> =
   'server-dies': ['ClusterSilent', /homelab/],
 };
 
+/** Only node_exporter shows these, so one kind of server is enough. */
+const ofHardware = ['drive-failing', 'drive-worn', 'cpu-overheats'];
+
 describe.each(['lxd', 'incus'] as const)('a single server with %s', (server) => {
-  test.each(scenarios.map(({ name }) => name))('%s is one incident, and ends', async (name) => {
+  const names = scenarios.map(({ name }) => name).filter((name) => server === 'lxd' || !ofHardware.includes(name));
+  test.each(names)('%s is one incident, and ends', async (name) => {
     const demo = await watchDemo({
       server,
       keysOf: (source) => ({ min_age: source === 'probes' ? '10s' : undefined }),

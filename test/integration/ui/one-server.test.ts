@@ -56,7 +56,7 @@ test('the overview lists the instances with their services and uptime, the fault
   expect(rows).toHaveLength(8);
   expect(rows[0]?.slice(0, 3)).toEqual(['jellyfin', 'has a fault', 'port 8096']);
   expect(rows[1]?.slice(0, 4)).toEqual(['gitea', 'running', 'port 80', '100 %']);
-  expect(tabsOf(html)).toBe('Overview Probes:Broken Server Instances:Broken Storage Network History Week');
+  expect(tabsOf(html)).toBe('Overview Probes:Broken Server Instances:Broken Storage Network Services History Week');
   // In the headline and as the title of its card.
   expect(textOf(html).match(/closes the connection/g)).toHaveLength(2);
 });
