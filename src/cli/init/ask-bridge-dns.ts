@@ -31,7 +31,13 @@ export async function offerBridgeDns(
       .askResolver(address, query)
       .then((hasRecord) => (hasRecord ? undefined : `it does not know ${query}`), describeError);
     if (!problem) added.push(resolver);
-    const result = problem ? `is not added: ${problem}. When it works, run init again` : `resolves ${query}`;
+    const isHidden = discovery.lxd.bridges.some(
+      (one) => one.name === name && Object.keys(one.config ?? {}).length === 0,
+    );
+    const remedy = isHidden
+      ? `This identity cannot see dns.domain. If you have changed that, add ${JSON.stringify({ ...resolver, names: ['_gateway.DOMAIN'] })} to sources.dns.resolvers`
+      : 'When it works, run init again';
+    const result = problem ? `is not added: ${problem}. ${remedy}` : `resolves ${query}`;
     print(printable(`${problem ? '!' : '✓'} The DNS server of ${name} at ${address} ${result}.`));
   }
   return added;

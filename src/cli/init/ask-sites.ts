@@ -50,7 +50,9 @@ export async function trySites(
   for (const site of sites) {
     const known = site.map(nameOf).find((name) => names.has(name));
     if (known || old.probes?.targets.some((target) => site.some((url) => isSameUrl(target.url, url)))) {
-      print(`– ${known ?? nameOf(site[0])} already has a probe.`);
+      print(
+        `– ${known ?? nameOf(site[0])} already has a probe. To try it again, first remove it from sources.probes.targets.`,
+      );
       continue;
     }
     search ??= await prepareSearch(discovery, lookups);
@@ -100,11 +102,16 @@ const ownersOf = ({ instances }: Route): string => enumerate(instances.map(witho
 
 /** A server with a single site answers every name alike, so only its owner knows whether this is the site. */
 async function confirmGuess({ guesses: [guess, other], route }: SiteTrial, prompt: Prompt): Promise<Route | undefined> {
-  // A name without an address may be misspelled.
-  if (!guess || other || (route.result.failure?.step === 'resolve' && !prompt.isInteractive)) return undefined;
+  // After a wrong guess, the probe would pass while the real site is down, so --yes doesn't answer this.
+  if (!guess || other || prompt.acceptsDefaults) return undefined;
   const question = `${route.url.host} ${route.result.failure?.reason}. ${ownersOf(guess)} at ${placeOf(guess)} answers, but does so for any name. Is that this site?`;
-  return (await prompt.offer(printable(question), 'Yes (--yes).')) ? guess : undefined;
+  return (await prompt.offer(printable(question), '')) ? guess : undefined;
 }
+
+const MAX_GUESSES = 3;
+
+const describeGuess = (guess: Route): string =>
+  `${ownersOf(guess)} (then use the probe { url: "${guess.url.origin}${guess.url.pathname}", address: "${guess.address}" })`;
 
 function describeResult(name: string, route: Route, guesses: readonly Route[]): readonly string[] {
   const { address, instances, result } = route;
@@ -116,9 +123,7 @@ function describeResult(name: string, route: Route, guesses: readonly Route[]): 
     );
   else if (instances.length > 0) lines.push(`It is served by ${ownersOf(route)}.`);
   else if (guesses.length > 0)
-    lines.push(
-      `If it is behind one of these ports, set \`address\` for its probe: ${enumerate(guesses.map(placeOf), 5)}.`,
-    );
+    lines.push(`It may be behind ${guesses.slice(0, MAX_GUESSES).map(describeGuess).join(' or ')}.`);
   else lines.push('No published port was found to serve it, so a failure will not name an instance.');
   if (failure?.step === 'certificate')
     lines.push(

@@ -78,7 +78,7 @@ async function tryPort(site: URL, { address, instances, port }: WebPort, inDns: 
   const mayGetUrl = isKnown || url.protocol === 'https:';
   const result = await tryAsProbe(mayGetUrl ? url : new URL(url.origin), address, network);
   // A wildcard certificate also fits the sites that are hosted elsewhere.
-  const hasCertificate = result.status !== undefined && result.certificate?.subject === url.hostname;
+  const hasCertificate = result.certificate?.subject === url.hostname;
   const route: Route = { url, address, result, instances: instances.map(instanceName) };
   // Another server that answers at the address in DNS may have a certificate for the name too.
   return { route, isProven: isKnown || (hasCertificate && !inDns) };

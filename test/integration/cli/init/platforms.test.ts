@@ -239,3 +239,16 @@ test('names from the server stay text', async () => {
   expect(config.listen).toBe('127.0.0.1:9947');
   expect(output).toContain('the storage pool a listen: 0.0.0.0:1 [2J, but');
 });
+
+test('with hidden settings, the address of a bridge comes from its state, and a failure names the unknown domain', async () => {
+  const hidden: Platform = {
+    networks: [{ name: 'lxdbr0', type: 'bridge' }],
+    devices: () => ({ lxdbr0: withAddresses('10.94.0.1/24') }),
+  };
+  const routes = { '10.94.0.1': '10.94.0.1', '192.0.2.12': '192.0.2.12' };
+  const { config } = await initOn(hidden, { routes, resolvers: { '10.94.0.1': ['_gateway.lxd'] } });
+  expect(config.sources.dns.resolvers).toEqual([
+    { names: ['_gateway.lxd'], servers: [{ name: 'lxdbr0', address: '10.94.0.1', member: 'm2' }] },
+  ]);
+  expect((await initOn(hidden, { routes })).output).toContain('This identity cannot see dns.domain.');
+});

@@ -128,6 +128,18 @@ describe('a bare host name', () => {
       plain,
       'No published port was found',
     ],
+    [
+      'a single site with a certificate from its own CA',
+      { [`${SERVER}:443`]: [page('Basket'), untrusted] },
+      linked(secure),
+      'set `server_fingerprint` or `ca_file`',
+    ],
+    [
+      'no answer, and --yes beside a port that answers every name',
+      { [`${SERVER}:80`]: [page('Welcome')] },
+      plain,
+      `It may be behind gitea (then use the probe { url: "${plain}", address: "${SERVER}" }).`,
+    ],
     ['no answer at all', {}, secure, `! ${SITE} refuses connections.`],
   ])('with %s', async (_, listeners, entry, text) => {
     const { config, output } = await runInit({ ...access, site: [SITE] }, await internet(listeners));
