@@ -96,8 +96,10 @@ describeLab(['lxd', 'debian package'], () => {
       await runInside('sh', '-c', 'rackwatch doctor --json 2>/dev/null; test $? -eq 1'),
     );
     expect(new Set(report.missing.map(({ code, collector }) => `${collector} ${code}`))).toEqual(
-      new Set(['links forbidden', 'warnings forbidden']),
+      new Set(['links forbidden']),
     );
+    // A restricted certificate never gets the warnings, so they are only listed as not monitored.
+    expect(JSON.stringify(report.not_verified)).toContain('the data of warnings');
   });
 
   test('the service runs again after a restart of its instance', async () => {
