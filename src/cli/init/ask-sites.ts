@@ -1,9 +1,10 @@
 import { enumerate } from '../../checks/finding.ts';
 import { withoutDefaultProject } from '../../checks/lone-project.ts';
-import { bracketIPv6 } from '../../engine/brackets.ts';
+import { bracketIPv6, stripBrackets } from '../../engine/brackets.ts';
 import { describeError } from '../../engine/errors.ts';
 import { WebUrl } from '../../protocols/http/web-url.ts';
 import { nameOfProbe, partsOfUrl } from '../../sources/probes/config.ts';
+import { isLoopback } from '../listen-address.ts';
 import { print } from '../print.ts';
 import { printable } from '../printable.ts';
 import type { Search } from './discover.ts';
@@ -78,7 +79,9 @@ async function prepareSearch(discovery: Discovery, { network }: Lookups): Promis
   const { facts, failureOf } = await new Progress().watch('published ports', trySource(lxd.server, settings));
   const failure = failureOf('cluster', 'networks') ?? failureOf('instances', 'instances');
   if (failure) print(printable(`! Some published ports are unknown, so a site may not be linked: ${failure.message}`));
-  return { facts, network, isOnServer: /^(unix:|https:\/\/(127\.|\[::1\]|localhost\b))/.test(access.endpoint) };
+  const isOnServer =
+    access.endpoint.startsWith('unix:') || isLoopback(stripBrackets(new URL(access.endpoint).hostname));
+  return { facts, network, isOnServer };
 }
 
 /**
