@@ -21,7 +21,11 @@ export const options = {
   endpoint: { type: 'string', value: 'URL', help: 'LXD or Incus server: https://HOST:PORT or unix:///PATH' },
   certificate: { type: 'string', value: 'FILE', help: 'client certificate that the server trusts' },
   key: { type: 'string', value: 'FILE', help: 'private key of the client certificate' },
-  bmc: { type: 'string', value: 'RANGE', help: 'addresses to search for BMCs: 192.0.2.11-13 or 192.0.2.0/27' },
+  bmc: {
+    type: 'string',
+    value: 'RANGE',
+    help: 'where to search for BMCs: 192.0.2.11-13, 192.0.2.0/27, 2001:db8::11-13 or host names',
+  },
   site: {
     type: 'string',
     multiple: true,

@@ -10,7 +10,7 @@ export interface Prefix {
   readonly text: string;
 }
 
-const addressBits = { ipv4: 32, ipv6: 128 } as const;
+export const addressBits = { ipv4: 32, ipv6: 128 } as const;
 
 /** Parses an address with an optional prefix length; undefined for invalid text. Host bits are cleared. */
 export const parsePrefix = cached(readPrefix);
@@ -103,7 +103,7 @@ function ipv4ToGroups(dotted: string): number[] {
   return [(a << 8) | b, (c << 8) | d];
 }
 
-function formatAddress(family: Prefix['family'], number: bigint): string {
+export function formatAddress(family: Prefix['family'], number: bigint): string {
   if (family === 'ipv4') return toGroups(number, 4, 8).join('.');
   const groups = toGroups(number, 8, 16);
   const [start, count] = longestZeroRun(groups);

@@ -1,6 +1,9 @@
+import { createSocket } from 'node:dgram';
+import { lookup } from 'node:dns/promises';
+import { once } from 'node:events';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { parse, stringify } from 'yaml';
 import { listNewRouters } from '../../../../src/cli/init/ask-routers.ts';
 import { discoverVswitches } from '../../../../src/cli/init/discover-vswitches.ts';
@@ -29,6 +32,25 @@ function withoutFirstBmc(login: object = {}) {
   return configFile(stringify({ sources: { lxd: { ...lxd, links: [] }, frr, bmc, probes: { derived: true } } }));
 }
 
+/** The simulated BMCs only listen on 127.0.0.1. @returns a port of `host` that leads to the given one */
+async function relayFrom(host: string, bmcPort: number): Promise<number> {
+  const { address, family } = await lookup(host);
+  const relay = createSocket(family === 6 ? 'udp6' : 'udp4').bind(0, address);
+  const bmc = createSocket('udp4');
+  let clientPort = 0;
+  relay.on('message', (datagram, { port }) => {
+    clientPort = port;
+    bmc.send(datagram, bmcPort, '127.0.0.1');
+  });
+  bmc.on('message', (datagram) => relay.send(datagram, clientPort, address));
+  onTestFinished(() => {
+    relay.close();
+    bmc.close();
+  });
+  await once(relay, 'listening');
+  return relay.address().port;
+}
+
 const added = { member: 'abydos', address: '127.0.0.1' };
 
 test('a missing BMC is named, and added once with the login of the others', async () => {
@@ -39,6 +61,19 @@ test('a missing BMC is named, and added once with the login of the others', asyn
     expect(result.config.sources.bmc.targets.slice(2)).toEqual([added]);
     expect(result.output).toMatch(/^✓ bmc/m);
   }
+});
+
+test.each([
+  ['[::1]', '::1'],
+  ['localhost', 'localhost'],
+])('the BMC at %s is read with the written file', async (bmc, address) => {
+  const { targets } = rack.sources['bmc'] as { targets: readonly { port: number }[] };
+  const port = await relayFrom(address, targets[0]?.port ?? 0);
+  const { config } = await runInit({ config: withoutFirstBmc({ port }), bmc });
+  const written = { ...config.sources.bmc, targets: config.sources.bmc.targets.slice(2) };
+  expect(written.targets).toEqual([{ member: 'abydos', address }]);
+  const { failureOf } = await trySource('bmc', parseSource('bmc', written));
+  expect(failureOf('abydos')).toBeUndefined();
 });
 
 test('a BMC that refuses that login gets its own, or is left out', async () => {
