@@ -1,13 +1,16 @@
 import { closestMatch } from '../../config/messages.ts';
 import type { FrrConfig } from '../../sources/frr/config.ts';
-import { type FrrFacts, type FrrPeer, frrFacts } from '../../sources/frr/facts.ts';
+import {
+  type FrrFacts,
+  frrFacts,
+  matchesEntry,
+  type ConfigurableRole as Role,
+  configurableRoles as roles,
+} from '../../sources/frr/facts.ts';
 import { describeProposal, proposeRoles } from '../../sources/frr/propose-roles.ts';
 import { listDisabledFeatures } from '../alerts/switched-off.ts';
 import { type DoctorInput, isFullyRead } from './input.ts';
 import type { AlertsThatCannotFire } from './report.ts';
-
-const roles = ['transit', 'host', 'internal'] as const;
-type Role = (typeof roles)[number];
 
 /** Lists alerts whose collector or insight is disabled, and alerts on a role that no BGP peer has. */
 export function listAlertsThatCannotFire(input: DoctorInput): readonly AlertsThatCannotFire[] {
@@ -60,9 +63,6 @@ function checkRole(
   ].join('');
   return [{ source: 'frr', reason, alerts: hasPeer ? [] : alerts, intended: false }];
 }
-
-const matchesEntry = ({ name, peerGroup, remoteAs }: FrrPeer, entry: string | number): boolean =>
-  entry === name || entry === remoteAs || entry === peerGroup;
 
 function proposalFor(role: Role, routers: readonly Partial<FrrFacts>[]): string {
   if (role === 'internal') return '';

@@ -1,5 +1,12 @@
 import type { FactsView } from '../../engine/insight.ts';
-import { type Direction, defaultRoutes, type FrrFacts, type FrrPeer, isProvider } from '../../sources/frr/facts.ts';
+import {
+  type Direction,
+  defaultRoutes,
+  type FrrFacts,
+  type FrrPeer,
+  hasFullTable,
+  isProvider,
+} from '../../sources/frr/facts.ts';
 import { INSTANCE_ADDRESS } from '../../sources/lxd/facts.ts';
 import { families } from '../routes/announcements.ts';
 import { familyOf } from '../routes/prefix.ts';
@@ -90,14 +97,10 @@ function listInstalled(router: Partial<FrrFacts>): Inventory {
   );
 }
 
-/** A router with this many routes has a full table of the internet, which replaces a default route. */
-const FULL_TABLE_ROUTES = 100_000;
-
 /** Whether a provider sends the default route, or the router has a full table. Undefined if the route was not read. */
 export function hasDefaultRoute(router: Partial<FrrFacts>, family: Family): boolean | undefined {
-  const { installedRoutes = [], peers = [], routes } = router;
-  const table = installedRoutes.find(({ afi, vrf }) => afi === family && vrf === 'default');
-  if (table && table.count >= FULL_TABLE_ROUTES) return true;
+  const { peers = [], routes } = router;
+  if (hasFullTable(router, family)) return true;
   const paths = routes?.paths.get(defaultRoutes[family]) ?? (routes?.complete.includes(family) ? [] : undefined);
   return paths?.some(({ peer, valid }) => valid && peers.some((other) => other.name === peer && isProvider(other)));
 }

@@ -60,8 +60,12 @@ export interface FrrPeer {
   /** Address of the peer, or the interface name for an unnumbered session. */
   readonly name: string;
   readonly remoteAs: number;
+  /** The AS of the router. */
+  readonly localAs?: number | undefined;
   readonly role: PeerRole;
   readonly peerGroup?: string | undefined;
+  /** True until the details of the peer are read. It may then be in any peer group. */
+  readonly isGroupUnknown?: boolean;
   readonly description?: string | undefined;
   /** Host name that the peer sent in its last session. */
   readonly hostname?: string | undefined;
@@ -82,6 +86,22 @@ export interface FrrPeer {
   /** Families without routes because a routing policy is missing (RFC 8212). */
   readonly withoutPolicy?: readonly string[];
 }
+
+/** The roles that the setting `roles` assigns. The first one that matches a peer applies. */
+export const configurableRoles = ['transit', 'host', 'internal'] as const;
+export type ConfigurableRole = (typeof configurableRoles)[number];
+
+/** An entry of `roles` is an AS number, a peer group, or the name of a peer. */
+export const matchesEntry = (
+  { name, peerGroup, remoteAs }: Pick<FrrPeer, 'name' | 'peerGroup' | 'remoteAs'>,
+  entry: number | string,
+): boolean => entry === name || entry === remoteAs || entry === peerGroup;
+
+/** A router with this many routes has a full table of the internet, which replaces a default route. */
+const FULL_TABLE_ROUTES = 100_000;
+
+export const hasFullTable = ({ installedRoutes = [] }: Partial<FrrFacts>, family: Afi): boolean =>
+  installedRoutes.some(({ afi, count, vrf }) => afi === family && vrf === 'default' && count >= FULL_TABLE_ROUTES);
 
 export const isProvider = ({ role, vrf }: FrrPeer): boolean => role === 'transit' && vrf === 'default';
 

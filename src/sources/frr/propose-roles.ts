@@ -13,7 +13,8 @@ export interface ProposedRoles {
 }
 
 /** Private AS numbers are defined in RFC 6996. */
-const isPrivate = (as: number): boolean => (as >= 64512 && as <= 65534) || (as >= 4_200_000_000 && as <= 4_294_967_294);
+export const isPrivate = (as: number): boolean =>
+  (as >= 64512 && as <= 65534) || (as >= 4_200_000_000 && as <= 4_294_967_294);
 
 /**
  * Guesses which peers are providers and which are servers of the cluster. Providers announce a default route. If no
@@ -43,7 +44,7 @@ export function proposeRoles(routers: readonly Partial<FrrFacts>[]): ProposedRol
 /** AS 0 means that the AS is still unknown. */
 const isExternal = ({ remoteAs, role }: FrrPeer): boolean => role !== 'internal' && remoteAs > 0;
 
-function findDefaultRoutePeers(routes: FrrFacts['routes'] | undefined): ReadonlySet<string> {
+export function findDefaultRoutePeers(routes: FrrFacts['routes'] | undefined): ReadonlySet<string> {
   const paths = Object.values(defaultRoutes).flatMap((prefix) => routes?.paths.get(prefix) ?? []);
   return new Set(paths.filter(({ internal, valid }) => valid && !internal).map(({ peer }) => peer));
 }
