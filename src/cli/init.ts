@@ -1,10 +1,6 @@
 import { existsSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
-import { loadConfig } from '../config/load.ts';
 import type { Config } from '../config/schema.ts';
-import { insights } from '../insights/index.ts';
-import { readText } from '../protocols/text-file.ts';
-import { sources } from '../sources/index.ts';
 import { isConfiguredFrom } from './configure/debian.ts';
 import { configureFolder, describeFolderUpgrade, hasForeignAlerts } from './configure/folder.ts';
 import { describeReceivers, listReceivers } from './configure/receivers.ts';
@@ -21,6 +17,7 @@ import { askForReceivers, offerWeeklyReport } from './init/ask-notify.ts';
 import { offerRouters } from './init/ask-routers.ts';
 import { askForSites, trySites } from './init/ask-sites.ts';
 import { logInToBmcs } from './init/bmc-logins.ts';
+import { ConfigFile } from './init/config-file.ts';
 import { sourcesIn } from './init/configured-sources.ts';
 import { discover, offerOvnKeys, preferAuthority, type Search } from './init/discover.ts';
 import { expandAddressRange } from './init/discover-bmc.ts';
@@ -45,6 +42,8 @@ import { describeStart, findServiceObstacle, mentionService } from './init/servi
 import { parseSites, type Site } from './init/sites.ts';
 import { offerStart } from './init/start.ts';
 import { describeDiscovery } from './init/summary.ts';
+import { listUnread } from './init/unread.ts';
+import { offerUpdates } from './init/update/index.ts';
 import type { CliOptions } from './options.ts';
 import { endWith, print } from './print.ts';
 import { suggestCommand } from './suggest-command.ts';
@@ -92,12 +91,18 @@ async function createConfig(file: string, options: CliOptions, prompt: Prompt, l
   checkWritable(file);
   // The service has its own user, which a strict umask of root would lock out. Secrets have their own mode.
   if (folder === SERVICE_FOLDER) process.umask(0o022);
-  const old = existsSync(file) ? loadConfig(file, sources, insights) : undefined;
+  const saved = new ConfigFile(file);
+  let old = existsSync(file) ? saved.load() : undefined;
   const bmcAddresses = options.bmc === undefined ? [] : expandAddressRange(options.bmc);
   const givenSites = options.site && parseSites(options.site);
-  const access = await chooseAccess(options, prompt, folder, old);
-  const search = { access, bmcAddresses, folder, lookups, old: sourcesIn(old) };
+  const access = await chooseAccess(options, prompt, folder, old, lookups);
+  let search = { access, bmcAddresses, folder, lookups, old: sourcesIn(old) };
   let discovery = await preferAuthority(await discover(search));
+  if (old) {
+    await offerUpdates(saved, discovery, search, prompt);
+    old = saved.load();
+    search = { ...search, old: sourcesIn(old) };
+  }
   if (old?.not_monitored.includes('bgp')) discovery = { ...discovery, lxd: { ...discovery.lxd, routers: [] } };
   if (!old?.sources['ovn']) discovery = await offerOvnKeys(discovery, prompt, folder);
   if (!old?.sources['frr']) discovery = { ...discovery, newRouters: await offerRouters(discovery, prompt) };
@@ -106,21 +111,21 @@ async function createConfig(file: string, options: CliOptions, prompt: Prompt, l
     ...(await askForNotifications(prompt, lookups, folder, old)),
     ...(needsStateFile && { expectations: { state_file: prepareStateFile(folder) } }),
   };
-  const additions = old ? await offerAdditions(listAdditions(readText(file), discovery), prompt) : [];
+  const additions = old ? await offerAdditions(listAdditions(saved.read(), discovery), prompt) : [];
   // Newer questions come later, so that the answers of existing scripts keep their meaning.
   const wantsProbes = !old?.sources['probes'] && (await offerProbes(prompt));
   const settings = await withWeeklyReport(answered, prompt, folder, old);
   discovery = await askForLogins({ ...discovery, wantsProbes }, search, prompt);
   const vswitches = await offerVswitches(discovery, search, prompt);
   discovery = copyKeys(await askForServices(discovery, search, prompt, givenSites), folder);
-  const result = writeConfig(file, discovery, settings, [
+  const result = writeConfig(saved, discovery, settings, [
     ...additions,
     ...listTestedAdditions(discovery, search.old),
     ...vswitches,
   ]);
   setPendingKey(folder, undefined);
-  const config = loadConfig(file, sources, insights);
-  print(...describeDiscovery(discovery, config, file), '', result);
+  const config = saved.load();
+  print(...describeDiscovery(discovery, config, file, await listUnread(config, lookups)), '', ...result);
   if (old && settings.listen)
     print(`! After a restart, rackwatch no longer answers at ${old.listen}. Update the Prometheus that scrapes it.`);
   return { config, endpoint: access.endpoint, isPortNew: settings.listen !== undefined };
@@ -167,8 +172,8 @@ async function askForLogins(discovery: Discovery, search: Search, prompt: Prompt
   return { ...discovery, cephKeyring, newBmcs, newRouters };
 }
 
-async function offerVswitches({ lxd }: Discovery, { lookups, old }: Search, prompt: Prompt) {
-  const entries = await discoverVswitches(lxd, old.ovn, lookups);
+async function offerVswitches(discovery: Discovery, { lookups, old }: Search, prompt: Prompt) {
+  const entries = await discoverVswitches(discovery, old.ovn, lookups);
   return offerAdditions([{ path: ['sources', 'ovn', 'vswitches'], entries }], prompt);
 }
 
@@ -179,17 +184,19 @@ async function askForServices(discovery: Discovery, search: Search, prompt: Prom
   return { ...discovery, newSites, newResolvers };
 }
 
-/** @returns a sentence about the change */
-function writeConfig(file: string, discovery: Discovery, settings: Settings, additions: readonly Addition[]): string {
+/** @returns sentences about the change */
+function writeConfig(saved: ConfigFile, discovery: Discovery, settings: Settings, additions: readonly Addition[]) {
+  const file = saved.path;
   if (!existsSync(file)) {
     createSecretsFolder(dirname(file));
     saveConfig(file, renderConfig(discovery, settings));
-    return `Written: ${file}.`;
+    return [`Written: ${file}.`];
   }
-  const { added, text } = mergeConfig(readText(file), discovery, settings, additions);
-  if (added.length === 0) return `${file} already has these sources and was not changed.`;
-  saveConfig(file, text);
-  return `Added to ${file}: ${added.join(', ')}.`;
+  const { added, text } = mergeConfig(saved.read(), discovery, settings, additions);
+  if (added.length > 0) saved.update(text);
+  if (!saved.backup) return [`${file} already has these sources and was not changed.`];
+  const result = added.length > 0 ? `Added to ${file}: ${added.join(', ')}.` : `Updated ${file}.`;
+  return [result, `The previous version is ${saved.backup}.`];
 }
 
 /** Writes the files of the other programs, unless the folder has some from elsewhere. @returns false in that case */

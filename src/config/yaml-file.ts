@@ -29,8 +29,11 @@ const unicodeSpaces = /[\u00a0\u2000-\u200a\u202f\u3000]/g;
 /** Text that is copied from web pages can also contain these characters. */
 const zeroWidthCharacters = /[\u200b\u2060\ufeff]/g;
 
+export const withPlainSpaces = (text: string): string =>
+  text.replaceAll(zeroWidthCharacters, '').replaceAll(unicodeSpaces, ' ');
+
 export function parseYaml(fileText: string, file: string): YamlFile {
-  const text = fileText.replaceAll(zeroWidthCharacters, '').replaceAll(unicodeSpaces, ' ');
+  const text = withPlainSpaces(fileText);
   const lines = new LineCounter();
   const excess = findYamlExcess(text);
   if (excess)

@@ -3,23 +3,24 @@ import { homedir } from 'node:os';
 import { join, resolve } from 'node:path';
 import type { Config } from '../../config/schema.ts';
 import { describeError } from '../../engine/errors.ts';
-import { fingerprintOfFile, normalizeFingerprint } from '../../protocols/tls/fingerprint.ts';
 import { shakeHands } from '../../protocols/tls/handshake.ts';
 import { readIdentity } from '../../protocols/tls/identity.ts';
-import type { LxdConfig } from '../../sources/lxd/config.ts';
 import { SERVICE_FOLDER } from '../default-config.ts';
 import type { CliOptions } from '../options.ts';
+import {
+  type ConfiguredAccess,
+  configuredAccess,
+  hasOtherCertificate,
+  reachAt,
+  reachConfigured,
+  socketPaths,
+} from './configured-access.ts';
 import { enrol, resumeEnrolment } from './enrol.ts';
+import { type Lookups, systemLookups } from './lookups.ts';
 import type { LxdAccess } from './lxd-access.ts';
 import type { Prompt } from './prompt.ts';
 import { containsToken, listenHint, newTokenHint, parseToken } from './token.ts';
 
-const socketPaths = [
-  '/var/snap/lxd/common/lxd/unix.socket',
-  '/var/lib/lxd/unix.socket',
-  '/var/lib/incus/unix.socket',
-  '/run/incus/unix.socket',
-];
 const certificateFolders = ['snap/lxd/common/config', '.config/lxc', '.config/incus'];
 
 /** Finds the user's `client.crt`. The `catch` is for containers without a home directory, where `homedir` throws. */
@@ -41,18 +42,32 @@ export async function chooseAccess(
   prompt: Prompt,
   folder: string,
   config?: Config,
+  lookups: Lookups = systemLookups,
 ): Promise<LxdAccess> {
   const known = config && configuredAccess(config);
   const useToken = (text: string, endpoint?: string) => accessByToken(text, endpoint, folder, known);
   if (options.token !== undefined) return useToken(await tokenOf(options, prompt), options.endpoint);
   const hasOptions = (options.endpoint ?? options.certificate ?? options.key) !== undefined;
-  const existing = hasOptions ? undefined : ((await resumeEnrolment(folder)) ?? known);
+  const existing = await findExistingAccess(options, folder, known, lookups);
   if (existing) return existing;
   const token = prompt.isInteractive && !hasOptions ? await askForToken(prompt) : '';
   if (token !== '') return useToken(token);
   const answer = options.endpoint ?? (await prompt.ask('LXD or Incus endpoint', proposeEndpoint(), '--endpoint'));
   if (isTokenHeading(answer)) return useToken(await readToken(prompt));
   return containsToken(answer) ? useToken(answer) : accessByCertificate(parseEndpoint(answer), options, prompt);
+}
+
+/** The key of an earlier run, unless the command line names another one. */
+async function findExistingAccess(
+  { certificate, endpoint, key }: CliOptions,
+  folder: string,
+  known: ConfiguredAccess | undefined,
+  lookups: Lookups,
+): Promise<LxdAccess | undefined> {
+  if ((certificate ?? key) !== undefined) return undefined;
+  if (endpoint !== undefined)
+    return known && !containsToken(endpoint) ? reachAt(parseEndpoint(endpoint), known, lookups) : undefined;
+  return (await resumeEnrolment(folder)) ?? (known && reachConfigured(known, lookups));
 }
 
 async function tokenOf({ certificate, key, token = '' }: CliOptions, prompt: Prompt): Promise<string> {
@@ -63,18 +78,6 @@ async function tokenOf({ certificate, key, token = '' }: CliOptions, prompt: Pro
 function proposeEndpoint(): string {
   const socket = socketPaths.find((path) => existsSync(path));
   return socket ? `unix://${socket}` : 'https://127.0.0.1:8443';
-}
-
-/** Undefined if the configuration has neither LXD nor Incus, or uses a bearer token. */
-function configuredAccess({ sources }: Config): LxdAccess | undefined {
-  const source = (sources['lxd'] ?? sources['incus']) as LxdConfig | undefined;
-  const [endpoint] = source?.endpoints ?? [];
-  if (!source || endpoint === undefined) return undefined;
-  if (endpoint.startsWith('unix://')) return { endpoint };
-  const { certificate, key_file: keyFile, server_certificate: pinned, server_fingerprint: pin } = source;
-  const fingerprint = pinned ? fingerprintOfFile(pinned) : pin && normalizeFingerprint(pin);
-  const trust = { fingerprint, serverName: source.server_name, caFile: source.ca_file };
-  return certificate && keyFile ? { endpoint, certificate, keyFile, ...trust } : undefined;
 }
 
 async function askForToken(prompt: Prompt): Promise<string> {
@@ -91,16 +94,14 @@ async function readToken(prompt: Prompt): Promise<string> {
   return isTokenHeading(line) ? readToken(prompt) : line;
 }
 
-async function accessByToken(text: string, endpoint: string | undefined, folder: string, known: LxdAccess | undefined) {
+async function accessByToken(text: string, endpoint: string | undefined, folder: string, known?: ConfiguredAccess) {
   const token = parseToken(text);
-  if (
-    known?.certificate &&
-    (known.fingerprint ?? (await shakeHands(known.endpoint, known)).fingerprint) !== token.fingerprint
-  )
+  const endpoints = (endpoint === undefined ? token.addresses : [endpoint]).map(parseEndpoint);
+  if (known?.certificate && (await hasOtherCertificate(known, token.fingerprint, endpoints)))
     throw new Error(
       'the token is for another server certificate than the configured one: use another --config, or run "rackwatch trust" if it was replaced',
     );
-  return enrol(token, (endpoint === undefined ? token.addresses : [endpoint]).map(parseEndpoint), folder);
+  return enrol(token, endpoints, folder);
 }
 
 async function accessByCertificate(endpoint: string, options: CliOptions, prompt: Prompt): Promise<LxdAccess> {

@@ -34,7 +34,12 @@ export async function findNewBmcs(
 }
 
 /** @param haveAllAnswered otherwise the range was a guess, and the last BMC may be that of another machine */
-async function assignBmcs(bmcs: readonly FoundBmc[], missing: Set<string>, haveAllAnswered: boolean, prompt: Prompt) {
+export async function assignBmcs(
+  bmcs: readonly FoundBmc[],
+  missing: Set<string>,
+  haveAllAnswered: boolean,
+  prompt: Prompt,
+) {
   const entries: BmcEntry[] = [];
   const unmatched: FoundBmc[] = [];
   for (const bmc of bmcs) {

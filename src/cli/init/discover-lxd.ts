@@ -44,6 +44,7 @@ export interface FoundLxd {
 export interface Member extends Machine {
   readonly name: string;
   readonly url: string;
+  readonly isOnline: boolean;
 }
 
 interface CephInstance extends Machine, Pick<Instance, 'location' | 'name' | 'project'> {}
@@ -166,11 +167,12 @@ const globalAddresses = (states: Iterable<Pick<NetworkState, 'addresses'>>): rea
 ];
 
 function describeMembers({ members }: Topology, hosts: readonly Host[], instances: readonly CephInstance[]) {
-  return members.map(({ server_name: name, url }, index): Member => {
+  return members.map(({ server_name: name, status, url }, index): Member => {
     const { address = '', devices = new Map<string, NetworkState>() } = hosts[index] ?? {};
     return {
       name,
       url,
+      isOnline: status === 'Online',
       names: [name, ...instances.filter(({ location }) => location === name).map((instance) => instance.name)],
       host: address || undefined,
       otherAddresses: globalAddresses(devices.values()).filter((other) => other !== address),

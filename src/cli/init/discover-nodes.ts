@@ -1,7 +1,8 @@
-import { bracketIPv6, stripBrackets } from '../../engine/brackets.ts';
+import { bracketIPv6 } from '../../engine/brackets.ts';
 import { lacksSmart } from '../../protocols/node-exporter/smart/readings.ts';
 import type { FoundLxd } from './discover-lxd.ts';
 import type { Lookups } from './lookups.ts';
+import { listMemberHosts } from './member-hosts.ts';
 
 export const NODE_PORT = 9100;
 
@@ -10,17 +11,17 @@ export interface FoundNode {
   readonly url: string;
 }
 
-/**
- * Looks for node_exporter at the address of each member. IncusOS relays its own.
- * @param endpoint a standalone server is where this host has reached it, whatever it listens on
- */
+/** Looks for node_exporter at the addresses of each member. IncusOS relays its own. */
 export async function discoverNodes(lxd: FoundLxd, endpoint: string, lookups: Lookups): Promise<readonly FoundNode[]> {
   if (lxd.platform === 'IncusOS') return [];
-  const ownHost = endpoint.startsWith('unix:') ? '127.0.0.1' : stripBrackets(new URL(endpoint).hostname);
-  const found = lxd.members.map(async ({ host, name: member }) => {
-    const address = lxd.clustered ? host : ownHost;
-    const url = address && `http://${bracketIPv6(address)}:${NODE_PORT}`;
-    return url && (await lookups.hasNodeExporter(url)) ? { member, url } : undefined;
+  const found = [...listMemberHosts(lxd, endpoint)].map(async ([member, hosts]) => {
+    const urls = hosts.map((host) => `http://${bracketIPv6(host)}:${NODE_PORT}`);
+    for (const candidates of [urls.slice(0, 1), urls.slice(1)]) {
+      const answers = await Promise.all(candidates.map((url) => lookups.hasNodeExporter(url)));
+      const url = candidates[answers.indexOf(true)];
+      if (url) return { member, url };
+    }
+    return undefined;
   });
   return (await Promise.all(found)).filter((node) => node !== undefined);
 }

@@ -7,8 +7,6 @@ export interface FoundOvn {
   /** `ssl:HOST:PORT` of every server. */
   readonly northbound: readonly string[];
   readonly southbound: readonly string[];
-  /** Whether a northbound server answers from this host. */
-  readonly answers: boolean;
   /** Files of a client certificate on this host. */
   readonly tls: OvnKeys | undefined;
 }
@@ -50,7 +48,6 @@ export async function discoverOvn(evidence: OvnEvidence, lookups: Lookups): Prom
   return {
     northbound,
     southbound: southboundCandidates.filter((remote, index) => south.includes(remote) || isDown(index)),
-    answers: north.length > 0,
     tls: northbound.some((remote) => remote.startsWith('ssl:')) ? findOvnKeys(evidence.folder, lookups) : undefined,
   };
 }

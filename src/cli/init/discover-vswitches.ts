@@ -2,8 +2,10 @@ import { bracketIPv6 } from '../../engine/brackets.ts';
 import type { OvnConfig } from '../../sources/ovn/config.ts';
 import { print } from '../print.ts';
 import { printable } from '../printable.ts';
-import type { FoundLxd, Member } from './discover-lxd.ts';
+import type { FoundLxd } from './discover-lxd.ts';
 import type { Lookups } from './lookups.ts';
+import { listMemberHosts } from './member-hosts.ts';
+import type { Discovery } from './render.ts';
 import { trySource } from './try-source.ts';
 
 const DEFAULT_PORT = 6640;
@@ -19,25 +21,24 @@ export const listMembersWithoutVswitch = ({ members }: FoundLxd, ovn: OvnConfig 
 
 /** Looks for the missing databases on the ports of the configured ones. @returns those that can be read */
 export async function discoverVswitches(
-  lxd: FoundLxd,
+  { access, lxd }: Pick<Discovery, 'access' | 'lxd'>,
   ovn: OvnConfig | undefined,
   lookups: Lookups,
 ): Promise<readonly FoundVswitch[]> {
   if (!ovn) return [];
   const ports = new Set(ovn.vswitches.map(({ database }) => Number(/:(\d+)$/.exec(database)?.[1] ?? DEFAULT_PORT)));
-  const addressesOf = ({ host, otherAddresses }: Member) => (host ? [host, ...otherAddresses] : otherAddresses);
-  // A managed bridge has the same address on each member.
-  const all = lxd.members.flatMap(addressesOf);
-  const isUnique = (address: string) => all.indexOf(address) === all.lastIndexOf(address);
+  const hostsByMember = listMemberHosts(lxd, access.endpoint);
   const searches = listMembersWithoutVswitch(lxd, ovn).map(async (member) => {
-    for (const host of addressesOf(member).filter(isUnique))
+    for (const host of hostsByMember.get(member.name) ?? [])
       for (const port of ports) {
         const scheme = await lookups.findDatabase(host, port);
         if (scheme) return { member: member.name, database: `${scheme}:${bracketIPv6(host)}:${port}` };
       }
     return undefined;
   });
-  const vswitches = (await Promise.all(searches)).filter((found) => found !== undefined);
+  // After a rename, the file may still have the database under the old name.
+  const isNew = ({ database }: FoundVswitch) => !ovn.vswitches.some((known) => known.database === database);
+  const vswitches = (await Promise.all(searches)).filter((found) => found !== undefined).filter(isNew);
   if (vswitches.length === 0) return [];
   const { failureOf } = await trySource('ovn', { ...ovn, vswitches });
   for (const { member } of vswitches) {

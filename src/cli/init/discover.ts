@@ -9,6 +9,7 @@ import { discoverCeph } from './discover-ceph.ts';
 import { discoverBoards, discoverLxd } from './discover-lxd.ts';
 import { discoverNodes, listMembersWithoutSmart } from './discover-nodes.ts';
 import { discoverOvn, needsKeys } from './discover-ovn.ts';
+import { chooseEndpoints } from './endpoints.ts';
 import { saveOvnKeys } from './files.ts';
 import type { Lookups } from './lookups.ts';
 import type { LxdAccess } from './lxd-access.ts';
@@ -39,7 +40,8 @@ export async function discover(search: Search): Promise<Discovery> {
   const { cephInstances, members, northbound: connection } = lxd;
   const layers = listLayersOf(lxd.layerUsers, { notMonitored: [], sources: [] }).map(({ layer }) => layer);
   const signal = deadline(TIMEOUT_MS);
-  const [ceph, ovn, bmcs, nodes] = await Promise.all([
+  const [endpoints, ceph, ovn, bmcs, nodes] = await Promise.all([
+    progress.watch('members', chooseEndpoints({ access, lxd }, lookups)),
     progress.watch('Ceph', discoverCeph([...members, ...cephInstances], layers.includes('ceph'), lookups, signal)),
     progress.watch('OVN', discoverOvn({ connection, isInUse: layers.includes('ovn'), members, folder }, lookups)),
     searchBmcs(search, progress),
@@ -50,7 +52,7 @@ export async function discover(search: Search): Promise<Discovery> {
   // Roles that are derived from a part of the devices can be wrong, and a later run would keep them.
   const hosts = missed.has('networks') || missed.has('links') || missed.has('uplinks') ? [] : lxd.hosts;
   const links = proposeLinks({ ...lxd, hosts, storage: ceph.addresses, bmcs: bmcs.map(({ address }) => address) });
-  return { access, lxd, ceph, ovn, bmcs, nodes, withoutSmart, links, missed };
+  return { access, lxd, endpoints, ceph, ovn, bmcs, nodes, withoutSmart, links, missed };
 }
 
 export async function searchBmcs(

@@ -1,4 +1,4 @@
-import { accessSync, constants, existsSync, mkdirSync, renameSync, statSync } from 'node:fs';
+import { accessSync, constants, existsSync, mkdirSync, readFileSync, renameSync, statSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
 import { tryReadText } from '../../config/configured-file.ts';
 import { migrateKeys } from '../../config/old-keys.ts';
@@ -14,12 +14,19 @@ import { copiesIn, type OvnKeys, ovnKeyNames, ovnKeyParts } from './ovn-keys.ts'
 import type { Discovery } from './render.ts';
 
 /** @throws ConfigError if the text is not a valid configuration */
-export function saveConfig(file: string, text: string): void {
+export function checkConfigText(file: string, text: string): void {
   const yaml = readYaml(text, file);
   const schema = configSchema(sources, insights);
   // The file may use the keys of earlier releases.
   validate(schema, yaml, expandShortForms(schema, migrateKeys(yaml.value).value));
-  replaceFile(file, text);
+}
+
+/** Keeps the line endings and the byte order mark of an existing file. @throws ConfigError if the text is not valid */
+export function saveConfig(file: string, text: string): void {
+  checkConfigText(file, text);
+  const old = existsSync(file) ? readFileSync(file, 'utf8') : '';
+  const lineEnd = /\r\n?|\n/.exec(old)?.[0] ?? '\n';
+  replaceFile(file, (old.startsWith('\ufeff') ? '\ufeff' : '') + text.replaceAll('\n', lineEnd));
 }
 
 /** A file with the same text is no obstacle, because an interrupted run may have written it. */

@@ -10,8 +10,9 @@ import { askDns } from '../../protocols/dns/ask.ts';
 import { fetchUrl } from '../../protocols/http/fetch.ts';
 import { type Network, sourceAddressFor, systemNetwork } from '../../protocols/probe/network.ts';
 import { isInImage } from '../configure/shipped.ts';
+import { type Trial, trySource } from './try-source.ts';
 
-/** All that `init` tries on its own: default ports on the addresses of the cluster, the user's sites, and files of this host. */
+/** All that `init` tries on its own: default ports on the addresses of the cluster, the user's sources and sites, and files of this host. */
 export interface Lookups {
   /** The metrics of a Ceph manager: empty for a standby, undefined if no manager answers. */
   readManager(url: string): Promise<string | undefined>;
@@ -22,6 +23,10 @@ export interface Lookups {
   findMonitors(hosts: readonly string[], signal: AbortSignal): Promise<readonly string[]>;
   /** The scheme of an OVN database server, or undefined if none answers. */
   findDatabase(host: string, port: number): Promise<'ssl' | 'tcp' | undefined>;
+  /** Whether the port accepts a TCP connection. Nothing is sent. */
+  isListening(host: string, port: number): Promise<boolean>;
+  /** Reads a source of the user's configuration. */
+  readSource(name: string, settings: object): Promise<Trial>;
   /** Undefined if the file does not exist or cannot be read. */
   readFile(file: string): string | undefined;
   listFolder(folder: string): readonly string[];
@@ -81,6 +86,9 @@ export const systemLookups: Lookups = {
     const handshake = await firstEvent(connectWithTls({ ...options, rejectUnauthorized: false }), 'secureConnect');
     return handshake === undefined || /alert/i.test(String(handshake)) ? 'ssl' : undefined;
   },
+  isListening: async (host, port) =>
+    (await firstEvent(connect({ host, port, timeout: TIMEOUT_MS }), 'connect')) !== 'unreachable',
+  readSource: trySource,
   readFile: (file) => tryReadText(file).text,
   listFolder(folder) {
     try {

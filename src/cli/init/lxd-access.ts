@@ -17,12 +17,13 @@ export interface LxdAccess {
 
 export const MAX_BODY_BYTES = 64 * 1024 * 1024;
 
-export const connectTo = ({ caFile, certificate, endpoint, fingerprint, keyFile, serverName }: LxdAccess): LxdCluster =>
-  new LxdCluster({
-    endpoints: [endpoint],
-    identity: certificate && keyFile ? readIdentity(certificate, keyFile) : undefined,
-    pin: fingerprint,
-    ca: caFile && readText(caFile),
-    serverName,
-    maxBodyBytes: MAX_BODY_BYTES,
-  });
+/** The identity, and how to verify the server. */
+export const connectionOf = ({ caFile, certificate, fingerprint, keyFile, serverName }: LxdAccess) => ({
+  identity: certificate && keyFile ? readIdentity(certificate, keyFile) : undefined,
+  pin: fingerprint,
+  ca: caFile && readText(caFile),
+  serverName,
+});
+
+export const connectTo = (access: LxdAccess): LxdCluster =>
+  new LxdCluster({ ...connectionOf(access), endpoints: [access.endpoint], maxBodyBytes: MAX_BODY_BYTES });

@@ -1,4 +1,4 @@
-import { type Document, isMap, isSeq, parseDocument, type YAMLMap } from 'yaml';
+import { type Document, isAlias, isCollection, isMap, isSeq, parseDocument, type YAMLMap, type YAMLSeq } from 'yaml';
 import { groupBy } from '../../engine/list-at.ts';
 import type { Addition } from './additions.ts';
 import { type Discovery, renderConfig, type Settings } from './render.ts';
@@ -30,18 +30,27 @@ export function mergeConfig(
   const isDecided = ([key]: readonly string[]) => key === 'accept_by_http' && document.has(key);
   const changed = values.filter(([path, value]) => document.getIn(path) !== value && !isDecided(path));
   for (const [path, value] of changed) document.setIn(path, document.createNode(value));
-  for (const { entries, path } of additions) {
-    const existing = document.getIn(path, true);
-    // Some keys also take a single entry in place of a list.
-    if (!isSeq(existing)) document.setIn(path, document.createNode(existing ? [existing] : []));
-    for (const entry of entries) document.addIn(path, document.createNode(entry));
-  }
+  for (const { entries, path } of additions) addEntries(document, path, entries);
   const added = [
     ...sources.map(({ key }) => String(key)),
     ...changed.map(([path]) => path.join('.')),
     ...additions.map(({ path }) => path.join('.')),
   ];
   return { text: added.length > 0 ? renderEdited(document, oldText) : oldText, added };
+}
+
+/** Appends the entries that a list lacks. Behind an alias, that changes the list of the anchor. */
+export function addEntries(document: Document, path: readonly string[], entries: readonly unknown[]): void {
+  const resolve = (node: unknown) => (isAlias(node) ? node.resolve(document) : node);
+  let parent: unknown = document.contents;
+  for (const step of path.slice(0, -1)) parent = isCollection(parent) ? resolve(parent.get(step, true)) : undefined;
+  if (!isMap(parent)) throw new Error(`${path.join('.')} cannot be changed: add the entry by hand`);
+  const key = path.at(-1);
+  const existing = parent.get(key, true);
+  // Some keys also take a single entry in place of a list.
+  if (!isSeq(resolve(existing))) parent.set(key, document.createNode(existing ? [existing] : []));
+  const list = resolve(parent.get(key, true)) as YAMLSeq;
+  for (const entry of entries) if (!list.toJS(document).includes(entry)) list.add(document.createNode(entry));
 }
 
 /** Restores the space before comments. The library would move a comment between two sources into the first. */

@@ -23,7 +23,8 @@ export type Subject =
   | 'Ceph'
   | 'OVN'
   | 'BMCs'
-  | 'BGP peers';
+  | 'BGP peers'
+  | 'the configured sources';
 
 /** A GET request. Undefined if it fails. */
 export type Read = <T>(path: string, query?: Query) => Promise<T | undefined>;

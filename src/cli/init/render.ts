@@ -48,6 +48,8 @@ export interface BridgeResolver {
 export interface Discovery {
   readonly access: LxdAccess;
   readonly lxd: FoundLxd;
+  /** Where this host reaches the members. */
+  readonly endpoints: readonly string[];
   readonly nodes: readonly FoundNode[];
   /** The members whose node_exporter has no SMART data. */
   readonly withoutSmart?: readonly string[];
@@ -89,7 +91,7 @@ export function renderConfig(discovery: Discovery, { listen, ...settings }: Sett
   return [
     // Some rackwatch packages do not include the schema file.
     ...(existsSync(schemaFile) ? [`# yaml-language-server: $schema=${schemaFile}`] : []),
-    '# Written by `rackwatch init`. Running it again adds what is new and keeps existing lines.',
+    '# Written by `rackwatch init`. Running it again adds what is new, and asks before it changes a line.',
     '# Paths are relative to the folder of this file.',
     ...(listen
       ? yamlLines({ listen })
@@ -104,12 +106,10 @@ export function renderConfig(discovery: Discovery, { listen, ...settings }: Sett
 const yamlLines = (value: object): string[] => stringify(value, { lineWidth: 0 }).trimEnd().split('\n');
 
 /** The access to the cluster. YAML omits the undefined keys, which are all others for a unix socket. */
-export function lxdKeys({ access, lxd }: Discovery) {
-  const { caFile, certificate, endpoint, fingerprint, keyFile, serverName } = access;
-  const memberUrls = endpoint.startsWith('unix:') || !lxd.clustered ? [] : lxd.members.map(({ url }) => url);
+export function lxdKeys({ access, endpoints }: Discovery) {
+  const { caFile, certificate, fingerprint, keyFile, serverName } = access;
   return {
-    // The members may talk to each other on a network that this host does not reach.
-    endpoints: memberUrls.includes(endpoint) ? memberUrls : [endpoint, ...memberUrls],
+    endpoints,
     certificate,
     key_file: keyFile,
     server_fingerprint: fingerprint,

@@ -6,6 +6,7 @@ import { type Layer, listLayersOf } from '../../model/layers.ts';
 import { pinnedAcmeAdvice } from '../../protocols/lxd/acme.ts';
 import { serverTitles } from '../../protocols/lxd/api.ts';
 import { INSTALL_SMART_COLLECTORS, INSTALL_WITH_SMART } from '../../sources/node/facts.ts';
+import { DATABASES_TARGET } from '../../sources/ovn/config.ts';
 import { printable } from '../printable.ts';
 import { suggestCommand } from '../suggest-command.ts';
 import { describeAuthority } from '../trust/authority.ts';
@@ -19,9 +20,10 @@ import { listMembersWithoutVswitch } from './discover-vswitches.ts';
 import { copyOvnKeys, enableCephMetrics } from './remedies.ts';
 import type { Discovery } from './render.ts';
 import { describeRights } from './rights.ts';
+import type { Unread } from './try-source.ts';
 
 interface Row {
-  /** `✓` is configured, `!` needs work, `–` is not used or not found. */
+  /** `✓` was just read, `!` needs work, `–` is not used or not found. */
   readonly mark: '✓' | '!' | '–';
   readonly name: string;
   readonly text: string;
@@ -30,13 +32,20 @@ interface Row {
 
 interface Input extends Discovery {
   readonly file: string;
-  readonly isConfigured: (source: string) => boolean;
   readonly layers: readonly Layer[];
   readonly configured: ConfiguredSources;
 }
 
-/** Lists what the written configuration reads, and the commands for what the cluster uses besides. */
-export function describeDiscovery(discovery: Discovery, config: Config, file: string): readonly string[] {
+/**
+ * Lists what the written configuration reads, and the commands for what the cluster uses besides.
+ * @param failures of a read with that configuration, by source
+ */
+export function describeDiscovery(
+  discovery: Discovery,
+  config: Config,
+  file: string,
+  failures: ReadonlyMap<string, readonly Unread[]>,
+): readonly string[] {
   const { lxd, missed } = discovery;
   const sources = Object.keys(config.sources).filter((name) => config.sources[name]);
   const layers = listLayersOf(lxd.layerUsers, { notMonitored: config.not_monitored, sources });
@@ -45,7 +54,6 @@ export function describeDiscovery(discovery: Discovery, config: Config, file: st
     file,
     layers,
     configured: sourcesIn(config),
-    isConfigured: (source: string) => sources.includes(source),
   };
   const product = `${serverTitles[lxd.server]} ${lxd.version}${lxd.platform ? ` on ${lxd.platform}` : ''}`;
   const rows: readonly Row[] = [
@@ -67,10 +75,12 @@ export function describeDiscovery(discovery: Discovery, config: Config, file: st
   const unread = layers.filter(({ coverage }) => coverage === 'unread').map(({ layer }) => layer);
   const declared = [...config.not_monitored, ...unread].join(', ');
   return [
-    ...rows.flatMap(({ mark, name, steps = [], text }) => [
-      `${mark} ${name.padEnd(5)} ${text}`,
-      ...steps.map((step) => `        ${step}`),
-    ]),
+    ...rows
+      .map((row) => withFailures(row, failures, input))
+      .flatMap(({ mark, name, steps = [], text }) => [
+        `${mark} ${name.padEnd(5)} ${text}`,
+        ...steps.map((step) => `        ${step}`),
+      ]),
     ...(unread.length > 0
       ? [`To leave a layer unread on purpose, list it in the file: not_monitored: [${declared}]`]
       : []),
@@ -83,6 +93,23 @@ export function describeDiscovery(discovery: Discovery, config: Config, file: st
     '',
     ...describeRights(lxd.rights, lxd.server, suggestCommand('init --token -', file)),
   ].map(printable);
+}
+
+/** These sources have one target for each member. */
+const sourcesOfMembers = ['node', 'bmc', 'ovn'];
+
+function withFailures(row: Row, failures: ReadonlyMap<string, readonly Unread[]>, { lxd }: Input): Row {
+  const isRelayed = row.name === 'node' && lxd.platform === 'IncusOS';
+  const unread = failures.get(isRelayed ? lxd.server : row.name) ?? [];
+  if (unread.length === 0) return row;
+  const steps = unread.map(
+    ({ name, reason }) => `! ${name === undefined ? 'Not read' : `${name} was not read`}: ${reason}`,
+  );
+  const isGone = ({ isTarget, name }: Unread) =>
+    isTarget && name !== DATABASES_TARGET && !lxd.members.some((member) => member.name === name);
+  for (const { name } of sourcesOfMembers.includes(row.name) ? unread.filter(isGone) : [])
+    steps.push(`  No member is named ${name}. If that server is gone, delete its entry from sources.${row.name}.`);
+  return { ...row, mark: '!', steps: [...(isRelayed ? [] : steps), ...(row.steps ?? [])] };
 }
 
 function describeTrust({ lxd }: Discovery, { sources }: Config): readonly string[] {
@@ -112,14 +139,16 @@ function describeUnread(
   return { mark: '!', name, text: `used by ${layer.evidence}, but ${problem}`, steps: [...steps, again] };
 }
 
-const alreadyConfigured = (name: string): Row => ({ mark: '✓', name, text: 'already in the file' });
-
-function describeNodes({ file, lxd }: Input, { sources }: Config): Row {
+function describeNodes({ file, lxd, nodes }: Input, { sources }: Config): Row {
   if (lxd.platform === 'IncusOS') return { mark: '✓', name: 'node', text: 'IncusOS relays its node_exporter' };
   const { targets = [] } = (sources['node'] ?? {}) as { targets?: readonly { member: string }[] };
   const names = lxd.members.map(({ name }) => name);
   const missing = names.filter((name) => !targets.some(({ member }) => member === name));
   if (missing.length === 0) return { mark: '✓', name: 'node', text: `node_exporter on ${enumerate(names)}` };
+  if (missing.every((name) => nodes.some(({ member }) => member === name))) {
+    const text = `node_exporter runs on ${enumerate(missing)}, but sources.node.targets has no entry with this member`;
+    return { mark: '!', name: 'node', text, steps: [`To update the file, run: ${suggestCommand('init', file)}`] };
+  }
   return {
     mark: '–',
     name: 'node',
@@ -141,16 +170,17 @@ function describeSmart({ withoutSmart: names = [] }: Input): readonly string[] {
 }
 
 function describeCeph(input: Input): Row {
-  const { managers, monitors, unreachableMonitors } = input.ceph;
-  if (!input.isConfigured('ceph'))
+  const { ceph } = input.configured;
+  if (!ceph)
     return describeUnread('ceph', input, `no manager answers on port ${MANAGER_PORT}`, enableCephMetrics(input.lxd));
-  if (managers.length === 0) return alreadyConfigured('ceph');
-  const addresses = unreachableMonitors.join(', ');
+  const addresses = input.ceph.unreachableMonitors.join(', ');
   const steps = [
     `No monitor answers from this host${addresses && ` (${addresses})`}, so a lost quorum shows only as a silent Ceph.`,
   ];
-  const text = `${plural(managers.length, 'manager')}, ${plural(monitors.length, 'monitor')}`;
-  return { mark: '✓', name: 'ceph', text, ...(monitors.length === 0 && { steps }) };
+  const monitors = ceph.conf ? `the monitors of ${ceph.conf}` : plural(ceph.monitors.length, 'monitor');
+  const text = `${plural(ceph.managers.length, 'manager')}, ${monitors}`;
+  const isUnreachable = !ceph.conf && ceph.monitors.length === 0 && input.ceph.monitors.length === 0;
+  return { mark: '✓', name: 'ceph', text, steps: isUnreachable ? steps : [] };
 }
 
 const withSteps = (row: Row, steps: readonly string[]): Row => ({ ...row, steps: [...(row.steps ?? []), ...steps] });
@@ -175,19 +205,16 @@ function describeVswitches({ configured, file, lxd }: Input): readonly string[] 
 }
 
 function describeOvn(input: Input): Row {
-  const { file, isConfigured, lxd, ovn } = input;
-  const { answers, northbound } = ovn;
-  const read = input.configured.ovn ?? ovn;
-  const servers = `${plural(read.northbound.length, 'northbound server')}, ${read.southbound.length} southbound`;
-  if (northbound.length === 0) {
-    if (isConfigured('ovn')) return alreadyConfigured('ovn');
+  const { configured, file, lxd, ovn } = input;
+  if (configured.ovn) {
+    const { northbound, southbound } = configured.ovn;
+    const text = `${plural(northbound.length, 'northbound server')}, ${southbound.length} southbound`;
+    return { mark: '✓', name: 'ovn', text };
+  }
+  if (ovn.northbound.length === 0) {
     const steps = ['Allow this host to reach the ports 6641 and 6642 of the databases, or run rackwatch on a member.'];
     return describeUnread('ovn', input, `no database answers on port ${NORTHBOUND_PORT} of a member`, steps);
   }
-  if (isConfigured('ovn'))
-    return answers
-      ? { mark: '✓', name: 'ovn', text: servers }
-      : { mark: '!', name: 'ovn', text: `configured, but this host does not reach ${northbound.join(', ')}` };
   const problem = 'its databases need a client certificate';
   const steps = copyOvnKeys(lxd, dirname(file));
   const row = describeUnread('ovn', input, problem, steps);

@@ -15,7 +15,16 @@ const parse = (value: object) => parseConfig(configSchema(sources, []), JSON.str
 export const parseSource = <Settings extends object>(name: string, keys: object): Settings =>
   parse({ sources: { [name]: keys } }).sources[name] as Settings;
 
+/** A target or an address that has not answered. */
+export interface Unread {
+  /** Undefined if the source cannot be opened. */
+  readonly name?: string;
+  readonly isTarget?: true;
+  readonly reason: string;
+}
+
 export interface Trial {
+  readonly unread: readonly Unread[];
   /** Undefined if the source cannot be opened. */
   readonly facts?: FactsView;
   /** Why a target does not answer, or why this collector has no data for it. */
@@ -37,9 +46,15 @@ export async function trySource(name: string, settings: object): Promise<Trial> 
       const own = failed.find((outcome) => outcome.collector === collector)?.failure;
       return up ? own : (own ?? failed[0]?.failure ?? { code: 'timeout', message: 'no response' });
     };
-    return { facts: app.facts(), failureOf };
+    const unread: Unread[] = views
+      .filter(({ up }) => !up)
+      .map(({ target }) => ({ name: target, isTarget: true, reason: failureOf(target)?.message ?? '' }));
+    for (const { address, cause, code } of (await app.describe()).flatMap(({ unreached = [] }) => unreached))
+      unread.push({ name: address, reason: cause ?? `no answer (${code})` });
+    return { facts: app.facts(), failureOf, unread };
   } catch (error) {
-    return { failureOf: () => ({ code: 'internal', message: describeError(error) }) };
+    const reason = describeError(error);
+    return { failureOf: () => ({ code: 'internal', message: reason }), unread: [{ reason }] };
   } finally {
     await app?.close();
   }

@@ -5,11 +5,14 @@ import { PassThrough, Readable } from 'node:stream';
 import { vi } from 'vitest';
 import { parse } from 'yaml';
 import type { Host } from '../../../src/cli/host.ts';
-import type { Lookups } from '../../../src/cli/init/lookups.ts';
+import { type Lookups, systemLookups } from '../../../src/cli/init/lookups.ts';
 import { acceptDefaults, askUser, type Prompt } from '../../../src/cli/init/prompt.ts';
+import type { Unread } from '../../../src/cli/init/try-source.ts';
 import { setUp } from '../../../src/cli/init.ts';
+import { isLoopback } from '../../../src/cli/listen-address.ts';
 import type { CliOptions } from '../../../src/cli/options.ts';
 import { updatePins } from '../../../src/cli/trust.ts';
+import { bracketIPv6 } from '../../../src/engine/brackets.ts';
 import type { Network } from '../../../src/protocols/probe/network.ts';
 import { temporaryFile } from '../../support/temporary.ts';
 import { hostWithoutSystemd } from './fake-host.ts';
@@ -32,6 +35,10 @@ export interface Surroundings {
   /** The names that each DNS server knows, by its address. */
   readonly resolvers?: Readonly<Record<string, readonly string[]>>;
   readonly network?: Network;
+  /** Whether the configured sources are really read, which needs them on loopback. */
+  readonly readsSources?: boolean;
+  /** Otherwise, the failures of that read by source. */
+  readonly unread?: Readonly<Record<string, readonly Unread[]>>;
   readonly host?: Host;
   /** Replaces the fakes above. */
   readonly lookups?: Lookups;
@@ -45,7 +52,7 @@ const noNetwork: Network = {
   canSendTo: async () => true,
 };
 
-/** Lookups that open no connection, and read real files only in `folder`. */
+/** Lookups that only connect to loopback, and read real files only in `folder`. */
 export const fakeLookups = (
   {
     databases = {},
@@ -55,8 +62,10 @@ export const fakeLookups = (
     names = {},
     network = noNetwork,
     nodes = [],
+    readsSources = false,
     resolvers = {},
     routes = {},
+    unread = {},
     ownAddresses = ['10.0.0.5'],
   }: Surroundings,
   folder = '/nowhere',
@@ -66,6 +75,16 @@ export const fakeLookups = (
   readMetrics: async () => undefined,
   findMonitors: async (hosts) => hosts.filter((host) => monitors.includes(host)),
   findDatabase: async (host, port) => databases[`${host}:${port}`],
+  isListening: async (host, port) =>
+    isLoopback(host)
+      ? systemLookups.isListening(host, port)
+      : [...nodes, ...Object.keys(managers)].includes(`http://${bracketIPv6(host)}:${port}`) ||
+        `${host}:${port}` in databases ||
+        (port === 3300 && monitors.includes(host)),
+  readSource: (name, settings) =>
+    readsSources
+      ? systemLookups.readSource(name, settings)
+      : Promise.resolve({ unread: unread[name] ?? [], failureOf: () => undefined }),
   readFile: (file) => (file.startsWith(`${folder}/`) ? tryRead(file) : files[file]),
   listFolder: (parent) =>
     Object.keys(files).flatMap((file) => (dirname(file) === parent ? file.slice(parent.length + 1) : [])),

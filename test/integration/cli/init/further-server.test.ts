@@ -103,7 +103,8 @@ test('an unknown BMC in a wider range is not taken for that of the last server',
 test('Open vSwitch is found on the port of its peers, and only if they have one', async () => {
   const ovn = parseSource<OvnConfig>('ovn', rack.sources['ovn'] ?? {});
   const [own] = ovn.vswitches;
-  const lxd = { members: [{ name: own?.member, host: '127.0.0.1', otherAddresses: [] }] } as never;
+  const members = [{ name: own?.member, host: '127.0.0.1', otherAddresses: [] }];
+  const lxd = { access: { endpoint: 'unix:///lxd' }, lxd: { clustered: true, members } } as never;
   const peer = { member: 'peer', database: own?.database.replace('127.0.0.1', '127.0.9.1') ?? '' };
   expect(await discoverVswitches(lxd, { ...ovn, vswitches: [peer] }, systemLookups)).toEqual([
     { member: own?.member, database: own?.database },
@@ -116,7 +117,7 @@ test('routers get distinct names, all endpoints, and the roles that their data s
   const routers = ['east', 'west'].map((project) => ({ project, name: 'r1' }));
   const lxd = { server: 'lxd', clustered: true, members, cephPools: [], routers, rights: { scope: 'full' } };
   const empty = { links: [], nodes: [], ceph: { managers: [], monitors: [] }, ovn: { northbound: [] } };
-  const found = { ...empty, access: { endpoint: 'https://a:8443' }, lxd };
+  const found = { ...empty, access: { endpoint: 'https://a:8443' }, endpoints: members.map(({ url }) => url), lxd };
   const keys = { ...rack.sources['frr'], roles: undefined, prefixes: ['0.0.0.0/0'] };
   const { facts } = await trySource('frr', parseSource('frr', keys));
   const roles = proposeRoles(facts?.of(frrFacts).map((router) => router.facts) ?? []);

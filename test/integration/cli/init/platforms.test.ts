@@ -184,7 +184,8 @@ describe('incus-deploy', () => {
   });
 
   test('does not tick databases that this host does not reach', async () => {
-    expect((await initOn(incusDeploy)).output).toContain('! ovn   configured, but this host does not reach ssl:');
+    const { output } = await initOn(incusDeploy, { unread: { ovn: [{ name: 'ovn', reason: 'no route' }] } });
+    expect(output).toMatch(/^! ovn {3}3 northbound servers, 0 southbound\n +! ovn was not read: no route\n/m);
   });
 });
 

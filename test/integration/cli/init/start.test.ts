@@ -59,8 +59,9 @@ test('the pages start without Prometheus', async () => {
 
 test('the files of an earlier run are its own, until one is edited', async () => {
   const host = createHost();
-  await initOn(host, { start: true });
-  expect((await initOn(host, { start: true })).output).not.toContain('Updated in');
+  const options = { start: true, endpoint: await startPlatform({}) };
+  await initOn(host, options);
+  expect((await initOn(host, options)).output).not.toContain('Updated in');
   expect(host.changes).toEqual([...ALL_RESTARTS, ...ALL_RESTARTS]);
   host.write('etc/prometheus/rules/lxd.yml', '# mine');
   const { hasWritten, output } = await initOn(host, { start: true });

@@ -1,0 +1,19 @@
+import { normalizeHost } from '../../protocols/address.ts';
+import type { FoundLxd, Member } from './discover-lxd.ts';
+
+/**
+ * The addresses at which this host may reach each member, with the API address first.
+ * @param endpoint a standalone server is where this host has reached it, whatever it listens on
+ */
+export function listMemberHosts(
+  { clustered, members }: FoundLxd,
+  endpoint: string,
+): ReadonlyMap<string, readonly string[]> {
+  const reached = endpoint.startsWith('unix:') ? '127.0.0.1' : new URL(endpoint).hostname;
+  if (!clustered) return new Map(members.map(({ name }) => [name, [normalizeHost(reached)]]));
+  // An unmanaged bridge, such as docker0, can have the same address on each member.
+  const all = members.flatMap(({ otherAddresses }) => otherAddresses);
+  const isUnique = (address: string) => all.indexOf(address) === all.lastIndexOf(address);
+  const hostsOf = ({ host, otherAddresses }: Member) => [...(host ? [host] : []), ...otherAddresses.filter(isUnique)];
+  return new Map(members.map((member) => [member.name, hostsOf(member).map(normalizeHost)]));
+}

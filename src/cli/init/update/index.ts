@@ -1,0 +1,71 @@
+import { withoutLogin } from '../../../config/web-url.ts';
+import { serverTitles } from '../../../protocols/lxd/api.ts';
+import { alignColumns } from '../../layout.ts';
+import { print } from '../../print.ts';
+import { printable } from '../../printable.ts';
+import type { ConfigFile } from '../config-file.ts';
+import { configuredAccess } from '../configured-access.ts';
+import type { Search } from '../discover.ts';
+import { askEndpoint } from '../endpoints.ts';
+import type { Prompt } from '../prompt.ts';
+import type { Discovery } from '../render.ts';
+import { findMovedBmcs } from './bmcs.ts';
+import { findMovedEndpoints } from './endpoints.ts';
+import type { UpdateInput } from './input.ts';
+import { findMovedMembers, findRenamedMembers } from './members.ts';
+import { findFormerServer, findMigration, findMovedSocket } from './migration.ts';
+import { findChangedRoles } from './roles.ts';
+import { findMovedServers } from './servers.ts';
+import { applyChanges, type Change, listSettings } from './settings.ts';
+
+/**
+ * Shows the settings that have a working replacement, and saves the changes that the user accepts. Each step works on
+ * the result of the one before: routers can only be read for their roles once their endpoints are current.
+ */
+export async function offerUpdates(file: ConfigFile, discovery: Discovery, search: Search, prompt: Prompt) {
+  const { bmcAddresses, lookups } = search;
+  const read = (): UpdateInput => ({ config: file.load(), settings: listSettings(file.read()), discovery, lookups });
+  if (await isOtherCluster(read())) return;
+  const offer = async (title: string, changes: readonly Change[]): Promise<boolean> => {
+    if (changes.length === 0) return false;
+    print(title, ...describeChanges(changes));
+    if (!(await prompt.recommend(`Change this in ${file.path}?`, 'Yes (--yes).'))) return false;
+    file.update(applyChanges(file.read(), changes));
+    return true;
+  };
+  const former = findFormerServer(read());
+  if (former) {
+    const title = `The cluster has been migrated from ${serverTitles[former]} to ${serverTitles[discovery.lxd.server]}:`;
+    if (!(await offer(title, await findMigration(read()))))
+      throw new Error(`${file.path} was not changed, so rackwatch cannot read the cluster`);
+  }
+  await offer('These members have a new name:', await findRenamedMembers(read()));
+  const input = read();
+  const moved = await Promise.all([findMovedEndpoints(input), findMovedMembers(input), findMovedServers(input)]);
+  const ofBmcs = await findMovedBmcs(input, bmcAddresses.length, prompt);
+  await offer('The cluster has new addresses:', [...findMovedSocket(input), ...moved.flat(), ...ofBmcs]);
+  await offer('These BGP roles are outdated:', await findChangedRoles(read()));
+}
+
+/** The options of `init` can name another server than the file does, such as a second daemon on this host. */
+async function isOtherCluster(input: UpdateInput): Promise<boolean> {
+  const { endpoints = [], fingerprint } = configuredAccess(input.config) ?? {};
+  const { fingerprint: present } = input.discovery.access;
+  if (fingerprint !== undefined && present !== undefined) return fingerprint !== present;
+  const former = findFormerServer(input);
+  const sockets = former ? endpoints.filter((endpoint) => endpoint.startsWith('unix:')) : [];
+  const answers = await Promise.all(sockets.map((endpoint) => askEndpoint(endpoint, {}, input.lookups)));
+  return answers.some((answer) => answer?.server === former);
+}
+
+/** URLs can contain a password, or a token in their query. */
+const withoutSecrets = (value: string | number): string => withoutLogin(String(value)).replace(/\?.*/, '');
+
+function describeChanges(changes: readonly Change[]): readonly string[] {
+  const rows = changes.map((change) =>
+    'setting' in change
+      ? [change.setting.key, withoutSecrets(change.setting.value), `→ ${withoutSecrets(change.to)}`]
+      : [change.path.join('.'), '(new)', `→ ${withoutSecrets(change.add)}`],
+  );
+  return [...new Set(alignColumns(rows.map((row) => row.map(printable))))].map((line) => `  ${line}`);
+}

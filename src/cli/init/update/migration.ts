@@ -1,0 +1,59 @@
+import type { ServerName } from '../../../protocols/lxd/api.ts';
+import { asGatewayName, gatewayNameOf } from '../../../protocols/lxd/bridge-dns.ts';
+import { groupsOf } from '../../../sources/dns/config.ts';
+import { sourcesIn } from '../configured-sources.ts';
+import type { UpdateInput } from './input.ts';
+import { type Change, valuesAt } from './settings.ts';
+
+/** The source of the configuration, if the cluster runs the other server now. */
+export function findFormerServer({ config, discovery }: UpdateInput): ServerName | undefined {
+  const other = discovery.lxd.server === 'incus' ? 'lxd' : 'incus';
+  return config.sources[other] ? other : undefined;
+}
+
+/** `lxd-to-incus` keeps the server certificate and the trusted clients, so the keys and the pin stay. */
+export async function findMigration(input: UpdateInput): Promise<readonly Change[]> {
+  const { config, discovery, settings } = input;
+  const former = findFormerServer(input);
+  const setting = settings.find(({ isKey, key }) => isKey && key === `sources.${former}`);
+  if (!former || !setting) return [];
+  const changes: Change[] = [{ setting, to: discovery.lxd.server }];
+  // The label `cluster` defaults to the name of the source.
+  if (config.links.cluster === undefined) changes.push({ path: ['links', 'cluster'], add: former, isValue: true });
+  return [...changes, ...findMovedSocket(input), ...(await findGatewayNames(former, input))];
+}
+
+/** Incus and each package of LXD have their own socket. */
+export function findMovedSocket({ discovery: { access }, lookups, settings }: UpdateInput): readonly Change[] {
+  if (!access.endpoint.startsWith('unix://')) return [];
+  const own = ['lxd', 'incus'].flatMap((server) => valuesAt(settings, `sources.${server}.endpoints`));
+  const gone = own
+    .map(({ value }) => value)
+    .filter(
+      (url) => url.startsWith('unix://') && url !== access.endpoint && !lookups.exists(url.slice('unix://'.length)),
+    );
+  const changes: Change[] = [];
+  for (const setting of settings) {
+    if (gone.includes(setting.value)) changes.push({ setting, to: access.endpoint });
+    // Release 0.1.0 had `socket: PATH`.
+    else if (gone.includes(`unix://${setting.value}`))
+      changes.push({ setting, to: access.endpoint.slice('unix://'.length) });
+  }
+  return changes;
+}
+
+/** A bridge without `dns.domain` takes the name of the server as its domain. */
+async function findGatewayNames(former: ServerName, input: UpdateInput): Promise<readonly Change[]> {
+  const { config, discovery, lookups, settings } = input;
+  const old = gatewayNameOf({}, former);
+  const to = gatewayNameOf({}, discovery.lxd.server) ?? '';
+  const changes: Change[] = [];
+  for (const { group, servers } of groupsOf('sources.dns.resolvers', sourcesIn(config).dns?.resolvers)) {
+    const setting = valuesAt(settings, 'sources.dns.resolvers.names').find(
+      ({ path, value }) => path.join('.').startsWith(`${group}.`) && asGatewayName(value) === old,
+    );
+    if (!setting || !servers[0]) continue;
+    if (await lookups.askResolver(servers[0].address, to).catch(() => false)) changes.push({ setting, to });
+  }
+  return changes;
+}
