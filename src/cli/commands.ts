@@ -30,7 +30,7 @@ const definitions = {
   init: {
     help: 'read an LXD or Incus server and write a configuration',
     extraHelp:
-      'It also looks for node_exporter, Ceph, OVN, FRR and BMCs. With a trust token, it creates its own key. It asks who gets notifications. It also asks for your web sites, the Ceph key and the BMC login, and tests them. If the file exists, it uses the access in it and adds what is new. With the Debian package or the service of the tarball, root writes to /etc/rackwatch, unless the working directory has a rackwatch.yaml. At a terminal, it then offers to start the services. With --yes or a pipe, only --start does that.',
+      'It also looks for node_exporter, Ceph, OVN, FRR and BMCs. With a trust token, it creates its own key. It asks who gets notifications. It also asks for your web sites, the Ceph key and the BMC login, and tests them. If the file exists, it uses the access in it, adds what is new, and offers to update outdated addresses, member names and BGP roles. With the Debian package or the service of the tarball, root writes to /etc/rackwatch, unless the working directory has a rackwatch.yaml. At a terminal, it then offers to start the services. With --yes or a pipe, only --start does that.',
     failureCondition:
       'the server cannot be read, the file cannot be written, or a requested start or test message fails',
     optionNames: ['config', 'token', 'endpoint', 'certificate', 'key', 'bmc', 'site', 'yes', 'start'],
