@@ -29,8 +29,9 @@ function checkInRoot(file: string, host: Host) {
   for (const line of host.asUser(SERVICE_USER, () => listProblems(file))) {
     if (problems.includes(line)) continue;
     const remedy = `give it the group ${SERVICE_USER} and the mode 0640`;
-    // Only Alertmanager needs the secrets of the receivers, and it gets copies.
-    if (/: notify\b/.test(line)) result.warnings.push(`${line}, so the service does not notice a change: ${remedy}`);
+    // Only Alertmanager needs the secrets of the receivers and the proxy, and it gets copies.
+    if (/: (notify|proxy)\b/.test(line))
+      result.warnings.push(`${line}, so the service does not notice a change: ${remedy}`);
     else result.problems.push(`${line}: ${remedy}`);
   }
   return result;

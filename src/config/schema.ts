@@ -8,6 +8,7 @@ import { limitsConfig } from './limits.ts';
 import { notMonitoredConfig } from './not-monitored.ts';
 import { notifyConfig } from './notify.ts';
 import { hasValidPort, invalidPortMessage } from './port.ts';
+import { proxyConfig } from './proxy.ts';
 import { targetSettings } from './settings.ts';
 import { webUrl } from './web-url.ts';
 
@@ -88,6 +89,7 @@ export function configSchema(sources: readonly AnySource[], insights: readonly A
         'Addresses of rackwatch, Grafana, Prometheus and Alertmanager. The keys for TLS and authentication apply to requests of rackwatch to Prometheus and Alertmanager.',
       ),
     notify: notifyConfig,
+    proxy: proxyConfig.optional(),
     log: z
       .strictObject({
         level: z

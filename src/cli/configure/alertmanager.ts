@@ -3,6 +3,7 @@ import { describeError } from '../../engine/errors.ts';
 import { formatDigest } from './digest.ts';
 import { hasOtherSecret } from './inline-secrets.ts';
 import { type IntegrationContext, listVersionNeeds, renderIntegration } from './integrations.ts';
+import { listProxyNeeds, type OutboundProxy, readProxy, renderProxy } from './proxy.ts';
 import type { Receiver } from './receivers.ts';
 import {
   type Channel,
@@ -37,31 +38,37 @@ export interface AlertmanagerTarget {
   readonly lacksWebInterface?: boolean;
 }
 
-function renderReceiver(channel: Channel, shipped: AlertmanagerConfig, site: Site, target: AlertmanagerTarget) {
+interface ReceiverInput {
+  readonly shipped: AlertmanagerConfig;
+  readonly site: Site;
+  readonly target: AlertmanagerTarget;
+  readonly proxy: OutboundProxy | undefined;
+}
+
+function renderReceiver(channel: Channel, { proxy, shipped, site, target }: ReceiverInput) {
   const secretFiles: GeneratedFile[] = [];
   const inlineSecrets: string[] = [];
-  const context: IntegrationContext = {
+  const inlineSecret = (value: string) => {
+    inlineSecrets.push(value);
+    return value;
+  };
+  const context: Omit<IntegrationContext, 'proxy'> = {
     severity: channel.severities[0] ?? 'info',
     isReport: channel.shippedRoute === WEEKLY,
     url: site.url,
     shipped: (name) => shippedIntegration(shipped, name),
-    inline(url) {
-      if (url.hasSecret) inlineSecrets.push(url.reveal());
-      return url.reveal();
-    },
+    inline: (url) => (url.hasSecret ? inlineSecret(url.reveal()) : url.reveal()),
     secret(key, value, minorVersion) {
       if (value.trim() === '') throw new Error('a file with a secret is empty');
-      if ((target.minorVersion ?? minorVersion) < minorVersion) {
-        inlineSecrets.push(value);
-        return { [key]: value };
-      }
+      if ((target.minorVersion ?? minorVersion) < minorVersion) return { [key]: inlineSecret(value) };
       const path = `secrets/${channel.name}.${key}`;
       secretFiles.push({ path, text: value, isSecret: true });
       return { [`${key}_file`]: `${target.folder}/${path}` };
     },
   };
   try {
-    const receiver = { name: channel.name, ...renderIntegration(channel.receiver, context) };
+    const withProxy = { ...context, proxy: renderProxy(channel.receiver, proxy, inlineSecret) };
+    const receiver = { name: channel.name, ...renderIntegration(channel.receiver, withProxy) };
     return { receiver, secretFiles, inlineSecrets };
   } catch (error) {
     throw new Error(`notify: ${channel.receiver.name}: ${describeError(error)}`);
@@ -76,11 +83,13 @@ function shippedIntegration({ receivers }: AlertmanagerConfig, receiver: string)
 
 /** alertmanager.yml with the routes and inhibition rules of the shipped one, its templates and its secrets. */
 export function renderAlertmanager(receivers: readonly Receiver[], site: Site, target: AlertmanagerTarget) {
-  const [need] = listVersionNeeds(receivers, target.minorVersion ?? Number.POSITIVE_INFINITY);
-  if (need) throw new Error(`${need}; this is 0.${target.minorVersion}`);
   const shipped = parse(readShipped('alerts/alertmanager.yml')) as AlertmanagerConfig;
   const channels = receivers.flatMap(listChannels);
-  const rendered = channels.map((channel) => renderReceiver(channel, shipped, site, target));
+  const proxy = readProxy(site.proxy);
+  const rendered = channels.map((channel) => renderReceiver(channel, { shipped, site, target, proxy }));
+  const minorVersion = target.minorVersion ?? Number.POSITIVE_INFINITY;
+  const [need] = [...listVersionNeeds(receivers, minorVersion), ...listProxyNeeds(receivers, proxy, minorVersion)];
+  if (need) throw new Error(`${need}; this is 0.${minorVersion}`);
   const intervals = receivers.flatMap(renderTimeIntervals);
   const ofDigest = site.digests ? [{ name: formatDigest(site.digests.alertmanager) }] : [];
   const config: AlertmanagerConfig = {

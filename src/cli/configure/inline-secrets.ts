@@ -11,6 +11,7 @@ type Entry = readonly [key: string, text: string];
 
 function listTexts(value: unknown, key = ''): readonly Entry[] {
   if (typeof value === 'string') return [[key, value]];
+  if (Array.isArray(value)) return value.flatMap((item) => listTexts(item, key));
   return Object.entries(value ?? {}).flatMap(([name, inner]) => listTexts(inner, name));
 }
 

@@ -11,6 +11,8 @@ import { installCommand, restartCommand } from './debian.ts';
 import { grafanaAdditions } from './grafana.ts';
 import { listMounts } from './mounts.ts';
 import { PASSWORD_COPY, prometheusAdditions } from './prometheus.ts';
+import { readProxy, usesProxyLogin } from './proxy.ts';
+import { listReceivers } from './receivers.ts';
 import { toYaml } from './shipped.ts';
 import { describeSite } from './site.ts';
 import type { Outcomes } from './written-files.ts';
@@ -58,6 +60,11 @@ const RULES_FOLDER = '/etc/prometheus/rackwatch';
 const PASSWORD_FILE = `${RULES_FOLDER}/password`;
 const DASHBOARDS_FOLDER = '/var/lib/grafana/rackwatch';
 
+const describeProxyLogin = ({ notify, proxy }: Config): readonly string[] =>
+  usesProxyLogin(listReceivers(notify), readProxy(proxy))
+    ? ['! These entries contain the proxy login. Give your alertmanager.yml the mode 0640 before you add them.']
+    : [];
+
 /** What to add to programs that already run. Grafana keeps its data sources. */
 export function describeAdditions(file: string, config: Config, outcomes: Outcomes): readonly string[] {
   const site = describeSite(config);
@@ -94,6 +101,7 @@ export function describeAdditions(file: string, config: Config, outcomes: Outcom
     'To notice a failing receiver, Prometheus must scrape Alertmanager, which from 0.27 should run with --enable-feature=receiver-name-in-metrics.',
     install(`-m 644 -t ${ADDITIONS_FOLDER}/templates`, 'alerts/templates'),
     ...(hasSecrets ? [install(`-m 640 -g prometheus -t ${ADDITIONS_FOLDER}/secrets`, 'alerts/secrets')] : []),
+    ...describeProxyLogin(config),
     ...(hasAnonymousMail
       ? ['! mail without a user inherits the smtp_auth_ keys of your global section: move them to your own receivers.']
       : []),

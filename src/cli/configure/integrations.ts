@@ -14,6 +14,8 @@ export interface IntegrationContext {
   readonly isReport: boolean;
   /** Base URL of rackwatch. */
   readonly url: string;
+  /** The keys of `http_config` for the proxy. Undefined if the receiver is contacted directly. */
+  readonly proxy: Keys | undefined;
   /** The integration of a receiver in the shipped alertmanager.yml. */
   shipped(receiver: string): Keys;
   /** The key that passes a secret. @param minorVersion first Alertmanager 0.x that has the key with `_file` */
@@ -121,8 +123,30 @@ export function renderIntegration<Kind extends ReceiverKind>(
   { kind, settings }: Receiver<Kind>,
   context: IntegrationContext,
 ): Keys {
-  const keys = { ...builders[kind](settings, context), ...(context.isReport && reportKeys[kind]) };
+  const keys: Record<string, unknown> = {
+    ...builders[kind](settings, context),
+    ...(context.isReport && reportKeys[kind]),
+  };
+  if (context.proxy) keys['http_config'] = { ...(keys['http_config'] as Keys | undefined), ...context.proxy };
   return { [`${integrationOf(kind)}_configs`]: [{ send_resolved: context.severity !== 'info', ...keys }] };
+}
+
+const destinations: { readonly [Kind in ReceiverKind]: (settings: ReceiverSettings[Kind]) => string | undefined } = {
+  mail: () => undefined,
+  pagerduty: ({ url }) => url?.href ?? 'https://events.pagerduty.com',
+  ntfy: ({ url_file }) => revealUrl(url_file),
+  slack: ({ url_file }) => revealUrl(url_file),
+  telegram: ({ url }) => url?.href ?? 'https://api.telegram.org',
+  discord: ({ url_file }) => revealUrl(url_file),
+  pushover: () => 'https://api.pushover.net',
+  webhook: ({ url_file }) => revealUrl(url_file),
+  heartbeat: ({ url_file }) => revealUrl(url_file),
+};
+
+/** The server to which Alertmanager sends its requests. Undefined for email. @throws like `renderIntegration` */
+export function destinationOf<Kind extends ReceiverKind>({ kind, settings }: Receiver<Kind>): URL | undefined {
+  const url = destinations[kind](settings);
+  return url === undefined ? undefined : new URL(new URL(url).origin);
 }
 
 const bearer = (token: Secret | undefined, { secret }: IntegrationContext): Keys =>

@@ -11,7 +11,8 @@ type Entry = readonly [keys: readonly string[], value: string];
 
 function entriesOf(value: unknown, keys: readonly string[] = []): readonly Entry[] {
   if (typeof value === 'string') return [[keys, value]];
-  if (keys[0] === 'notify' || typeof value !== 'object' || value === null) return [];
+  // Only Alertmanager needs the secrets of these keys.
+  if (keys[0] === 'notify' || keys[0] === 'proxy' || typeof value !== 'object' || value === null) return [];
   return Object.entries(value).flatMap(([key, child]) => entriesOf(child, [...keys, key]));
 }
 

@@ -7,6 +7,7 @@ import { configureDebian } from './debian.ts';
 import { configureFolder, describeFolderUpgrade } from './folder.ts';
 import { listVersionNeeds } from './integrations.ts';
 import { describeDeadLinks } from './links.ts';
+import { describeProxy, listProxyNeeds, readProxy } from './proxy.ts';
 import { describeReceivers, listReceivers } from './receivers.ts';
 import { describeOutcomes, type Outcomes } from './written-files.ts';
 
@@ -19,11 +20,13 @@ export function writeSetup(setup: Setup, file: string, config: Config, root: str
   const { folder, notes, outcomes } =
     setup === 'debian' ? configureDebian(config, root, file) : writeFolder(file, config, isShared);
   const receivers = listReceivers(config.notify);
+  const proxy = readProxy(config.proxy);
   print(
     ...(isShared && receivers.length === 0
       ? ['– no receiver in notify: your own routes get the alerts']
       : describeReceivers(receivers)),
-    ...(isShared ? listVersionNeeds(receivers) : []),
+    ...describeProxy(receivers, proxy),
+    ...(isShared ? [...listVersionNeeds(receivers), ...listProxyNeeds(receivers, proxy)] : []),
     ...describeDeadLinks(config, setup),
     ...describeMissingAccess(config),
     ...describeOutcomes(outcomes, folder),

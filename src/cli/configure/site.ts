@@ -1,3 +1,4 @@
+import type { ProxyConfig } from '../../config/proxy.ts';
 import { type Config, clusterLabelOf } from '../../config/schema.ts';
 import type { AlertingProgram } from '../../model/delivery.ts';
 import { localAddressOf } from '../listen-address.ts';
@@ -12,17 +13,19 @@ export interface Site {
   /** Base of links to the pages and runbooks of rackwatch. */
   readonly url: string;
   readonly grafanaUrl: string | undefined;
+  readonly proxy?: ProxyConfig | undefined;
   /** Absent while they are computed. */
   readonly digests?: Readonly<Record<AlertingProgram, Digest>>;
 }
 
-export function describeSite({ links, listen, sources }: Config): Site {
+export function describeSite({ links, listen, proxy, sources }: Config): Site {
   const address = localAddressOf(listen);
   return {
     cluster: clusterLabelOf({ links, sources }),
     address,
     url: toBaseUrl(links.rackwatch?.href ?? `http://${address}`),
     grafanaUrl: links.grafana && toBaseUrl(links.grafana.href),
+    proxy,
   };
 }
 

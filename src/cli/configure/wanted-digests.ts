@@ -30,10 +30,13 @@ function digestFiles(config: Config): Digests {
   const cluster = hashOf(site.cluster);
   // A wrong login stops the scrapes, which is a fault of its own.
   const jobs = renderPrometheus('prometheus.yml', { ...config, web_config_file: undefined }, site, { rules: [] });
-  const { files } = renderAlertmanager(listReceivers(config.notify).map(withPlaceholders), site, { folder: '' });
+  const receivers = listReceivers(config.notify).map(withPlaceholders);
+  const proxy = config.proxy && { ...config.proxy, url_file: config.proxy.url_file && placeholder };
+  const { files } = renderAlertmanager(receivers, { ...site, proxy }, { folder: '' });
   return {
     prometheus: { cluster, files: hashOf([jobs, listRuleFiles(config, site)]) },
-    alertmanager: { cluster, files: hashOf(files) },
+    // The exceptions don't match the placeholders, so they would not show in the files.
+    alertmanager: { cluster, files: hashOf(proxy ? [files, proxy.no_proxy] : files) },
   };
 }
 
@@ -48,9 +51,9 @@ function withPlaceholders(receiver: Receiver): Receiver {
   return { ...receiver, settings };
 }
 
-function digestSecrets({ notify }: Config, key: string): string | undefined {
+function digestSecrets({ notify, proxy }: Config, key: string): string | undefined {
   const values = listReceivers(notify).flatMap(({ settings }) => Object.values(settings));
-  const secrets = values.filter((value) => value instanceof Secret || value instanceof WebUrl);
+  const secrets = [...values, proxy?.url_file].filter((value) => value instanceof Secret || value instanceof WebUrl);
   if (secrets.length === 0) return undefined;
   try {
     const text = JSON.stringify(secrets.map((secret) => secret.reveal()));

@@ -1,5 +1,6 @@
-import { createServer } from 'node:net';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { once } from 'node:events';
+import { type AddressInfo, createServer } from 'node:net';
+import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest';
 import type { Report } from '../../../src/cli/doctor/report.ts';
 import { renderReport } from '../../../src/cli/doctor/text.ts';
 import { type DemoRack, startDemoRack } from '../../../src/demo/index.ts';
@@ -212,4 +213,27 @@ test('--source does not miss the other sources that serve has read', async () =>
   const file = configFile(JSON.stringify({ ...oneBmc({}), expectations }));
   expect((await rackwatch('doctor', '--config', file)).stdout).toContain('ceph is gone');
   expect((await rackwatch('doctor', '--config', file, '--source', 'bmc')).stdout).not.toContain('ceph');
+});
+
+test('no source uses the configured proxy, or that of the environment', async () => {
+  let connections = 0;
+  const proxy = createServer((socket) => {
+    connections++;
+    socket.destroy();
+  });
+  await once(proxy.listen(0, '127.0.0.1'), 'listening');
+  onTestFinished(() => {
+    proxy.close();
+    vi.unstubAllEnvs();
+  });
+  const url = `http://127.0.0.1:${(proxy.address() as AddressInfo).port}`;
+  for (const name of ['http_proxy', 'https_proxy', 'all_proxy']) vi.stubEnv(name, url);
+  // From Node 24, this makes `fetch` and the default agents use these variables.
+  vi.stubEnv('NODE_USE_ENV_PROXY', '1');
+  const probes = { targets: [`http://127.0.0.1:${await closedPort()}/`] };
+  const sources = { ...withLongTimeouts(Object.keys(rack.sources)), probes };
+  const links = { alertmanager: probes.targets[0], prometheus: probes.targets[0] };
+  const file = configFile(JSON.stringify({ listen: '127.0.0.1:1', links, proxy: { url }, sources }));
+  const { stdout } = await rackwatch('doctor', '--config', file);
+  expect([stdout, connections]).toEqual([expect.stringContaining('abydos'), 0]);
 });

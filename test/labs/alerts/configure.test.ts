@@ -1,4 +1,6 @@
 import { testConfiguredFiles } from '../../cli/configure/with-alertmanager.ts';
+import { testProxy } from '../../cli/configure/with-proxy.ts';
 import { describeLab } from '../../support/labs/lab.ts';
 
 describeLab('alertmanager', () => testConfiguredFiles('alertmanager'));
+describeLab(['alertmanager', 'tinyproxy'], () => testProxy('alertmanager'));

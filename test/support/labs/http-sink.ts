@@ -10,7 +10,7 @@ export interface SunkRequest {
 }
 
 /** Slack and Telegram expect `ok`, and Telegram also the sent message. */
-const ANSWER = JSON.stringify({ ok: true, result: { message_id: 1, chat: { id: 1 } } });
+export const ANSWER = JSON.stringify({ ok: true, result: { message_id: 1, chat: { id: 1 } } });
 
 /** Records and accepts every request, unless `faults` has the first part of its path. */
 export async function openHttpSink(host = '127.0.0.1') {

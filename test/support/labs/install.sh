@@ -12,7 +12,7 @@ packages=(
   ovn-central ovn-host openvswitch-switch
   frr frr-pythontools gobgpd iproute2 ethtool openssh-client prometheus-frr-exporter
   openipmi socat ipmitool freeipmi-tools
-  prometheus prometheus-node-exporter prometheus-alertmanager
+  prometheus prometheus-node-exporter prometheus-alertmanager tinyproxy-bin
   git procps systemd binutils shellcheck
 )
 system_packages=(

@@ -79,6 +79,7 @@ const binaries = {
   'victoria metrics': 'victoria-metrics vmalert',
   alertmanager: 'prometheus promtool prometheus-alertmanager amtool',
   'newest alertmanager': newest('prometheus promtool prometheus-alertmanager amtool'),
+  tinyproxy: 'tinyproxy',
   'newest ntfy': ntfyPrograms.join(' '),
   'newest compose': newest('docker-compose'),
   'newest ovn': `${newestSchemas}/ovn-nb.ovsschema ${newestSchemas}/ovn-sb.ovsschema`,
@@ -101,6 +102,7 @@ const withoutRoot: readonly LabName[] = [
   'prometheus',
   'alertmanager',
   'newest alertmanager',
+  'tinyproxy',
   'victoria metrics',
   'chromium',
 ];

@@ -6,6 +6,7 @@ import { readRules } from '../../alerts/shipped.ts';
 import { allReceivers, createFolder, receiversOf } from '../../cli/configure/folder.ts';
 import { openSink, post } from '../../cli/configure/installation.ts';
 import { testConfiguredFiles } from '../../cli/configure/with-alertmanager.ts';
+import { testProxy } from '../../cli/configure/with-proxy.ts';
 import { runCommand } from '../../cli/run-command.ts';
 import { testDelivery } from '../../delivery/with-daemons.ts';
 import { freePort } from '../../support/free-port.ts';
@@ -57,6 +58,8 @@ async function startWith(config: object, folder: string) {
     );
   return { url: alertmanager.url, statesOf };
 }
+
+describeLab([lab, 'tinyproxy'], () => testProxy(lab));
 
 describeLab(lab, () => {
   testConfiguredFiles(lab);
