@@ -120,7 +120,11 @@ export async function runInit(options: CliOptions, surroundings: Surroundings = 
 export const runTrust = async (file: string, answers: readonly string[]): Promise<string> =>
   (await converse(answers, (prompt) => updatePins(file, prompt))).output;
 
-async function converse<T>(answers: readonly string[] | undefined, run: (prompt: Prompt) => Promise<T>, isTTY = false) {
+export async function converse<T>(
+  answers: readonly string[] | undefined,
+  run: (prompt: Prompt) => Promise<T>,
+  isTTY = false,
+) {
   let output = '';
   const collect = (text: unknown) => {
     output += String(text);
