@@ -81,6 +81,8 @@ async function sendTest(alertmanager: Alertmanager, receiver: string) {
 /** The log can have secret URLs and the responses of servers, so only these phrases are shown. */
 const causes: readonly (readonly [RegExp, string])[] = [
   [/status code:? (\d{3})\b/, 'the server returned HTTP $1'],
+  [/proxyconnect tcp/, 'the proxy cannot be reached'],
+  [/": (Proxy Authentication Required|Unauthorized|Forbidden)/, 'the proxy returned "$1"'],
   [/unknown authority/, 'its certificate is not trusted; is ca-certificates installed?'],
   [/x509: /, 'its certificate is not valid'],
   [/HTTP response to HTTPS client|does not advertise the STARTTLS/, 'the server has no TLS'],
