@@ -15,6 +15,9 @@ process.env.RACKWATCH_TEST_FOLDER ??= mkdtempSync(join(tmpdir(), 'rackwatch-test
 // Tests do not depend on additional CA certificates of the machine, which each started program would parse.
 delete process.env.NODE_EXTRA_CA_CERTS;
 
+// `init` would offer the proxy of the machine.
+for (const name of ['https_proxy', 'HTTPS_PROXY', 'no_proxy', 'NO_PROXY']) delete process.env[name];
+
 const pathOf = (file: string): string => fileURLToPath(new URL(file, import.meta.url));
 const setupFiles = [pathOf('support/set-up.ts')];
 const labSetupFiles = [pathOf('support/labs/set-up.ts'), ...setupFiles];

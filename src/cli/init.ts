@@ -3,6 +3,7 @@ import { dirname, resolve } from 'node:path';
 import type { Config } from '../config/schema.ts';
 import { isConfiguredFrom } from './configure/debian.ts';
 import { configureFolder, describeFolderUpgrade, hasForeignAlerts } from './configure/folder.ts';
+import { describeProxy, readProxy } from './configure/proxy.ts';
 import { describeReceivers, listReceivers } from './configure/receivers.ts';
 import { describeSite } from './configure/site.ts';
 import { describeOutcomes } from './configure/written-files.ts';
@@ -14,6 +15,7 @@ import { findNewBmcs } from './init/ask-bmcs.ts';
 import { offerBridgeDns } from './init/ask-bridge-dns.ts';
 import { askForCephKey } from './init/ask-ceph-key.ts';
 import { askForReceivers, offerWeeklyReport } from './init/ask-notify.ts';
+import { offerProxy } from './init/ask-proxy.ts';
 import { offerRouters } from './init/ask-routers.ts';
 import { askForSites, trySites } from './init/ask-sites.ts';
 import { logInToBmcs } from './init/bmc-logins.ts';
@@ -118,7 +120,8 @@ async function createConfig(file: string, options: CliOptions, prompt: Prompt, l
   discovery = await askForLogins({ ...discovery, wantsProbes }, search, prompt);
   const vswitches = await offerVswitches(discovery, search, prompt);
   discovery = copyKeys(await askForServices(discovery, search, prompt, givenSites), folder);
-  const result = writeConfig(saved, discovery, settings, [
+  const proxy = await offerProxy(prompt, { folder, old, added: settings.notify, env: process.env });
+  const result = writeConfig(saved, discovery, { ...settings, ...(proxy && { proxy }) }, [
     ...additions,
     ...listTestedAdditions(discovery, search.old),
     ...vswitches,
@@ -208,6 +211,7 @@ function finishFolder(file: string, config: Config): boolean {
   }
   const ofUpgrade = describeFolderUpgrade(file, config);
   print(...describeOutcomes(configureFolder(file, config), folder), ...ofUpgrade);
-  print(...describeReceivers(listReceivers(config.notify)), '');
+  const receivers = listReceivers(config.notify);
+  print(...describeReceivers(receivers), ...describeProxy(receivers, readProxy(config.proxy)), '');
   return true;
 }

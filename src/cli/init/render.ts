@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { stringify } from 'yaml';
+import type { ProxySettings } from '../../config/proxy.ts';
 import { serverTitles } from '../../protocols/lxd/api.ts';
 import { describeAs, type ProposedRoles } from '../../sources/frr/propose-roles.ts';
 import { printable } from '../printable.ts';
@@ -81,6 +82,7 @@ export interface Settings {
   readonly links?: { readonly rackwatch: string };
   /** A new list, or additional keys for existing entries by their index. */
   readonly notify?: readonly object[] | Readonly<Record<number, object>>;
+  readonly proxy?: ProxySettings;
   readonly expectations?: { readonly state_file: string };
 }
 

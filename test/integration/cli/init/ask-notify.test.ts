@@ -1,7 +1,7 @@
 import { readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { PassThrough } from 'node:stream';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { askUser } from '../../../../src/cli/init/prompt.ts';
 import { startPlatform } from '../../../cli/init/fake-platform.ts';
 import { firstDialogue, sitesQuestion } from '../../../cli/init/first-dialogue.ts';
@@ -64,6 +64,20 @@ test('a second run adds receivers to a file that has none', async () => {
   expect(config).toMatchObject({ listen: '10.0.0.5:9947', notify: [{ slack: { url_file: 'secrets/slack.url' } }] });
   expect(output).toContain(`Added to ${file}: listen, links.rackwatch, web_config_file, accept_by_http, notify.`);
   expect(readFileSync(join(folder, 'alerts/alertmanager.yml'), 'utf8')).toContain('slack_configs');
+});
+
+test('the proxy of the environment is offered last, and only until the file has one', async () => {
+  vi.stubEnv('https_proxy', 'alice:s3cret@proxy.example.net:3128');
+  vi.stubEnv('no_proxy', '.lan, *.corp');
+  onTestFinished(() => void vi.unstubAllEnvs());
+  const first = await initWith('slack', 'https://192.0.2.1/');
+  expect(first.output.split(']: ').at(-2)).toContain('through the proxy http://proxy.example.net:3128');
+  expect(first.config.proxy).toBeUndefined();
+  const { config, output, text } = await runInit({ config: first.file });
+  expect(config.proxy).toEqual({ url_file: 'secrets/proxy.url', no_proxy: ['.lan', '*.corp'] });
+  expect(output).toContain('– through the proxy http://proxy.example.net:3128: slack');
+  expect(first.output + output + text).not.toMatch(/alice|s3cret/);
+  expect((await runInit({ config: first.file })).output).not.toContain('https_proxy');
 });
 
 test('a terminal shows a typed answer, but not a secret or what is typed ahead', async () => {
