@@ -22,6 +22,7 @@ import { createProcessRegistry } from './telemetry/process-metrics.ts';
 import { renderProbe, renderScrape } from './telemetry/scrape-text.ts';
 import type { ProcessErrors } from './telemetry/self-metrics.ts';
 import { Assessment, type AssessmentSettings } from './verdict/assessment.ts';
+import { migrateEntries, migrationTo } from './verdict/migration.ts';
 import { freshSources } from './verdict/preflight/coverage.ts';
 import type { Preflight } from './verdict/preflight/preflight.ts';
 import { UpdateSchedule } from './verdict/update-schedule.ts';
@@ -298,7 +299,7 @@ export class App {
   #settingsOf(config: Config): AssessmentSettings {
     return {
       insights: configuredInsights(config, this.#options.insights),
-      expectations: config.expectations,
+      expectations: migrateEntries(config.expectations, migrationTo(config.sources)),
       limits: createLimits(config.limits),
       notMonitored: config.not_monitored,
       setup: describeSetup(config, this.#options, () => this.delivery.isScraped),

@@ -20,6 +20,7 @@ import type { ServerMembers } from '../model/survival/server-members.ts';
 import { osdLosses } from '../model/survival/storage.ts';
 import { listLosses } from '../model/survival.ts';
 import { samplesOf } from '../usage/samples.ts';
+import type { AcceptanceLines } from './acceptances/files.ts';
 import { settle } from './acceptances/settle.ts';
 import { Alerts } from './alerts/alerts.ts';
 import {
@@ -40,6 +41,7 @@ import { learnLasting, withLasting } from './expectations/lasting-store.ts';
 import type { Observation } from './expectations/learner.ts';
 import { memoryIn } from './expectations/reader-memory.ts';
 import { StateFolder, type StateFolderOptions, type Stores } from './files/state-folder.ts';
+import { migrateThings, migrationTo } from './migration.ts';
 import { unplanned } from './planned-work/apply.ts';
 import { listScopes } from './planned-work/work.ts';
 import { type Preflight, preparePreflight } from './preflight/preflight.ts';
@@ -87,6 +89,7 @@ export class Assessment {
     this.#folder = new StateFolder(settings.expectations, this.records, options);
     this.weeklyReport = this.#folder.weeklyReport;
     this.rebootAnswers = new RebootAnswers(options.clock);
+    this.#migrate();
   }
 
   get #stores(): Stores {
@@ -97,6 +100,12 @@ export class Assessment {
     this.#settings = settings;
     this.#folder.configure(settings.expectations);
     this.#continuity?.interrupt();
+    this.#migrate();
+  }
+
+  /** The collectors use their memory in the first read, before anything is learned. */
+  #migrate(): void {
+    migrateThings(this.#stores.expectations.things, migrationTo(this.#settings.digests));
   }
 
   /** Keeps all ages as they are after a step of the wall clock. The start times are shown and stored, so they are wall times. */
@@ -183,7 +192,9 @@ export class Assessment {
     const { nowMs, targets, undiscovered = [] } = input;
     const { state_file } = this.#settings.expectations;
     const { findings: previousFindings, sightings, unread, verdict: previous } = past;
-    const acceptances = this.#stores.acceptances.read(state_file);
+    const readAcceptances = (added?: AcceptanceLines) =>
+      this.#stores.acceptances.read(state_file, added, migrationTo(this.#settings.digests));
+    const acceptances = readAcceptances();
     const work = this.#stores.plannedWork.read(state_file, nowMs);
     const evidence = new EvidenceOfReads({
       views,
@@ -201,9 +212,7 @@ export class Assessment {
     const recovered = past.recoveries.complete;
     const added = settle(acceptances, { findings, previousFindings, targets, nowMs, isRebooting, recovered });
     const verdict =
-      added.entries.length === 0
-        ? draft
-        : computeVerdict(input, previous, this.#stores.acceptances.read(state_file, added), evidence, work);
+      added.entries.length === 0 ? draft : computeVerdict(input, previous, readAcceptances(added), evidence, work);
     return { added, verdict, sightings: evidence.sightingsOf(allFindingsOf(verdict)) };
   }
 

@@ -1,7 +1,8 @@
 import type { Logger } from 'pino';
 import { findingKey } from '../../checks/finding.ts';
 import { FileFailures } from '../files/stored-file.ts';
-import type { AcceptanceList } from './acceptance.ts';
+import { type Migration, migrateId } from '../migration.ts';
+import type { Acceptance, AcceptanceList } from './acceptance.ts';
 import {
   type AcceptanceLines,
   compactIfDue,
@@ -31,10 +32,12 @@ export class AcceptanceStore {
   }
 
   /** Returns the current acceptances, as they would be after `add(added)`; none without a state file. */
-  read(stateFile: string | undefined, added: AcceptanceLines = noLines): AcceptanceList {
+  read(stateFile: string | undefined, added: AcceptanceLines = noLines, migration?: Migration): AcceptanceList {
     if (stateFile === undefined) return new Map();
     this.failures.attempt('read the accepted findings', () => this.#refresh(stateFile));
-    return toAcceptances(concat(concat(this.#stored, this.#unsaved), added));
+    const { entries, scopes } = concat(concat(this.#stored, this.#unsaved), added);
+    const migrate = (line: Acceptance) => migrateId(line, migration);
+    return toAcceptances({ entries: entries.map(migrate), scopes: scopes.map(migrate) });
   }
 
   /** Adds lines, and removes obsolete ones from the files. */

@@ -1,5 +1,6 @@
 import type { FactsView } from '../../engine/insight.ts';
 import type { KnownThing, Lister, TargetInventories } from '../../model/inventories/things.ts';
+import { migrateThings, migrationTo } from '../migration.ts';
 import { ThingMemory } from './memory.ts';
 
 /** A target that is monitored, whether or not it has answered. */
@@ -42,6 +43,7 @@ export class Learner {
   /** @param expected the things that the configuration lists */
   learn(observation: Observation, expected: readonly Omit<KnownThing, 'sinceMs'>[]): void {
     const { facts, nowMs } = observation;
+    migrateThings(this.memory, migrationTo(observation.sources));
     for (const entry of expected) this.#expect(entry, nowMs);
     this.#learnTargets(observation);
     for (const list of this.#listers) for (const inventories of list(facts)) this.#learnInventories(inventories, nowMs);

@@ -67,6 +67,11 @@ export class ThingMemory {
     this.changeCount++;
   }
 
+  remove(thing: GroupId & ListedName): void {
+    this.#delete(thing);
+    this.changeCount++;
+  }
+
   readonly has: HasSeen = (thing) => this.#find(thing) !== undefined;
 
   readonly remembered: Remembered = (kind) =>
@@ -119,7 +124,7 @@ export class ThingMemory {
     }
   }
 
-  #delete(thing: KnownThing): void {
+  #delete(thing: GroupId & ListedName): void {
     if (this.#getOrCreateGroup(thing).delete(thing.name)) this.#size--;
   }
 
