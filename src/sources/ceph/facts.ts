@@ -68,7 +68,12 @@ export interface CephFacts {
     readonly active: boolean | undefined;
   })[];
   /** Always present: states of the configured managers, by address with port. */
-  readonly managers: readonly { readonly manager: string; readonly state: ManagerAnswer['state'] }[];
+  readonly managers: readonly {
+    readonly manager: string;
+    readonly state: ManagerAnswer['state'];
+    /** Set if it does not answer, and is only a standby according to the active manager. */
+    readonly isSilent?: boolean;
+  }[];
   /**
    * Exporters that were read, by address with port; absent if the managers have the performance counters. The member is
    * that of the monitor with the same address, or empty if there is none.

@@ -63,6 +63,8 @@ export interface LxdFacts extends LimitFacts, HostDriveFacts, HostNetworkFacts, 
   /** `cluster.healing_threshold`; 0 if healing is disabled, missing if the configuration is unreadable. */
   readonly healingAfterSeconds: number;
   readonly members: readonly MemberFacts[];
+  /** Configured endpoints that do not answer. Only known while one of them may be the old address of a member. */
+  readonly silentEndpoints: readonly string[];
   /** Whether the server reports `evacuating` and `restoring` (API extension cluster_evacuating_restoring). */
   readonly statesShowMaintenance: boolean;
   /** Evacuations and restores that are in progress. */

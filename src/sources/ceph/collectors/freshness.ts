@@ -70,7 +70,11 @@ export const freshness: CephCollector = {
       managerReadsPools: readsPools(reading),
       quorum,
       conflicts: [...foundConflicts],
-      managers: reading.managers.map(({ manager, state }) => ({ manager: addressOf(manager), state })),
+      managers: reading.managers.map((answer) => ({
+        manager: addressOf(answer.manager),
+        state: answer.state,
+        isSilent: answer.state === 'standby' && answer.code !== undefined,
+      })),
       ...exporterFacts(reading, config),
     };
   },

@@ -2,6 +2,7 @@ import { emitState, gauge, info } from '../../../engine/metric.ts';
 import type { ClusterMember, ServerName } from '../../../protocols/lxd/api.ts';
 import { knownFacts, type MemberFacts, type MemberStatus } from '../facts.ts';
 import type { ClusterCollector } from './collector.ts';
+import { listSilentEndpoints } from './silent-endpoints.ts';
 
 const statuses: readonly MemberStatus[] = ['online', 'offline', 'evacuated', 'blocked'];
 /** Additional member states if the server has the extension cluster_evacuating_restoring. */
@@ -23,7 +24,7 @@ export const members: ClusterCollector = {
   scope: 'cluster',
   metrics: [memberInfo, memberStatus, memberRole],
   entryKeys: { members: ['name'] },
-  async collect({ client, emit, reportItemError, signal }) {
+  async collect({ client, clock, config: settings, emit, reportItemError, signal }) {
     const topology = await client.topology(signal);
     if (topology.memberError) reportItemError('a member', topology.memberError);
     const facts = topology.members.map((member): MemberFacts => {
@@ -57,6 +58,9 @@ export const members: ClusterCollector = {
       serverVersion: environment?.server_version ?? '',
       ...knownFacts({
         server: environment?.server,
+        silentEndpoints: topology.clustered
+          ? listSilentEndpoints(client, settings, facts, clock.monotonic())
+          : undefined,
         frozenRelease: client.frozenRelease,
         certificateFingerprint: environment?.certificate_fingerprint,
         apiAddresses: topology.clustered
