@@ -1,5 +1,6 @@
 import type { Logger } from 'pino';
 import { createLimits } from './checks/limits.ts';
+import { listClusterValues } from './config/cluster-values.ts';
 import { configuredInsights, configuredSources, settingsDigests } from './config/load.ts';
 import { listOwnCertificates } from './config/own-certificates.ts';
 import { keysOfStart, Reloader, type ReloadOptions } from './config/reloader.ts';
@@ -303,6 +304,7 @@ export class App {
       limits: createLimits(config.limits),
       notMonitored: config.not_monitored,
       setup: describeSetup(config, this.#options, () => this.delivery.isScraped),
+      clusterValues: listClusterValues(config),
       delivery: this.delivery,
       ownCertificates: listOwnCertificates(config),
       digests: settingsDigests(config, this.#options.sources),

@@ -87,7 +87,7 @@ const layers: Readonly<Record<string, readonly string[] | 'all earlier'>> = {
   ].map((name) => `engine/${name}.ts`),
   config: ['foreign-errors.ts', 'engine', 'protocols'],
   sources: ['engine', 'protocols', 'config'],
-  model: ['engine', 'config', FACTS],
+  model: ['engine', 'config', FACTS, 'sources/frr/outdated-roles.ts'],
   insights: ['engine', 'config', FACTS, 'model'],
   checks: ['engine', 'config', FACTS, 'model'],
   rules: ['checks'],

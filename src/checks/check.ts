@@ -1,3 +1,4 @@
+import type { ClusterValues } from '../config/cluster-values.ts';
 import type { WallMs } from '../engine/clock.ts';
 import type { ClusterPart, SourceProfile } from '../engine/cluster-part.ts';
 import type { FaultName } from '../engine/fault-names.ts';
@@ -7,6 +8,7 @@ import type { ActiveAlert, Delivery, RunningFiles } from '../model/delivery.ts';
 import type { KnownThing, Remembered } from '../model/inventories/things.ts';
 import type { Layer } from '../model/layers.ts';
 import type { Setup } from '../model/not-verified/setup.ts';
+import type { OutdatedSetting } from '../model/outdated/setting.ts';
 import type { ServiceRow } from '../model/services/rows.ts';
 import type { Services } from '../model/services.ts';
 import type { ServerMembers } from '../model/survival/server-members.ts';
@@ -32,6 +34,8 @@ export interface WatchedTarget {
   readonly closedSocket?: 'tcp' | 'unix';
   /** Set if a TLS connection failed in the last cycle. `pin`: the certificate is not the pinned one. */
   readonly tlsError?: { readonly kind: 'pin' | 'other'; readonly message: string };
+  /** `Incus` if the target is configured as LXD and has answered as Incus, or the other way round. */
+  readonly otherServer?: string | undefined;
   /** Collectors that failed completely in the last cycle. */
   readonly failed: readonly string[];
   /** Collectors that could not read some of their items. */
@@ -70,6 +74,8 @@ export interface CheckInput {
   /** The layers that the cluster uses, and whether a source reads them. */
   readonly layers: readonly Layer[];
   readonly setup?: Setup | undefined;
+  readonly clusterValues?: ClusterValues | undefined;
+  readonly outdated?: readonly OutdatedSetting[];
   readonly counts: Counts;
   /** For the labels of alerts, with the kept samples of failed collectors. A check decides by `facts`. */
   readonly samples?: CounterInput['samples'];

@@ -81,6 +81,7 @@ import { alertingFaults } from './watching/alerting.ts';
 import { collectorFaults } from './watching/collectors.ts';
 import { expectationFaults } from './watching/expectations.ts';
 import { outage } from './watching/outage.ts';
+import { explainByOutdated } from './watching/outdated-settings.ts';
 import { processFaults } from './watching/process.ts';
 import { defineLabelConflict, rackwatchTooOld } from './watching/rule-inputs.ts';
 import { scrapeFaults } from './watching/scrapes.ts';
@@ -209,6 +210,7 @@ export function findFaults(input: CheckInput, evidence?: Evidence): readonly Fin
     const all = previous ? keepUnrefuted(found, previous, { definition, context: own, evidence, past }) : found;
     for (const finding of all) (finding.isSwitchedOff ? switchedOff : findings).push(finding);
   }
-  const all = shareWaits(withKeptJoins(confirmByEffects(withoutSuperseded(findings)), past), past);
+  const explained = explainByOutdated(withoutSuperseded(findings), input.outdated);
+  const all = shareWaits(withKeptJoins(confirmByEffects(explained), past), past);
   return switchedOff.length === 0 ? all : [...all, ...switchedOff];
 }

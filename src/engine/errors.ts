@@ -102,3 +102,10 @@ export const isPinMismatch = (message: string): boolean => message.includes(MISM
 
 /** Whether it is the pin of LXD or Incus, through which other sources read too. */
 export const isClusterPinMismatch = (message: string): boolean => message.includes(`${OF_CLUSTER} (SHA-256`);
+
+export const describeOtherServer = (actual: string, expected: string): string =>
+  `the server is "${actual}", not "${expected}"`;
+
+/** The type of the server in a message of `describeOtherServer`. */
+export const reportedServerIn = (message: string): string | undefined =>
+  /the server is "(\w+)", not "/.exec(message)?.[1];

@@ -40,6 +40,7 @@ import type { KnownThings } from './expectations/expectations.ts';
 import { learnLasting, withLasting } from './expectations/lasting-store.ts';
 import type { Observation } from './expectations/learner.ts';
 import { memoryIn } from './expectations/reader-memory.ts';
+import { SettingMemory } from './expectations/setting-memory.ts';
 import { StateFolder, type StateFolderOptions, type Stores } from './files/state-folder.ts';
 import { migrateThings, migrationTo } from './migration.ts';
 import { unplanned } from './planned-work/apply.ts';
@@ -79,11 +80,13 @@ export class Assessment {
   readonly #folder: StateFolder;
   readonly #writesStateFile: boolean;
   #settings: AssessmentSettings;
+  #settingMemory: SettingMemory;
   /** Undefined before the first update. */
   #continuity: Continuity | undefined;
 
   constructor(settings: AssessmentSettings, options: StateFolderOptions) {
     this.#settings = settings;
+    this.#settingMemory = new SettingMemory(this.memoryOf, settings.clusterValues);
     this.#writesStateFile = options.writesStateFile;
     this.records = new Records(options.log);
     this.#folder = new StateFolder(settings.expectations, this.records, options);
@@ -98,6 +101,7 @@ export class Assessment {
 
   configure(settings: AssessmentSettings): void {
     this.#settings = settings;
+    this.#settingMemory = new SettingMemory(this.memoryOf, settings.clusterValues);
     this.#folder.configure(settings.expectations);
     this.#continuity?.interrupt();
     this.#migrate();
@@ -122,7 +126,10 @@ export class Assessment {
     const observed = { facts, hasSeen: expectations.hasSeen, nowMs };
     const reportsUnexplained = !this.#settings.limits.isOff('InstanceStopUnexplained');
     const completed =
-      this.#completed.get(facts) ?? withHangingStarts(withLasting(this.#lasting, observed, reportsUnexplained), nowMs);
+      this.#completed.get(facts) ??
+      this.#settingMemory.withActualRoles(
+        withHangingStarts(withLasting(this.#lasting, observed, reportsUnexplained), nowMs),
+      );
     this.#completed.set(facts, completed);
     return completed;
   }
@@ -153,6 +160,7 @@ export class Assessment {
     const { state_file } = this.#settings.expectations;
     const { added, sightings, verdict } = this.#judge(input, views, past);
     learnLasting(this.#lasting, input, verdict.plannedWork);
+    this.#settingMemory.learn(input.facts);
     past.recoveries.update(input, verdict);
     this.#stores.acceptances.add(state_file, added, nowMs);
     const previousFindings = past.findings;
@@ -244,7 +252,8 @@ export class Assessment {
   ): CheckInput {
     const facts = this.factsOf(views, nowMs);
     const stored = { ...known, remembered: this.remembered, reportError: this.weeklyReport.error, stateErrors };
-    return createCheckInput(this.#settings, views, { facts, nowMs, ...stored }, past);
+    const outdated = this.#settingMemory.findOutdated(facts, views);
+    return createCheckInput(this.#settings, views, { facts, nowMs, outdated, ...stored }, past);
   }
 
   /**

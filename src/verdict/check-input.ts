@@ -27,6 +27,7 @@ export interface InputSettings {
   readonly limits: Limits;
   readonly notMonitored: readonly LayerName[];
   readonly setup?: CheckInput['setup'];
+  readonly clusterValues?: CheckInput['clusterValues'];
   readonly delivery?: {
     readonly state: CheckInput['delivery'];
     readonly alerts: CheckInput['activeAlerts'];
@@ -38,7 +39,8 @@ export interface InputSettings {
 }
 
 /** The part of the input that needs the stored files. */
-type Known = KnownThings & Pick<CheckInput, 'facts' | 'nowMs' | 'remembered' | 'reportError' | 'stateErrors'>;
+type Known = KnownThings &
+  Pick<CheckInput, 'facts' | 'nowMs' | 'outdated' | 'remembered' | 'reportError' | 'stateErrors'>;
 
 export function createCheckInput(
   settings: InputSettings,
@@ -46,12 +48,13 @@ export function createCheckInput(
   known: Known,
   past: Continuity,
 ): CheckInput {
-  const { delivery, insights, limits, notMonitored, ownCertificates = [], profiles, setup } = settings;
+  const { clusterValues, delivery, insights, limits, notMonitored, ownCertificates = [], profiles, setup } = settings;
   const { facts, nowMs } = known;
   const { countedSinceMs, findings } = past;
   return {
     limits,
     setup,
+    clusterValues,
     ownCertificates,
     ...known,
     delivery: delivery?.state,

@@ -14,12 +14,14 @@ export const start = (
   log: Logger = pino({ level: 'silent' }),
   sourceNames: readonly string[] = [],
   limits = defaultLimits,
+  clusterValues?: AssessmentSettings['clusterValues'],
 ): Assessment =>
   new Assessment(
     {
       insights: insights.map((insight) => ({ insight, config: insight.configSchema?.parse({}) ?? {} })),
       expectations: expectationsConfig.parse(stateFile === undefined ? {} : { state_file: stateFile }),
       limits,
+      clusterValues,
       notMonitored: [],
       digests: Object.fromEntries(sourceNames.map((name) => [name, ''])),
       profiles: new Map(sources.map(({ name, profile }) => [name, profile])),

@@ -9,13 +9,14 @@ import {
   mutedWithMember,
   type SelectFindings,
 } from '../definition.ts';
-import { labelSetsOf } from '../finding.ts';
+import { type DatedFinding, labelSetsOf } from '../finding.ts';
 import { releasedConstant } from '../limit.ts';
 import { findMemberFaults } from '../members/worst-fault.ts';
 import { ifItRepeats } from '../settling.ts';
 import { delay, template } from '../template.ts';
 import { lostServices, namingServers } from './blackout-alerts.ts';
 import { clusterCertificateChanged } from './new-certificate.ts';
+import { configurationOutdated } from './outdated-settings.ts';
 import { silentOvnFaults } from './silent-ovn.ts';
 import { areMonitorsSilent } from './silent-servers.ts';
 import { untilVotersReturn } from './stopped-daemons.ts';
@@ -93,6 +94,10 @@ const targetSilent = defineFault({
   },
 });
 
+/** The servers do respond if only the list of instances fails, which is TargetSilent, or if they run Incus instead of LXD. */
+const isOfSilentServers = (finding: DatedFinding): boolean =>
+  labelSetsOf(finding)[0]?.['target'] === 'cluster' && finding.cause?.check !== configurationOutdated.name;
+
 const clusterSilent = defineFault({
   name: 'ClusterSilent',
   action: 'Check the power and the network, then LXD or Incus',
@@ -109,8 +114,7 @@ const clusterSilent = defineFault({
     for: ['3m', 'rackwatch uses any member; three minutes are longer than an election of the leader'],
     thingLabels: [],
     otherLabels: ['source'],
-    // The list of instances can fail while the servers respond, which is TargetSilent.
-    firesFor: findingsOfCheck('ClusterSilent', (finding) => labelSetsOf(finding)[0]?.['target'] === 'cluster'),
+    firesFor: findingsOfCheck('ClusterSilent', isOfSilentServers),
     reports: lostServices,
     isAboutReach: true,
     summary: namingServers('LXD or Incus responds on no server'),
@@ -237,6 +241,7 @@ const frrRouterSilent = defineFault({
 export const silentSourceFaults: readonly FaultDefinition[] = [
   allSourcesSilent,
   clusterCertificateChanged,
+  configurationOutdated,
   targetSilent,
   clusterSilent,
   memberSilent,

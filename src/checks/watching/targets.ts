@@ -2,6 +2,7 @@ import type { ClusterPart, SourceProfile } from '../../engine/cluster-part.ts';
 import { isPinMismatch } from '../../engine/errors.ts';
 import { type CollectorOutcome, isRefusal } from '../../engine/snapshot.ts';
 import { ageMsOf, type TargetView } from '../../engine/target.ts';
+import { otherServerOf } from '../../model/outdated.ts';
 import type { WatchedTarget } from '../check.ts';
 
 const unknownSource: SourceProfile = {
@@ -35,6 +36,7 @@ export const toWatchedTarget =
       up: up && snapshot !== undefined,
       ...(message !== undefined && { tlsError: { kind: isPinMismatch(message) ? 'pin' : 'other', message } }),
       ...(!up && describeRefusal(failures)),
+      otherServer: otherServerOf(view),
       failed: failedCollectors(false),
       partial: failedCollectors(true),
       timedOut: withCode('timeout'),

@@ -49,6 +49,7 @@ function describeProblem(watched: WatchedTarget, name: string): string {
   // The target `instances` is a list that the server returns.
   const subject = target === 'instances' ? `the list of instances of ${profile.title}` : name;
   if (isPending) return `${subject} ${isOutdated ? 'has not been read recently' : 'has not been read yet'}`;
+  if (watched.otherServer) return `${subject} cannot be read, because the server runs ${watched.otherServer}`;
   const tlsProblem = describeTlsError(watched);
   if (tlsProblem) return `${target === 'instances' ? profile.title : name} ${tlsProblem}`;
   return `${subject} ${target === 'instances' ? 'cannot be read' : 'does not answer'}`;

@@ -94,6 +94,8 @@ export interface Service<U extends Unit = Unit> {
   readonly servedMember?: string;
   /** Replaces the default advice. */
   readonly remedy?: string;
+  /** Replaces the default advice if the state of some units is unknown. */
+  readonly remedyOfDoubt?: string;
   /** Set if `minimum` counts copies of data, and not units. */
   readonly copies?: Copies<U>;
   /** The service as the reboot of a member finds it, if that differs. */

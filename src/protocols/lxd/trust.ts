@@ -1,4 +1,4 @@
-import { SourceError } from '../../engine/errors.ts';
+import { describeOtherServer, SourceError } from '../../engine/errors.ts';
 import { describeIdentity, type Identity } from '../tls/identity.ts';
 import { type ServerInfo, type ServerName, serverTitles } from './api.ts';
 import type { ServerOptions } from './server.ts';
@@ -40,7 +40,7 @@ export function checkServerType<T extends { readonly server: string }>(
   const isKnown = Object.hasOwn(serverTitles, actual);
   if (expected === undefined ? isKnown : actual === expected) return;
   const advice = expected && isKnown ? `: it belongs under "sources: ${actual}:"` : '';
-  throw new SourceError('unsupported', `the server is "${actual}", not "${expected ?? 'lxd'}"${advice}`);
+  throw new SourceError('unsupported', describeOtherServer(actual, expected ?? 'lxd') + advice);
 }
 
 /** A server that is reached over the network has this key. One that only has its socket may have no keys at all. */

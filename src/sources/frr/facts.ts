@@ -63,6 +63,8 @@ export interface FrrPeer {
   /** The AS of the router. */
   readonly localAs?: number | undefined;
   readonly role: PeerRole;
+  /** Set if `roles` is outdated and does not list the peer. The role is the one that it had before, or has taken over. */
+  readonly isRoleAssumed?: true;
   readonly peerGroup?: string | undefined;
   /** True until the details of the peer are read. It may then be in any peer group. */
   readonly isGroupUnknown?: boolean;

@@ -59,7 +59,8 @@ const mayMatch = (peer: FrrPeer, entry: Entry): boolean =>
 function listCandidates(roles: Roles, routers: readonly Partial<FrrFacts>[]): readonly Candidate[] {
   const entries = configurableRoles.flatMap((role) => roles[role]);
   const ownNumbers = new Set(routers.flatMap(({ peers = [] }) => peers.map(({ localAs }) => localAs)));
-  const isUnlisted = (peer: FrrPeer) => peer.role === 'other' && !entries.some((entry) => mayMatch(peer, entry));
+  const isUnlisted = (peer: FrrPeer) =>
+    (peer.role === 'other' || peer.isRoleAssumed) && !entries.some((entry) => mayMatch(peer, entry));
   return routers.flatMap((router) =>
     (router.peers ?? [])
       .filter((peer) => peer.established && isUnlisted(peer))
@@ -92,6 +93,9 @@ function isSuccessor(
   listed: readonly FrrPeer[],
   hasUnmatchedEntry: boolean,
 ): boolean {
+  const sendsRoutes = (peer.withRoutes?.received.length ?? 0) > 0;
+  // The role that a peer had before is the second sign.
+  if (peer.isRoleAssumed) return peer.role === role && (apparentRole === role || (hasUnmatchedEntry && sendsRoutes));
   if (apparentRole !== role) return false;
   if (hasUnmatchedEntry) return true;
   if (peer.peerGroup && listed.some(({ peerGroup }) => peerGroup === peer.peerGroup)) return true;

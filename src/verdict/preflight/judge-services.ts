@@ -5,14 +5,26 @@ import type { Remainder } from '../../model/services/remainder.ts';
 import { remainsWithout } from '../../model/services/remainder.ts';
 import type { RebootCondition, Service, Unit } from '../../model/services/service.ts';
 import type { Host } from '../../model/survival/hosts.ts';
+import { UPDATE_REMEDY } from './outdated.ts';
 import { type Cluster, isOff, type Judge, type Reboot } from './reboot.ts';
 import { already, hasReason, holds, note, type Outcome, unknown, wouldFail } from './result.ts';
 
 /** Returns a test that each service keeps enough units. */
-export function prepareServices({ facts }: Cluster, services: readonly Service[]): Judge {
-  const judged = services.filter(({ servedMember = '', subject }) => subject && !isOff(facts, servedMember));
+export function prepareServices({ facts, outdated = [] }: Cluster, services: readonly Service[]): Judge {
+  const unread = new Set(outdated.flatMap(({ things }) => things));
+  const judged = services
+    .filter(({ servedMember = '', subject }) => subject && !isOff(facts, servedMember))
+    .map((service) => withUnknownUnits(service, unread));
   const kinds = [...groupBy(judged, ({ of }) => of.condition)];
   return (reboot) => kinds.flatMap(([condition, ofKind]) => (condition ? judgeKind(reboot, condition, ofKind) : []));
+}
+
+/** A daemon that is silent at an outdated address may work at its new one. */
+function withUnknownUnits(service: Service, unread: ReadonlySet<string>): Service {
+  const isUnread = ({ thing, works }: Unit) => !works && unread.has(thing?.id ?? '');
+  if (!service.units.some(isUnread)) return service;
+  const units = service.units.map((unit) => (isUnread(unit) ? { ...unit, works: undefined } : unit));
+  return { ...service, units, remedyOfDoubt: UPDATE_REMEDY };
 }
 
 /** Services of one kind share a condition, which names the weakest. */
@@ -61,7 +73,7 @@ function judgeShortage(count: Remainder, { check, kind }: RebootCondition): Outc
   }
   if (atWorst < minimum) {
     const text = `${title} may have only ${describeCount(count)}`;
-    return unknown({ ...common, text, remedy: adviseOnDoubt(count) }, 'then');
+    return unknown({ ...common, text, remedy: service.remedyOfDoubt ?? adviseOnDoubt(count) }, 'then');
   }
   const text = `${title} may pause during the move of ${namesOf(moving)}`;
   // A repair avoids the pause of a quorum, which would stop the whole cluster.

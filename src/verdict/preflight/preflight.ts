@@ -16,6 +16,7 @@ import { prepareInstances, refuseEphemeral, warnOfEphemeral } from './instances.
 import { prepareServices } from './judge-services.ts';
 import { judgeDisks, judgeMembers, listOperations } from './members.ts';
 import { judgePaths } from './network.ts';
+import { judgeSettings, listUnread } from './outdated.ts';
 import { judgePools } from './pools.ts';
 import { judgeOvnMembers } from './quorums.ts';
 import type { Cluster } from './reboot.ts';
@@ -37,6 +38,8 @@ interface PreflightOptions {
  */
 export function preparePreflight(input: CheckInput, options: PreflightOptions = {}): (member: string) => Preflight {
   const judgeReboot = prepareConditions(input);
+  const ofSettings = judgeSettings(input);
+  const unread = listUnread(input);
   const listUnits = prepareUnits(input);
   const faults = options.verdict ? listFaults(options.verdict) : [];
   const identity = identify(input.facts);
@@ -49,7 +52,8 @@ export function preparePreflight(input: CheckInput, options: PreflightOptions = 
   return (member) => {
     const reboot = planReboot(input, member);
     const outcomes = [
-      ...judgeReboot(reboot),
+      ...ofSettings,
+      ...judgeReboot(reboot).filter((outcome) => !('reason' in outcome && unread.has(outcome.reason.thing))),
       ...judgeDisks(reboot, ofDisks),
       ...judgeFreshness(options.freshnessFailures ?? new Map()),
     ];

@@ -13,7 +13,10 @@ import { type InstanceFacts, lxdFacts } from '../../sources/lxd/facts.ts';
 import type { Outcome } from './result.ts';
 
 /** The facts that are the same for the reboot of any member. */
-export type Cluster = Pick<CheckInput, 'facts' | 'nowMs' | 'targets' | 'layers' | 'services' | 'missingRoutes'>;
+export type Cluster = Pick<
+  CheckInput,
+  'facts' | 'nowMs' | 'targets' | 'layers' | 'services' | 'missingRoutes' | 'outdated'
+>;
 
 /** The evacuation and reboot of one member. */
 export interface Reboot extends Cluster {

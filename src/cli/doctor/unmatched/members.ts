@@ -1,3 +1,4 @@
+import { listMemberReferences } from '../../../config/cluster-values.ts';
 import { knownList } from '../../../model/known-list.ts';
 import { cephFacts } from '../../../sources/ceph/facts.ts';
 import { lxdFacts } from '../../../sources/lxd/facts.ts';
@@ -9,19 +10,12 @@ import { type UnmatchedLine, unmatched } from './line.ts';
 export function unmatchedMembers({ config, facts }: DoctorInput): readonly UnmatchedLine[] {
   const members = knownList(facts, lxdFacts, 'members')?.map(({ name }) => name);
   if (!members) return [];
-  const memberKeys = Object.keys(config.members).map((name) => ({ path: `members.${name}`, value: name }));
-  const references = [...findMemberValues(config.sources, 'sources'), ...findMemberValues(config.insights, 'insights')];
-  const unknown = [...memberKeys, ...references].filter(({ value }) => !members.includes(value));
+  const unknown = listMemberReferences(config).filter(({ value }) => !members.includes(value));
   return [
     ...unknown.map(({ path, value }) => unmatched(path, value, 'no member has this name', members)),
     ...misspelledServers(config, members),
     ...unmatchedHosts(config.members, facts),
   ];
-}
-
-interface MemberReference {
-  readonly path: string;
-  readonly value: string;
 }
 
 const withoutNumber = (name: string): string => name.replace(/\d+$/, '');
@@ -39,18 +33,6 @@ function misspelledServers({ insights }: DoctorInput['config'], members: readonl
       unmatched(`insights.survival.servers.${server}`, value, 'no member has this name', members),
     )
     .filter((line) => line.did_you_mean !== null);
-}
-
-/** Not checked, because these BMCs may belong to servers outside the cluster. */
-const BMC_FLEET_PATH = 'sources.bmc.fleet';
-
-function findMemberValues(value: unknown, path: string): readonly MemberReference[] {
-  if (typeof value !== 'object' || value === null || path === BMC_FLEET_PATH) return [];
-  return Object.entries(value).flatMap(([key, child]) =>
-    key === 'member' && typeof child === 'string' && child !== ''
-      ? [{ path: `${path}.member`, value: child }]
-      : findMemberValues(child, `${path}.${key}`),
-  );
 }
 
 function unmatchedHosts(members: DoctorInput['config']['members'], facts: DoctorInput['facts']) {

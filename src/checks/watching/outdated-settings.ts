@@ -1,0 +1,66 @@
+import type { OutdatedSetting } from '../../model/outdated/setting.ts';
+import { type Thing, thingOf } from '../../model/things.ts';
+import { awaitsFirstRead } from '../check.ts';
+import { defineFault } from '../definition.ts';
+import { enumerate, type Fault, type Finding } from '../finding.ts';
+import { awaitedIf } from '../missing-input.ts';
+import { delay, template } from '../template.ts';
+
+export const settingThing = ({ key }: OutdatedSetting): Thing => thingOf('program', 'rackwatch', key);
+
+export const describeOutdated = ({ changes, key }: OutdatedSetting): string =>
+  `${enumerate(changes)}, so ${key} is outdated`;
+
+const toFault = (setting: OutdatedSetting): Fault => ({
+  state: 'degraded',
+  thing: settingThing(setting),
+  name: setting.key,
+  text: `${describeOutdated(setting)} (run "rackwatch init")`,
+  plural: 'settings are outdated, and "rackwatch init" updates them',
+  items: setting.changes,
+});
+
+export const configurationOutdated = defineFault({
+  name: 'ConfigurationOutdated',
+  action: 'Update NAME with rackwatch init',
+  check: {
+    part: 'watching',
+    find: ({ outdated = [] }) => outdated.map(toFault),
+    lacksInput: awaitedIf((_previous, { targets }) => targets.some(awaitsFirstRead)),
+  },
+  alert: {
+    file: 'rackwatch',
+    component: 'rackwatch',
+    severity: 'warning',
+    for: ['2m', 'same as FrrAllRoutersSilent, the fastest alert about a single source'],
+    summary: 'The setting {{ $labels.name }} is outdated',
+    description: template`
+      For ${delay}, this setting has had an old value, such as a name, an address or an AS number that has changed. That
+      is not an outage, but rackwatch can miss faults. Run rackwatch init on its host to update the configuration.
+    `,
+    dashboard: ['rackwatch-cluster', 'Faults'],
+  },
+});
+
+/**
+ * Makes an outdated setting the cause of the findings that only follow from it. A daemon that is silent at its old
+ * address is unknown, not down.
+ */
+export function explainByOutdated(
+  findings: readonly Finding[],
+  outdated: readonly OutdatedSetting[] = [],
+): readonly Finding[] {
+  const causes = new Map(outdated.flatMap((setting) => setting.things.map((thing) => [thing, setting] as const)));
+  if (causes.size === 0) return findings;
+  return findings.map((finding) => {
+    const { part, possibleCauses = [], state, subject, thing } = finding;
+    const setting = causes.get(thing);
+    if (!setting) return finding;
+    const isGuess = state === 'degraded' && part !== 'watching' && subject.kind !== 'missing';
+    return {
+      ...finding,
+      state: isGuess ? 'unknown' : state,
+      possibleCauses: [...new Set([settingThing(setting).id, ...possibleCauses])],
+    };
+  });
+}

@@ -1,0 +1,9 @@
+/** A key of the configuration whose value the cluster has replaced by another one that works. */
+export interface OutdatedSetting {
+  /** `sources.frr.roles.transit` */
+  readonly key: string;
+  /** What has changed, as clauses: `the member m3 is now called orilla`. */
+  readonly changes: readonly string[];
+  /** Ids of the things that only seem to be silent or gone. */
+  readonly things: readonly string[];
+}
