@@ -204,6 +204,29 @@ groups:
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
           end_reason: "{{ with printf \"rackwatch:rackwatch_alert:ended{alert='ClusterCertificateChanged', cluster=%q, thing=%q}\" $labels.cluster $labels.thing | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
+      - alert: ConfigurationOutdated
+        expr: rackwatch:rackwatch_alert:merged{alertname="ConfigurationOutdated"}
+        for: 2m # same as FrrAllRoutersSilent, the fastest alert about a single source
+        keep_firing_for: 3m
+        labels: { severity: warning, component: rackwatch }
+        annotations:
+          summary: The setting {{ reReplaceAll "(^| )default/" "$1" $labels.name }} is outdated
+          description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='ConfigurationOutdated', cluster=%q, thing=%q})" $labels.cluster $labels.thing | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
+            For two minutes, this setting has had an old value, such as a name, an address or an AS number that has changed. That
+            is not an outage, but rackwatch can miss faults. Run rackwatch init on its host to update the configuration.
+          runbook_url: /runbooks/ConfigurationOutdated.md
+          dashboard_url: /d/rackwatch-cluster
+          dashboard_panel: "59633" # Faults
+          verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          last_seen_local: '{{ range printf "time() + rackwatch:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          fault_period: >-
+            {{ with printf "rackwatch_scrapes:rackwatch_period{alert='ConfigurationOutdated', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
+            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
+          end_reason: "{{ with printf \"rackwatch:rackwatch_alert:ended{alert='ConfigurationOutdated', cluster=%q, thing=%q}\" $labels.cluster $labels.thing | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+
       - alert: TargetSilent
         expr: rackwatch:rackwatch_alert:merged{alertname="TargetSilent"}
         for: 5m # longer than a restart

@@ -72,6 +72,7 @@ export type FaultName =
   | 'ClusterCertificateChanged'
   | 'ClusterSilent'
   | 'ConfigurationNotApplied'
+  | 'ConfigurationOutdated'
   | 'ConnectionsNearlyFull'
   | 'DnsAnswerWrong'
   | 'DnsDelegationBroken'
