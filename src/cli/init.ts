@@ -94,20 +94,15 @@ async function createConfig(file: string, options: CliOptions, prompt: Prompt, l
   // The service has its own user, which a strict umask of root would lock out. Secrets have their own mode.
   if (folder === SERVICE_FOLDER) process.umask(0o022);
   const saved = new ConfigFile(file);
-  let old = existsSync(file) ? saved.load() : undefined;
+  const before = existsSync(file) ? saved.load() : undefined;
   const bmcAddresses = options.bmc === undefined ? [] : expandAddressRange(options.bmc);
   const givenSites = options.site && parseSites(options.site);
-  const access = await chooseAccess(options, prompt, folder, old, lookups);
-  let search = { access, bmcAddresses, folder, lookups, old: sourcesIn(old) };
-  let discovery = await preferAuthority(await discover(search));
-  if (old) {
-    await offerUpdates(saved, discovery, search, prompt);
-    old = saved.load();
-    search = { ...search, old: sourcesIn(old) };
-  }
-  if (old?.not_monitored.includes('bgp')) discovery = { ...discovery, lxd: { ...discovery.lxd, routers: [] } };
-  if (!old?.sources['ovn']) discovery = await offerOvnKeys(discovery, prompt, folder);
-  if (!old?.sources['frr']) discovery = { ...discovery, newRouters: await offerRouters(discovery, prompt) };
+  const access = await chooseAccess(options, prompt, folder, before, lookups);
+  const firstSearch = { access, bmcAddresses, folder, lookups, old: sourcesIn(before) };
+  let discovery = await preferAuthority(await discover(firstSearch));
+  const old = before && (await offerUpdates(saved, discovery, firstSearch, prompt));
+  const search = { ...firstSearch, old: sourcesIn(old) };
+  discovery = await offerNewLayers(discovery, prompt, folder, old);
   const needsStateFile = !old || (access.isNew && old.expectations.state_file === undefined);
   const answered = {
     ...(await askForNotifications(prompt, lookups, folder, old)),
@@ -132,6 +127,12 @@ async function createConfig(file: string, options: CliOptions, prompt: Prompt, l
   if (old && settings.listen)
     print(`! After a restart, rackwatch no longer answers at ${old.listen}. Update the Prometheus that scrapes it.`);
   return { config, endpoint: access.endpoint, isPortNew: settings.listen !== undefined };
+}
+
+async function offerNewLayers(found: Discovery, prompt: Prompt, folder: string, old?: Config): Promise<Discovery> {
+  let discovery = old?.not_monitored.includes('bgp') ? { ...found, lxd: { ...found.lxd, routers: [] } } : found;
+  if (!old?.sources['ovn']) discovery = await offerOvnKeys(discovery, prompt, folder);
+  return old?.sources['frr'] ? discovery : { ...discovery, newRouters: await offerRouters(discovery, prompt) };
 }
 
 async function askForNotifications(

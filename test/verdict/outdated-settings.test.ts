@@ -211,6 +211,11 @@ describe('a renamed member', () => {
     expect(read({ lxd, bmc: targets('m3') }).outdated).toEqual([]);
   });
 
+  test('is not assumed for a new server while the one that it replaces still runs', () => {
+    const lxd = cluster(after, { members: ['m1', 'm2', 'm4'] });
+    expect(watchWith(nodeConfig(before)).read({ lxd, node: targets() }).outdated).toEqual([]);
+  });
+
   test('is not assumed for a server outside of the cluster', () => {
     const lxd = cluster(before, { members: ['m1', 'm2'] });
     expect(watchWith(nodeConfig(before)).read({ lxd, node: targets() }).outdated).toEqual([]);

@@ -3,6 +3,7 @@ import { homedir } from 'node:os';
 import { join, resolve } from 'node:path';
 import type { Config } from '../../config/schema.ts';
 import { describeError } from '../../engine/errors.ts';
+import { findLocalSocket } from '../../protocols/lxd/sockets.ts';
 import { shakeHands } from '../../protocols/tls/handshake.ts';
 import { readIdentity } from '../../protocols/tls/identity.ts';
 import { SERVICE_FOLDER } from '../default-config.ts';
@@ -13,7 +14,6 @@ import {
   hasOtherCertificate,
   reachAt,
   reachConfigured,
-  socketPaths,
 } from './configured-access.ts';
 import { enrol, resumeEnrolment } from './enrol.ts';
 import { type Lookups, systemLookups } from './lookups.ts';
@@ -76,8 +76,8 @@ async function tokenOf({ certificate, key, token = '' }: CliOptions, prompt: Pro
 }
 
 function proposeEndpoint(): string {
-  const socket = socketPaths.find((path) => existsSync(path));
-  return socket ? `unix://${socket}` : 'https://127.0.0.1:8443';
+  const socket = findLocalSocket(existsSync);
+  return socket ? `unix://${socket.path}` : 'https://127.0.0.1:8443';
 }
 
 async function askForToken(prompt: Prompt): Promise<string> {

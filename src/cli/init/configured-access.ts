@@ -1,6 +1,6 @@
-import { dirname, join } from 'node:path';
 import type { Config } from '../../config/schema.ts';
 import { describeError, isPinMismatch } from '../../engine/errors.ts';
+import { findSuccessorSocket } from '../../protocols/lxd/sockets.ts';
 import { fingerprintOfFile, normalizeFingerprint } from '../../protocols/tls/fingerprint.ts';
 import { shakeHands } from '../../protocols/tls/handshake.ts';
 import type { LxdConfig } from '../../sources/lxd/config.ts';
@@ -9,13 +9,6 @@ import { printable } from '../printable.ts';
 import { askEndpoint, isSameEndpoint, readEndpoint } from './endpoints.ts';
 import type { Lookups } from './lookups.ts';
 import { connectionOf, type LxdAccess } from './lxd-access.ts';
-
-export const socketPaths = [
-  '/var/snap/lxd/common/lxd/unix.socket',
-  '/var/lib/lxd/unix.socket',
-  '/var/lib/incus/unix.socket',
-  '/run/incus/unix.socket',
-];
 
 export interface ConfiguredAccess extends Omit<LxdAccess, 'endpoint'> {
   readonly endpoints: readonly string[];
@@ -46,23 +39,15 @@ export async function reachConfigured(known: ConfiguredAccess, lookups: Lookups)
   const slow = candidates.find((_, index) => attempts[index]?.status === 'fulfilled');
   if (slow) return slow;
   const reasons = attempts.map((attempt) => describeError((attempt as PromiseRejectedResult).reason));
-  const socket = findSuccessorSocket(known.endpoints, lookups);
+  const socket = findSuccessorSocket(known.endpoints, lookups.exists);
   if (socket) {
     print(printable(`${known.endpoints.join(', ')} is gone.`));
-    return { endpoint: `unix://${socket}` };
+    return { endpoint: `unix://${socket.path}` };
   }
   const advice = reasons.some(isPinMismatch)
     ? 'If the cluster has a new certificate, run "rackwatch trust".'
     : 'If the cluster has new addresses, add --endpoint HOST:PORT with one of them, or --token with a new token.';
   throw new Error(`no configured endpoint answers:${reasons.map((reason) => `\n  ${reason}`).join('')}\n${advice}`);
-}
-
-/** `lxd-to-incus` moves the database. A server that is only stopped still has it. */
-export function findSuccessorSocket(endpoints: readonly string[], lookups: Lookups): string | undefined {
-  const isRemoved = (path: string) =>
-    socketPaths.includes(path) && !lookups.exists(path) && !lookups.exists(join(dirname(path), 'database'));
-  if (!endpoints.every((endpoint) => isRemoved(endpoint.replace('unix://', '')))) return undefined;
-  return socketPaths.find((path) => lookups.exists(path));
 }
 
 /** The configured key at a new address. Undefined unless the configured server answers there, and trusts the key. */

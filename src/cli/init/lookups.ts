@@ -10,7 +10,7 @@ import { askDns } from '../../protocols/dns/ask.ts';
 import { fetchUrl } from '../../protocols/http/fetch.ts';
 import { type Network, sourceAddressFor, systemNetwork } from '../../protocols/probe/network.ts';
 import { isInImage } from '../configure/shipped.ts';
-import { type Trial, trySource } from './try-source.ts';
+import { type Trial, trySources } from './try-source.ts';
 
 /** All that `init` tries on its own: default ports on the addresses of the cluster, the user's sources and sites, and files of this host. */
 export interface Lookups {
@@ -25,8 +25,8 @@ export interface Lookups {
   findDatabase(host: string, port: number): Promise<'ssl' | 'tcp' | undefined>;
   /** Whether the port accepts a TCP connection. Nothing is sent. */
   isListening(host: string, port: number): Promise<boolean>;
-  /** Reads a source of the user's configuration. */
-  readSource(name: string, settings: object): Promise<Trial>;
+  /** Reads sources of the user's configuration. */
+  readSources(settings: Readonly<Record<string, object>>): Promise<Trial>;
   /** Undefined if the file does not exist or cannot be read. */
   readFile(file: string): string | undefined;
   listFolder(folder: string): readonly string[];
@@ -88,7 +88,7 @@ export const systemLookups: Lookups = {
   },
   isListening: async (host, port) =>
     (await firstEvent(connect({ host, port, timeout: TIMEOUT_MS }), 'connect')) !== 'unreachable',
-  readSource: trySource,
+  readSources: trySources,
   readFile: (file) => tryReadText(file).text,
   listFolder(folder) {
     try {

@@ -31,10 +31,13 @@ export interface Trial {
   failureOf(target: string, collector?: string): Failure | undefined;
 }
 
-/** Reads a source once, as `serve` would. @param settings with their defaults */
-export async function trySource(name: string, settings: object): Promise<Trial> {
+export const trySource = (name: string, settings: object): Promise<Trial> => trySources({ [name]: settings });
+
+/** Reads the sources once, as `serve` would. @param settings by source, with their defaults */
+export async function trySources(settings: Readonly<Record<string, object>>): Promise<Trial> {
   const defaults = parse({ sources: { probes: { derived: true } } });
-  const config = { ...defaults, sources: { [name]: { ...settings, timeout: TIMEOUT_MS } } };
+  const patient = Object.entries(settings).map(([name, keys]) => [name, { ...keys, timeout: TIMEOUT_MS }]);
+  const config = { ...defaults, sources: Object.fromEntries(patient) };
   let app: App | undefined;
   try {
     app = new App({ config, sources, insights: [], log: createLogger('silent') });

@@ -10,6 +10,6 @@ const summarized = ['lxd', 'incus', 'node', 'ceph', 'ovn', 'frr', 'bmc'];
 export async function listUnread(config: Config, lookups: Lookups): Promise<ReadonlyMap<string, readonly Unread[]>> {
   const reads = summarized
     .filter((name) => config.sources[name])
-    .map(async (name) => [name, (await lookups.readSource(name, config.sources[name] ?? {})).unread] as const);
+    .map(async (name) => [name, (await lookups.readSources({ [name]: config.sources[name] ?? {} })).unread] as const);
   return new Map(await new Progress().watch('the configured sources', Promise.all(reads)));
 }

@@ -1,4 +1,4 @@
-import type { ClusterValues, MemberReference } from '../../config/cluster-values.ts';
+import type { ClusterValues, ConfiguredAddress, MemberReference } from '../../config/cluster-values.ts';
 import type { FactsView } from '../../engine/insight.ts';
 import { groupBy } from '../../engine/list-at.ts';
 import { cephFacts } from '../../sources/ceph/facts.ts';
@@ -20,14 +20,23 @@ const sourcesOfLists: Readonly<Record<string, string>> = {
   'sources.ovn.vswitches': 'ovn',
 };
 
-/** Finds the member names that no member has since `cluster rename`, if it is evident which member each one means. */
+/** The new name for each one that no member has since `cluster rename`, if it is evident which member it means. */
+export function findNewMemberNames(facts: FactsView, values: ClusterValues): ReadonlyMap<string, string> {
+  const newNames = new Map<string, string>();
+  const oldNames = new Set(
+    values.memberNames.map(({ value }) => value).filter((name) => !membersByName(facts).has(name)),
+  );
+  if (oldNames.size === 0 || !completeList(facts, lxdFacts, 'members')) return newNames;
+  for (const oldName of oldNames) {
+    const newName = findNewName(facts, values, oldName);
+    if (newName !== undefined) newNames.set(oldName, newName);
+  }
+  return newNames;
+}
+
 export function findOutdatedMemberNames(facts: FactsView, values: ClusterValues): readonly OutdatedSetting[] {
-  const members = membersByName(facts);
-  const unknown = values.memberNames.filter(({ value }) => !members.has(value));
-  if (unknown.length === 0 || !completeList(facts, lxdFacts, 'members')) return [];
-  const oldNames = [...new Set(unknown.map(({ value }) => value))];
-  const newNames = new Map(oldNames.map((name) => [name, findNewName(facts, values, name)]));
-  const renamed = unknown.filter(({ value }) => newNames.get(value) !== undefined);
+  const newNames = findNewMemberNames(facts, values);
+  const renamed = values.memberNames.filter(({ value }) => newNames.has(value));
   return Array.from(groupBy(renamed, keyOf), ([key, references]) => ({
     key,
     changes: [...new Set(references.map(({ value }) => `${value} is now called ${newNames.get(value)}`))],
@@ -43,8 +52,19 @@ function findNewName(facts: FactsView, values: ClusterValues, oldName: string): 
   const isFree = (name: string | undefined) =>
     name !== undefined && membersByName(facts).get(name)?.answers && !lists.some(({ names }) => names.includes(name));
   const byHost = [memberByAddress(facts, addressesOf(facts, values, oldName)), memberByChassis(facts, oldName)];
+  if (hasForeignAddress(facts, values, oldName)) return byHost.find(isFree);
   const byElimination = lists.map(({ key, names }) => findOnlyUnlisted(facts, sourcesOfLists[key] ?? '', names));
   return [...byHost, ...byElimination].find(isFree);
+}
+
+/** The other entries of a list have addresses of their members, and this one doesn't: it is another machine. */
+function hasForeignAddress(facts: FactsView, { addresses }: ClusterValues, name: string): boolean {
+  const ownerOf = ({ host }: ConfiguredAddress) => memberByAddress(facts, [host]);
+  return [...addresses.values()].some((list) => {
+    const own = list.find(({ member }) => member === name);
+    const others = list.filter((entry) => entry !== own);
+    return own && !ownerOf(own) && others.length > 0 && others.every((entry) => ownerOf(entry) === entry.member);
+  });
 }
 
 /** The addresses of the server with this name, in the configuration, in Ceph and in OVN. */

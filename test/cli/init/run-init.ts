@@ -81,10 +81,10 @@ export const fakeLookups = (
       : [...nodes, ...Object.keys(managers)].includes(`http://${bracketIPv6(host)}:${port}`) ||
         `${host}:${port}` in databases ||
         (port === 3300 && monitors.includes(host)),
-  readSource: (name, settings) =>
+  readSources: async (settings) =>
     readsSources
-      ? systemLookups.readSource(name, settings)
-      : Promise.resolve({ unread: unread[name] ?? [], failureOf: () => undefined }),
+      ? systemLookups.readSources(settings)
+      : { unread: Object.keys(settings).flatMap((name) => unread[name] ?? []), failureOf: () => undefined },
   readFile: (file) => (file.startsWith(`${folder}/`) ? tryRead(file) : files[file]),
   listFolder: (parent) =>
     Object.keys(files).flatMap((file) => (dirname(file) === parent ? file.slice(parent.length + 1) : [])),

@@ -1,7 +1,5 @@
 import { expect, test } from 'vitest';
-import { findSuccessorSocket } from '../../../src/cli/init/configured-access.ts';
 import { pairSimilar, parseAddress, withHost } from '../../../src/cli/init/update/addresses.ts';
-import { fakeLookups } from './run-init.ts';
 
 test.each([
   ['http://me:p%40ss@node1:9100/metrics?a=1', 'node1', [9100], 'http://me:p%40ss@[2001:db8::2]:9100/metrics?a=1'],
@@ -27,12 +25,4 @@ test.each([
 test('each old address is paired with the most similar new one', () => {
   const [vip, third] = [{ value: 'lxd.example.net' }, { value: '192.0.2.13' }];
   expect([...pairSimilar([vip, third], ['198.51.100.13'])]).toEqual([[third, '198.51.100.13']]);
-});
-
-test('the socket of Incus follows that of LXD only if the database has moved too', () => {
-  const files = { '/var/lib/incus/unix.socket': '' };
-  const endpoints = ['unix:///var/lib/lxd/unix.socket'];
-  expect(findSuccessorSocket(endpoints, fakeLookups({ files }))).toBe('/var/lib/incus/unix.socket');
-  const stopped = fakeLookups({ files: { ...files, '/var/lib/lxd/database': '' } });
-  expect(findSuccessorSocket(endpoints, stopped)).toBeUndefined();
 });

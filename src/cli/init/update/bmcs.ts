@@ -17,7 +17,7 @@ export async function findMovedBmcs(input: UpdateInput, searched: number, prompt
   const unknown = discovery.bmcs.filter(({ address }) => !known.includes(normalizeHost(address)));
   if (!bmc || unknown.length === 0) return [];
   const read = (targets: typeof bmc.targets) =>
-    new Progress().watch('BMCs', lookups.readSource('bmc', { ...bmc, targets }));
+    new Progress().watch('BMCs', lookups.readSources({ bmc: { ...bmc, targets } }));
   const before = await read(bmc.targets);
   const silent = bmc.targets.filter(({ member }) =>
     ['timeout', 'connect'].includes(before.failureOf(member)?.code ?? ''),

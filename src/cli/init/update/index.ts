@@ -12,20 +12,22 @@ import type { Discovery } from '../render.ts';
 import { findMovedBmcs } from './bmcs.ts';
 import { findMovedEndpoints } from './endpoints.ts';
 import type { UpdateInput } from './input.ts';
-import { findMovedMembers, findRenamedMembers } from './members.ts';
+import { findMovedMembers } from './members.ts';
 import { findFormerServer, findMigration, findMovedSocket } from './migration.ts';
+import { findRenamedMembers } from './names.ts';
 import { findChangedRoles } from './roles.ts';
 import { findMovedServers } from './servers.ts';
 import { applyChanges, type Change, listSettings } from './settings.ts';
 
 /**
  * Shows the settings that have a working replacement, and saves the changes that the user accepts. Each step works on
- * the result of the one before: routers can only be read for their roles once their endpoints are current.
+ * the result of the one before: names and roles need a read of the sources, which needs current addresses.
+ * @returns the configuration after the changes
  */
 export async function offerUpdates(file: ConfigFile, discovery: Discovery, search: Search, prompt: Prompt) {
   const { bmcAddresses, lookups } = search;
   const read = (): UpdateInput => ({ config: file.load(), settings: listSettings(file.read()), discovery, lookups });
-  if (await isOtherCluster(read())) return;
+  if (await isOtherCluster(read())) return file.load();
   const offer = async (title: string, changes: readonly Change[]): Promise<boolean> => {
     if (changes.length === 0) return false;
     print(title, ...describeChanges(changes));
@@ -39,12 +41,13 @@ export async function offerUpdates(file: ConfigFile, discovery: Discovery, searc
     if (!(await offer(title, await findMigration(read()))))
       throw new Error(`${file.path} was not changed, so rackwatch cannot read the cluster`);
   }
-  await offer('These members have a new name:', await findRenamedMembers(read()));
   const input = read();
   const moved = await Promise.all([findMovedEndpoints(input), findMovedMembers(input), findMovedServers(input)]);
   const ofBmcs = await findMovedBmcs(input, bmcAddresses.length, prompt);
   await offer('The cluster has new addresses:', [...findMovedSocket(input), ...moved.flat(), ...ofBmcs]);
+  await offer('These members have a new name:', await findRenamedMembers(read()));
   await offer('These BGP roles are outdated:', await findChangedRoles(read()));
+  return file.load();
 }
 
 /** The options of `init` can name another server than the file does, such as a second daemon on this host. */

@@ -20,6 +20,9 @@ export async function findMigration(input: UpdateInput): Promise<readonly Change
   const changes: Change[] = [{ setting, to: discovery.lxd.server }];
   // The label `cluster` defaults to the name of the source.
   if (config.links.cluster === undefined) changes.push({ path: ['links', 'cluster'], add: former, isValue: true });
+  for (const key of ['expectations.expected.source', 'expectations.accepted.source'])
+    for (const source of valuesAt(settings, key))
+      if (source.value === former) changes.push({ setting: source, to: discovery.lxd.server });
   return [...changes, ...findMovedSocket(input), ...(await findGatewayNames(former, input))];
 }
 

@@ -9,7 +9,7 @@ import { type Change, valuesAt } from './settings.ts';
 export async function findChangedRoles({ config, lookups, settings }: UpdateInput): Promise<readonly Change[]> {
   const { frr } = sourcesIn(config);
   if (!frr || Object.values(frr.roles).flat().length === 0) return [];
-  const trial = lookups.readSource('frr', { ...frr, prefixes: Object.values(defaultRoutes) });
+  const trial = lookups.readSources({ frr: { ...frr, prefixes: Object.values(defaultRoutes) } });
   const { facts } = await new Progress().watch('BGP peers', trial);
   const answers = facts?.of(frrFacts).filter(({ up }) => up) ?? [];
   const routers = frr.routers.map(({ name }) => answers.find(({ target }) => target === name)?.facts ?? {});

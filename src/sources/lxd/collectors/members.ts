@@ -1,5 +1,8 @@
+import { existsSync } from 'node:fs';
+import { describeOtherServer, SourceError } from '../../../engine/errors.ts';
 import { emitState, gauge, info } from '../../../engine/metric.ts';
 import type { ClusterMember, ServerName } from '../../../protocols/lxd/api.ts';
+import { findSuccessorSocket } from '../../../protocols/lxd/sockets.ts';
 import { knownFacts, type MemberFacts, type MemberStatus } from '../facts.ts';
 import type { ClusterCollector } from './collector.ts';
 import { listSilentEndpoints } from './silent-endpoints.ts';
@@ -25,7 +28,9 @@ export const members: ClusterCollector = {
   metrics: [memberInfo, memberStatus, memberRole],
   entryKeys: { members: ['name'] },
   async collect({ client, clock, config: settings, emit, reportItemError, signal }) {
-    const topology = await client.topology(signal);
+    const topology = await client.topology(signal).catch((error: unknown) => {
+      throw explainMovedSocket(settings.endpoints, client.server) ?? error;
+    });
     if (topology.memberError) reportItemError('a member', topology.memberError);
     const facts = topology.members.map((member): MemberFacts => {
       const { architecture, groups, server_name: name, status, url } = member;
@@ -93,4 +98,11 @@ function readScheduling({ config }: ClusterMember, server: ServerName): MemberFa
   const schedulerSetting = config?.['scheduler.instance'];
   if (schedulerSetting === 'group') return server === 'lxd' ? 'manual' : 'group';
   return schedulerSetting === 'manual' ? 'manual' : undefined;
+}
+
+/** After a migration, the old socket is gone, so the new server cannot say what it is. */
+function explainMovedSocket(endpoints: readonly string[], server: ServerName): SourceError | undefined {
+  const socket = findSuccessorSocket(endpoints, existsSync);
+  if (!socket || socket.server === server) return undefined;
+  return new SourceError('unsupported', `${describeOtherServer(socket.server, server)}: its socket is ${socket.path}`);
 }

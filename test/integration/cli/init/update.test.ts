@@ -16,7 +16,7 @@ async function setUp(extra = '') {
   const cluster = await startChangingCluster();
   const hosts = cluster.members.map(({ host }) => host);
   const text = `# Mine.
-expectations: {state_file: state.json}
+expectations: {state_file: state.json, accepted: [{source: lxd, kind: pool}]}
 sources:
     lxd: {endpoints: &all [${hosts.map(cluster.api).join(', ')}], links: [], ${cluster.access}}   # the cluster
     probes: {derived: true}
@@ -278,7 +278,7 @@ describe('after a migration to Incus', () => {
     const { cluster, config, text } = await setUp(`${resolvers}links: {cluster: home}\n`);
     cluster.state.server = 'incus';
     const result = await runInit({ config }, { resolvers: { '10.94.0.1': ['_gateway.lxd'] } });
-    expect(result.text).toBe(text.replace('    lxd:', '    incus:'));
+    expect(result.text).toBe(text.replace('    lxd:', '    incus:').replace('source: lxd', 'source: incus'));
   });
 
   test('without consent, nothing changes', async () => {
@@ -315,6 +315,14 @@ describe('in the demo', () => {
     }));
     expect(config.sources.frr.roles).toEqual({ transit: [64500], host: 64513 });
     expect(output).toMatch(/sources\.frr\.roles\.transit +64499 +→ 64500\n.*✓ frr/s);
+  });
+
+  test('a BMC gets the name of the only member that has none', async () => {
+    const { config } = await initWith(({ bmc = {} }) => {
+      const [first, ...others] = bmc['targets'] as object[];
+      return { bmc: { ...bmc, targets: [{ ...first, member: 'server-1' }, ...others] } };
+    });
+    expect(config.sources.bmc.targets[0].member).toBe('abydos');
   });
 
   test('a silent BMC gets the address that --bmc has found', async () => {
