@@ -36,6 +36,8 @@ export interface WatchedTarget {
   readonly tlsError?: { readonly kind: 'pin' | 'other'; readonly message: string };
   /** `Incus` if the target is configured as LXD and has answered as Incus, or the other way round. */
   readonly otherServer?: string | undefined;
+  /** Set if the target is down because it has rejected the password, key or certificate of rackwatch. */
+  readonly loginError?: string | undefined;
   /** Collectors that failed completely in the last cycle. */
   readonly failed: readonly string[];
   /** Collectors that could not read some of their items. */

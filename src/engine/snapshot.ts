@@ -110,3 +110,7 @@ export const wasRefused = ({ outcomes }: Snapshot): boolean => outcomes.every(is
 
 export const hasTimedOut = ({ outcomes }: Snapshot): boolean =>
   outcomes.some(({ failure }) => failure?.code === 'timeout');
+
+/** The message of the first rejected login in a cycle. */
+export const findLoginError = (cycle: Snapshot | undefined): string | undefined =>
+  cycle?.outcomes.find(({ failure }) => failure?.code === 'auth')?.failure?.message;

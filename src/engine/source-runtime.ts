@@ -1,6 +1,7 @@
 import { waitAtMost } from './clock.ts';
 import { SourceError } from './errors.ts';
 import { createMemory, type Memory } from './memory.ts';
+import { findLoginError } from './snapshot.ts';
 import type { AnySource, Derived, DiscoveredAddress, Io, OpenSource, TargetDescription, TargetSpec } from './source.ts';
 import { Target, type TargetInput } from './target.ts';
 
@@ -99,6 +100,12 @@ export class SourceRuntime {
 
   async expireCaches(): Promise<void> {
     await this.#openSource.expireCaches?.();
+  }
+
+  /** The operator may have repaired an account on the other side, which changes nothing in the configuration. */
+  retryLogins(): void {
+    this.#openSource.retryLogins?.();
+    for (const target of this.#targets.values()) if (findLoginError(target.view().lastCycle)) target.expire();
   }
 
   close(): Promise<void> {

@@ -94,6 +94,8 @@ export interface OpenSource<Client> {
   setTargets?(targets: readonly unknown[]): boolean;
   /** For commands that read once: waits for reads outside of the cycle. True if another cycle would return more. */
   finishReads?(): Promise<boolean>;
+  /** Called if a reload keeps the source open. Ends its pauses after rejected logins. */
+  retryLogins?(): void;
   /** Closes all connections and timers. */
   close(): Promise<void>;
 }

@@ -56,6 +56,7 @@ export class TargetPool {
       void this.#closeExcept(oldRuntimes);
       throw error;
     }
+    for (const runtime of this.#runtimes) if (oldRuntimes.includes(runtime)) runtime.retryLogins();
   }
 
   /** Reads the selected targets, including newly discovered ones. @param deadline monotonic time in milliseconds */

@@ -7,7 +7,7 @@ const PAUSE_MS = 600_000;
 
 /**
  * Prevents a wrong password from locking an account: after three rejected logins, only one attempt is allowed every ten
- * minutes. Reloading the configuration resets the guard.
+ * minutes. Each reload of the configuration allows one more attempt.
  */
 export class LoginGuard {
   readonly #clock: Clock;
@@ -26,6 +26,11 @@ export class LoginGuard {
     const seconds = Math.ceil(remainingMs / 1000);
     const hint = `after ${MAX_REJECTIONS} rejected logins the next attempt is in ${seconds} s, or after a reload`;
     throw new SourceError('auth', `${this.#lastErrorMessage}; ${hint}`);
+  }
+
+  /** Keeps the count, so that a password that is still wrong is only tried once. */
+  endPause(): void {
+    this.#pausedUntil = Number.NEGATIVE_INFINITY;
   }
 
   recordSuccess(): void {

@@ -68,8 +68,8 @@ export function findSilentServers(input: CheckInput): SilentServers | undefined 
 export const areMonitorsSilent = ({ facts }: CheckInput): boolean =>
   facts.of(cephFacts).some(({ facts: { mons } }) => mons?.mons.every(({ reachable }) => !reachable));
 
-export const isAlive = ({ denied, otherServer, tlsError, up }: WatchedTarget): boolean =>
-  up || otherServer !== undefined || tlsError !== undefined || denied.length > 0;
+export const isAlive = ({ denied, loginError, otherServer, tlsError, up }: WatchedTarget): boolean =>
+  up || (otherServer ?? tlsError ?? loginError) !== undefined || denied.length > 0;
 
 /**
  * The server runs, and its daemon does not. A unix socket belongs to the local daemon, so it says nothing about the

@@ -1,6 +1,6 @@
 import type { ClusterPart, SourceProfile } from '../../engine/cluster-part.ts';
 import { isPinMismatch } from '../../engine/errors.ts';
-import { type CollectorOutcome, isRefusal } from '../../engine/snapshot.ts';
+import { type CollectorOutcome, findLoginError, isRefusal } from '../../engine/snapshot.ts';
 import { ageMsOf, type TargetView } from '../../engine/target.ts';
 import { otherServerOf } from '../../model/outdated.ts';
 import type { WatchedTarget } from '../check.ts';
@@ -37,6 +37,7 @@ export const toWatchedTarget =
       ...(message !== undefined && { tlsError: { kind: isPinMismatch(message) ? 'pin' : 'other', message } }),
       ...(!up && describeRefusal(failures)),
       otherServer: otherServerOf(view),
+      loginError: up ? undefined : findLoginError(lastCycle),
       failed: failedCollectors(false),
       partial: failedCollectors(true),
       timedOut: withCode('timeout'),

@@ -50,10 +50,15 @@ function describeProblem(watched: WatchedTarget, name: string): string {
   const subject = target === 'instances' ? `the list of instances of ${profile.title}` : name;
   if (isPending) return `${subject} ${isOutdated ? 'has not been read recently' : 'has not been read yet'}`;
   if (watched.otherServer) return `${subject} cannot be read, because the server runs ${watched.otherServer}`;
-  const tlsProblem = describeTlsError(watched);
-  if (tlsProblem) return `${target === 'instances' ? profile.title : name} ${tlsProblem}`;
+  const refusal = describeTlsError(watched) ?? (watched.loginError && 'rejects the login');
+  if (refusal) return `${target === 'instances' ? profile.title : name} ${refusal}`;
   return `${subject} ${target === 'instances' ? 'cannot be read' : 'does not answer'}`;
 }
+
+const describeLoginError = ({ loginError, source }: WatchedTarget): Partial<Fault> =>
+  loginError === undefined
+    ? {}
+    : { hint: `Check the credentials in sources.${source}, then reload rackwatch`, details: [loginError] };
 
 function describeUnreachable(
   watched: WatchedTarget,
@@ -73,6 +78,7 @@ function describeUnreachable(
     possibleCauses: [...possibleCauses, ...overloadOf(watched), ...newCertificateOf(watched)],
     labels,
     ...(timeout && { timeout }),
+    ...describeLoginError(watched),
     ...(tlsError && { details: [tlsError.message] }),
   };
   // If the LXD target `cluster` is unreachable, it counts as the cause for the other unreachable LXD targets.

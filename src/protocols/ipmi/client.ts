@@ -89,6 +89,11 @@ export class IpmiClient {
     }
   }
 
+  /** Ends the pause after rejected logins, so that the next request tries again. */
+  retryLogin(): void {
+    this.#loginGuard.endPause();
+  }
+
   /** Whether the client has a session that has not ended. */
   get isOpen(): boolean {
     return this.#session !== undefined && !this.#session.endError;

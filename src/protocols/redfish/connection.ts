@@ -79,6 +79,11 @@ export class RedfishConnection {
     return resource;
   }
 
+  /** Ends the pause after rejected logins, so that the next request tries again. */
+  retryLogin(): void {
+    this.#loginGuard.endPause();
+  }
+
   /** Ends the session and closes the connection. */
   async close(): Promise<void> {
     this.#closed.abort(new SourceError('closed', 'the connection was closed'));

@@ -44,6 +44,10 @@ export class ProbedBmcs {
     return this.#fleet.members;
   }
 
+  retryLogins(): void {
+    for (const { client } of this.#targets.values()) client.bmc.retryLogin();
+  }
+
   async close(): Promise<void> {
     await Promise.all([...this.#targets.values()].map(({ client }) => client.bmc.close()));
     this.#targets.clear();

@@ -56,6 +56,10 @@ function open(config: BmcConfig & TargetSettings, { clock }: Io): OpenSource<Bmc
     targets: () => specs,
     probe: (address, module) => probes.probe(address, module),
     discover: () => probes.discover(),
+    retryLogins() {
+      for (const { bmc } of clients) bmc.retryLogin();
+      probes.retryLogins();
+    },
     close: async () => {
       await Promise.all([...clients.map(({ bmc }) => bmc.close()), probes.close()]);
     },

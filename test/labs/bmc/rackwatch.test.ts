@@ -1,9 +1,9 @@
 import { rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { afterAll, beforeAll, expect, test } from 'vitest';
-import { simAddress, simPort, startSims, stopSims } from '../../support/labs/bmc.ts';
-import { describeLab, run } from '../../support/labs/lab.ts';
+import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
+import { ipmitool, simAddress, simPort, startSims, stopSims } from '../../support/labs/bmc.ts';
+import { describeLab, run, until } from '../../support/labs/lab.ts';
 import { type Rackwatch, startRackwatch } from '../../support/labs/rackwatch.ts';
 import { temporaryFolder } from '../../support/temporary.ts';
 
@@ -60,6 +60,31 @@ describeLab(['bmc', 'promtool'], () => {
       (seen) => (seen.value('bmc_requests_total', { member: 'sim1' }) ?? 0) > before,
     );
     expect(page.value('bmc_sessions_total', { member: 'sim1' })).toBe(1);
+  });
+
+  test('a BMC that rejects the password says so, and a reload tries again', async () => {
+    const password = join(folder, 'new-password');
+    writeFileSync(password, 'new-secret\n');
+    const target = { member: 'sim2', address: simAddress(2), port: simPort, user: 'monitor', password_file: password };
+    const watcher = await startRackwatch({ sources: { bmc: { min_age: '0s', timeout: '60s', targets: [target] } } });
+    onTestFinished(async () => void (await watcher.stop()));
+    const findPaused = async () => {
+      await watcher.scrape();
+      const findings = (await watcher.verdict()).parts.flatMap((part) => part.findings);
+      return findings.find((one) => one.check === 'BmcSilent' && JSON.stringify(one).includes('after a reload'));
+    };
+    const finding = await until(findPaused, { what: 'the logins are paused' });
+    expect(finding.text).toContain('BMC sim2 rejects the login');
+    expect(JSON.stringify(finding)).not.toContain('new-secret');
+
+    const [id = ''] =
+      (await ipmitool(2, 'user', 'list', '1'))
+        .flat()
+        .join('\n')
+        .match(/^\d+(?= +monitor)/m) ?? [];
+    await ipmitool(2, 'user', 'set', 'password', id, 'new-secret');
+    expect((await watcher.reload()).status).toBe(200);
+    await watcher.scrapeUntil('the BMC accepts the login', (page) => page.value('bmc_up', { member: 'sim2' }) === 1);
   });
 
   test('the expected page is valid Prometheus text', async () => {

@@ -56,7 +56,7 @@ describe('a rejected login', () => {
     expect(server.sessionCount).toBe(0);
   });
 
-  test('is repeated three times, and then every ten minutes', async () => {
+  test('is repeated three times, and then once for each reload and every ten minutes', async () => {
     const time = { now: 0 };
     const { client, loopback } = start({}, { credentials: wrong, clock: clockOf(() => time.now) });
     let logins = 0;
@@ -71,10 +71,13 @@ describe('a rejected login', () => {
       text: expect.stringMatching(/password is wrong.*next attempt is in 600 s/),
     });
     expect(logins).toBe(3);
+    client.retryLogin();
+    for (let i = 0; i < 3; i++) await failure(client.request(getDeviceId, deadline()));
+    expect(logins).toBe(4);
     time.now += 600_000;
     await failure(client.request(getDeviceId, deadline()));
     await failure(client.request(getDeviceId, deadline()));
-    expect(logins).toBe(4);
+    expect(logins).toBe(5);
   });
 });
 

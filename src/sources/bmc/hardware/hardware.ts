@@ -32,6 +32,8 @@ export interface Bmc {
   traffic(): Traffic;
   /** The last certificate that the BMC presented. Only for BMCs that use TLS. */
   certificate?(): BmcCertificate | undefined;
+  /** Ends the pause after rejected logins. */
+  retryLogin(): void;
   close(): Promise<void>;
 }
 

@@ -193,6 +193,10 @@ export class IpmiBmc implements Bmc {
     return { requests: sent, retries, sessions, dropped };
   }
 
+  retryLogin(): void {
+    this.#client.retryLogin();
+  }
+
   close(): Promise<void> {
     this.#sensors.close();
     return this.#client.close();

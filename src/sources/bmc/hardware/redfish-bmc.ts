@@ -193,6 +193,10 @@ export class RedfishBmc implements Bmc {
     return certificate && { ...certificate, isPinned };
   }
 
+  retryLogin(): void {
+    this.#connection.retryLogin();
+  }
+
   close(): Promise<void> {
     return this.#connection.close();
   }
