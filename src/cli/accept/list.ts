@@ -2,7 +2,7 @@ import { type FindingId, findingKey, plural, rankOf } from '../../checks/finding
 import { plainText } from '../../engine/plain-text.ts';
 import { shellWord } from '../../engine/shell-word.ts';
 import { type Acceptance, covers } from '../../verdict/acceptances/acceptance.ts';
-import { acceptCommand, suggestedDay } from '../../verdict/acceptances/command.ts';
+import { acceptCommand, acceptWith, suggestedDay } from '../../verdict/acceptances/command.ts';
 import type { SeenFault } from '../../verdict/acceptances/seen-faults.ts';
 import { formatEnd } from '../../verdict/acceptances/until.ts';
 import { type Installation, readNamedAcceptances } from './recent-faults.ts';
@@ -19,12 +19,32 @@ export const listCommands = (faults: readonly SeenFault[], configFile: string, u
 const describeState = ({ endedMs, state }: SeenFault): string =>
   `${state ?? 'unconfirmed'}${endedMs === undefined ? '' : `, last seen ${new Date(endedMs).toISOString()}`}`;
 
+/** The arguments that forget a missing thing for good, by the id of its finding. */
+export type Removals = ReadonlyMap<string, readonly string[]>;
+
 /** The worst causes first. An effect that their acceptance doesn't cover is listed once they are accepted. */
-function listCurrent(faults: readonly SeenFault[], { configFile }: Installation, nowMs: number): readonly string[] {
+function listCurrent(
+  faults: readonly SeenFault[],
+  { configFile }: Installation,
+  removals: Removals,
+  nowMs: number,
+): readonly string[] {
   const keys = new Set(faults.map(findingKey));
   const causes = faults.filter(({ cause }) => !cause || !keys.has(findingKey(cause)));
   const worstFirst = causes.toSorted((a, b) => rankOf(a.state ?? 'info') - rankOf(b.state ?? 'info'));
-  const lines = listCommands(worstFirst, configFile, suggestedDay(nowMs));
+  const lines = worstFirst.flatMap((fault) => {
+    const [title = '', untilCommand = ''] = listCommands([fault], configFile, suggestedDay(nowMs));
+    const removal = removals.get(fault.thing);
+    if (!removal) return [title, untilCommand];
+    const command = acceptWith(configFile, removal);
+    return [
+      title,
+      '    if it was removed on purpose:',
+      `      ${command}`,
+      '    if it will return:',
+      `  ${untilCommand}`,
+    ];
+  });
   const effectCount = faults.length - causes.length;
   return effectCount > 0 ? [...lines, `  and ${plural(effectCount, 'effect')} of these`] : lines;
 }
@@ -42,7 +62,7 @@ function listPast(faults: readonly SeenFault[]): readonly string[] {
 }
 
 /** The current faults that are not accepted, the acceptances, and the faults that are over. */
-export function listFaults(installation: Installation, known: readonly SeenFault[]) {
+export function listFaults(installation: Installation, known: readonly SeenFault[], removals: Removals) {
   const nowMs = Date.now();
   const acceptances = readNamedAcceptances(installation, known);
   const byKey = new Map(acceptances.map((acceptance) => [findingKey(acceptance), acceptance]));
@@ -54,7 +74,7 @@ export function listFaults(installation: Installation, known: readonly SeenFault
   const open = known.filter((fault) => !isCovered(byKey.get(findingKey(fault)), fault) && !isInherited(fault));
   const current = open.filter(({ endedMs }) => endedMs === undefined);
   return {
-    current: section('current faults:', listCurrent(current, installation, nowMs)),
+    current: section('current faults:', listCurrent(current, installation, removals, nowMs)),
     accepted: section('accepted faults:', acceptances.map(describeAcceptance)),
     past: section('other faults of the last day:', listPast(open.filter(({ endedMs }) => endedMs !== undefined))),
   };

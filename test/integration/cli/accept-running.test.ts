@@ -126,6 +126,21 @@ test('`serve --source` verifies its own faults, and refuses none while no proces
   expect(result).toMatchObject({ code: 0, stderr: expect.stringContaining('does not know all faults of ceph') });
 });
 
+test('lists the command that accepts a removal for good, and only for one of two namesakes', async () => {
+  const { accept, scrape } = install();
+  const withFans = (...numbers: readonly string[]): ObservedCluster => {
+    const fans = numbers.map((number) => ({ name: 'FAN', number, health: 'ok', hasSpeed: true }));
+    return { bmc: ['a', 'b'].map((member) => ({ target: member, facts: { member, powerOn: true, fans } })) };
+  };
+  scrape(withFans('1', '2'));
+  scrape(withFans('1'));
+  const { stdout } = await accept();
+  expect(stdout).toMatch(
+    /on purpose:\n +rackwatch accept .* --target a --name 'FAN \(2\)'\n.*will return:\n.* --until /,
+  );
+  expect((await accept('--target', 'a', '--name', 'FAN (2)')).stdout).toMatch(/^accepted: bmc a: fan FAN \(2\).*\n$/);
+});
+
 test('lists current, recent and accepted faults, and revokes an acceptance', async () => {
   const { accept, scrape } = install();
   scrape(serverWith());
