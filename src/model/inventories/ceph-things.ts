@@ -8,9 +8,13 @@ export const cephThings = createLister(cephFacts, (facts) => {
   if (staleReasons?.length !== 0) return [];
   return [
     // Waits until the cluster lists its monitors. Before that, only their configured names are known.
-    mons?.majority !== undefined && { kind: 'monitor', things: monitorsOf(facts).map(toThing) },
-    isReported(mgrs) && { kind: 'manager', things: mgrs.map(toThing) },
-    mdss && { kind: 'mds', things: mdss.map(toThing) },
+    mons?.majority !== undefined && {
+      kind: 'monitor',
+      things: monitorsOf(facts).map(toThing),
+      isChangedByCommand: true,
+    },
+    isReported(mgrs) && { kind: 'manager', things: mgrs.map(toDaemon) },
+    mdss && { kind: 'mds', things: mdss.map(toDaemon) },
     // Configured exporters that do not answer count as missing, because nothing else reports their failure.
     exporters && {
       kind: 'exporter',
@@ -30,6 +34,13 @@ const toThing = ({ member, name }: { readonly member: string; readonly name: str
   name,
   member,
 });
+
+/** A manager or an MDS also leaves its list when it dies, so only a later one on the same host replaces it. */
+const toDaemon = (daemon: Parameters<typeof toThing>[0]): ListedThing => ({
+  ...toThing(daemon),
+  replaces: ({ member }) => member !== '' && member === daemon.member,
+});
+
 const toExporter = ({ exporter: name, member }: CephFacts['exporters'][number]): ListedThing => ({ name, member });
 
 /**

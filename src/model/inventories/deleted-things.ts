@@ -6,15 +6,16 @@ import { viewCluster } from '../cluster-view.ts';
 import { instanceName } from '../index-of-instances.ts';
 import { networkNames, networksByName, unnamedNetworks } from '../index-of-networks.ts';
 import { isStoppedOnPurpose } from '../instances.ts';
-import { completeList, knownList } from '../known-list.ts';
+import { completeList, currentList, knownList } from '../known-list.ts';
 import { oncePerView } from '../once-per-view.ts';
 import { isPrefixDeleted } from '../routes/owners.ts';
+import { currentVswitches } from '../uplinks.ts';
 import { ADDRESS, isAddressRemoved } from './address-things.ts';
 import { ADVERTISED_PREFIX, splitPrefixName } from './advertised-things.ts';
 import { isDriveReplaced } from './drive-things.ts';
 import type { KnownThing } from './things.ts';
 
-/** Whether a missing thing is gone because a user has deleted or stopped it, or its owner, in LXD or Incus. */
+/** Whether a missing thing is gone because a user has replaced it, or has deleted or stopped it or its owner. */
 export function isDeleted(thing: KnownThing, facts: FactsView, hasSeen: HasSeen): boolean {
   const { kind, name, of: owner } = thing;
   // The server lists pools from its database, also those that do not work.
@@ -22,13 +23,12 @@ export function isDeleted(thing: KnownThing, facts: FactsView, hasSeen: HasSeen)
   if (isMemberRemoved(thing, facts)) return true;
   if (kind === ANSWERED_PORT) return true;
   if (kind === 'drive') return isDriveReplaced(thing, facts);
+  if (kind === 'chassis') return isChassisRetired(thing, facts);
   if (kind === ADDRESS) return isAddressRemoved(thing, facts, hasSeen);
   if (kind === ADVERTISED_PREFIX) return owner?.name === 'lxd' && isPrefixDeleted(facts, splitPrefixName(name).prefix);
   if (kind === 'link')
     return owner !== undefined && hasAllNetworks(facts) && !networksByName(facts).has(`default/${owner.name}`);
-  // The state file of an earlier release can have it.
-  if (kind === 'gateway' && isRedirectOfSwitch(name)) return true;
-  if (kind === 'gateway') return networkOfExternalPort(name) !== undefined && isNetworkDeleted(owner?.name, facts);
+  if (kind === 'gateway') return isGatewayDeleted(thing, facts);
   const instance = instanceOfTarget(thing);
   if (instance === undefined) return false;
   const view = viewCluster(facts);
@@ -42,7 +42,25 @@ function isMemberRemoved({ kind, name, source }: KnownThing, facts: FactsView): 
   const isOfCluster = facts
     .of(lxdFacts)
     .some((one) => (one.source ?? lxdFacts.source) === source && one.facts.clustered);
-  return isOfCluster && completeList(facts, lxdFacts, 'members')?.every((member) => member.name !== name) === true;
+  return isOfCluster && isUnlistedMember(name, facts);
+}
+
+/** ovn-controller also removes its chassis when it stops, so the member must be gone or have a working successor. */
+function isChassisRetired({ member, name, of: owner }: KnownThing, facts: FactsView): boolean {
+  if (currentVswitches(facts).some(({ systemId }) => systemId === name)) return false;
+  const hasSuccessor = currentList(facts, ovnFacts, 'chassis').some(
+    (other) => other.member === member && member !== '' && !other.configLag,
+  );
+  return hasSuccessor || (owner !== undefined && isUnlistedMember(owner.name, facts));
+}
+
+const isUnlistedMember = (name: string, facts: FactsView): boolean =>
+  completeList(facts, lxdFacts, 'members')?.every((member) => member.name !== name) === true;
+
+function isGatewayDeleted({ name, of: owner }: KnownThing, facts: FactsView): boolean {
+  // The state file of an earlier release can have it.
+  if (isRedirectOfSwitch(name)) return true;
+  return networkOfExternalPort(name) !== undefined && isNetworkDeleted(owner?.name, facts);
 }
 
 /**

@@ -1,7 +1,8 @@
 import type { FactsView } from '../../engine/insight.ts';
 import { type LinkFacts, lxdFacts } from '../../sources/lxd/facts.ts';
 import { nsdFacts } from '../../sources/nsd/facts.ts';
-import { type GatewayFacts, ovnFacts } from '../../sources/ovn/facts.ts';
+import { type ChassisFacts, type GatewayFacts, ovnFacts } from '../../sources/ovn/facts.ts';
+import { membersByName } from '../index-of-members.ts';
 import { networkNames, networksByName, networkTitle } from '../index-of-networks.ts';
 import { listHeldTargets } from '../listeners.ts';
 import { listAddresses } from './address-things.ts';
@@ -35,10 +36,17 @@ const toLinkThing = ({ device: name, member }: LinkFacts, view: FactsView): List
 export const ovnThings = createLister(ovnFacts, ({ chassis, gateways }, view) => [
   chassis && {
     kind: 'chassis',
-    things: chassis.filter(({ stale }) => !stale).map(({ chassis: name, member }) => ({ name, member })),
+    things: chassis.filter(({ stale }) => !stale).map((one) => toChassisThing(one, view)),
   },
   gateways && { kind: 'gateway', things: gateways.map((gateway) => toGatewayThing(gateway, view)) },
 ]);
+
+/** A chassis can also be on a host outside of the cluster, which has no member that a user could remove. */
+const toChassisThing = ({ chassis: name, member }: ChassisFacts, view: FactsView): ListedThing => ({
+  name,
+  member,
+  ...(membersByName(view).has(member) && { of: { kind: 'member', name: member } }),
+});
 
 /** Stores the name of the network in LXD, which cannot be found out after the gateway is gone. */
 const toGatewayThing = ({ logicalPort, network }: GatewayFacts, view: FactsView): ListedThing => ({

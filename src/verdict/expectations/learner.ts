@@ -2,6 +2,7 @@ import type { FactsView } from '../../engine/insight.ts';
 import type { KnownThing, Lister, TargetInventories } from '../../model/inventories/things.ts';
 import { migrateThings, migrationTo } from '../migration.ts';
 import { ThingMemory } from './memory.ts';
+import { forgetSucceeded } from './successors.ts';
 
 /** A target that is monitored, whether or not it has answered. */
 interface ObservedTarget {
@@ -82,11 +83,12 @@ export class Learner {
     const key = JSON.stringify([source, target]);
     if (this.#inventories.get(key) === targetInventories) return;
     this.#inventories.set(key, targetInventories);
-    for (const { configured = [], kind, restoredNames, things, unread } of inventories) {
+    for (const { configured = [], isChangedByCommand, kind, restoredNames, things, unread } of inventories) {
       const group = { source, target, kind };
       if (restoredNames && !this.#isCopy) for (const { name } of this.memory.thingsOf(group)) restoredNames.add(name);
       for (const thing of configured) this.#expect({ ...thing, ...group }, nowMs);
       this.memory.learn(group, things, nowMs, unread);
+      if (isChangedByCommand) forgetSucceeded(this.memory, group);
     }
   }
 
