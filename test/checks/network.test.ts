@@ -15,6 +15,31 @@ test('faults of the Open vSwitch of a member', () => {
   expect(found(vswitch({ failedInterfaces }))).toEqual(['OvnVswitchPortFailed link.m1.fast40']);
 });
 
+test('a chassis with the tunnel address of a member blocks its registration', () => {
+  const own = { systemId: 'new', encapAddresses: ['10.0.0.1'], instancePorts: 1 };
+  const judge = (ids: readonly string[], address: string, ...others: readonly object[]) => {
+    const chassis = ids.map((id) => ({ chassis: id, member: 'm1', encapAddresses: [address] }));
+    const ovn = [{ facts: { chassis } }, ...vswitch(own).ovn, ...others.map((facts) => ({ target: 'm2', facts }))];
+    return findingsOf({ ovn }).filter(({ check }) => check === 'OvnControllerCutOff');
+  };
+  expect(judge(['old'], '10.0.0.1')).toMatchObject([
+    {
+      state: 'broken',
+      text: expect.stringContaining('the chassis old'),
+      hint: expect.stringMatching(/chassis-del old$/),
+    },
+  ]);
+  const [ofLiveHost] = judge(
+    ['old'],
+    '10.0.0.1',
+    ...vswitch({ member: 'm2', systemId: 'old' }).ovn.map(({ facts }) => facts),
+  );
+  expect([ofLiveHost?.text, ofLiveHost?.hint]).toEqual([expect.stringContaining('m2 has its tunnel'), undefined]);
+  expect(judge(['new'], '10.0.0.1')).toEqual([]);
+  expect(judge(['old'], '10.0.0.2')).toEqual([]);
+  expect(judge(['override'], '10.0.0.1', { tunnels: [{ member: 'm1', peer: 'm2', up: true }] })).toEqual([]);
+});
+
 test('a network whose gateway is on a member without an uplink', () => {
   const gateways = [
     { network: 'lxd-net5', logicalPort: 'cr-x', active: { chassis: 'c1', member: 'm1' }, candidates: [] },

@@ -17,6 +17,7 @@ import { ifItRepeats, NEXT_READ_MS } from '../settling.ts';
 import { delay, promql, template } from '../template.ts';
 import { noVswitch } from './datapath.ts';
 import { listServersWithoutQuorum } from './ovn-databases.ts';
+import { describeBlockedRegistration } from './ovn-registration.ts';
 
 const ovnChassisBehind = defineFault({
   name: 'OvnChassisBehind',
@@ -189,7 +190,11 @@ const ovnControllerCutOff = defineFault({
     part: 'network',
     find: forEachTarget(ovnFacts, ({ vswitch = noVswitch }, { ageSeconds, facts, previousFindings }) => {
       const { controller = 'connected', member } = vswitch;
-      if (controller === 'connected') return [];
+      const problem =
+        controller === 'connected'
+          ? describeBlockedRegistration(vswitch, facts)
+          : { text: `ovn-controller of ${member} ${controllerProblems[controller]}` };
+      if (!problem) return [];
       const southbound = currentList(facts, ovnFacts, 'databases').filter(({ db }) => db === 'southbound');
       return [
         {
@@ -199,7 +204,7 @@ const ovnControllerCutOff = defineFault({
           name: member,
           ...ofMember(member),
           possibleCauses: controller === 'disconnected' ? listServersWithoutQuorum(southbound) : [],
-          text: `ovn-controller of ${member} ${controllerProblems[controller]}`,
+          ...problem,
           plural: 'ovn-controllers do not receive changes',
           cuts: 'ports',
           cutsOnly: [member],

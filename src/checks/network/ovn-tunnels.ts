@@ -69,7 +69,9 @@ function describeTunnel(facts: CheckInput['facts'], tunnel: TunnelFacts, end: Co
     text: `${member} does not reach ${peer} through their tunnel`,
     plural: 'tunnels are down',
     dependsOn: [
-      ...[peer, member].flatMap((name) => [thingId('server', name), thingId('vswitch', name)]),
+      ...[peer, member].flatMap((name) =>
+        (['server', 'vswitch', 'controller'] as const).map((kind) => thingId(kind, name)),
+      ),
       ...meshLinksBetween(facts, member, peer),
     ],
     // Both ends report the same fault. The finding of the member whose name sorts first counts as the cause.

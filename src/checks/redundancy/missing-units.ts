@@ -163,6 +163,7 @@ function describeGroup(group: Group): NamedFault {
   // A failed bond is not an outage by itself, because the member can have other links.
   const isBroken = toleratedFailures(first) < 0 && component !== 'bond_leg';
   const idSegments = [component, ...(member === undefined ? [] : [member]), ...(names.length === 1 ? names : [])];
+  const hint = causeIds.length === 0 && rows.find(({ service }) => service.hint)?.service.hint;
   return {
     check: isBroken ? 'RedundancyBelowMinimum' : 'RedundancyExhausted',
     part: profiles[component].part,
@@ -174,6 +175,7 @@ function describeGroup(group: Group): NamedFault {
     labels: rows.map(labelsOfRow),
     items: names,
     text: describeRow(first, titles),
+    ...(hint && { hint }),
     missingVoters: isBroken ? missingVoters(first) : undefined,
     ...(isBroken && !isUnknown && profiles[component].outage?.(names)),
     possibleCauses: causeIds,

@@ -51,7 +51,7 @@ export function listGateways({ facts, locate, nowMs }: Survey): readonly Service
       uplinkOf(facts, network, member)?.works !== false;
     const members = new Set([...hosts, active].flatMap((host) => host?.member ?? []));
     const [alias, thing] = [networkTitle(facts, network), thingOf('gateway', network)];
-    const unregistered = hosts.some(({ member }) => member === undefined) ? causesOfUnregistered : [];
+    const unregistered = hosts.find(({ member }) => member === undefined)?.chassis;
     return {
       of: gateways,
       name: network,
@@ -62,10 +62,17 @@ export function listGateways({ facts, locate, nowMs }: Survey): readonly Service
         toUnit(member, works(member) || (member === active?.member ? undefined : false)),
       ),
       expected: Math.max(1, hosts.length),
-      needs: [thing, ...unregistered],
+      needs: [thing, ...(unregistered ? causesOfUnregistered : [])],
+      hint: unregistered && describeUnregistered(unregistered, network),
     };
   });
 }
+
+/** `chassis-del` leaves a chassis in its groups. LXD and Incus name each group after its network. */
+const describeUnregistered = (chassis: string, network: string): string =>
+  /^(lxd|incus)-net\d+$/.test(network)
+    ? `If the unregistered chassis is gone for good, run ovn-nbctl ha-chassis-group-remove-chassis ${network} ${chassis}`
+    : `If the unregistered chassis ${chassis} is gone for good, remove it from the gateway ${network}`;
 
 /** ovn-controller removes its chassis when it stops, and its member is unknown from then on. */
 const causesOfUnregistered = [thingOf('missing', 'ovn', 'ovn', 'chassis'), thingOf('controller'), thingOf('server')];

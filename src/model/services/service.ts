@@ -90,6 +90,8 @@ export interface Service<U extends Unit = Unit> {
   readonly isUncounted?: boolean;
   /** Things whose faults can explain a missing unit that has no thing, or that is no longer listed. */
   readonly needs?: readonly Thing[];
+  /** What to do about missing units that no finding explains. See `Fault.hint`. */
+  readonly hint?: string | undefined;
   /** A member for which the service exists. It does not matter during the reboot of this member. */
   readonly servedMember?: string;
   /** Replaces the default advice. */

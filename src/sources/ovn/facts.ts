@@ -58,6 +58,8 @@ export interface VswitchFacts {
   readonly member: string;
   /** Name of its chassis in the southbound database. */
   readonly systemId?: string | undefined;
+  /** Its tunnel endpoints, from `ovn-encap-ip`. */
+  readonly encapAddresses?: readonly string[] | undefined;
   /** Interfaces that Open vSwitch cannot open, without those of instances. */
   readonly failedInterfaces: readonly { readonly name: string; readonly error: string }[];
   /** Bridges to physical networks, from `ovn-bridge-mappings`. */

@@ -222,4 +222,31 @@ describeLab('ovn', () => {
       (await natPage(connections)).value('node_nf_conntrack_stat_insert_failed');
     expect([await failed(10), await failed(25)]).toEqual([0, 15]);
   });
+
+  // This comes last, because the host keeps its new system-id.
+  test('a reinstalled member names its old chassis until that is gone from the database and the groups', async () => {
+    const old = (await vsctl(1, 'get', 'open_vswitch', '.', 'external_ids:system-id')).trim().replaceAll('"', '');
+    const readFindings = async () => {
+      await rackwatch.scrape();
+      return (await rackwatch.verdict()).parts.flatMap((part) => part.findings);
+    };
+    const hintOf = (check: string) =>
+      until(async () => (await readFindings()).find((one) => one.check === check)?.hint, { what: check, everyMs: 500 });
+    await kill(hypervisorPid(1, 'controller'));
+    const tunnels = (await vsctl(1, 'list-ports', 'br-int')).match(/^ovn-.*/gm) ?? [];
+    for (const port of tunnels) await vsctl(1, 'del-port', port);
+    await startHypervisors({ NEW_SYSTEM_ID: 'reinstalled' });
+    expect(await hintOf('OvnControllerCutOff')).toContain(`ovn-sbctl chassis-del ${old}`);
+
+    await sbctl('chassis-del', old);
+    const groups = ['lxd-net2', 'lxd-net3', 'lxd-net5'];
+    for (const group of groups) await nbctl('ha-chassis-group-add-chassis', group, 'reinstalled', '1');
+    const namesOld = async (pattern: RegExp) => JSON.stringify(await readFindings()).match(pattern);
+    const command = new RegExp(`ha-chassis-group-remove-chassis lxd-net\\d ${old}`);
+    await until(() => namesOld(command), { what: 'the gateway group names it', everyMs: 500 });
+
+    for (const group of groups) await nbctl('ha-chassis-group-remove-chassis', group, old);
+    await nbctl('lrp-del-gateway-chassis', 'lr-gwc-ext', old);
+    await until(async () => !(await namesOld(new RegExp(old))), { what: 'nothing names it', everyMs: 500 });
+  });
 });

@@ -67,7 +67,8 @@ export const startOne = (
   env: Readonly<Record<string, string>> = {},
 ): Promise<string> => script('ovn', 'databases.sh', { env: { ...env, ONLY: `${host} ${server}` } });
 
-export const startHypervisors = (): Promise<string> => script('ovn', 'hypervisors.sh');
+export const startHypervisors = (env: { readonly NEW_SYSTEM_ID?: string } = {}): Promise<string> =>
+  script('ovn', 'hypervisors.sh', { env });
 /** Creates one or three networks with 20 instances each, or PORTS, of which 12 have an interface. */
 export const populate = (env: { readonly SMALL?: '1'; readonly PORTS?: string } = {}): Promise<string> =>
   script('ovn', 'populate.sh', { env });

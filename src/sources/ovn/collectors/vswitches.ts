@@ -89,6 +89,7 @@ export const vswitches: VswitchCollector = {
         failedInterfaces,
         uplinks: readUplinks(vswitch),
         systemId: settings?.external_ids.get('system-id'),
+        encapAddresses: settings?.external_ids.get('ovn-encap-ip')?.split(/[\s,]+/),
         controller: controller?.state,
         vswitchd: vswitchd?.problem,
         instancePorts: countInstancePorts(vswitch),

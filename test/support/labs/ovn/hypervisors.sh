@@ -1,10 +1,11 @@
 #!/bin/bash
 # Starts three hypervisors with ovsdb-server, ovs-vswitchd (user space) and ovn-controller in separate network
 # namespaces that are connected by a bridge, for real tunnels, BFD between gateways and health checks. Needs root. Keeps
-# running ones.
+# running ones. NEW_SYSTEM_ID replaces the system-id of the first one.
 set -euo pipefail
 . "$(dirname "$0")/env.sh"
 
+SYSTEM_ID[1]=${NEW_SYSTEM_ID:-${SYSTEM_ID[1]}}
 FABRIC=rwovn-fabric
 if ! ip netns list | grep -qw $FABRIC; then
   ip netns add $FABRIC
