@@ -71,6 +71,8 @@ export interface TargetSpec<Client> {
   readonly background?: boolean;
   /** Whether a group of systems has none at present. It then has no `rackwatch_target_up`, because nothing was asked. */
   isEmpty?(): boolean;
+  /** Sentences for the Monitoring page about how the target is read. They describe no fault. */
+  notes?(): readonly string[];
   /** Limits concurrent cycles. Resolves to a function that must be called at the end of the cycle. Never rejects. */
   acquireSlot?(): Promise<() => void>;
 }

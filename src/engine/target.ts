@@ -47,6 +47,7 @@ export interface TargetView {
   /** A cycle is running. If the target has gone silent, its last answer looks current until that cycle times out. */
   readonly isBeingRead?: true;
   readonly isEmpty?: true;
+  readonly notes?: readonly string[] | undefined;
   readonly errorCounts: ReadonlyMap<string, ReadonlyMap<ErrorCode, number>>;
 }
 
@@ -129,6 +130,7 @@ export class Target {
       source: source.name,
       target: this.name,
       errorCounts: this.#errorCounts,
+      notes: this.#input.spec.notes?.(),
       maxAgeMs: settings.stale_after,
       watchedMs: this.#firstAnswerAt === undefined ? 0 : clock.monotonic() - this.#firstAnswerAt,
       starvedAgeSeconds: this.#starvedAt === undefined ? undefined : (clock.monotonic() - this.#starvedAt) / 1000,

@@ -22,7 +22,17 @@ export class AnyServer implements LxdApi {
     this.#configured = configured;
   }
 
+  /** Addresses of the servers, in the order in which requests try them. */
+  get endpoints(): readonly string[] {
+    return this.#candidates().map(({ endpoint }) => endpoint);
+  }
+
   protected get discoveredServers(): readonly LxdServer[] {
+    return [];
+  }
+
+  /** Addresses that are known to be out of reach. They are tried last. */
+  protected get unreachedEndpoints(): readonly string[] {
     return [];
   }
 
@@ -99,7 +109,9 @@ export class AnyServer implements LxdApi {
     const servers = new Map(
       [...this.#configured, ...this.discoveredServers].map((server) => [server.endpoint, server]),
     );
-    const priorityOf = ({ endpoint }: LxdServer) => Number(endpoint === this.preferredEndpoint);
+    const unreached = new Set(this.unreachedEndpoints);
+    const priorityOf = ({ endpoint }: LxdServer) =>
+      endpoint === this.preferredEndpoint ? 1 : -Number(unreached.has(endpoint));
     return [...servers.values()].sort((a, b) => priorityOf(b) - priorityOf(a));
   }
 }

@@ -71,7 +71,12 @@ export class LxdCluster extends AnyServer implements MemberContext {
   }
 
   protected override get discoveredServers(): readonly LxdServer[] {
-    return this.members.flatMap((member) => member.servers.slice(0, 1));
+    return this.#members.servers;
+  }
+
+  /** `init` also writes the addresses on a private cluster network into the endpoints. */
+  protected override get unreachedEndpoints(): readonly string[] {
+    return this.members.filter(({ isForwarded }) => isForwarded).map(({ url }) => url);
   }
 
   /** Client certificate in PEM. */
@@ -251,7 +256,7 @@ export class LxdCluster extends AnyServer implements MemberContext {
       : { members: [standaloneMember(name, this.preferredEndpoint ?? '', architectures?.[0])] };
     const { members } = list;
     this.clusterMetricsMember = members.find(({ status }) => status === 'Online')?.server_name;
-    await this.#members.update(members, clustered);
+    await this.#members.update(members, clustered, this.preferredEndpoint);
     const hadAbsentMember = this.ages.hasAbsentMember;
     this.ages.noteTopology(members, canReadConfig(info, this.preferredEndpoint));
     // LXD sends no events for the instances of an offline member, so the cached list may be outdated.

@@ -6,7 +6,8 @@ import { OsDrives } from './drives.ts';
 import { HostDevices } from './host-devices.ts';
 import { InstanceActivity } from './instance-activity.ts';
 import type { ManagedNetworks } from './managed-networks.ts';
-import type { LxdApi, LxdServer, Query, ServerDescription } from './server.ts';
+import type { MemberRoute } from './member-route.ts';
+import type { LxdApi, Query, ServerDescription } from './server.ts';
 
 /** Properties of the cluster that a member needs. */
 export interface MemberContext {
@@ -41,10 +42,10 @@ export interface MemberOptions {
   readonly api: LxdApi;
   /** API for `/1.0/metrics` if it has another address or identity. */
   readonly metricsApi?: LxdApi | undefined;
-  /** Value of LXD's `?target=`: the name of the member, if its requests go through another daemon. */
+  /** Value of LXD's `?target=`: the name of the member, if its requests go through a unix socket. */
   readonly target?: string | undefined;
-  /** Connections that are closed with this member. */
-  readonly servers?: readonly LxdServer[];
+  /** The routes of `api` and `metricsApi`, in this order. They are closed with this member. */
+  readonly routes?: readonly MemberRoute[];
 }
 
 /** Numbers of lines of `/1.0/metrics` that were dropped, and of samples from which an unknown label was removed. */
@@ -58,14 +59,15 @@ export const isConnectionError = (error: unknown): boolean =>
   ['connect', 'closed', 'timeout', 'tls'].includes(codeOf(error));
 
 /**
- * A member of the cluster. Requests go to the member's own address, so that other members cannot delay them. Without
- * credentials, they go to the unix socket of the local daemon.
+ * A member of the cluster. Requests go to the member's own address, so that other members cannot delay them. If that
+ * address has never answered, another endpoint forwards them. Without credentials, they go to the unix socket of the
+ * local daemon.
  */
 export class LxdMember {
   readonly name: string;
   readonly url: string;
   readonly cluster: MemberContext;
-  readonly servers: readonly LxdServer[];
+  readonly routes: readonly MemberRoute[];
   /** Last known memory size of the host. Used to convert percentage limits to bytes. */
   memoryTotalBytes: number | undefined;
   sampleFaults: SampleFaults = { refused: 0, trimmed: 0 };
@@ -80,8 +82,13 @@ export class LxdMember {
     this.name = options.name;
     this.url = options.url;
     this.cluster = options.cluster;
-    this.servers = options.servers ?? [];
+    this.routes = options.routes ?? [];
     this.#options = options;
+  }
+
+  /** Whether the member is read through another endpoint, because its own address has never answered. */
+  get isForwarded(): boolean {
+    return this.routes[0]?.state === 'forwarded';
   }
 
   hosts({ location }: Instance): boolean {
@@ -112,7 +119,9 @@ export class LxdMember {
   checkReachable(cycle: AbortSignal): Promise<void> {
     return this.memo.perCycle(cycle, 'reachable', async () => {
       // `/` is the cheapest request. `/1.0` is the fallback, as daemons do not forward `/` and proxies may reject it.
-      if (this.#options.target === undefined && (await this.#ping(cycle))) return;
+      const hasAnswered = this.#options.target === undefined && !this.isForwarded && (await this.#ping(cycle));
+      // The ping itself can have found the route through another daemon.
+      if (hasAnswered && !this.isForwarded) return;
       await this.getCachedServerInfo(cycle, maxAge.scrape);
     });
   }
@@ -149,6 +158,6 @@ export class LxdMember {
 
   async close(): Promise<void> {
     this.osDrives.reads.close();
-    await Promise.allSettled(this.servers.map((server) => server.close()));
+    await Promise.allSettled(this.routes.map((route) => route.close()));
   }
 }

@@ -1,5 +1,7 @@
 import type { Socket } from 'node:net';
 
+export type Connections = Pick<ConnectionGroup, 'add' | 'refuse'>;
+
 /**
  * The connections to servers that share a pinned certificate. Open ones outlive its replacement, so that only the
  * requests that happen to need a new connection would fail.

@@ -1,7 +1,7 @@
 import type { TLSSocket } from 'node:tls';
 import { buildConnector } from 'undici';
 import { describePinMismatch, SourceError } from '../../engine/errors.ts';
-import type { ConnectionGroup } from './connection-group.ts';
+import type { Connections } from './connection-group.ts';
 import { normalizeFingerprint } from './fingerprint.ts';
 import { readCertificate, type ServerCertificate } from './server-certificate.ts';
 import { type TrustOptions, trustFor } from './trust.ts';
@@ -11,7 +11,7 @@ export interface TlsOptions extends TrustOptions {
   /** Name for SNI and for the verification, instead of the host of the endpoint. */
   readonly serverName?: string | undefined;
   /** Only a cluster of LXD or Incus has one. */
-  readonly group?: ConnectionGroup | undefined;
+  readonly group?: Connections | undefined;
   /** Called for each new connection. */
   readonly onCertificate?: ((certificate: ServerCertificate) => void) | undefined;
 }

@@ -6,6 +6,7 @@ import {
   type Collector,
   type DiscoveredAddress,
   defineSource,
+  type Io,
   type OpenSource,
   type TargetSpec,
 } from '../../engine/source.ts';
@@ -42,6 +43,15 @@ function describeSampleFaults({ sampleFaults: { refused, trimmed } }: LxdMember)
     ...(refused > 0 ? [`${refused} lines of /1.0/metrics were dropped: see the runbook RackwatchSamplesRefused`] : []),
     ...(trimmed > 0 ? [`${trimmed} samples of /1.0/metrics have an unknown label, which rackwatch removes`] : []),
   ];
+}
+
+/** Names the addresses of a member that rackwatch does not use. */
+function describeRoutes({ routes }: LxdMember): readonly string[] {
+  const route = routes.find(({ state }) => state === 'forwarded');
+  if (!route) return [];
+  const subject = route === routes[0] ? 'this member' : 'the native metrics';
+  const way = route.forwardedBy ?? 'another endpoint';
+  return [`rackwatch reads ${subject} through ${way}, because ${route.server.endpoint} has never answered`];
 }
 
 function adviseOnRights(rights: Rights): string {
@@ -96,7 +106,7 @@ const defineServerSource = (server: ServerName, conflictsWith: ServerName) =>
     conflictsWith,
     profile: { title: serverTitles[server], ...profile },
     configSchema: serverConfig(server),
-    open: (config) => open(config, server),
+    open: (config, io) => open(config, server, io),
     async describe({ client, scope, signal }) {
       const { clockOffsetSeconds, info } = await client.getServerInfo(signal);
       const cluster = client instanceof LxdCluster && scope === 'cluster' ? client : undefined;
@@ -109,7 +119,7 @@ const defineServerSource = (server: ServerName, conflictsWith: ServerName) =>
         advice: [
           ...(cluster?.isPinned && usesAcme(info) ? [pinnedAcmeAdvice] : []),
           ...(rights ? [adviseOnRights(rights)] : []),
-          ...('sampleFaults' in client ? describeSampleFaults(client) : []),
+          ...('sampleFaults' in client ? [...describeRoutes(client), ...describeSampleFaults(client)] : []),
         ],
       };
     },
@@ -142,7 +152,7 @@ export const incus = defineServerSource('incus', 'lxd');
  * Opens targets for the cluster, its instances and each member. The list of instances is a separate target, because LXD
  * delays it for up to 30 s when a member goes offline.
  */
-function open(config: LxdConfig, server: ServerName): OpenSource<LxdCluster | LxdMember> {
+function open(config: LxdConfig, server: ServerName, io: Io): OpenSource<LxdCluster | LxdMember> {
   const cluster = new LxdCluster({
     endpoints: config.endpoints,
     server,
@@ -152,6 +162,7 @@ function open(config: LxdConfig, server: ServerName): OpenSource<LxdCluster | Lx
       port: config.metrics.port,
     },
     maxBodyBytes: config.max_body_bytes,
+    memory: io.memoryOf?.(server, 'cluster'),
   });
   // Limits nothing. Unlike the arrival of a scrape, the start of a cycle means that new responses are needed.
   const acquireSlot = async () => {
@@ -182,7 +193,12 @@ function addressesOf(members: readonly LxdMember[]): readonly DiscoveredAddress[
 }
 
 function specOf(member: LxdMember, specs: WeakMap<LxdMember, TargetSpec<LxdMember>>): TargetSpec<LxdMember> {
-  const spec = specs.get(member) ?? { name: member.name, scope: 'member', client: member };
+  const spec = specs.get(member) ?? {
+    name: member.name,
+    scope: 'member',
+    client: member,
+    notes: () => describeRoutes(member),
+  };
   specs.set(member, spec);
   return spec;
 }

@@ -61,6 +61,12 @@ const columns: readonly Column<TargetView>[] = [
     value: ({ snapshot }) => snapshot && countSeries(snapshot),
     cell: ({ snapshot }) => snapshot && formatCount(countSeries(snapshot)),
   },
+  {
+    title: 'Notes',
+    kind: 'prose',
+    value: ({ notes }) => notes?.[0],
+    cell: ({ notes }) => notes?.map((note) => <p>{note}</p>),
+  },
   { title: 'Errors', kind: 'prose', value: (view) => listFailures(view).length || undefined, cell: listFailures },
 ];
 

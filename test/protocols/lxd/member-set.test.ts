@@ -39,8 +39,8 @@ test.each<readonly [url: string, fault: string]>([
   const failure = first?.get('/1.0', generousTimeout());
   const message = `member m1 ${fault}`;
   await expect(failure).rejects.toMatchObject({ code: 'protocol', message });
-  expect(first?.servers).toEqual([]);
-  expect(second?.servers).toHaveLength(1);
+  expect(first?.routes).toEqual([]);
+  expect(second?.routes).toHaveLength(1);
   await close();
 });
 
