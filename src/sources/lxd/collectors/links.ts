@@ -1,3 +1,4 @@
+import { type Memory, rememberNames } from '../../../engine/memory.ts';
 import { counter, type Emit, emitKnown, gauge } from '../../../engine/metric.ts';
 import type { HostDevice } from '../../../protocols/lxd/host-devices.ts';
 import type { LxdMember } from '../../../protocols/lxd/member.ts';
@@ -23,6 +24,8 @@ const speed = gauge('lxd_link_speed_bytes_per_second', { help: 'Speed of the lin
 const bondLegs = gauge('lxd_link_bond_legs', { help: 'Number of ports in the bond.', labels });
 const bondLegsUp = gauge('lxd_link_bond_legs_up', { help: 'Ports of the bond that have a carrier.', labels });
 
+const FOUND_LINK = 'found_link';
+
 export const links: MemberCollector = {
   name: 'links',
   help: 'Physical ports, bonds, VLANs and bridges of the hosts, as selected by the key `links`.',
@@ -30,10 +33,11 @@ export const links: MemberCollector = {
   metrics: [receivedBytes, sentBytes, receivedPackets, sentPackets, up, mtu, speed, bondLegs, bondLegsUp],
   isNeeded: (config) => config.links.length > 0,
   entryKeys: { links: ['device'], lowerBonds: ['device'] },
-  async collect({ client, config, emit, reportItemError, signal }) {
+  async collect({ client, config, emit, memory, reportItemError, signal }) {
     await client.checkReachable(signal);
-    const devices = await client.devices.names(signal);
-    const selected = selectLinks(devices, config.links);
+    const listed = await client.devices.names(signal);
+    const devices = new Set([...listed, ...(client.isForwarded ? guessDevices(config.links, memory) : [])]);
+    const selected = selectLinks([...devices], config.links);
     const resourcesErrors: unknown[] = [];
     const options = { cycle: signal, onResourcesError: (error: unknown) => void resourcesErrors.push(error) };
     const results = await readEach({
@@ -42,7 +46,8 @@ export const links: MemberCollector = {
       timeoutMs: itemTimeoutMs(config),
       async read({ isWildcard, name, role }, deadline) {
         const device = await client.devices.read(name, { ...options, signal: deadline });
-        if (isWildcard && !(await isLinkOfHost(client, device, deadline))) return [];
+        if (await isWrongGuess(client, device, listed, deadline)) devices.delete(name);
+        if (!devices.has(name) || (isWildcard && !(await isLinkOfHost(client, device, deadline)))) return [];
         const link = describeLink(device, client.name, role);
         emitLink(emit, link, device);
         return [{ device, link }];
@@ -51,12 +56,13 @@ export const links: MemberCollector = {
     });
     if (resourcesErrors.length > 0) reportItemError('carrier and speed of the ports', resourcesErrors[0], []);
     const read = results.flat();
+    rememberLinks(memory, selected, read);
     const lowerBonds = findLowerBonds(read, selected);
     for (const bond of lowerBonds) {
       emitLegs(emit, bond);
       if (bond.up === false) emit(up, { member: bond.member, device: bond.device, role: bond.role }, 0);
     }
-    return { links: read.map(({ link }) => link), lowerBonds, devices };
+    return { links: read.map(({ link }) => link), lowerBonds, devices: [...devices] };
   },
 };
 
@@ -72,6 +78,29 @@ const selectLinks = (devices: readonly string[], entries: LxdConfig['links']): r
     const entry = entries.find(({ device }) => matchesWildcard(device, name));
     return entry ? [{ name, role: entry.role, isWildcard: entry.device !== name }] : [];
   });
+
+/**
+ * LXD 5.0.2 and Incus 6.0.4 ignore `?target=` for the list of networks, and return the devices of the daemon that was
+ * asked. So the member may also have the links that are configured by name, and those that were found earlier.
+ */
+function guessDevices(entries: LxdConfig['links'], memory: Memory): readonly string[] {
+  const configured = entries.map(({ device }) => device).filter((device) => !device.includes('*'));
+  return [...configured, ...memory.get(FOUND_LINK).keys()];
+}
+
+/** A device that only the forwarding host has is not down. A managed network must exist on every member. */
+async function isWrongGuess(client: LxdMember, device: HostDevice, listed: readonly string[], signal: AbortSignal) {
+  if (device.kind !== 'missing' || !client.isForwarded) return false;
+  if (!listed.includes(device.name)) return true;
+  const networks = await client.cluster.networks.all(signal);
+  return !networks.some(({ network }) => network.name === device.name);
+}
+
+function rememberLinks(memory: Memory, selected: readonly SelectedLink[], read: readonly { link: LinkFacts }[]): void {
+  const found = new Set([...memory.get(FOUND_LINK).keys(), ...read.map(({ link }) => link.device)]);
+  const stillSelected = selected.map(({ name }) => name).filter((name) => found.has(name));
+  rememberNames(memory, FOUND_LINK, stillSelected);
+}
 
 /** The server also lists the interfaces of instances, and networks such as macvlan that have no device of their own. */
 async function isLinkOfHost(client: LxdMember, device: HostDevice, signal: AbortSignal): Promise<boolean> {
