@@ -3,7 +3,7 @@ import { powerByMember } from '../../model/index-of-members.ts';
 import { listProbes, type PlacedProbe } from '../../model/probes/probes.ts';
 import { thingId } from '../../model/things.ts';
 import { cephFacts } from '../../sources/ceph/facts.ts';
-import { lxdFacts } from '../../sources/lxd/facts.ts';
+import { FORWARDED_MEMBER, lxdFacts } from '../../sources/lxd/facts.ts';
 import type { CheckInput, WatchedTarget } from '../check.ts';
 import { enumerate, type Fault } from '../finding.ts';
 import { targetsOf } from '../missing-input.ts';
@@ -21,6 +21,10 @@ export interface SilentServers {
 
 export const rememberedMembers = ({ remembered }: Pick<CheckInput, 'remembered'>): readonly string[] =>
   [...new Set(remembered?.('member'))].sort();
+
+/** Members that are read through another endpoint. Their silence means nothing while that endpoint is silent. */
+export const forwardedMembers = ({ remembered }: Pick<CheckInput, 'remembered'>): readonly string[] =>
+  remembered?.(FORWARDED_MEMBER) ?? [];
 
 export const lxdTargetsOf = (input: Pick<CheckInput, 'targets'>): readonly WatchedTarget[] =>
   targetsOf(input, lxdFacts);
@@ -44,10 +48,13 @@ export function findSilentServers(input: CheckInput): SilentServers | undefined 
   );
   const answers = ({ hasAnswered, source, up }: WatchedTarget) =>
     hasAnswered || (up && !(source === 'ceph' && areMonitorsSilent(input)));
+  const forwarded = names.filter((name) => forwardedMembers(input).includes(name));
+  // Routers in instances are read through the same endpoint.
+  const witnesses = daemons.filter(({ source }) => source !== 'frr' || forwarded.length === 0);
   // A silent API alone proves nothing about the servers.
-  const isAllSilent = lostProbes.length + daemons.length > 0 && !daemons.some(answers);
+  const isAllSilent = lostProbes.length + witnesses.length > 0 && !daemons.some(answers);
   const isTotal = areOff || (isAllSilent && !isServing && !isCutOff);
-  const api = `${cluster.profile.title}${names.length > 0 ? ` on ${enumerate(names, MAX_NAMES)}` : ''} does not answer`;
+  const api = describeApi(cluster.profile.title, names, forwarded);
   const text = isCutOff ? `the host of rackwatch has no route or link, and ${api}` : api;
   const disks = names.flatMap((name) => blockedDatabaseDisks(facts, name));
   // The database needs a majority.
@@ -102,6 +109,14 @@ function isLost(probe: PlacedProbe, ofLxd: readonly WatchedTarget[], { nowMs, pr
   if (passedAtMs !== undefined) return ofLxd.some(({ maxAgeMs }) => nowMs - passedAtMs <= maxAgeMs);
   // Members have no targets if rackwatch has started during the outage.
   return !previous && ofLxd.every(({ target }) => target === 'cluster' || target === 'instances');
+}
+
+function describeApi(title: string, names: readonly string[], forwarded: readonly string[]): string {
+  const asked = names.filter((name) => !forwarded.includes(name));
+  const subject = asked.length > 0 ? `${title} on ${enumerate(asked, MAX_NAMES)}` : title;
+  if (forwarded.length === 0) return `${subject} does not answer`;
+  const silence = asked.length > 0 ? `${subject} does not answer` : `no endpoint of ${title} answers`;
+  return `${silence}, so ${enumerate(forwarded, MAX_NAMES)} cannot be read`;
 }
 
 function describeServers(names: readonly string[], areOff: boolean): string {

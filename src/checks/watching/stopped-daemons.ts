@@ -4,7 +4,15 @@ import { thingId } from '../../model/things.ts';
 import type { CheckInput, WatchedTarget } from '../check.ts';
 import { enumerate, type Fault } from '../finding.ts';
 import { awaitedIf } from '../missing-input.ts';
-import { findSilentServers, isAlive, lxdTargetsOf, MAX_NAMES, refuses, rememberedMembers } from './silent-servers.ts';
+import {
+  findSilentServers,
+  forwardedMembers,
+  isAlive,
+  lxdTargetsOf,
+  MAX_NAMES,
+  refuses,
+  rememberedMembers,
+} from './silent-servers.ts';
 
 const namesOf = (members: readonly WatchedTarget[]): readonly string[] => members.map(({ target }) => target).sort();
 const listed = (members: readonly WatchedTarget[]): string => enumerate(namesOf(members), MAX_NAMES);
@@ -23,13 +31,18 @@ export function adviseOnMember(input: Pick<CheckInput, 'targets'>, member: strin
 export function explainSilentCluster(cluster: WatchedTarget, input: CheckInput): Partial<Fault> {
   if (cluster.isPending || isAlive(cluster)) return {};
   const names = rememberedMembers(input);
-  const members = lxdTargetsOf(input).filter(({ isPending, target }) => !isPending && names.includes(target));
+  const asked = names.filter((name) => !forwardedMembers(input).includes(name));
+  const members = lxdTargetsOf(input).filter(({ isPending, target }) => !isPending && asked.includes(target));
   const refusing = members.filter(refuses);
   // Without a quorum, requests to a running daemon time out too, so a timeout only counts while another daemon answers.
   const down = members.some(isAlive) ? members.filter((member) => !isAlive(member)) : refusing;
   // If all daemons are down, they may be restarting for an upgrade, which ClusterSilent's delay allows for.
   if (down.length < names.length && endsQuorum(namesOf(down), input)) return describeLostQuorum(cluster, down);
   if (refusing.length > 0) return { action: daemonAdvice(cluster, listed(refusing)) };
+  if (asked.length < names.length)
+    return {
+      action: `Check the connection to the endpoints of ${cluster.profile.title}, then the servers behind them`,
+    };
   const [only = 'the server'] = names.length === 1 ? names : [];
   return cluster.closedSocket ? { action: daemonAdvice(cluster, only) } : {};
 }

@@ -19,6 +19,7 @@ export {
   sumErrors,
   type Unread,
 } from '../../protocols/drive.ts';
+export { FORWARDED_MEMBER } from '../../protocols/lxd/address-memory.ts';
 export { gatewayNameOf } from '../../protocols/lxd/bridge-dns.ts';
 export type { Entity } from '../../protocols/lxd/entity.ts';
 export { changesInstance } from '../../protocols/lxd/events/event.ts';
