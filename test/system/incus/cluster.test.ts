@@ -5,6 +5,7 @@ import { LxdCluster } from '../../../src/protocols/lxd/cluster.ts';
 import { LxdExec } from '../../../src/protocols/lxd/exec.ts';
 import { watch } from '../../sources/lxd/drill.ts';
 import { expectFailedStart } from '../../sources/lxd/failed-start.ts';
+import { expectReadThroughOnePort } from '../../sources/lxd/one-port.ts';
 import { type IncusLab, incusLab, type Release } from '../../support/labs/incus.ts';
 import { describeLab, until } from '../../support/labs/lab.ts';
 import type { Page } from '../../support/labs/page.ts';
@@ -256,6 +257,18 @@ function describeRelease(release: Release, showsMaintenance: boolean): void {
     },
     DRILL_MS,
   );
+
+  test('one forwarded port is enough', async () => {
+    await expectReadThroughOnePort({
+      source: 'incus',
+      settings: lab.source(),
+      endpoint: `https://10.197.${release}.11:8443`,
+      namespaceOf: (member) => `rwinc${release}-${member}`,
+      kill: lab.kill,
+      restart: lab.start,
+    });
+    await waitForRecovery();
+  });
 
   test(
     'without a quorum, no current data is exposed until it returns',

@@ -9,15 +9,19 @@ import {
   watch,
   watchRecovery,
 } from '../../sources/lxd/drill.ts';
+import { expectReadThroughOnePort } from '../../sources/lxd/one-port.ts';
 import { describeLab, until } from '../../support/labs/lab.ts';
 import {
   ask,
+  clientCertificate,
   clusterMembers,
   cutNetwork,
+  endpoint,
   freezeServer,
   healNetwork,
   killServer,
   lxdSource,
+  metricsPort,
   moveInstances,
   ownMetrics,
   type Server,
@@ -209,6 +213,20 @@ describeLab('lxd', () => {
       await until(() => moveInstances('m3', 'restore'), { what: 'LXD accepts the request to restore m3' });
       await watchRecovery(rackwatch, steadySeries(healthy), always);
     },
+    DRILL_MS,
+  );
+
+  test(
+    'one forwarded port is enough, also for a metrics certificate with its own port',
+    () =>
+      expectReadThroughOnePort({
+        source: 'lxd',
+        settings: { ...lxdSource(['m1']), metrics: { ...clientCertificate('metrics'), port: metricsPort } },
+        endpoint: endpoint('m1'),
+        namespaceOf: (member) => `rwlxd-${member}`,
+        kill: killServer,
+        restart: startCluster,
+      }),
     DRILL_MS,
   );
 
