@@ -33,14 +33,19 @@ export interface CephLab {
   startDaemon(daemon: string, aheadBy?: number): Promise<void>;
 }
 
-export function cephLab(release?: NewerCeph): CephLab {
+const managersOnLoopback = (release?: NewerCeph) => ({
+  x: `http://127.0.${release ?? 0}.11:9283`,
+  y: `http://127.0.${release ?? 0}.12:9283`,
+});
+
+/** @param managers their URLs with CEPH_ON_MEMBERS */
+export function cephLab(release?: NewerCeph, managers = managersOnLoopback(release)): CephLab {
   const folder = release ? join(newerFolder, `ceph${release}`) : join(labRoot, 'ceph');
   const bash = (name: string, args: readonly string[] = [], timeoutMs = 60_000, env = {}) => {
     const path = fileURLToPath(new URL(`ceph/${name}`, import.meta.url));
     return run('bash', [path, ...args], { timeoutMs, env: { ...env, ...(release ? { CEPH_RELEASE: release } : {}) } });
   };
   const [conf, adminSockets] = [join(folder, 'ceph.conf'), join(folder, 'run')];
-  const managers = { x: `http://127.0.${release ?? 0}.11:9283`, y: `http://127.0.${release ?? 0}.12:9283` };
   const firstPort = 10_100 + Number(release ?? 0) * 10;
   const ceph = ['ceph', '-c', conf, '--connect-timeout', '20'];
   const command = (...args: string[]) =>

@@ -1,12 +1,13 @@
-import { spawn } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest';
+import type { App } from '../../../src/app.ts';
 import { systemLookups } from '../../../src/cli/init/lookups.ts';
 import { openApp } from '../../../src/cli/open-app.ts';
 import { loadConfig } from '../../../src/config/load.ts';
 import { insights } from '../../../src/insights/index.ts';
 import { createIdentity } from '../../../src/self-signed.ts';
+import { cephFacts } from '../../../src/sources/ceph/facts.ts';
 import { sources } from '../../../src/sources/index.ts';
 import { createLogger } from '../../../src/telemetry/logger.ts';
 import { runInit, runTrust } from '../../cli/init/run-init.ts';
@@ -15,55 +16,66 @@ import { eventually } from '../../support/eventually.ts';
 import { monitor, startSims, stopSims } from '../../support/labs/bmc.ts';
 import { cephLab } from '../../support/labs/ceph.ts';
 import { addClusterRouter } from '../../support/labs/frr-lxd.ts';
-import { describeLab, run, until } from '../../support/labs/lab.ts';
+import { describeLab, run, script } from '../../support/labs/lab.ts';
 import { lxc, startCluster, stopCluster } from '../../support/labs/lxd.ts';
+import { Page } from '../../support/labs/page.ts';
 import { temporaryFolder } from '../../support/temporary.ts';
 
-const ceph = cephLab();
+// As in the blog series, the control plane is IPv6 only, and the members are not named after their hosts.
+const environment = {
+  LAB_IPV6: '1',
+  MEMBER_NAMES: 'server-1 server-2 server-3',
+  HOST_NAMES: 'abydos langara orilla',
+  CEPH_ON_MEMBERS: '1',
+  IPMI_PORT: '623',
+};
+const [OLD_ADDRESS, NEW_ADDRESS] = ['2001:db8:199::12', '2001:db8:199::22'];
+const listBmcs = (...numbers: readonly number[]) => numbers.map((number) => `2001:db8:62::${number}`).join();
+
+const ceph = cephLab(undefined, { x: 'http://[2001:db8:199::11]:9283', y: `http://[${OLD_ADDRESS}]:9283` });
 const folder = temporaryFolder();
 const config = join(folder, 'rackwatch.yaml');
-const relays: ReturnType<typeof spawn>[] = [];
 const surroundings = { lookups: systemLookups, isTerminal: true };
 
-/** Lets a manager answer at the address of a member, which has its own network. */
-async function relayManager(number: number, url: string): Promise<void> {
-  const socket = join(temporaryFolder(), 'relay');
-  relays.push(
-    spawn('socat', [`UNIX-LISTEN:${socket},fork`, `TCP:${new URL(url).host}`]),
-    spawn('ip', ['netns', 'exec', `rwlxd-m${number}`, 'socat', 'TCP-LISTEN:9283,fork,reuseaddr', `UNIX:${socket}`]),
-  );
-  await until(() => fetch(`http://10.199.0.1${number}:9283/metrics`), { what: 'the relay' });
-}
+const preflight = () => rackwatch('preflight', 'server-2', '--config', config);
 
-const preflight = () => rackwatch('preflight', 'langara', '--config', config);
+function openUntilTestEnds(): App {
+  const app = openApp(config, {
+    config: loadConfig(config, sources, insights),
+    configFile: config,
+    log: createLogger('silent'),
+  });
+  onTestFinished(() => app.close());
+  return app;
+}
 
 describeLab(['lxd', 'ceph', 'frr', 'bmc'], () => {
   beforeAll(async () => {
-    vi.stubEnv('CEPH_USUAL_PORTS', '1').stubEnv('IPMI_PORT', '623').stubEnv('MEMBER_NAMES', 'orilla langara abydos');
+    for (const [name, value] of Object.entries(environment)) vi.stubEnv(name, value);
     await startCluster();
     await Promise.all([addClusterRouter(), ceph.start(), startSims(3, { powered: true })]);
-    await relayManager(3, ceph.managers.x);
-    await relayManager(2, ceph.managers.y);
   });
   afterAll(async () => {
-    for (const relay of relays) relay.kill();
-    await Promise.all([stopCluster(), ceph.stop(), stopSims()]);
+    await ceph.stop();
+    await Promise.all([stopCluster(), stopSims()]);
   });
 
   test('from the token to a preflight that answers yes, without an edit', async () => {
     const token = (await lxc('m1', 'config', 'trust', 'add', '--name', 'rackwatch')).trim().split('\n').at(-1) ?? '';
-    const ofBmcs = ['127.0.62.1-2', 'orilla', 'langara', '', 'wrong', '', monitor.password()];
+    const ofBmcs = [listBmcs(1, 2), 'server-1', 'server-2', '', 'wrong', '', monitor.password()];
     const first = await runInit({ config, token }, surroundings, ['y', '', 'n', '', ...ofBmcs]);
 
-    expect(first.output).toMatch(/Without a key, "Reboot now\?".*✓ frr {3}router\n! bmc {3}no BMC is read for abydos/s);
+    expect(first.output).toMatch(
+      /Without a key, "Reboot now\?".*✓ frr {3}router\n! bmc {3}no BMC is read for server-3/s,
+    );
     expect((await preflight()).stdout).toContain('give rackwatch init the key of Ceph');
 
     const command = /sudo (ceph auth .*)/.exec(first.output)?.[1] ?? '';
     const key = (await run('sh', ['-c', command], { env: { CEPH_CONF: ceph.conf } })).trim();
     const otherKey = (await run('ceph-authtool', ['--gen-print-key'])).trim();
     const answers = ['', 'n', otherKey, '[client.rackwatch]', `\tkey = ${key}`, ''];
-    const { output, text } = await runInit({ config, bmc: '127.0.62.1-3' }, surroundings, answers);
-    expect(output).toMatch(/The key of Ceph does not work.*✓ bmc {3}\w+, \w+ and \w+\n/s);
+    const { output, text } = await runInit({ config, bmc: listBmcs(1, 2, 3) }, surroundings, answers);
+    expect(output).toMatch(/The key of Ceph does not work.*✓ bmc {3}server-\d, server-\d and server-\d\n/s);
     for (const secret of [key, otherKey, monitor.password()])
       expect(first.output + output + text).not.toContain(secret);
     expect(readFileSync(join(folder, 'secrets/ceph.key'), 'utf8')).toBe(`${key}\n`);
@@ -73,12 +85,7 @@ describeLab(['lxd', 'ceph', 'frr', 'bmc'], () => {
   });
 
   test('a new certificate of the cluster is one incident, which `trust` ends', async () => {
-    const app = openApp(config, {
-      config: loadConfig(config, sources, insights),
-      configFile: config,
-      log: createLogger('silent'),
-    });
-    onTestFinished(() => app.close());
+    const app = openUntilTestEnds();
     const listCauses = async () => {
       await app.scrape(app.deadline(60_000));
       const unread = app.verdict().incidents.filter(({ findings }) => findings.some(({ part }) => part === 'watching'));
@@ -95,5 +102,38 @@ describeLab(['lxd', 'ceph', 'frr', 'bmc'], () => {
     await runTrust(config, ['y']);
     await app.reload();
     await eventually(async () => expect(await listCauses()).toEqual([]));
+  });
+
+  test('after a server gets a new address, `init --yes` replaces the old one', async () => {
+    const app = openUntilTestEnds();
+    const scrape = async () => new Page(Buffer.concat(await app.scrape(app.deadline(60_000))).toString());
+    await scrape();
+    expect(readFileSync(config, 'utf8')).toContain(`[${OLD_ADDRESS}]`);
+    await script('lxd', 'renumber.sh', { args: ['m2', NEW_ADDRESS] });
+    await script('ceph', 'renumber.sh', { args: ['langara'] });
+
+    // The file is outdated, but the cluster works, and rackwatch finds the member at its new address.
+    await eventually(async () => {
+      const page = await scrape();
+      expect(page.find('rackwatch_member_reachable').map(({ value }) => value)).toEqual([1, 1, 1]);
+      expect(page.find('lxd_procs_total', { member: 'server-2' })).toHaveLength(2);
+      const osds = app
+        .facts()
+        .of(cephFacts)
+        .flatMap(({ facts }) => facts.osds ?? []);
+      expect(osds.filter(({ address }) => address === NEW_ADDRESS).map(({ member }) => member)).toEqual([
+        'server-2',
+        'server-2',
+      ]);
+      expect(app.verdict().state).not.toBe('broken');
+    }, 1000);
+
+    const { output, text } = await runInit({ config }, { lookups: systemLookups });
+    expect(text, output).toContain(`https://[${NEW_ADDRESS}]:8443`);
+    expect(text, output).toContain(`http://[${NEW_ADDRESS}]:9283`);
+    expect(text, output).not.toContain(OLD_ADDRESS);
+    expect(await rackwatch('check', '--strict', '--config', config)).toMatchObject({ code: 0, stderr: '' });
+    const { code, stdout } = await preflight();
+    expect(code, stdout).toBe(0);
   });
 });

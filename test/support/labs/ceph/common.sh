@@ -35,6 +35,13 @@ fi
 declare -A MGR_ADDRESS=([x]=127.0.${RELEASE:-0}.11 [y]=127.0.${RELEASE:-0}.12)
 FIRST_PORT=$((10100 + ${RELEASE:-0} * 10))
 
+# CEPH_ON_MEMBERS=1 runs the daemons on the hosts of a running LXD lab with LAB_IPV6=1, at the addresses of its members
+# and at Ceph's usual ports. The LXD lab must have these host names.
+declare -A MEMBER=([abydos]=m1 [langara]=m2 [orilla]=m3)
+lxd_lab() { (. "$(dirname "${BASH_SOURCE[0]}")/../lxd/common.sh" && "$@"); }
+address_of() { lxd_lab address "${MEMBER[${HOST[$1]}]}"; } # daemon
+[ -z "${CEPH_ON_MEMBERS:-}" ] || MGR_ADDRESS=([x]=:: [y]=::)
+
 # On Python 3.13, subinterpreters cannot import bcrypt, which breaks all manager modules. Debian 13 ships 18.2.7 without
 # a fix. The prometheus module does not need it, so an empty module replaces it for these daemons.
 if [ "$RELEASE" = 18 ]; then
@@ -44,9 +51,13 @@ fi
 
 # Each daemon has its own UTS namespace, so that the cluster reports three hosts.
 start_daemon() { # kind id
-  local host=${HOST[$1.$2]}
-  setsid unshare --uts sh -c 'hostname "$1"; shift; exec "$@"' sh "$host" \
-    "ceph-$1" -c "$CONF" -i "$2" -f --setuser root --setgroup root >>"$LAB/log/stdout.log" 2>&1 </dev/null &
+  local host=${HOST[$1.$2]} enter=() flags=()
+  if [ -n "${CEPH_ON_MEMBERS:-}" ]; then
+    enter=(nsenter "--net=/run/netns/$(lxd_lab netns "${MEMBER[$host]}")")
+    [ "$1" = mon ] || flags=(--public-addr "[$(address_of "$1.$2")]" --cluster-addr "[$(address_of "$1.$2")]")
+  fi
+  setsid "${enter[@]}" unshare --uts sh -c 'hostname "$1"; shift; exec "$@"' sh "$host" \
+    "ceph-$1" -c "$CONF" -i "$2" -f --setuser root --setgroup root "${flags[@]}" >>"$LAB/log/stdout.log" 2>&1 </dev/null &
 }
 
 # Polls a condition: seconds, then a command. $pause is the interval in seconds.

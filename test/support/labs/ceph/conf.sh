@@ -1,25 +1,26 @@
 # shellcheck shell=bash
 # Sourced by up.sh. Configuration of the cluster, with short intervals for fast tests.
 # Ports are below the ephemeral range and that of test/support/free-port.ts.
-# CEPH_USUAL_PORTS=1 gives each monitor its own address instead, at which `init` finds it.
 mon_address() { # index
-  if [ -n "${CEPH_USUAL_PORTS:-}" ]; then
-    echo "[v2:127.0.3.1$1:3300,v1:127.0.3.1$1:6789]"
+  if [ -n "${CEPH_ON_MEMBERS:-}" ]; then
+    local address
+    address=$(address_of "mon.${MON_IDS[$1]}")
+    echo "[v2:[$address]:3300,v1:[$address]:6789]"
     return
   fi
   echo "[v2:127.0.0.1:$((FIRST_PORT + $1)),v1:127.0.0.1:$((FIRST_PORT + 100 + $1))]"
 }
 
 write_conf() { # fsid
-  local hosts
+  local hosts network=('public_addr = 127.0.0.1' 'cluster_addr = 127.0.0.1')
+  [ -z "${CEPH_ON_MEMBERS:-}" ] || network=('ms_bind_ipv4 = false' 'ms_bind_ipv6 = true')
   hosts="$(mon_address 0),$(mon_address 1),$(mon_address 2)"
   cat <<C
 [global]
 fsid = $1
 mon_initial_members = a,b,c
 mon_host = $hosts
-public_addr = 127.0.0.1
-cluster_addr = 127.0.0.1
+$(printf '%s\n' "${network[@]}")
 auth_cluster_required = cephx
 auth_service_required = cephx
 auth_client_required = cephx

@@ -10,8 +10,8 @@ done
 for member in $members; do wait_lxd $member; done
 is_clustered m1 || on m1 lxd init --preseed <<PRESEED
 config:
-  core.https_address: $(address m1):8443
-  core.metrics_address: $(address m1):8444
+  core.https_address: "$(endpoint m1 8443)"
+  core.metrics_address: "$(endpoint m1 8444)"
   images.auto_update_interval: "0"
 storage_pools:
 - {name: default, driver: dir}
@@ -30,12 +30,12 @@ for member in ${members#m1 }; do
   on $member lxd init --preseed <<PRESEED
 cluster:
   enabled: true
-  server_address: $(address $member):8443
+  server_address: "$(endpoint $member 8443)"
   cluster_token: $token
   member_config:
   - {entity: storage-pool, name: default, key: source, value: ""}
 PRESEED
-  on $member lxc config set core.metrics_address "$(address $member):8444"
+  on $member lxc config set core.metrics_address "$(endpoint $member 8444)"
 done
 import_image m1
 create_projects m1

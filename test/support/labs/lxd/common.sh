@@ -4,6 +4,7 @@
 #   m1 m2 m3    10.199.0.11 … 13  a cluster
 #   r1          10.199.0.20  FRR, as BGP peer of s1
 # API on port 8443, metrics on 8444. State is in $LAB/<name>, which is its LXD_DIR.
+# With LAB_IPV6=1, the servers only have IPv6 addresses instead: 2001:db8:199::10 and so on.
 # With DEBIAN=13, uses LXD of Debian 13 from a tree of newer/tree.sh: a cluster of two with separate addresses and names, which can
 # run at the same time.
 . "$(dirname "${BASH_SOURCE[0]}")/../isolation/require.sh" || exit 2
@@ -24,7 +25,15 @@ bridge=${lab}0
 mkdir -p "$LAB/run" "$LAB/certs"
 ulimit -n 65536 2>/dev/null || ulimit -n "$(ulimit -Hn)"
 
-address() { case $1 in s1) echo $net.10 ;; m*) echo "$net.1${1#m}" ;; r1) echo $net.20 ;; esac; }
+if [ -n "${LAB_IPV6:-}" ]; then base=2001:db8:199:: mask='64 nodad'; else base=$net. mask=24; fi
+
+# renumber.sh stores the new address of a member.
+address() {
+  cat "$LAB/run/$1.address" 2>/dev/null ||
+    case $1 in s1) echo "${base}10" ;; m*) echo "${base}1${1#m}" ;; r1) echo "${base}20" ;; esac
+}
+# endpoint NAME PORT
+endpoint() { if [ -n "${LAB_IPV6:-}" ]; then echo "[$(address "$1")]:$2"; else echo "$(address "$1"):$2"; fi; }
 netns() { echo "$lab-$1"; }
 # Name of m1, m2 or m3 in the cluster. MEMBER_NAMES overrides all three.
 name_of() {
@@ -32,6 +41,9 @@ name_of() {
   shift "$1"
   echo "$1"
 }
+
+# HOST_NAMES gives the hosts of m1, m2 and m3 their own names.
+host_of() { MEMBER_NAMES=$HOST_NAMES name_of "$1"; }
 
 # Pid of a running daemon of this lab. Checks the command line, because pids are reused.
 pid_of() {
@@ -43,7 +55,7 @@ pid_of() {
 start_bridge() {
   ip link show $bridge >/dev/null 2>&1 && return
   ip link add $bridge type bridge
-  ip addr add $net.1/24 dev $bridge
+  ip addr add ${base}1/$mask dev $bridge
   ip link set $bridge up
 }
 
@@ -55,9 +67,9 @@ start_netns() {
   ip link add "$ns" type veth peer name eth0 netns "$ns"
   ip link set "$ns" master $bridge up
   ip -n "$ns" link set lo up
-  ip -n "$ns" addr add "$(address "$1")/24" dev eth0
+  ip -n "$ns" addr add "$(address "$1")"/$mask dev eth0
   ip -n "$ns" link set eth0 up
-  ip -n "$ns" route add default via $net.1
+  ip -n "$ns" route add default via "${base}1"
 }
 
 has_lxcfs() { grep -q ' /var/lib/lxcfs fuse.lxcfs' /proc/mounts; }
@@ -78,7 +90,9 @@ start_lxd() {
     { echo "containers need a TMPDIR without spaces that all users can enter, unlike $TMPDIR" >&2; return 1; }
   mkdir -p "$LAB/$1"
   chmod 711 "$LAB/$1"
-  LXD_DIR=$LAB/$1 setsid nohup "$enter" "$(netns "$1")" \
+  local on_host=()
+  [ -z "${HOST_NAMES:-}" ] || on_host=(unshare --uts sh -c 'hostname "$0" && exec "$@"' "$(host_of "$1")")
+  LXD_DIR=$LAB/$1 setsid nohup "${on_host[@]}" "$enter" "$(netns "$1")" \
     lxd --group root --logfile "$LAB/run/$1.log" >"$LAB/run/$1.out" 2>&1 </dev/null &
   echo $! >"$LAB/run/$1.pid"
 }
