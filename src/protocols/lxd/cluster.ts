@@ -74,7 +74,7 @@ export class LxdCluster extends AnyServer implements MemberContext {
     return this.#members.servers;
   }
 
-  /** `init` also writes the addresses on a private cluster network into the endpoints. */
+  /** The endpoints can include addresses on a private cluster network. */
   protected override get unreachedEndpoints(): readonly string[] {
     return this.members.filter(({ isForwarded }) => isForwarded).map(({ url }) => url);
   }
