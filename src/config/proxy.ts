@@ -10,7 +10,7 @@ export interface ProxyUrl {
   readonly login?: { readonly user: string; readonly password: string };
 }
 
-export const PROXY_EXAMPLE = 'http://proxy.example.net:3128';
+export const PROXY_EXAMPLE = 'http://squid.example.net:3128';
 
 /**
  * Reads `[http://][USER[:PASSWORD]@]HOST[:PORT]`. The login ends at the last `@`, because a URL parser would take a
@@ -52,7 +52,7 @@ export const proxyConfig = z
     url: url.optional().describe(`Address of a proxy that needs no login: ${PROXY_EXAMPLE}.`),
     url_file: urlFile
       .optional()
-      .describe('File with the address and the login: http://USER:PASSWORD@proxy.example.net:3128.'),
+      .describe('File with the address and the login: http://USER:PASSWORD@squid.example.net:3128.'),
     no_proxy: z
       .array(exception)
       .default([])

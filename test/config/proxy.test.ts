@@ -4,7 +4,7 @@ import { parseProxyUrl } from '../../src/config/proxy.ts';
 
 test.each([
   ['http://proxy:3128/', 'http://proxy:3128'],
-  [' Proxy.example.net:3128\n', 'http://proxy.example.net:3128'],
+  [' Squid.example.net:3128\n', 'http://squid.example.net:3128'],
   ['proxy', 'http://proxy'],
   ['HTTPS://[2001:db8::1]:3129', 'https://[2001:db8::1]:3129'],
 ])('%j is a proxy without a login', (text, origin) => {

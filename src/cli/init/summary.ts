@@ -109,6 +109,10 @@ function withFailures(row: Row, failures: ReadonlyMap<string, readonly Unread[]>
     isTarget && name !== DATABASES_TARGET && !lxd.members.some((member) => member.name === name);
   for (const { name } of sourcesOfMembers.includes(row.name) ? unread.filter(isGone) : [])
     steps.push(`  No member is named ${name}. If that server is gone, delete its entry from sources.${row.name}.`);
+  if (unread.some(({ isTarget, name }) => name !== undefined && !isTarget))
+    steps.push(
+      `  If an address is no longer in use, or this host cannot reach it, delete it from sources.${row.name}.`,
+    );
   return { ...row, mark: '!', steps: [...(isRelayed ? [] : steps), ...(row.steps ?? [])] };
 }
 

@@ -12,7 +12,7 @@ import { expectations, withReport } from '../weekly/site.ts';
 import { allReceivers, createDebianRoot, createFolder, listFiles, receiversOf } from './folder.ts';
 
 const BASE = 'https://hooks.example.net';
-const url = 'http://proxy.example.net:3128';
+const url = 'http://squid.example.net:3128';
 const header = `Basic ${btoa('alice:s3cret')}`;
 const login = new RegExp(`alice|s3cret|${header}`);
 
@@ -22,7 +22,7 @@ const configure = (file: string, setup = 'compose') => runCommand('configure', '
 function withLogin(notify: readonly object[], base = BASE) {
   const created = createFolder({ notify, expectations, proxy: { url_file: 'secrets/proxy' } }, base);
   const setProxy = (text: string) => writeFileSync(join(created.folder, 'secrets/proxy'), text, { mode: 0o600 });
-  setProxy('http://alice:s3cret@proxy.example.net:3128\n');
+  setProxy('http://alice:s3cret@squid.example.net:3128\n');
   return { ...created, setProxy };
 }
 
@@ -94,10 +94,10 @@ test.each([
 
 test('a receiver without TLS gets the encoded login in the URL, which needs Alertmanager 0.27', async () => {
   const { file, read, setProxy } = withLogin(receiversOf(['heartbeat']), 'http://hooks.example.net');
-  setProxy('alice:s3cret/#%$&@proxy.example.net:3128');
+  setProxy('alice:s3cret/#%$&@squid.example.net:3128');
   expect((await configure(file, 'existing')).stdout).toMatch(/notify: heartbeat: .*Alertmanager 0\.27 or newer/);
   expect(readHttpConfigs(read('alerts/alertmanager.yml')).get('heartbeat')).toEqual({
-    proxy_url: 'http://alice:s3cret%2F%23%25%24%26@proxy.example.net:3128',
+    proxy_url: 'http://alice:s3cret%2F%23%25%24%26@squid.example.net:3128',
   });
   expect(() => configureDebian(load(file), createDebianRoot('0.26.0'))).toThrow('0.27 or newer; this is 0.26');
 });
@@ -130,7 +130,7 @@ test('each change of the proxy changes the digest', () => {
   const digests = new Set<string>();
   const record = () => digests.add(JSON.stringify(digestsOf(load(file), 'key').alertmanager));
   record();
-  setProxy('alice:other@proxy.example.net:3128');
+  setProxy('alice:other@squid.example.net:3128');
   record();
   for (const proxy of [undefined, { url }, { url: 'other:3128' }, { url, no_proxy: ['example.net'] }]) {
     change({ notify, expectations, proxy });
@@ -144,7 +144,7 @@ test('an edited file with an old proxy login is reported', async () => {
   await configure(file);
   appendFileSync(join(folder, 'alerts/alertmanager.yml'), '# mine\n');
   expect((await configure(file)).code).toBe(0);
-  setProxy('alice:other@proxy.example.net:3128');
+  setProxy('alice:other@squid.example.net:3128');
   expect((await configure(file)).stdout).toContain('has another secret');
   expect(statSync(join(folder, 'alerts/alertmanager.yml.new')).mode & 0o777).toBe(0o640);
 });

@@ -9,7 +9,7 @@ import { sources } from '../../../src/sources/index.ts';
 import { createFolder, receiversOf } from '../configure/folder.ts';
 import { converse } from './run-init.ts';
 
-const url = 'http://proxy.example.net:3128';
+const url = 'http://squid.example.net:3128';
 
 interface Case {
   readonly added?: readonly object[];
@@ -36,7 +36,7 @@ test.each([
   [{ https_proxy: `${url}/` }, { url }],
   [{ https_proxy: url, HTTPS_PROXY: 'other:1', no_proxy: '' }, { url }],
   [
-    { https_proxy: '', HTTPS_PROXY: 'proxy.example.net:3128', NO_PROXY: ' .lan, *.corp 10.0.0.0/8,,[::1]:80,' },
+    { https_proxy: '', HTTPS_PROXY: 'squid.example.net:3128', NO_PROXY: ' .lan, *.corp 10.0.0.0/8,,[::1]:80,' },
     { url, no_proxy: ['.lan', '*.corp', '10.0.0.0/8', '[::1]:80'] },
   ],
 ])('%j is offered', async (env, expected) => {
@@ -46,7 +46,7 @@ test.each([
 });
 
 test('a login only goes to a secret file', async () => {
-  const address = 'http://alice:s3/cr#et@proxy.example.net:3128';
+  const address = 'http://alice:s3/cr#et@squid.example.net:3128';
   const { folder, output, read, result } = await offer({ https_proxy: address, no_proxy: `.lan,<local>,${address}` });
   expect(result).toEqual({ url_file: 'secrets/proxy.url', no_proxy: ['.lan'] });
   expect(read('secrets/proxy.url')).toBe(`${address}\n`);

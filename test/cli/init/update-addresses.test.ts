@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { pairSimilar, parseAddress, withHost } from '../../../src/cli/init/update/addresses.ts';
+import { applyChanges, listSettings } from '../../../src/cli/init/update/settings.ts';
 
 test.each([
   ['http://me:p%40ss@node1:9100/metrics?a=1', 'node1', [9100], 'http://me:p%40ss@[2001:db8::2]:9100/metrics?a=1'],
@@ -25,4 +26,14 @@ test.each([
 test('each old address is paired with the most similar new one', () => {
   const [vip, third] = [{ value: 'lxd.example.net' }, { value: '192.0.2.13' }];
   expect([...pairSimilar([vip, third], ['198.51.100.13'])]).toEqual([[third, '198.51.100.13']]);
+});
+
+test.each([
+  ['- https://[2001:db8::1]:8443 # a\n', '- https://[2001:db8::2]:8443 # a\n'],
+  ['[https://192.0.2.1:8443]\n', '["https://[2001:db8::2]:8443"]\n'],
+  ["- 'https://192.0.2.1:8443'\n", "- 'https://[2001:db8::2]:8443'\n"],
+  ['- >-\n  https://192.0.2.1:8443\n', '- "https://[2001:db8::2]:8443"\n'],
+])('an IPv6 address in %j only gets the quotes that it needs', (text, expected) => {
+  const changes = listSettings(text).map((setting) => ({ setting, to: 'https://[2001:db8::2]:8443' }));
+  expect(applyChanges(text, changes)).toBe(expected);
 });

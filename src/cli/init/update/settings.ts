@@ -74,11 +74,12 @@ export function applyChanges(oldText: string, changes: readonly Change[]): strin
 
 const startOf = ({ range }: Scalar): number => range?.[0] ?? 0;
 
-/** The value may be inside of `[...]`, where the brackets of an IPv6 address need quotes. */
-function quoteLike({ type }: Scalar, value: string | number): string {
+/** Inside of `[...]`, the brackets of an IPv6 address need quotes. A plain old value with brackets isn't in there. */
+function quoteLike({ source = '', type }: Scalar, value: string | number): string {
   if (typeof value === 'number') return String(value);
   const isSimple = /^[ -&(-~]+$/.test(value);
   if (isSimple && type === 'QUOTE_SINGLE') return `'${value}'`;
-  const isPlain = type === 'PLAIN' && /^[\w:/.-]+$/.test(value) && stringify(value) === `${value}\n`;
+  const unquoted = source.includes('[') ? value.replaceAll(/[[\]]/g, '') : value;
+  const isPlain = type === 'PLAIN' && /^[\w:/.-]+$/.test(unquoted) && stringify(value) === `${value}\n`;
   return isPlain ? value : JSON.stringify(value);
 }

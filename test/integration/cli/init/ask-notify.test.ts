@@ -67,15 +67,15 @@ test('a second run adds receivers to a file that has none', async () => {
 });
 
 test('the proxy of the environment is offered last, and only until the file has one', async () => {
-  vi.stubEnv('https_proxy', 'alice:s3cret@proxy.example.net:3128');
+  vi.stubEnv('https_proxy', 'alice:s3cret@squid.example.net:3128');
   vi.stubEnv('no_proxy', '.lan, *.corp');
   onTestFinished(() => void vi.unstubAllEnvs());
   const first = await initWith('slack', 'https://192.0.2.1/');
-  expect(first.output.split(']: ').at(-2)).toContain('through the proxy http://proxy.example.net:3128');
+  expect(first.output.split(']: ').at(-2)).toContain('through the proxy http://squid.example.net:3128');
   expect(first.config.proxy).toBeUndefined();
   const { config, output, text } = await runInit({ config: first.file });
   expect(config.proxy).toEqual({ url_file: 'secrets/proxy.url', no_proxy: ['.lan', '*.corp'] });
-  expect(output).toContain('– through the proxy http://proxy.example.net:3128: slack');
+  expect(output).toContain('– through the proxy http://squid.example.net:3128: slack');
   expect(first.output + output + text).not.toMatch(/alice|s3cret/);
   expect((await runInit({ config: first.file })).output).not.toContain('https_proxy');
 });
