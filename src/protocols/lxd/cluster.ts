@@ -256,11 +256,12 @@ export class LxdCluster extends AnyServer implements MemberContext {
       : { members: [standaloneMember(name, this.preferredEndpoint ?? '', architectures?.[0])] };
     const { members } = list;
     this.clusterMetricsMember = members.find(({ status }) => status === 'Online')?.server_name;
+    const hasLostName = this.members.some(({ name }) => members.every((member) => member.server_name !== name));
     await this.#members.update(members, clustered, this.preferredEndpoint);
     const hadAbsentMember = this.ages.hasAbsentMember;
     this.ages.noteTopology(members, canReadConfig(info, this.preferredEndpoint));
-    // LXD sends no events for the instances of an offline member, so the cached list may be outdated.
-    if (hadAbsentMember || this.ages.hasAbsentMember) this.instances.invalidateList();
+    // LXD sends no events for the instances of an offline or renamed member, so the cached list may be outdated.
+    if (hasLostName || hadAbsentMember || this.ages.hasAbsentMember) this.instances.invalidateList();
     return { clustered, info, ...list };
   }
 

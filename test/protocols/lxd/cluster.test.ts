@@ -1,5 +1,5 @@
 import type { RequestListener } from 'node:http';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { codeOf } from '../../../src/engine/errors.ts';
 import { LxdCluster } from '../../../src/protocols/lxd/cluster.ts';
 import { LxdMember } from '../../../src/protocols/lxd/member.ts';
@@ -50,4 +50,31 @@ test('the clock of a member is only taken from its own response, not from a forw
   });
   expect(await Promise.all(offsets)).toEqual([expect.any(Number), undefined]);
   await Promise.all([api.close(), cluster.close(), http.close()]);
+});
+
+test('the instances of a renamed member have its new name at the next read', async () => {
+  vi.useFakeTimers({ toFake: ['performance'] });
+  onTestFinished(() => void vi.useRealTimers());
+  let name = 'm1';
+  const http = await httpOnSocket(({ url = '' }, response) => {
+    const environment = { server: 'lxd', server_clustered: true, server_name: name };
+    const answers: Readonly<Record<string, unknown>> = {
+      '/1.0': { auth: 'trusted', api_extensions: [], environment },
+      '/1.0/cluster/members': [{ server_name: name, url: 'https://192.0.2.1:8443', status: 'Online' }],
+      '/1.0/projects': [{ name: 'default' }],
+      '/1.0/instances': [{ name: 'web', project: 'default', location: name, status: 'Stopped', config: {} }],
+    };
+    response.end(sync(answers[url.replace(/\?.*/, '')] ?? []));
+  });
+  const cluster = new LxdCluster({ endpoints: [http.endpoint], maxBodyBytes });
+  const readLocation = async () => {
+    const options = { signal: generousTimeout(), timeoutMs: 60_000, onStateFailure: () => undefined };
+    await cluster.topology(options.signal);
+    return (await cluster.instances.read(cluster, options))[0]?.location;
+  };
+  expect(await readLocation()).toBe('m1');
+  name = 'abydos';
+  vi.advanceTimersByTime(10_000);
+  expect(await readLocation()).toBe('abydos');
+  await Promise.all([cluster.close(), http.close()]);
 });
