@@ -1,4 +1,5 @@
 import { type DatedFinding, plural } from '../../checks/finding.ts';
+import { forwardedMembers } from '../../checks/watching/silent-servers.ts';
 import type { FactsView } from '../../engine/insight.ts';
 import { viewCluster } from '../../model/cluster-view.ts';
 import { isStranger } from '../../model/hosts.ts';
@@ -19,7 +20,24 @@ export function judgeMembers(reboot: Reboot): readonly Outcome[] {
   const { size } = membersByName(reboot.facts);
   if (outcomes.length > 0 || size < 2) return outcomes;
   const others = `${countRemaining(reboot)} of ${plural(size - 1, 'other member')}`;
-  return [holds('quorum', `rackwatch reaches ${others}, and none is in maintenance`)];
+  return [holds('quorum', `rackwatch reaches ${others}, and none is in maintenance`), ...warnOfOnlyEndpoint(reboot)];
+}
+
+function warnOfOnlyEndpoint(reboot: Reboot): readonly Outcome[] {
+  const { clusterValues, facts, member } = reboot;
+  const endpoints = ['lxd', 'incus'].flatMap(
+    (source) => clusterValues?.addresses.get(`sources.${source}.endpoints`) ?? [],
+  );
+  const forwarded = forwardedMembers(reboot);
+  const areOthersForwarded = [...membersByName(facts).keys()].every(
+    (name) => name === member || forwarded.includes(name),
+  );
+  if (endpoints.length !== 1 || !areOthersForwarded) return [];
+  return [
+    note(
+      `rackwatch reads all members through ${endpoints[0]?.name}; if that is ${member}, it can't read any of them until ${member} is back`,
+    ),
+  ];
 }
 
 /** A member that prevents the reboot of the others. */

@@ -15,7 +15,7 @@ import type { Outcome } from './result.ts';
 /** The facts that are the same for the reboot of any member. */
 export type Cluster = Pick<
   CheckInput,
-  'facts' | 'nowMs' | 'targets' | 'layers' | 'services' | 'missingRoutes' | 'outdated'
+  'facts' | 'nowMs' | 'targets' | 'layers' | 'services' | 'missingRoutes' | 'outdated' | 'clusterValues' | 'remembered'
 >;
 
 /** The evacuation and reboot of one member. */

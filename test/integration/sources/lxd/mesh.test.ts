@@ -165,6 +165,9 @@ test.each<Reach>(['refused', 'dropped'])(
   async (reach) => {
     const { app, cluster, pass, restart } = await watchMesh('dropped', { otherSources: withRouter });
     await pass(1);
+    expect(app().preflight('abydos').notes[0]?.text).toMatch(
+      /^rackwatch reads all members through 127.*if that is abydos/,
+    );
     await cluster.front.get('abydos')?.set(reach);
     for (const interrupt of [() => undefined, restart]) {
       await interrupt();
