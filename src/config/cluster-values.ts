@@ -32,7 +32,7 @@ export interface ClusterValues {
 
 /** The parts of the sources' settings that are needed here. Their schemas belong to a later layer. */
 interface Sources {
-  readonly lxd?: { readonly endpoints: readonly string[] };
+  readonly lxd?: { readonly endpoints?: readonly string[] };
   readonly incus?: Sources['lxd'];
   readonly frr?: { readonly roles: ClusterValues['roles'] };
   readonly node?: { readonly targets: readonly { readonly member: string; readonly url: WebUrl }[] };
@@ -68,8 +68,8 @@ function findMemberValues(value: unknown, path: string): readonly MemberReferenc
 
 function listAddresses({ ceph, incus, lxd, node, ovn }: Sources): ClusterValues['addresses'] {
   const lists: Readonly<Record<string, readonly ConfiguredAddress[] | undefined>> = {
-    'sources.lxd.endpoints': lxd?.endpoints.map(ofUrl),
-    'sources.incus.endpoints': incus?.endpoints.map(ofUrl),
+    'sources.lxd.endpoints': lxd?.endpoints?.map(ofUrl),
+    'sources.incus.endpoints': incus?.endpoints?.map(ofUrl),
     'sources.node.targets': node?.targets.map(({ member, url }) => ({ ...ofUrl(url.origin), member })),
     'sources.ceph.monitors': ceph?.monitors.map(ofMonitor),
     'sources.ceph.managers': ceph?.managers.map(({ origin }) => ofUrl(origin)),

@@ -39,7 +39,8 @@ export function migrateId<T extends FindingId>(id: T, migration: Migration | und
 
 /** Entries of `expected` and `accepted` that name the other source still apply. */
 export function migrateEntries(config: ExpectationsConfig, migration: Migration | undefined): ExpectationsConfig {
+  if (!migration) return config;
   const migrate = <T extends { readonly source?: string | undefined }>(entry: T): T =>
-    migration && entry.source === migration.from ? { ...entry, source: migration.to } : entry;
+    entry.source === migration.from ? { ...entry, source: migration.to } : entry;
   return { ...config, expected: config.expected.map(migrate), accepted: config.accepted.map(migrate) };
 }

@@ -211,6 +211,12 @@ describe('a renamed member', () => {
     expect(read({ lxd, bmc: targets('m3') }).outdated).toEqual([]);
   });
 
+  test('is found if its entry has a host name', () => {
+    const { read } = watchWith(nodeConfig(['10.0.0.1', '10.0.0.2', 'third.lan']));
+    const { outdated } = read({ lxd: cluster(before, { members: ['m1', 'm2', 'orilla'] }), node: targets() });
+    expect(outdated).toEqual(['m3 is now called orilla, so sources.node.targets is outdated']);
+  });
+
   test('is not assumed for a new server while the one that it replaces still runs', () => {
     const lxd = cluster(after, { members: ['m1', 'm2', 'm4'] });
     expect(watchWith(nodeConfig(before)).read({ lxd, node: targets() }).outdated).toEqual([]);

@@ -1,3 +1,4 @@
+import { isIP } from 'node:net';
 import type { ClusterValues, ConfiguredAddress, MemberReference } from '../../config/cluster-values.ts';
 import type { FactsView } from '../../engine/insight.ts';
 import { groupBy } from '../../engine/list-at.ts';
@@ -61,7 +62,7 @@ function findNewName(facts: FactsView, values: ClusterValues, oldName: string): 
 function hasForeignAddress(facts: FactsView, { addresses }: ClusterValues, name: string): boolean {
   const ownerOf = ({ host }: ConfiguredAddress) => memberByAddress(facts, [host]);
   return [...addresses.values()].some((list) => {
-    const own = list.find(({ member }) => member === name);
+    const own = list.find(({ host, member }) => member === name && isIP(host));
     const others = list.filter((entry) => entry !== own);
     return own && !ownerOf(own) && others.length > 0 && others.every((entry) => ownerOf(entry) === entry.member);
   });
