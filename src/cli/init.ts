@@ -21,7 +21,7 @@ import { askForSites, trySites } from './init/ask-sites.ts';
 import { logInToBmcs } from './init/bmc-logins.ts';
 import { ConfigFile } from './init/config-file.ts';
 import { sourcesIn } from './init/configured-sources.ts';
-import { discover, offerOvnKeys, preferAuthority, type Search } from './init/discover.ts';
+import { discover, offerOvnKeys, preferAuthority, type Search, withoutLayers } from './init/discover.ts';
 import { expandAddressRange } from './init/discover-bmc.ts';
 import { discoverVswitches } from './init/discover-vswitches.ts';
 import {
@@ -130,7 +130,7 @@ async function createConfig(file: string, options: CliOptions, prompt: Prompt, l
 }
 
 async function offerNewLayers(found: Discovery, prompt: Prompt, folder: string, old?: Config): Promise<Discovery> {
-  let discovery = old?.not_monitored.includes('bgp') ? { ...found, lxd: { ...found.lxd, routers: [] } } : found;
+  let discovery = withoutLayers(found, old?.not_monitored ?? []);
   if (!old?.sources['ovn']) discovery = await offerOvnKeys(discovery, prompt, folder);
   return old?.sources['frr'] ? discovery : { ...discovery, newRouters: await offerRouters(discovery, prompt) };
 }

@@ -1,6 +1,9 @@
+import { isIP } from 'node:net';
 import { stripBrackets } from '../../engine/brackets.ts';
+import type { ClusterMember, ServerInfo } from '../../protocols/lxd/api.ts';
 import type { Topology } from '../../protocols/lxd/cluster.ts';
 import { type Network, type NetworkState, networkNamesOf } from '../../protocols/lxd/network-api.ts';
+import { isLoopback, splitAddress } from '../listen-address.ts';
 import type { Read } from './progress.ts';
 import type { Host } from './propose-links.ts';
 
@@ -34,6 +37,16 @@ export function readHosts(
     return { address: url.startsWith('https:') ? stripBrackets(new URL(url).hostname) : '', devices };
   };
   return Promise.all(members.map(({ server_name: member, url }) => readHost(member, url)));
+}
+
+/** The addresses at which each member's API listens, without loopback. */
+export function readApiAddresses(read: Read, { clustered, members }: Topology) {
+  const readMember = async ({ server_name: target, status }: ClusterMember): Promise<readonly string[]> => {
+    const info = clustered && status !== 'Offline' ? await read<ServerInfo>('/1.0', { target }) : undefined;
+    const addresses = info?.environment?.server_name === target ? (info.environment.addresses ?? []) : [];
+    return addresses.map((address) => splitAddress(address).host).filter((host) => isIP(host) && !isLoopback(host));
+  };
+  return Promise.all(members.map(readMember));
 }
 
 /** IncusOS makes a bridge of each interface, and has the addresses of the host on a veth pair in it. */

@@ -7,7 +7,7 @@ import { listInstances } from '../../protocols/lxd/instance-list.ts';
 import { hasBgpPeers, type Network, type NetworkState, type ProjectNetwork } from '../../protocols/lxd/network-api.ts';
 import { type Rights, readRights } from '../../protocols/lxd/rights.ts';
 import type { Machine } from './discover-ceph.ts';
-import { findUplinks, readHosts } from './discover-links.ts';
+import { findUplinks, readApiAddresses, readHosts } from './discover-links.ts';
 import { connectTo, type LxdAccess } from './lxd-access.ts';
 import { type OvnKeys, readServerKeys } from './ovn-keys.ts';
 import { deadline, type Progress, type Read } from './progress.ts';
@@ -45,6 +45,8 @@ export interface Member extends Machine {
   readonly name: string;
   readonly url: string;
   readonly isOnline: boolean;
+  /** Where its API listens. This includes devices that the API doesn't list, such as that of a VPN. */
+  readonly apiAddresses: readonly string[];
 }
 
 interface CephInstance extends Machine, Pick<Instance, 'location' | 'name' | 'project'> {}
@@ -62,11 +64,12 @@ export async function discoverLxd(access: LxdAccess, progress: Progress): Promis
     const topology = await progress.watch('members', cluster.topology(deadline(TOPOLOGY_TIMEOUT_MS)));
     const { clustered, info } = topology;
     const config = info.config ?? {};
-    const [pools = [], { allNetworks, networks, ...links }, instances, rights] = await Promise.all([
+    const [pools = [], { allNetworks, networks, ...links }, instances, rights, apiAddresses] = await Promise.all([
       progress.step('storage pools', cluster, (read) => read<StoragePool[]>('/1.0/storage-pools', { recursion: 1 })),
       discoverNetworks(cluster, topology, progress),
       discoverInstances(cluster, progress),
       progress.step('rights', cluster, (read) => readRights(read, cluster, info)),
+      progress.step('links', cluster, (read) => readApiAddresses(read, topology)),
     ]);
     return {
       server: info.environment?.server === 'incus' ? 'incus' : 'lxd',
@@ -74,7 +77,7 @@ export async function discoverLxd(access: LxdAccess, progress: Progress): Promis
       clustered,
       version: info.environment?.server_version ?? '',
       acmeDomains: usesAcme(info) ? acmeDomainsOf(info) : undefined,
-      members: describeMembers(topology, links.hosts, instances.cephInstances),
+      members: describeMembers(topology, links.hosts, instances.cephInstances, apiAddresses),
       rights,
       layerUsers: describeLayerUsers(cluster, pools, allNetworks),
       northbound: String(config['network.ovn.northbound_connection'] ?? '') || undefined,
@@ -166,13 +169,19 @@ const globalAddresses = (states: Iterable<Pick<NetworkState, 'addresses'>>): rea
   ),
 ];
 
-function describeMembers({ members }: Topology, hosts: readonly Host[], instances: readonly CephInstance[]) {
+function describeMembers(
+  { members }: Topology,
+  hosts: readonly Host[],
+  instances: readonly CephInstance[],
+  apiAddresses: readonly (readonly string[])[],
+) {
   return members.map(({ server_name: name, status, url }, index): Member => {
     const { address = '', devices = new Map<string, NetworkState>() } = hosts[index] ?? {};
     return {
       name,
       url,
       isOnline: status === 'Online',
+      apiAddresses: apiAddresses[index] ?? [],
       names: [name, ...instances.filter(({ location }) => location === name).map((instance) => instance.name)],
       host: address || undefined,
       otherAddresses: globalAddresses(devices.values()).filter((other) => other !== address),

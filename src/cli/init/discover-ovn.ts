@@ -1,5 +1,5 @@
 import { bracketIPv6, stripBrackets } from '../../engine/brackets.ts';
-import type { Machine } from './discover-ceph.ts';
+import { normalizeHost } from '../../protocols/address.ts';
 import type { Lookups } from './lookups.ts';
 import { findOvnKeys, MICROOVN_DATA, type OvnKeys } from './ovn-keys.ts';
 
@@ -15,7 +15,8 @@ export interface OvnEvidence {
   /** `network.ovn.northbound_connection`. Undefined if it is unset or access is denied. */
   readonly connection: string | undefined;
   readonly isInUse: boolean;
-  readonly members: readonly Machine[];
+  /** The addresses of each member, with its API address first. */
+  readonly members: readonly (readonly string[])[];
   /** Folder of the configuration, which may have copies of the keys. */
   readonly folder: string;
 }
@@ -63,22 +64,36 @@ async function findNorthbound(
     .split(',')
     .map((text) => text.trim())
     .filter((remote) => (remote.startsWith('unix:') ? lookups.exists(socketOf(remote)) : splitRemote(remote)));
-  if (listed.length > 0) return listed;
-  const atApi = await searchMembers(members, ({ host }) => (host === undefined ? [] : [host]), lookups);
-  return atApi.length > 0 ? atApi : searchMembers(members, ({ otherAddresses }) => otherAddresses, lookups);
+  if (listed.length > 0) return Promise.all(listed.map((remote) => findReachable(remote, members, lookups)));
+  const atApi = await searchMembers(
+    members.map((hosts) => hosts.slice(0, 1)),
+    lookups,
+  );
+  return atApi.length > 0
+    ? atApi
+    : searchMembers(
+        members.map((hosts) => hosts.slice(1)),
+        lookups,
+      );
+}
+
+/** The members may use the databases over a network that this host does not reach. */
+async function findReachable(remote: string, members: OvnEvidence['members'], lookups: Lookups): Promise<string> {
+  const { host = '', port } = splitRemote(remote) ?? {};
+  const hosts = members.find((addresses) => addresses.includes(normalizeHost(host))) ?? [];
+  if (hosts.length < 2 || (await isAnswering(remote, lookups))) return remote;
+  const candidates = hosts.map((other) => `${remote.split(':')[0]}:${bracketIPv6(other)}:${port}`);
+  const answers = await Promise.all(candidates.map((candidate) => isAnswering(candidate, lookups)));
+  return candidates[answers.indexOf(true)] ?? remote;
 }
 
 /** The first address of each member at which a northbound server answers. */
-async function searchMembers(
-  members: readonly Machine[],
-  addressesOf: (member: Machine) => readonly string[],
-  lookups: Lookups,
-): Promise<readonly string[]> {
+async function searchMembers(members: OvnEvidence['members'], lookups: Lookups): Promise<readonly string[]> {
   const tryAddress = async (host: string) => {
     const scheme = await lookups.findDatabase(host, NORTHBOUND_PORT);
     return scheme ? [`${scheme}:${bracketIPv6(host)}:${NORTHBOUND_PORT}`] : [];
   };
-  const search = async (member: Machine) => (await Promise.all(addressesOf(member).map(tryAddress))).flat().slice(0, 1);
+  const search = async (hosts: readonly string[]) => (await Promise.all(hosts.map(tryAddress))).flat().slice(0, 1);
   return (await Promise.all(members.map(search))).flat();
 }
 

@@ -13,6 +13,7 @@ import { chooseEndpoints } from './endpoints.ts';
 import { saveOvnKeys } from './files.ts';
 import type { Lookups } from './lookups.ts';
 import type { LxdAccess } from './lxd-access.ts';
+import { listMemberHosts } from './member-hosts.ts';
 import { deadline, Progress } from './progress.ts';
 import type { Prompt } from './prompt.ts';
 import { proposeLinks } from './propose-links.ts';
@@ -40,10 +41,16 @@ export async function discover(search: Search): Promise<Discovery> {
   const { cephInstances, members, northbound: connection } = lxd;
   const layers = listLayersOf(lxd.layerUsers, { notMonitored: [], sources: [] }).map(({ layer }) => layer);
   const signal = deadline(TIMEOUT_MS);
+  const hostsOfMembers = lxd.clustered
+    ? [...listMemberHosts(lxd, access.endpoint).values()]
+    : members.map(({ host, otherAddresses }) => (host ? [host, ...otherAddresses] : otherAddresses));
   const [endpoints, ceph, ovn, bmcs, nodes] = await Promise.all([
     progress.watch('members', chooseEndpoints({ access, lxd }, lookups)),
     progress.watch('Ceph', discoverCeph([...members, ...cephInstances], layers.includes('ceph'), lookups, signal)),
-    progress.watch('OVN', discoverOvn({ connection, isInUse: layers.includes('ovn'), members, folder }, lookups)),
+    progress.watch(
+      'OVN',
+      discoverOvn({ connection, isInUse: layers.includes('ovn'), members: hostsOfMembers, folder }, lookups),
+    ),
     searchBmcs(search, progress),
     progress.watch('node_exporter', discoverNodes(lxd, access.endpoint, lookups)),
   ]);
@@ -81,4 +88,15 @@ export async function offerOvnKeys(discovery: Discovery, prompt: Prompt, folder:
   const question = `Copy the client key for OVN from the configuration of ${serverTitles[lxd.server]}? It also allows changes of OVN.`;
   if (!(await prompt.offer(question, 'Yes (--yes).'))) return discovery;
   return { ...discovery, ovn: { ...ovn, tls: saveOvnKeys(lxd.ovnKeys, folder) } };
+}
+
+/** Drops what was found for the layers that the owner doesn't want to monitor. */
+export function withoutLayers(discovery: Discovery, notMonitored: readonly string[]): Discovery {
+  const { ceph, lxd, ovn } = discovery;
+  return {
+    ...discovery,
+    lxd: notMonitored.includes('bgp') ? { ...lxd, routers: [] } : lxd,
+    ceph: notMonitored.includes('ceph') ? { ...ceph, managers: [], monitors: [] } : ceph,
+    ovn: notMonitored.includes('ovn') ? { northbound: [], southbound: [], tls: undefined } : ovn,
+  };
 }

@@ -11,9 +11,11 @@ export function listMemberHosts(
 ): ReadonlyMap<string, readonly string[]> {
   const reached = endpoint.startsWith('unix:') ? '127.0.0.1' : new URL(endpoint).hostname;
   if (!clustered) return new Map(members.map(({ name }) => [name, [normalizeHost(reached)]]));
-  // An unmanaged bridge, such as docker0, can have the same address on each member.
-  const all = members.flatMap(({ otherAddresses }) => otherAddresses);
+  const othersOf = ({ apiAddresses, host, otherAddresses }: Member) =>
+    [...new Set([...otherAddresses, ...apiAddresses])].filter((address) => address !== host);
+  // A bridge, such as lxdbr0 or docker0, can have the same address on each member.
+  const all = members.flatMap(othersOf);
   const isUnique = (address: string) => all.indexOf(address) === all.lastIndexOf(address);
-  const hostsOf = ({ host, otherAddresses }: Member) => [...(host ? [host] : []), ...otherAddresses.filter(isUnique)];
+  const hostsOf = (member: Member) => [...(member.host ? [member.host] : []), ...othersOf(member).filter(isUnique)];
   return new Map(members.map((member) => [member.name, hostsOf(member).map(normalizeHost)]));
 }

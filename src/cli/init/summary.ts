@@ -113,7 +113,7 @@ function withFailures(row: Row, failures: ReadonlyMap<string, readonly Unread[]>
     steps.push(
       `  If an address is no longer in use, or this host cannot reach it, delete it from sources.${row.name}.`,
     );
-  return { ...row, mark: '!', steps: [...(isRelayed ? [] : steps), ...(row.steps ?? [])] };
+  return { ...row, mark: '!', steps: [...(row.steps ?? []), ...(isRelayed ? [] : steps)] };
 }
 
 function describeTrust({ lxd }: Discovery, { sources }: Config): readonly string[] {

@@ -80,6 +80,6 @@ function quoteLike({ source = '', type }: Scalar, value: string | number): strin
   const isSimple = /^[ -&(-~]+$/.test(value);
   if (isSimple && type === 'QUOTE_SINGLE') return `'${value}'`;
   const unquoted = source.includes('[') ? value.replaceAll(/[[\]]/g, '') : value;
-  const isPlain = type === 'PLAIN' && /^[\w:/.-]+$/.test(unquoted) && stringify(value) === `${value}\n`;
+  const isPlain = type === 'PLAIN' && /^[\w:/.-]+$/.test(unquoted) && stringify(unquoted) === `${unquoted}\n`;
   return isPlain ? value : JSON.stringify(value);
 }

@@ -103,7 +103,7 @@ test('an unknown BMC in a wider range is not taken for that of the last server',
 test('Open vSwitch is found on the port of its peers, and only if they have one', async () => {
   const ovn = parseSource<OvnConfig>('ovn', rack.sources['ovn'] ?? {});
   const [own] = ovn.vswitches;
-  const members = [{ name: own?.member, host: '127.0.0.1', otherAddresses: [] }];
+  const members = [{ name: own?.member, host: '127.0.0.1', otherAddresses: [], apiAddresses: [] }];
   const lxd = { access: { endpoint: 'unix:///lxd' }, lxd: { clustered: true, members } } as never;
   const peer = { member: 'peer', database: own?.database.replace('127.0.0.1', '127.0.9.1') ?? '' };
   expect(await discoverVswitches(lxd, { ...ovn, vswitches: [peer] }, systemLookups)).toEqual([

@@ -183,6 +183,20 @@ describe('incus-deploy', () => {
     expect(output).toContain('  incus config get network.ovn.client_key | install -m 640');
   });
 
+  test('takes the databases on the network of the hosts if it cannot reach the listed addresses', async () => {
+    const hosts = [1, 2, 3].map((n) => `198.51.100.1${n}`);
+    const devices = (n: number) => ({ eth0: withAddresses(`198.51.100.1${n}/24`) });
+    const { config } = await initOn({ ...incusDeploy, devices }, { databases: databasesOn(hosts) });
+    expect(config.sources.ovn).toMatchObject({ northbound: remotes(6641, hosts), southbound: remotes(6642, hosts) });
+  });
+
+  test('adds no source for a layer in not_monitored', async () => {
+    const file = configFile('not_monitored: [ceph, ovn]\nsources: { probes: { derived: true } }\n');
+    const managers = { 'http://192.0.2.11:9283': managerPage({ m1: '192.0.2.11' }) };
+    const { config } = await initOn(incusDeploy, { managers, databases: databasesOn(apiHosts) }, file);
+    expect(Object.keys(config.sources)).toEqual(['probes', 'incus']);
+  });
+
   test('does not tick databases that this host does not reach', async () => {
     const { output } = await initOn(incusDeploy, { unread: { ovn: [{ name: 'ovn', reason: 'no route' }] } });
     expect(output).toMatch(/^! ovn {3}3 northbound servers, 0 southbound\n +! ovn was not read: no route\n/m);
