@@ -48,7 +48,7 @@ export async function chooseAccess(
   const useToken = (text: string, endpoint?: string) => accessByToken(text, endpoint, folder, known);
   if (options.token !== undefined) return useToken(await tokenOf(options, prompt), options.endpoint);
   const hasOptions = (options.endpoint ?? options.certificate ?? options.key) !== undefined;
-  const existing = await findExistingAccess(options, folder, known, lookups);
+  const existing = await findExistingAccess(options, prompt, folder, known, lookups);
   if (existing) return existing;
   const token = prompt.isInteractive && !hasOptions ? await askForToken(prompt) : '';
   if (token !== '') return useToken(token);
@@ -60,14 +60,18 @@ export async function chooseAccess(
 /** The key of an earlier run, unless the command line names another one. */
 async function findExistingAccess(
   { certificate, endpoint, key }: CliOptions,
+  prompt: Prompt,
   folder: string,
   known: ConfiguredAccess | undefined,
   lookups: Lookups,
 ): Promise<LxdAccess | undefined> {
   if ((certificate ?? key) !== undefined) return undefined;
-  if (endpoint !== undefined)
-    return known && !containsToken(endpoint) ? reachAt(parseEndpoint(endpoint), known, lookups) : undefined;
-  return (await resumeEnrolment(folder)) ?? (known && reachConfigured(known, lookups));
+  if (endpoint === undefined) return (await resumeEnrolment(folder)) ?? (known && reachConfigured(known, lookups));
+  if (!known || containsToken(endpoint)) return undefined;
+  const url = parseEndpoint(endpoint);
+  // A script that repeats its first run pipes the paths of a certificate and a key, so it must get these questions.
+  const isPiped = !prompt.isInteractive && !prompt.acceptsDefaults;
+  return isPiped && known.endpoints.includes(url) ? undefined : reachAt(url, known, lookups);
 }
 
 async function tokenOf({ certificate, key, token = '' }: CliOptions, prompt: Prompt): Promise<string> {

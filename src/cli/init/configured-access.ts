@@ -6,7 +6,7 @@ import { shakeHands } from '../../protocols/tls/handshake.ts';
 import type { LxdConfig } from '../../sources/lxd/config.ts';
 import { print } from '../print.ts';
 import { printable } from '../printable.ts';
-import { askEndpoint, isSameEndpoint, readEndpoint } from './endpoints.ts';
+import { askEndpoint, readEndpoint } from './endpoints.ts';
 import type { Lookups } from './lookups.ts';
 import { connectionOf, type LxdAccess } from './lxd-access.ts';
 
@@ -50,13 +50,13 @@ export async function reachConfigured(known: ConfiguredAccess, lookups: Lookups)
   throw new Error(`no configured endpoint answers:${reasons.map((reason) => `\n  ${reason}`).join('')}\n${advice}`);
 }
 
-/** The configured key at a new address. Undefined unless the configured server answers there, and trusts the key. */
+/** The configured key at the given address. Undefined unless the configured server answers there, and trusts the key. */
 export async function reachAt(
   endpoint: string,
   known: ConfiguredAccess,
   lookups: Lookups,
 ): Promise<LxdAccess | undefined> {
-  if (!known.certificate || known.endpoints.some((other) => isSameEndpoint(other, endpoint))) return undefined;
+  if (!known.certificate) return undefined;
   const access = accessAt(endpoint, known);
   return (await askEndpoint(endpoint, connectionOf(access), lookups))?.server ? access : undefined;
 }

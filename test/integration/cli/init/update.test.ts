@@ -73,6 +73,11 @@ describe('a member has a new address', () => {
     expect(output).not.toContain('hunter2');
   });
 
+  test('--endpoint with a saved address uses the saved key', async () => {
+    const { cluster, config, text } = await setUp();
+    expect((await runInit({ config, endpoint: cluster.api('127.0.71.2') })).text).toBe(text);
+  });
+
   test('two members that have swapped their addresses get the right node_exporter', async () => {
     const { cluster, config } = await setUp();
     cluster.members[0].host = '127.0.71.2';
