@@ -6,7 +6,6 @@ import type { FoundLxd } from './discover-lxd.ts';
 import type { Lookups } from './lookups.ts';
 import { listMemberHosts } from './member-hosts.ts';
 import type { Discovery } from './render.ts';
-import { trySource } from './try-source.ts';
 
 const DEFAULT_PORT = 6640;
 
@@ -40,7 +39,7 @@ export async function discoverVswitches(
   const isNew = ({ database }: FoundVswitch) => !ovn.vswitches.some((known) => known.database === database);
   const vswitches = (await Promise.all(searches)).filter((found) => found !== undefined).filter(isNew);
   if (vswitches.length === 0) return [];
-  const { failureOf } = await trySource('ovn', { ...ovn, vswitches });
+  const { failureOf } = await lookups.readSources({ ovn: { ...ovn, vswitches } });
   for (const { member } of vswitches) {
     const failure = failureOf(member);
     if (failure) print(printable(`  Open vSwitch on ${member} is not added: ${failure.message}`));

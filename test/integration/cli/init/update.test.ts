@@ -217,7 +217,10 @@ describe('Ceph and OVN', () => {
     managers: { [`http://${first}:9283`]: managerPage({ m1: first, m2: second, m3: third }) },
     monitors: apiHosts,
     databases: Object.fromEntries(
-      apiHosts.flatMap((host) => [6640, 6641, 16642].map((port) => [`${host}:${port}`, 'tcp' as const])),
+      [`${third}:6640`, ...apiHosts.flatMap((host) => [`${host}:6641`, `${host}:16642`])].map((address) => [
+        address,
+        'tcp' as const,
+      ]),
     ),
   };
   const sourcesOn = (host: string) => ({
