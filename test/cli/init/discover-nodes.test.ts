@@ -36,3 +36,9 @@ test('prints the line that installs the SMART collectors where node_exporter has
   expect(output).toContain('node_exporter has no SMART data on m1, m2 and m3');
   expect(output).toContain(`${INSTALL}-collectors smartmontools nvme-cli jq`);
 });
+
+test('finds it on a device that the API does not list, but not on a bridge that all members have', async () => {
+  const endpoint = await startPlatform({ listensOn: (number) => [`100.64.0.${number}:8443`, '10.94.0.1:8443'] });
+  const { config } = await runInit({ endpoint }, { nodes: ['http://100.64.0.2:9100', 'http://10.94.0.1:9100'] });
+  expect(config.sources.node.targets).toEqual([{ member: 'm2', url: 'http://100.64.0.2:9100' }]);
+});

@@ -27,6 +27,8 @@ export interface Platform {
     readonly address: string;
     readonly type?: string;
   }[];
+  /** `HOST:PORT` at which the API of the member with this number listens. */
+  readonly listensOn?: (number: number) => readonly string[];
   /** Whether the server is too busy for this request. */
   readonly fails?: (url: string) => boolean;
 }
@@ -42,7 +44,9 @@ export async function startPlatform(platform: Platform): Promise<string> {
     if (platform.fails?.(request.url ?? ''))
       return void response.writeHead(500).end('{"type":"error","error":"context deadline exceeded","error_code":500}');
     const { pathname, searchParams } = new URL(request.url ?? '', 'http://lxd');
-    const metadata = answerNetworks(platform, pathname, searchParams) ?? answer(platform, pathname);
+    const metadata =
+      answerNetworks(platform, pathname, searchParams) ??
+      answer(platform, pathname, searchParams.get('target') ?? 'm1');
     response.statusCode = metadata === undefined ? 404 : 200;
     response.end(JSON.stringify({ type: metadata === undefined ? 'error' : 'sync', metadata: metadata ?? null }));
   });
@@ -51,10 +55,19 @@ export async function startPlatform(platform: Platform): Promise<string> {
 }
 
 function answer(
-  { config = {}, instances = [], networks = [], osName, pools = [], server = 'lxd' }: Platform,
+  { config = {}, instances = [], listensOn, networks = [], osName, pools = [], server = 'lxd' }: Platform,
   path: string,
+  member: string,
 ) {
-  const environment = { server, server_clustered: true, server_name: 'm1', server_version: '6.9', os_name: osName };
+  const addresses = listensOn?.(members.indexOf(member) + 1);
+  const environment = {
+    server,
+    addresses,
+    server_clustered: true,
+    server_name: member,
+    server_version: '6.9',
+    os_name: osName,
+  };
   const answers: Readonly<Record<string, unknown>> = {
     '/1.0': { auth: 'trusted', api_extensions: [], config, environment },
     '/1.0/cluster/members': members.map((name, i) => ({
