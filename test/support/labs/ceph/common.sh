@@ -24,8 +24,10 @@ MGR_IDS=(x y)
 OSD_IDS=(0 1 2 3)
 declare -A HOST=(
   [mon.a]=abydos [mon.b]=langara [mon.c]=orilla [mgr.x]=abydos [mgr.y]=langara [mds.m]=orilla [mds.n]=langara
-  [mon.d]=langara [osd.0]=abydos [osd.1]=langara [osd.2]=abydos [osd.3]=langara
+  [osd.0]=abydos [osd.1]=langara [osd.2]=abydos [osd.3]=langara
 )
+# Other labs stop and start every daemon in this table, so mon.d is only listed once replace-monitor.sh has added it.
+if grep -qsxF '[mon.d]' "$CONF"; then HOST+=([mon.d]=langara); fi
 # CEPH_THIRD_HOST=1 adds an hdd and an ssd on orilla, for pools with three copies.
 if [ -n "${CEPH_THIRD_HOST:-}" ]; then
   OSD_IDS+=(4 5)

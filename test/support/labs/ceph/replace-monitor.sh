@@ -4,7 +4,7 @@ source "$(dirname "$0")/common.sh"
 printf '[mon.d]\npublic_addrv = %s\n' "$1" >>"$CONF"
 ceph mon getmap -o "$LAB/monmap"
 ceph-mon -c "$CONF" --mkfs -i d --monmap "$LAB/monmap" --keyring "$LAB/keys/ceph.mon..keyring" >>"$LAB/log/mkfs.log" 2>&1
-start_daemon mon d
+bash "$(dirname "$0")/daemon.sh" mon d
 pause=1
 has_quorum() { ceph mon stat | grep -q "quorum [0-9,]* $1$"; }
 wait_for 90 has_quorum a,b,c,d
