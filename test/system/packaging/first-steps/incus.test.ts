@@ -5,6 +5,7 @@ import { block, firstCommands } from '../../../docs/recipes.ts';
 import { incusLab } from '../../../support/labs/incus.ts';
 import { describeLab, run } from '../../../support/labs/lab.ts';
 import { buildPackages } from '../packages.ts';
+import { restoreOnNewHost } from './restore.ts';
 import { walkThrough } from './walk-through.ts';
 
 const fileOf = (path: string): string => fileURLToPath(new URL(`../../../../${path}`, import.meta.url));
@@ -17,8 +18,10 @@ describeLab(['incus6', 'monitoring host', 'debian package'], () => {
   }, 400_000);
   afterAll(lab.stop);
 
-  test('the first steps lead from the Debian package and a token of Incus to messages', { timeout: 1_500_000 }, () =>
-    walkThrough({
+  test('the Debian package and an Incus token lead to messages, also after a restore on a new host', {
+    timeout: 1_500_000,
+  }, async () => {
+    const installation = await walkThrough({
       tree: 'bare13',
       network: { namespace: 'rwinc6-fab', bridge: 'fab', address: '10.197.6.50' },
       ownAddress: '10.197.6.2',
@@ -38,6 +41,7 @@ describeLab(['incus6', 'monitoring host', 'debian package'], () => {
           cwd: '~',
         };
       },
-    }),
-  );
+    });
+    await restoreOnNewHost(installation, '10.197.6.51');
+  });
 });

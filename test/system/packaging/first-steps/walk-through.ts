@@ -22,11 +22,13 @@ export interface Setup {
   readonly start: (host: MonitoringHost, dialogue: Dialogue) => Promise<{ screen: string; cwd: string }>;
 }
 
+/** The installation of ca-certificates reads this folder. */
+export const AUTHORITIES = '/usr/local/share/ca-certificates';
+
 /** A mail server with a login and a certificate that the host trusts, and a webhook. */
 async function openReceivers(host: MonitoringHost, address: string) {
   const identity = createIdentity({ commonName: 'mail', usage: 'server', hosts: [address] });
-  // The installation of ca-certificates reads this folder.
-  const authorities = host.hostPath('/usr/local/share/ca-certificates');
+  const authorities = host.hostPath(AUTHORITIES);
   mkdirSync(authorities, { recursive: true });
   writeFileSync(`${authorities}/mail.crt`, identity.certificate);
   const inbox = await openInbox({ ...identity, user: 'ops', password: PASSWORD, host: address });
@@ -86,4 +88,7 @@ export async function walkThrough({ network, onCluster, ownAddress, start, stopC
   const checksums = readChecksums();
   await host.run(block('sh', /^sudo rackwatch configure\n$/), cwd);
   expect(readChecksums()).toBe(checksums);
+  return { host, inbox, login, network, tree };
 }
+
+export type Installation = Awaited<ReturnType<typeof walkThrough>>;
