@@ -30,7 +30,7 @@ export const isSameEndpoint = (a: string, b: string): boolean => originOf(a) ===
 
 /** @throws SourceError if nothing answers, or a server with another certificate */
 export async function readEndpoint(endpoint: string, connection: Connection): Promise<EndpointAnswer> {
-  const options = { ...connection, endpoint: originOf(endpoint), maxBodyBytes: MAX_BODY_BYTES, title: 'the server' };
+  const options = { ...connection, endpoint: originOf(endpoint), maxBodyBytes: MAX_BODY_BYTES, title: 'LXD or Incus' };
   const server = new LxdServer(options);
   try {
     const { environment } = await server.get<ServerInfo>('/1.0', deadline(TIMEOUT_MS));
