@@ -22,11 +22,11 @@ export function testOrdinaryWork(release: 'lxd' | '6' | '7', { isReadOnly = fals
   let day: ReturnType<typeof record>;
   const week = async () => (await (await fetch(`${rackwatch.url}/api/report`)).json()) as ReportResponse;
 
-  async function repair(step: string): Promise<void> {
+  async function repair(step: string, closingMessage = /^resolved /): Promise<void> {
     await work(step);
     await day.pass(10);
     expect((await rackwatch.verdict()).sentence).toMatch(/^All is well/);
-    expect(day.mails()).toEqual([expect.stringMatching(/^resolved /)]);
+    expect(day.mails()).toEqual([expect.stringMatching(closingMessage)]);
     day = record(() => rackwatch.url);
   }
 
@@ -63,7 +63,8 @@ export function testOrdinaryWork(release: 'lxd' | '6' | '7', { isReadOnly = fals
     }
     if (isReadOnly) {
       expect(day.mails()).toEqual([UNKNOWN_REASON]);
-      return repair('delete_supervised');
+      // Deleting an instance is not a recovery.
+      return repair('delete_supervised', /^ended InstanceStopUnexplained$/);
     }
     const { incidents, outageMs, uptime } = await week();
     expect({ incidents, outageMs, lost: uptime.filter(({ downMs }) => downMs > 0) }).toEqual({
