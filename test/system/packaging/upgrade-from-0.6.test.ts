@@ -8,7 +8,7 @@ import { eventually } from '../../support/eventually.ts';
 import { describeLab } from '../../support/labs/lab.ts';
 import { installSite, type Site } from './notified-site.ts';
 import { buildPackages, buildReleasedPackage } from './packages.ts';
-import { read, readArchive, readHistory } from './upgrade.ts';
+import { expectHistoryKept, read, readArchive, readHistory } from './upgrade.ts';
 
 // The commands of docs/upgrading.md with both Debian packages, while a member is dead.
 
@@ -47,9 +47,7 @@ async function readStored(site: Site) {
   return {
     faults: [await findFault(site, DEAD_MEMBER), await findFault(site, ACCEPTED)],
     archive: readArchive(folder),
-    history: readHistory(folder).flatMap(({ check, fromMs, thing, toMs }) =>
-      toMs ? { check, thing, fromMs, toMs } : [],
-    ),
+    history: readHistory(folder),
   };
 }
 
@@ -83,7 +81,8 @@ async function step(site: Site, change: () => Promise<unknown>, alertname: strin
   const now = await eventually(() => readStored(site), POLL_MS);
   expect(now.faults).toEqual(before.faults);
   expect(now.archive).toEqual(expect.arrayContaining([...before.archive]));
-  expect(now.history).toEqual(expect.arrayContaining(before.history));
+  const acceptedThings = [ACCEPTED, ACCEPTED_UNTIL_END].map((name) => `instance.${name.replace('/', '.')}`);
+  expectHistoryKept(now.history, before.history, acceptedThings);
   expect(listFiles(site.hostPath(STATE_FOLDER)).join()).not.toContain('.unreadable-');
   expect(read(site.hostPath(ALERTMANAGER_FILE))).toContain('repeat_interval: 2s');
 }
@@ -108,7 +107,8 @@ async function runOldRelease(site: Site): Promise<void> {
   site.state.kill(DEAD_MEMBER);
   await expectNewFaultSent(site, 'web/blog');
   await expectOutageSent(site, 'MemberOffline');
-  await eventually(async () => expect(JSON.stringify((await readStored(site)).history)).toContain('blog'), POLL_MS);
+  const ended = expect.objectContaining({ thing: 'instance.web.blog', toMs: expect.any(Number) });
+  await eventually(async () => expect((await readStored(site)).history).toContainEqual(ended), POLL_MS);
   // The archive is written at the exit.
   await site.inside('systemctl restart rackwatch');
   await eventually(async () => expect((await readStored(site)).archive.join()).toContain('blog'), POLL_MS);

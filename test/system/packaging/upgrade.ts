@@ -81,15 +81,15 @@ function untilIncident({ scrape }: Server, id: string, event: 'begins' | 'ends')
   return until(() => scrape().then(() => readHistory().some(matches)), { what: `the incident of ${id} ${event}` });
 }
 
-/** Runs `serve`, and returns its last findings, and the ended incidents that it has written at its exit. */
+/** Runs `serve`, and returns its last findings, and the incidents that it has written at its exit. */
 export async function watch(installation: Installation, act?: (server: Server) => Promise<unknown>) {
   const findings = await installation.serve([], async (server) => {
     await readEverything(server);
     await act?.(server);
     return readFindings(server);
   });
-  const ended = readHistory().flatMap(({ check, fromMs, thing, toMs }) => (toMs ? { check, thing, fromMs, toMs } : []));
-  return { findings, ended };
+  const history = readHistory();
+  return { findings, history, ended: history.filter(({ toMs }) => toMs) };
 }
 
 /** A server overheats and cools down. Then its supply fails, which is accepted, as is a worn drive. */
@@ -113,10 +113,27 @@ export async function watchFaults(installation: Installation, { state: { faults 
 
 export const accepted = (fields: Fields) => expect.objectContaining({ ...fields, acceptedUntilMs: expect.any(Number) });
 
-export function expectKept(now: Awaited<ReturnType<typeof watch>>, { ended, findings }: typeof now): void {
+/**
+ * Each ended incident must be unchanged, except for those of accepted faults that are still there. Releases up to 0.7.0
+ * ended them at the acceptance, and this one continues them.
+ */
+export function expectHistoryKept(
+  now: readonly Fields[],
+  before: readonly Fields[],
+  acceptedThings: readonly unknown[],
+) {
+  for (const { check, fromMs, thing, toMs } of before) {
+    if (!toMs) continue;
+    const kept = acceptedThings.includes(thing) ? { check, thing, fromMs } : { check, thing, fromMs, toMs };
+    expect(now).toContainEqual(expect.objectContaining(kept));
+  }
+}
+
+export function expectKept(now: Awaited<ReturnType<typeof watch>>, { findings, history }: typeof now): void {
   const supplies = findings.filter(({ check }) => check === 'BmcPsuFailed');
   expect(now.findings).toEqual(expect.arrayContaining(supplies));
-  expect(now.ended).toEqual(expect.arrayContaining(ended));
+  const acceptedThings = now.findings.filter(({ acceptedUntilMs }) => acceptedUntilMs).map(({ thing }) => thing);
+  expectHistoryKept(now.history, history, acceptedThings);
   expect(now.findings.map(({ check }) => check)).not.toContain('ExpectedMissing');
   expect(listFiles(stateFolder).filter((file) => file.includes('.unreadable-'))).toEqual([]);
 }
