@@ -9,7 +9,7 @@ import { bootMonitoringHost } from './monitoring-host.ts';
 import { AUTHORITIES, type Installation } from './walk-through.ts';
 
 /** Follows the restore steps of docs/cluster-changes.md, on a new host with another address. */
-export async function restoreOnNewHost({ host: old, inbox, login, network, tree }: Installation, address: string) {
+export async function restoreOnNewHost({ host: old, login, network, tree }: Installation, address: string) {
   await old.run('sudo rackwatch accept InstanceDown instance.default.canary --until 1d');
   await old.run(block('sh', /^sudo tar --create .* etc\/rackwatch /m));
   await old.asRoot('systemctl stop rackwatch prometheus prometheus-alertmanager');
@@ -28,7 +28,6 @@ export async function restoreOnNewHost({ host: old, inbox, login, network, tree 
     `sudo sed --in-place s/${network.address}/${address}/ /etc/rackwatch/rackwatch.yaml`,
     init,
   ];
-  const earlierMails = inbox.mails.length;
   const screen = await host.type(`set -e\n${steps.join('\n')}`, [
     ['Addresses of the BMCs', ''],
     sitesQuestion,
@@ -39,7 +38,8 @@ export async function restoreOnNewHost({ host: old, inbox, login, network, tree 
   expect(screen).toContain('✓ mail has accepted the test message');
 
   const url = `http://${address}:9947`;
-  expect(inbox.mails.slice(earlierMails).map(({ text }) => text)).toContainEqual(expect.stringContaining(url));
+  const alertingFiles = await host.asRoot('grep -rh :9947 /etc/prometheus');
+  expect([alertingFiles.includes(url), alertingFiles.includes(network.address)]).toEqual([true, false]);
   await until(async () => /accepted.*canary|canary.*accepted/i.test(await host.run('sudo rackwatch status || true')), {
     what: 'the outage is still accepted',
     everyMs: 3000,

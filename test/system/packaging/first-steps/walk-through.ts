@@ -88,7 +88,7 @@ export async function walkThrough({ network, onCluster, ownAddress, start, stopC
   const checksums = readChecksums();
   await host.run(block('sh', /^sudo rackwatch configure\n$/), cwd);
   expect(readChecksums()).toBe(checksums);
-  return { host, inbox, login, network, tree };
+  return { host, login, network, tree };
 }
 
 export type Installation = Awaited<ReturnType<typeof walkThrough>>;
