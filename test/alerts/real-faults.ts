@@ -15,6 +15,8 @@ export interface Fault {
   readonly labels: LabelSet;
   /** The start of the id of the outage that is sent instead of the alert. */
   readonly outage?: string;
+  /** Replaces the title in the closing message if later faults are still open at that moment. */
+  readonly closingTitle?: string;
   cause(): Promise<unknown>;
   repair(): Promise<unknown>;
 }
@@ -86,6 +88,7 @@ export const firstFaults: readonly Fault[] = [
     receiver: 'pager',
     labels: { member: 'm3' },
     outage: 'server.m3',
+    closingTitle: 'm3 answers again, but not everything is back yet',
     cause: () => killServer('m3'),
     repair: startCluster,
   },

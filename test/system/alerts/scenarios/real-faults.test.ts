@@ -73,6 +73,7 @@ describeLab(['lxd', 'ceph', 'ovn', 'frr', 'bmc', 'alertmanager'], () => {
     });
 
   async function noteSummaries(fault: Fault): Promise<void> {
+    if (fault.closingTitle) summaries.set(fault.closingTitle, fault);
     for (const { annotations } of await messengers.prometheus.alerts({ alertname: fault.alert, ...fault.labels })) {
       const { summary = '' } = annotations;
       for (const value of Object.values(fault.labels)) expect(summary).toContain(value);
