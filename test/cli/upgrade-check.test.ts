@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { checkAlertmanager, migrateMatcher, parseMatchers } from '../../src/cli/upgrade-check/check-alertmanager.ts';
+import { checkAlertmanager, migrateMatcher } from '../../src/cli/upgrade-check/check-alertmanager.ts';
 import { checkPrometheus, type LoadedGroup } from '../../src/cli/upgrade-check/check-prometheus.ts';
+import { parseMatchers } from '../../src/protocols/prometheus/matchers.ts';
 import { renderRuleFiles } from '../../src/rules/render.ts';
 import type { RuleGroup } from '../../src/rules/rule.ts';
 import { readShippedRuleFiles } from '../alerts/rule-files.ts';

@@ -1,8 +1,8 @@
 import type { RequestInit } from 'undici';
 import { describeError } from '../../engine/errors.ts';
 import { fetchUrl } from '../../protocols/http/fetch.ts';
+import { parseMatchers } from '../../protocols/prometheus/matchers.ts';
 import { splitUrlCredentials } from '../server-url.ts';
-import { parseMatchers } from '../upgrade-check/check-alertmanager.ts';
 import { type Integration, listIntegrations } from './integrations.ts';
 
 export interface Alert {

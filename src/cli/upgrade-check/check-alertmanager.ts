@@ -1,3 +1,11 @@
+import {
+  formatMatcher,
+  type InhibitRule,
+  type Matcher,
+  matchesPattern,
+  readMatchers,
+  type WithMatchers,
+} from '../../protocols/prometheus/matchers.ts';
 import { extraMatchers, renamedAlerts } from './old-names.ts';
 
 /** A change that this release needs in Prometheus or Alertmanager. */
@@ -9,16 +17,9 @@ export interface Change {
   readonly suggestedLines: readonly string[];
 }
 
-/** Has the key `matchers`, or the older `match` and `match_re`. Inhibition rules prefix `source_` or `target_`. */
-type WithMatchers = Readonly<Record<string, unknown>>;
-
 interface Route extends WithMatchers {
   readonly receiver?: string;
   readonly routes?: readonly Route[];
-}
-
-interface InhibitRule extends WithMatchers {
-  readonly equal?: readonly string[];
 }
 
 export interface AlertmanagerConfig {
@@ -92,50 +93,6 @@ const checkMatchers = (matchers: readonly Matcher[], location: string): readonly
     return [{ location: `${location}: ${formatMatcher(matcher)}`, reason: RENAMED_REASON, suggestedLines: [migrated] }];
   });
 
-function readMatchers(config: WithMatchers, prefix: '' | 'source_' | 'target_'): readonly Matcher[] {
-  const texts = (config[`${prefix}matchers`] ?? []) as readonly string[];
-  const readLegacy = (key: string, operator: Matcher['operator']) =>
-    Object.entries(config[`${prefix}${key}`] ?? {}).map(([label, value]) => ({
-      label,
-      operator,
-      value: String(value),
-    }));
-  return [...texts.flatMap(parseMatchers), ...readLegacy('match', '='), ...readLegacy('match_re', '=~')];
-}
-
-/** Whether an alert with these labels satisfies the matchers of a route. */
-export const matchesRoute = (route: object, labels: Readonly<Record<string, string>>): boolean =>
-  readMatchers(route as WithMatchers, '').every(({ label, operator, value }) => {
-    const actual = labels[label] ?? '';
-    return (operator.endsWith('~') ? matchesName(value, actual) : value === actual) !== operator.startsWith('!');
-  });
-
-interface Matcher {
-  readonly label: string;
-  readonly operator: '=' | '!=' | '=~' | '!~';
-  readonly value: string;
-}
-
-/** Parses matchers such as `alertname=~"A|B"`, or `{alertname="A", severity="critical"}`. */
-export const parseMatchers = (text: string): readonly Matcher[] =>
-  [...text.replace(/^\s*\{(.*)\}\s*$/s, '$1').matchAll(matcherPattern)].map(([, label = '', operator, value = '']) => ({
-    label,
-    operator: operator as Matcher['operator'],
-    value: value.startsWith('"') ? unquote(value) : value.trim(),
-  }));
-
-const matcherPattern = /"?([\w:]+)"?\s*(=~|!~|!=|=)\s*("(?:[^"\\]|\\.)*"|[^,]*)/gs;
-
-function unquote(text: string): string {
-  try {
-    return String(JSON.parse(text));
-  } catch {
-    return text.slice(1, -1);
-  }
-}
-
-const formatMatcher = ({ label, operator, value }: Matcher): string => `${label}${operator}${JSON.stringify(value)}`;
-
 /** Replaces old alert names in a matcher. Returns undefined if the matcher needs no change. */
 export function migrateMatcher(matcher: Matcher): string | undefined {
   const { label, operator, value } = matcher;
@@ -153,20 +110,11 @@ export function migrateMatcher(matcher: Matcher): string | undefined {
 /** Replaces old alert names in a regex. If the regex matches an old name only by wildcard, appends the new name. */
 function migratePattern(pattern: string): string {
   const neededRenames = Object.entries(renamedAlerts).filter(
-    ([oldName, newName]) => matchesName(pattern, oldName) && !matchesName(pattern, newName),
+    ([oldName, newName]) => matchesPattern(pattern, oldName) && !matchesPattern(pattern, newName),
   );
   return neededRenames.reduce((migrated, [oldName, newName]) => {
-    if (matchesName(migrated, newName)) return migrated;
+    if (matchesPattern(migrated, newName)) return migrated;
     const replaced = migrated.replace(new RegExp(`\\b${oldName}\\b`), newName);
-    return matchesName(replaced, newName) ? replaced : `${migrated}|${newName}`;
+    return matchesPattern(replaced, newName) ? replaced : `${migrated}|${newName}`;
   }, pattern);
-}
-
-/** Alertmanager anchors patterns. A pattern that is valid in Go but not in JavaScript matches nothing. */
-function matchesName(pattern: string, name: string): boolean {
-  try {
-    return new RegExp(`^(?:${pattern})$`).test(name);
-  } catch {
-    return false;
-  }
 }

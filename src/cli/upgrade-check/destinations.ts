@@ -1,4 +1,4 @@
-import { matchesRoute } from './check-alertmanager.ts';
+import { matchesRoute } from '../../protocols/prometheus/matchers.ts';
 
 interface Route {
   readonly receiver?: string;
