@@ -89,11 +89,14 @@ groups:
           * on (cluster, job, instance, outage) group_left (member, urgency, check, title, action, hint, affected, since, until, end_reason) rackwatch_outage_info
           or on (cluster, job, instance, outage) rackwatch_outage_info, "outage", "$1", "alias", "(.+)")
           or instance:rackwatch_outage_info:speaker unless on (cluster, job, instance) rackwatch_replica_rank > 0) and on (cluster, job, instance) instance:rackwatch_replica_rank:speaker
-      # A warning that has become critical keeps firing, because its end would send a closing message.
+      # A warning that has become critical keeps firing, because its end would send a closing message. For the same reason,
+      # an outage keeps the labels with which it was announced, even if older rules did that.
       - record: outage:rackwatch_outage_info:announced
         expr: >-
           outage:rackwatch_outage_info:announced and on (cluster, outage) instance:rackwatch_outage_info:speaker
-          or on (cluster, outage, severity) max without (instance, replica, job, alias, urgency, check, title, action, hint, affected, since, until, end_reason) (label_replace(instance:rackwatch_outage_info:speaker{until=""}, "severity", "$1", "urgency", "(.+)"))
+          or on (cluster, outage, severity) label_replace(
+          max without (instance, replica, job, alias, urgency, check, title, action, hint, affected, since, until, end_reason) (label_replace(instance:rackwatch_outage_info:speaker{until=""}, "severity", "$1", "urgency", "(.+)")),
+          "instance", "$1", "outage", "(.+)")
           unless on (cluster, outage) outage:rackwatch_outage_info:announced{severity="critical"}
       # A scrape target counts as rackwatch if it has the label `exporter: rackwatch` from prometheus.yml, if its job
       # is called rackwatch, or if it has responded as one within the last day. The window is three minutes, but the
@@ -557,11 +560,12 @@ groups:
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
           end_reason: "{{ with printf \"rackwatch:rackwatch_alert:ended{alert='ExpectedMissing', cluster=%q, source=%q, target=%q, kind=%q, name=%q}\" $labels.cluster $labels.source $labels.target $labels.kind $labels.name | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
-      # Immediate, because rackwatch has confirmed the outage. See "Outages" in ../README.md.
+      # Immediate, because rackwatch has confirmed the outage. The labels `service` and `instance` differ for each outage,
+      # so that Alertmanager's stock inhibition rules don't let one outage mute another. Your own values take precedence.
       - alert: Outage
         expr: outage:rackwatch_outage_info:announced
         keep_firing_for: 1m # shorter than usual, because the recording rules keep the outage while rackwatch is down
-        labels: { severity: "{{ $labels.severity }}", component: rackwatch }
+        labels: { severity: "{{ $labels.severity }}", component: rackwatch, service: "{{ or $labels.service $externalLabels.service $labels.instance }}", instance: "{{ with $externalLabels.instance }}{{ . }}{{ else }}{{ with $labels.instance }}{{ with or $labels.cluster $externalLabels.cluster }}{{ . }}/{{ end }}{{ . }}{{ end }}{{ end }}" }
         annotations:
           summary: '{{ range printf "topk(1, instance:rackwatch_outage_info:speaker{cluster=%q, outage=%q})" $labels.cluster $labels.outage | query }}{{ .Labels.title }}{{ end }}'
           description: '{{ range printf "topk(1, instance:rackwatch_outage_info:speaker{cluster=%q, outage=%q})" $labels.cluster $labels.outage | query }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ .Labels.action }}.{{ with .Labels.affected }} Affected: {{ . }}.{{ end }}{{ end }}'

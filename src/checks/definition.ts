@@ -97,6 +97,8 @@ export interface AlertDefinition {
     readonly absent?: string;
     readonly scope?: 'member';
     readonly maintenance?: 'expected';
+    readonly service?: Text;
+    readonly instance?: Text;
   };
   /**
    * The labels that identify the faulty thing; none for a fault of the whole cluster. Without this field, the alert

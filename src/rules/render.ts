@@ -103,6 +103,7 @@ function renderAlert(fault: FaultDefinition, settings: RuleSettings, fileContext
   const delay = fileContext.limits.delayOf(name) ?? alert.for?.[0];
   const context = { ...fileContext, alert: name, delay: delay ?? '' };
   const [keepFiring, keepFiringReason] = keepFiringFor || [];
+  const ownLabels = Object.entries(labels ?? {}).map(([label, value]) => [label, render(value, context)]);
   return {
     comment: comment.map((line) => render(line, context)),
     notes: { for: alert.for?.[1], keep_firing_for: keepFiringReason, dashboard_panel: alert.dashboard[1] },
@@ -111,7 +112,7 @@ function renderAlert(fault: FaultDefinition, settings: RuleSettings, fileContext
       expr: renderCondition(fault, settings, context),
       ...(delay && { for: delay }),
       ...(keepFiring && { keep_firing_for: keepFiring }),
-      labels: { severity, component, ...labels },
+      labels: { severity, component, ...Object.fromEntries(ownLabels) },
       annotations: renderAnnotations(fault, settings, context),
     },
   };

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
 import type { RuleGroup } from '../../src/rules/rule.ts';
 import { readShippedRules } from '../alerts/rule-files.ts';
-import { readRules, rules } from '../alerts/shipped.ts';
+import { type LabelSet, readRules, rules } from '../alerts/shipped.ts';
 import { runCommand } from '../cli/run-command.ts';
 import { linesOf, pathOf, releases, releasesWith } from './releases.ts';
 
@@ -16,7 +16,11 @@ test.each(releasesWith('shipped-rules'))('the alerts of %s keep their files, del
     all
       .filter(({ alert }) => alert)
       .map(({ alert, file, for: delay, labels }) => JSON.stringify({ alert, file, delay, labels }));
-  const current = describeAll(rules);
+  // `Outage` has gained two labels. test/cli/configure/with-stock-files.ts shows that an open outage doesn't get them.
+  const withoutAdded = ({ instance: _, service: __, ...labels }: LabelSet) => labels;
+  const current = describeAll(
+    rules.map((rule) => (rule.alert === 'Outage' ? { ...rule, labels: withoutAdded(rule.labels) } : rule)),
+  );
   expect(describeAll(readRules(pathOf(release, 'shipped-rules'))).filter((one) => !current.includes(one))).toEqual([]);
 });
 

@@ -56,11 +56,27 @@ const announced = recorded(
   ANNOUNCED,
   promql`
     ${ANNOUNCED} and on (${cluster}, outage) ${outages}
-    or on (${cluster}, outage, severity) max without (instance, replica, job, alias, urgency, ${TEXTS}) (label_replace(${outages}{until=""}, "severity", "$1", "urgency", "(.+)"))
+    or on (${cluster}, outage, severity) label_replace(
+    max without (instance, replica, job, alias, urgency, ${TEXTS}) (label_replace(${outages}{until=""}, "severity", "$1", "urgency", "(.+)")),
+    "instance", "$1", "outage", "(.+)")
     unless on (${cluster}, outage) ${ANNOUNCED}{severity="critical"}
   `,
-  ['A warning that has become critical keeps firing, because its end would send a closing message.'],
+  [
+    'A warning that has become critical keeps firing, because its end would send a closing message. For the same reason,',
+    'an outage keeps the labels with which it was announced, even if older rules did that.',
+  ],
 );
+
+/**
+ * Alertmanager's example configurations let a critical alert mute a warning with the same `alertname` and `service`
+ * (Debian), or the same `alertname` and `instance` (upstream). Only Debian's rule also compares the cluster.
+ * A rule's label would replace an external label, so the templates prefer that. Both are empty for an outage that older
+ * rules have announced.
+ */
+const distinctLabels = {
+  service: '{{ or $labels.service $externalLabels.service $labels.instance }}',
+  instance: template`{{ with $externalLabels.instance }}{{ . }}{{ else }}{{ with $labels.instance }}{{ with or $labels.${cluster} $externalLabels.${cluster} }}{{ . }}/{{ end }}{{ . }}{{ end }}{{ end }}`,
+};
 
 /** For annotations: a template in which `.Labels` has the texts of the alert's outage. */
 export const ofOutage = (text: Text) =>
@@ -73,10 +89,13 @@ export const outage = defineFault({
     file: 'rackwatch',
     component: 'rackwatch',
     severity: 'critical',
-    comment: ['Immediate, because rackwatch has confirmed the outage. See "Outages" in ../README.md.'],
+    comment: [
+      'Immediate, because rackwatch has confirmed the outage. The labels `service` and `instance` differ for each outage,',
+      "so that Alertmanager's stock inhibition rules don't let one outage mute another. Your own values take precedence.",
+    ],
     expr: announced,
     keepFiringFor: ['1m', 'shorter than usual, because the recording rules keep the outage while rackwatch is down'],
-    labels: { severity: '{{ $labels.severity }}' },
+    labels: { severity: '{{ $labels.severity }}', ...distinctLabels },
     summary: ofOutage('{{ .Labels.title }}'),
     description: ofOutage(
       '{{ with .Labels.hint }}{{ . }}. {{ end }}{{ .Labels.action }}.{{ with .Labels.affected }} Affected: {{ . }}.{{ end }}',

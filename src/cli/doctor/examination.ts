@@ -19,6 +19,7 @@ import { fullReadTimeoutMs } from '../open-app.ts';
 import { listAlertsThatCannotFire } from './cannot-fire.ts';
 import { listDeliveryFaults } from './delivery.ts';
 import type { DoctorInput } from './input.ts';
+import { findMutedOutages } from './muted-outages.ts';
 import { reportProbes } from './probes.ts';
 import { type HealthCheck, isOk, type Missing, type Report, type TargetReport } from './report.ts';
 import { compareDelays, listRuleProblems, readLinkedRules } from './rule-problems.ts';
@@ -63,7 +64,10 @@ export async function examine(
     idle_alerts: alertsThatCannotFire,
     unmatched: listUnmatched(input),
     limits: compareDelays(config, loadedRules),
-    rules: listRuleProblems(config, loadedRules),
+    rules: [
+      ...listRuleProblems(config, loadedRules),
+      ...(await findMutedOutages(config, app.delivery.link, loadedRules)),
+    ],
     without_input: listWithoutInput(input, insightResults, panels, listedAlerts),
     probes: config.sources['probes'] ? reportProbes({ facts, hasSeen }) : [],
     health_checks: listHealthChecks(facts),

@@ -45,7 +45,7 @@ export interface Report {
   readonly unmatched: readonly UnmatchedLine[];
   /** Configured delays that differ from the rules loaded in Prometheus; informational. */
   readonly limits: readonly LimitDifference[];
-  /** Why the rules in Prometheus miss faults. */
+  /** Why the rules in Prometheus miss faults, or those in Alertmanager mute outages. */
   readonly rules: Report['notifications'];
   /** Alerts and panels whose metrics have no series in this cluster; informational. */
   readonly without_input: WithoutInput;

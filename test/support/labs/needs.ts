@@ -128,6 +128,10 @@ export type AlertLab = 'alertmanager' | 'newest alertmanager';
 /** Command to start a program of this lab. */
 export const programOf = (lab: AlertLab, name: string): string => (lab === 'alertmanager' ? name : newest(name));
 
+/** Where this lab has a file of its Debian packages. */
+export const packagedFileOf = (lab: AlertLab, path: string): string =>
+  lab === 'alertmanager' ? path : join(newestFolder, 'root', path);
+
 export const labNames = Object.keys(binaries) as LabName[];
 
 /** Set in CI, where a lab that cannot run is a failure. */

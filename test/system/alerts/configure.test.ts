@@ -7,6 +7,7 @@ import { allReceivers, createFolder, receiversOf } from '../../cli/configure/fol
 import { openSink, post } from '../../cli/configure/installation.ts';
 import { testConfiguredFiles } from '../../cli/configure/with-alertmanager.ts';
 import { testProxy } from '../../cli/configure/with-proxy.ts';
+import { testStockFiles } from '../../cli/configure/with-stock-files.ts';
 import { runCommand } from '../../cli/run-command.ts';
 import { testDelivery } from '../../delivery/with-daemons.ts';
 import { freePort } from '../../support/free-port.ts';
@@ -63,6 +64,7 @@ describeLab([lab, 'tinyproxy'], () => testProxy(lab));
 
 describeLab(lab, () => {
   testConfiguredFiles(lab);
+  testStockFiles(lab);
   testDelivery(lab);
 
   test('amtool accepts the configuration of the container', async () => {
