@@ -99,13 +99,6 @@ inhibit_rules:
       - alertname=~"HaproxyServerDown|JoinIncomplete|LinkBusy|MemberLossNotSurvivable|OsdLossNotSurvivable|OvnGatewayNotPreferred|RackwatchReplicaDown"
       - absent=""
     equal: [cluster]
-  - source_matchers: [alertname="EvacuatedMemberUnreachable"]
-    target_matchers: [alertname="MaintenanceOverrun"]
-    equal: [cluster, member]
-  # For HAProxy's own exporter.
-  - source_matchers: [alertname="HaproxyNoServers"]
-    target_matchers: [alertname=~"HaproxyServerDown|HaproxyErrors", project=""]
-    equal: [cluster, project, proxy]
   # No alerts about the cluster, or the end of a fault that was repaired before the outage would never be sent.
   - source_matchers: [alertname="RackwatchDown"]
     target_matchers: [alertname=~"RackwatchReplicaDown|RackwatchScrapesFailing"]
@@ -175,11 +168,6 @@ receivers:
   #    - webhook_url: https://ntfy.sh/TOPIC?template=yes&title=%7B%7B(index+.embeds+0).title%7D%7D&message=%7B%7Bprintf+%22%25.999s%22+(index+.embeds+0).description%7D%7D
   #      title: '{{ template "rackwatch.title" . }}'
   #      message: '{{ template "rackwatch.page" . }}'
-
-  # Matrix: generic webhook of matrix-hookshot in the room.
-  #- name: matrix
-  #  webhook_configs:
-  #    - url: https://hookshot.example.net/webhook/TOKEN
 
   # Pushover: priority 2 repeats until the alert is acknowledged.
   #- name: pushover

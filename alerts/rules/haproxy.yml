@@ -243,7 +243,8 @@ groups:
         expr: >-
           ((max without (name, member, state) (rackwatch_scrapes:foreign_haproxy_backend_agg_server_status{state="DOWN"}) > 0)
           unless on (cluster, project, proxy) rackwatch_scrapes:haproxy_accepted{alert="HaproxyServerDown"})
-          * on (cluster, project, proxy) group_left (explained) topk by (cluster, project, proxy) (1, haproxy:rackwatch_alert_explained_info:speaker{alert="HaproxyServerDown"})
+          * on (cluster, project, proxy) group_left (explained) topk by (cluster, project, proxy) (1, haproxy:rackwatch_alert_explained_info:speaker{alert="HaproxyServerDown"}
+          or label_replace(ALERTS{alertname="HaproxyNoServers", alertstate="firing"}, "explained", "true", "", ""))
           unless on (cluster, project, proxy) ALERTS{alertname="HaproxyServerDown", alertstate="firing", explained=""}
           or ignoring (explained) ((max without (name, member, state) (rackwatch_scrapes:foreign_haproxy_backend_agg_server_status{state="DOWN"}) > 0)
           unless on (cluster, project, proxy) rackwatch_scrapes:haproxy_accepted{alert="HaproxyServerDown"})
@@ -300,7 +301,8 @@ groups:
           ((sum without (name, member, code) (rackwatch_scrapes:haproxy_frontend_http_responses_rate5m{code="5xx"})
           / (sum without (name, member, code) (rackwatch_scrapes:haproxy_frontend_http_responses_rate5m) > 0.2) > 0.05)
           unless on (cluster, project, proxy) rackwatch_scrapes:haproxy_accepted{alert="HaproxyErrors"})
-          * on (cluster, project, proxy) group_left (explained) topk by (cluster, project, proxy) (1, haproxy:rackwatch_alert_explained_info:speaker{alert="HaproxyErrors"})
+          * on (cluster, project, proxy) group_left (explained) topk by (cluster, project, proxy) (1, haproxy:rackwatch_alert_explained_info:speaker{alert="HaproxyErrors"}
+          or label_replace(ALERTS{alertname="HaproxyNoServers", alertstate="firing"}, "explained", "true", "", ""))
           unless on (cluster, project, proxy) ALERTS{alertname="HaproxyErrors", alertstate="firing", explained=""}
           or ignoring (explained) ((sum without (name, member, code) (rackwatch_scrapes:haproxy_frontend_http_responses_rate5m{code="5xx"})
           / (sum without (name, member, code) (rackwatch_scrapes:haproxy_frontend_http_responses_rate5m) > 0.2) > 0.05)

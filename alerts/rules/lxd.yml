@@ -247,12 +247,13 @@ groups:
         expr: >-
           ((rackwatch_scrapes:member_maintenance == 1)
           unless on (cluster, member) rackwatch_scrapes:lxd_accepted{alert="MaintenanceOverrun"})
-          * on (cluster, member) group_left (explained) topk by (cluster, member) (1, lxd:rackwatch_alert_explained_info:speaker{alert="MaintenanceOverrun"})
+          * on (cluster, member) group_left (explained) topk by (cluster, member) (1, lxd:rackwatch_alert_explained_info:speaker{alert="MaintenanceOverrun"}
+          or label_replace(ALERTS{alertname="EvacuatedMemberUnreachable", alertstate="firing"}, "explained", "true", "", ""))
           unless on (cluster, member) ALERTS{alertname="MaintenanceOverrun", alertstate="firing", explained=""}
           or ignoring (explained) ((rackwatch_scrapes:member_maintenance == 1)
           unless on (cluster, member) rackwatch_scrapes:lxd_accepted{alert="MaintenanceOverrun"})
         for: 2h # four times the duration of evacuation, reboot and restore with 20 instances
-        keep_firing_for: 3m # no longer than EvacuatedMemberUnreachable, which mutes it
+        keep_firing_for: 3m # shorter than usual, because a maintenance has a clear end
         labels: { severity: warning, component: lxd }
         annotations:
           summary: "{{ $labels.member }} has been in maintenance for over two hours"

@@ -111,6 +111,11 @@ export interface AlertDefinition {
   readonly firesFor?: SelectFindings;
   /** Findings of other checks whose acceptance covers its PromQL, also that of release 0.6. Default: `firesFor`. */
   readonly reports?: SelectFindings;
+  /**
+   * An alert of the same file and `thingLabels` that covers this one's PromQL while it fires. Unlike an inhibition rule,
+   * this restarts `for` when that alert ends, so a rate that falls slowly after the repair sends nothing.
+   */
+  readonly coveredBy?: FaultName;
   /** It follows from a missing answer, so it does not fire for a replica that reaches less than another one. */
   readonly isAboutReach?: true;
   /** It is about one process of rackwatch, and keeps the labels `instance` and `job`. */

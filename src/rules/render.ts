@@ -142,9 +142,13 @@ const listIdentity = (fault: FaultDefinition, { clusterLabel }: RenderContext): 
 function withVerdict(fault: FaultDefinition, condition: string, context: RenderContext): string {
   const labels = listIdentity(fault, context);
   const expr = `(${condition})\nunless on (${labels}) ${heldAcceptances.render(context)}{alert="${fault.name}"}`;
+  const { coveredBy } = fault.alert;
+  let explanations = `${explainedAlerts.render(context)}{alert="${fault.name}"}`;
+  if (coveredBy)
+    explanations += `\nor label_replace(ALERTS{alertname="${coveredBy}", alertstate="firing"}, "explained", "true", "", "")`;
   return [
     `(${expr})`,
-    `* on (${labels}) group_left (explained) topk by (${labels}) (1, ${explainedAlerts.render(context)}{alert="${fault.name}"})`,
+    `* on (${labels}) group_left (explained) topk by (${labels}) (1, ${explanations})`,
     `unless on (${labels}) ALERTS{alertname="${fault.name}", alertstate="firing", explained=""}`,
     `or ignoring (explained) (${expr})`,
   ].join('\n');

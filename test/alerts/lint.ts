@@ -149,8 +149,8 @@ const selector =
     // Like recordings, ALERTS comes from Prometheus itself.
     if (isCurrent(node, slice) && !name.includes(':') && name !== 'ALERTS')
       problems.push(`unclear whether ${name} has ended: use a recording`);
-    // node_exporter has one target per host, so `instance` can be the only label of the host.
-    const hasInstance = !/^(node_|host:)/.test(name) && labelsOf(slice(node), catalogue).labels.has('instance');
+    // node_exporter has one target per host, so `instance` can be the only label of the host. An outage has its id there.
+    const hasInstance = !/^(node_|host:|outage:)/.test(name) && labelsOf(slice(node), catalogue).labels.has('instance');
     if (hasInstance && !isMerged(node, slice) && !/# .*\bPer replica\b/.test(text)) {
       problems.push(`two replicas send two alerts of ${name}`);
     }

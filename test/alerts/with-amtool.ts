@@ -92,7 +92,7 @@ export function testAlertmanagerFiles(lab: AlertLab): void {
     const text = uncomment(readShipped('alertmanager.yml')).replace('templates/*', `${alertsFolder}templates/*`);
     writeFileSync(file, text);
     const names = (parse(text) as { receivers: { name: string }[] }).receivers.map(({ name }) => name);
-    expect(names).toEqual(expect.arrayContaining(['slack', 'telegram', 'discord', 'ntfy', 'matrix', 'pushover']));
+    expect(names).toEqual(expect.arrayContaining(['slack', 'telegram', 'discord', 'ntfy', 'pushover']));
     const output = await amtool('check-config', file);
     expect(output).toContain(` - ${names.length} receivers`);
     expect(output).not.toContain('FAILED');

@@ -108,9 +108,10 @@ const maintenanceOverrun = defineFault({
     severity: 'warning',
     expr: promql`${memberMaintenance} == 1`,
     for: ['2h', 'four times the duration of evacuation, reboot and restore with 20 instances'],
-    keepFiringFor: ['3m', 'no longer than EvacuatedMemberUnreachable, which mutes it'],
+    keepFiringFor: ['3m', 'shorter than usual, because a maintenance has a clear end'],
     thingLabels: ['member'],
     reports: findingsOfChecks('MemberInMaintenance', 'EvacuatedMemberUnreachable', 'BmcPoweredOff'),
+    coveredBy: 'EvacuatedMemberUnreachable',
     summary: template`{{ $labels.member }} has been in maintenance for over ${delay}`,
     description: template`
       The evacuation of {{ $labels.member }} started more than ${delay} ago, and its restore has not ended. Until then,

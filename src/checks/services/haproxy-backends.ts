@@ -147,6 +147,7 @@ const haproxyServerDown = defineFault({
     thingLabels: ['project', 'proxy'],
     otherLabels: ['member', 'absent'],
     reports: findingsOfChecks('HaproxyNoServers'),
+    coveredBy: 'HaproxyNoServers',
     summary: template`{{ $value }} of the servers of {{ $labels.proxy }} down{{ with $labels.member }} on {{ . }}{{ end }}${projectSuffix}`,
     description: template`
       Load balancers do not reach {{ $value }} of the servers of the backend {{ $labels.proxy }}, and use the others. A
@@ -215,6 +216,7 @@ const haproxyErrors = defineFault({
     for: ['5m', 'ignores the deployment of a new version'],
     thingLabels: ['project', 'proxy'],
     reports: findingsOfChecks('HaproxyNoServers'),
+    coveredBy: 'HaproxyNoServers',
     summary: template`{{ $value | humanizePercentage }} of the responses of {{ $labels.proxy }} are errors${projectSuffix}`,
     description: template`
       More than ${inPercent(maxErrors)} of the responses of the frontend {{ $labels.proxy }} have a 5xx status. HAProxy itself returns 503
