@@ -87,6 +87,8 @@ export interface AlertDefinition {
   readonly comment?: Comment;
   /** Only for what no check sees: rates, trends, the monitoring itself, and the series of other scrape targets. */
   readonly expr?: Text;
+  /** How long the check itself waits before `for` begins. It only documents the total delay, and changes no behaviour. */
+  readonly checkDelayMs?: number;
   /** How long the fault must last before the alert fires. */
   readonly for?: Duration;
   /** By default three minutes after a finding, and five for an alert without findings. */

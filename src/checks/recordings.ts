@@ -39,7 +39,7 @@ export const perFile = (create: (file: string) => Template): Template => ({
 const holdComment = [
   'Each `rackwatch_scrapes:*` rule records the maximum of all rackwatch replicas. While scrapes fail, it keeps its last',
   'values for five minutes (`:lost`). After that, it repeats them for one evaluation every few minutes (`:down`), so that',
-  '`keep_firing_for` keeps firing alerts active and `for` prevents new ones. See "Failed scrapes" in ../README.md.',
+  '`keep_firing_for` keeps firing alerts active and `for` prevents new ones. See "Failed scrapes" in alerts/README.md.',
 ];
 
 /** BMCs of a fleet are scraped separately, so their file detects lost scrapes for each member. */
@@ -100,7 +100,7 @@ export const utcOffset = perFile((file) => {
   const name = `${file}:rackwatch_utc_offset_seconds:last`;
   const current = promql`topk by (${cluster}) (1, max by (${cluster}, utc_offset) (rackwatch_utc_offset_seconds))`;
   return recorded(name, promql`${current} or on (${cluster}) ${name} and on (${cluster}) up`, [
-    'The time zone of rackwatch, also while it is down. See "Times in messages" in ../README.md.',
+    'The time zone of rackwatch, also while it is down. See "Times in messages" in alerts/README.md.',
   ]);
 });
 

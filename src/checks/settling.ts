@@ -20,18 +20,27 @@ interface Circumstances extends CheckInput {
 }
 
 /** A reason for which a fault may pass by itself. Returns undefined if it does not apply to the finding. */
-export type Settling = (finding: Finding, circumstances: Circumstances) => Wait | undefined;
+export interface Settling {
+  (finding: Finding, circumstances: Circumstances): Wait | undefined;
+  /** The longest wait, or the limit that has it. It documents the delay of the alert. */
+  readonly maxSeconds?: number | Limit;
+}
+
+export const waitsAtMost = (maxSeconds: number | Limit, settling: Settling): Settling =>
+  Object.assign(settling, { maxSeconds });
 
 /** For a condition that is normal for a while. @param seconds or the limit that has them */
-export const ifItLasts =
-  (seconds: number | Limit, state: Wait['state'] = 'info'): Settling =>
-  (_, { limits }) => ({ afterMs: 1000 * (typeof seconds === 'number' ? seconds : limits.of(seconds)), state });
+export const ifItLasts = (seconds: number | Limit, state: Wait['state'] = 'info'): Settling =>
+  waitsAtMost(seconds, (_, { limits }) => ({
+    afterMs: 1000 * (typeof seconds === 'number' ? seconds : limits.of(seconds)),
+    state,
+  }));
 
 /** For a step of ordinary work, which also follows each failure. */
-export const ifItIsStuck =
-  (seconds: number): Settling =>
-  (_, { hasPast }) =>
-    hasPast ? { afterMs: 1000 * seconds, state: 'info', includesEffects: true } : undefined;
+export const ifItIsStuck = (seconds: number): Settling =>
+  waitsAtMost(seconds, (_, { hasPast }) =>
+    hasPast ? { afterMs: 1000 * seconds, state: 'info', includesEffects: true } : undefined,
+  );
 
 /** Time from the start of an instance until its services answer. */
 export const BOOT_MS = 120_000;

@@ -103,6 +103,7 @@ export const hostOverheating = defineFault({
     file: 'hosts',
     component: 'hardware',
     severity: 'warning',
+    checkDelayMs: DELAY_MS,
     for: ['2m', 'short, because the check has already waited for five minutes'],
     firesFor: findingsOfCheck('HostOverheating', ({ isUnconfirmed }) => !isUnconfirmed),
     summary: '{{ $labels.name }} is overheating',

@@ -19,7 +19,7 @@ import { type InstanceFacts, lxdFacts } from '../../sources/lxd/facts.ts';
 import type { CheckContext, CheckInput } from '../check.ts';
 import { defineFault, type FaultDefinition, findingsOfCheck, mutedWithMember } from '../definition.ts';
 import type { Fault, Wait } from '../finding.ts';
-import { BOOT_MS } from '../settling.ts';
+import { BOOT_MS, waitsAtMost } from '../settling.ts';
 import { template } from '../template.ts';
 import { networkIds, ofSegmentOr, type PortFault, portThing, withSegmentFaults } from './port-faults.ts';
 
@@ -39,7 +39,11 @@ const instanceAddressLost = defineFault({
   allowsExceptions: true,
   action: 'Check DHCP for NAME',
   inputs: ['guest-agent'],
-  settles: [({ subject }, circumstances) => waitOf(subject, circumstances.sinceMs, circumstances)],
+  settles: [
+    waitsAtMost(STATE_DELAY_SECONDS, ({ subject }, circumstances) =>
+      waitOf(subject, circumstances.sinceMs, circumstances),
+    ),
+  ],
   check: { part: 'instances', find: findMissingAddresses },
   alert: {
     file: 'lxd',

@@ -10,7 +10,7 @@ import { defineFault, type FaultDefinition, mutedWithMember } from '../definitio
 import { type Fault, plural } from '../finding.ts';
 import { amountLimit, ratioLimit } from '../limit.ts';
 import { untilCounted } from '../missing-input.ts';
-import { ifItLasts, type Settling } from '../settling.ts';
+import { ifItLasts, type Settling, waitsAtMost } from '../settling.ts';
 import { template } from '../template.ts';
 import { STATE_DELAY_SECONDS } from './addresses.ts';
 import { isOfInstanceInUse } from './in-use.ts';
@@ -118,7 +118,7 @@ const instanceProcessesExhausted = defineFault({
   command: 'lxc config edit NAME',
   stableText: 'NAME is at its limit of processes',
   collectors: ['instances'],
-  settles: [ifItIsNoPeak],
+  settles: [waitsAtMost(STATE_DELAY_SECONDS, ifItIsNoPeak)],
   limit: processesUsed,
   check: { part: 'instances', find: findExhausted },
   alert: {

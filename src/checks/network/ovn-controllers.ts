@@ -1,7 +1,7 @@
 import type { FactsView } from '../../engine/insight.ts';
 import { listAt } from '../../engine/list-at.ts';
 import { currentList, knownList } from '../../model/known-list.ts';
-import { chassisBehind } from '../../model/services/gateways.ts';
+import { chassisBehind, MAX_CONFIRMATION_DELAY_SECONDS } from '../../model/services/gateways.ts';
 import { thingOf } from '../../model/things.ts';
 import { currentVswitches } from '../../model/uplinks.ts';
 import { ovnFacts, type VswitchFacts } from '../../sources/ovn/facts.ts';
@@ -55,6 +55,7 @@ const ovnChassisBehind = defineFault({
     file: 'ovn',
     component: 'ovn',
     severity: 'warning',
+    checkDelayMs: 1000 * MAX_CONFIRMATION_DELAY_SECONDS,
     for: ['5m', 'a large change takes seconds'],
     labels: mutedWithMember,
     thingLabels: ['member'],

@@ -39,6 +39,7 @@ const ovnNorthdStuck = defineFault({
     file: 'ovn',
     component: 'ovn',
     severity: 'critical',
+    checkDelayMs: MAX_CHANGE_DELAY_MS,
     for: ['5m', 'northd takes seconds, even for a large change'],
     thingLabels: [],
     summary: 'ovn-northd does not process changes',

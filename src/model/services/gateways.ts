@@ -16,7 +16,7 @@ const gateways: ServiceKind = {
 };
 
 /** Time that a chassis has to confirm a new OVN configuration (`nb_cfg`). */
-const MAX_CONFIRMATION_DELAY_SECONDS = 15;
+export const MAX_CONFIRMATION_DELAY_SECONDS = 15;
 
 /**
  * Lists the chassis that OVN allows to host the gateway of each network. One is sufficient. A chassis counts as working

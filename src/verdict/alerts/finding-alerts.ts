@@ -24,7 +24,7 @@ interface Tracked extends FindingAlert {
 }
 
 /** Time for the read that confirms a finding, and for its scrape. */
-const CONFIRMATION_MS = 30_000;
+export const CONFIRMATION_MS = 30_000;
 
 /** Tracks the series of `rackwatch_alert`. Prometheus adds the delay of each alert, and nothing else. */
 export class FindingAlerts {
