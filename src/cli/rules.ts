@@ -1,25 +1,22 @@
-import { stringify } from 'yaml';
 import { createLimits, limitsByKey } from '../checks/limits.ts';
 import { renderRuleFiles } from '../rules/render.ts';
 import { groupsOf, type RuleFile } from '../rules/rule.ts';
+import { toPrometheusRule, toYaml } from '../rules/yaml.ts';
+import { limitsNotice, withComments } from './alerts/comments.ts';
 import { fillInLimits, readFrozenExpressions, withFrozenRecordings } from './alerts/frozen.ts';
 import { parseLimitOptions } from './alerts/limit-options.ts';
 import type { CliOptions } from './options.ts';
 
+const notice = [
+  'Printed by `rackwatch rules`. Without --config, it assumes that rackwatch has the default limits.',
+  ...limitsNotice,
+];
+
 const formats: Readonly<Record<string, (files: readonly RuleFile[]) => string>> = {
-  files: (files) => toYaml({ groups: files.flatMap(groupsOf) }),
+  files: (files) => toYaml(notice, files),
   // One resource for each file, because `kubectl apply` only accepts 256 KiB, and the operator 512 KiB.
   prometheusrule: (files) =>
-    files
-      .map((file) =>
-        toYaml({
-          apiVersion: 'monitoring.coreos.com/v1',
-          kind: 'PrometheusRule',
-          metadata: { name: resourceName(file), labels: { 'app.kubernetes.io/name': 'rackwatch' } },
-          spec: { groups: groupsOf(file) },
-        }),
-      )
-      .join('---\n'),
+    files.map((file, index) => toPrometheusRule(index === 0 ? notice : [], file, resourceName(file))).join('---\n'),
   mixin: (files) => {
     // kube-prometheus puts both lists into one file, in which group names must be unique.
     const groupsWith = (key: 'alert' | 'record', suffix = '') =>
@@ -42,8 +39,6 @@ const formats: Readonly<Record<string, (files: readonly RuleFile[]) => string>> 
 /** Earlier releases printed a single resource named `rackwatch`. One resource keeps this name to replace it. */
 const resourceName = ({ name }: RuleFile): string => (name === 'rackwatch' ? 'rackwatch' : `rackwatch-${name}`);
 
-const toYaml = (value: object): string => stringify(value, { lineWidth: 0, aliasDuplicateObjects: false });
-
 /** Prints the rules with the limits, labels and links of the command line. */
 export async function rules(options: CliOptions): Promise<number> {
   const { 'cluster-label': clusterLabel, dashboards, runbooks } = options;
@@ -61,9 +56,10 @@ export async function rules(options: CliOptions): Promise<number> {
   const frozen = [...readFrozenExpressions()].filter(([name]) => changed.includes(name));
   const expressions = new Map(frozen.map(([name, expr]) => [name, fillInLimits(expr, limits, clusterLabel)]));
   const settings = { ...config?.settings, limits, clusterLabel, dashboards, runbooks, expressions };
-  await new Promise((resolve) =>
-    process.stdout.write(format(withFrozenRecordings(renderRuleFiles(settings), settings)), resolve),
-  );
+  const ownLimits = createLimits(config?.limits ?? {});
+  const files = withFrozenRecordings(renderRuleFiles(settings), settings);
+  const text = format(files.map((file) => withComments(file, { limits, ownLimits, expressions })));
+  await new Promise((resolve) => process.stdout.write(text, resolve));
   return 0;
 }
 

@@ -19,10 +19,15 @@ export interface AnnotationSettings extends Links {
   readonly client?: string | undefined;
 }
 
+interface AlertContext extends RenderContext {
+  /** Whether all series of the expression have the label `alertname`. */
+  readonly selectsByName: boolean;
+}
+
 export function renderAnnotations(
   fault: FaultDefinition,
   { client = '$&', dashboards, pages, runbooks = '' }: AnnotationSettings,
-  context: RenderContext,
+  context: AlertContext,
 ): Readonly<Record<string, string>> {
   const { alert } = fault;
   const isOutage = fault === outage;
@@ -45,15 +50,21 @@ export function renderAnnotations(
   };
 }
 
-/** A template pipeline that queries the series with the alert's name and identity. @param wrap PromQL around them */
-function queryFor(fault: FaultDefinition, series: string, { clusterLabel }: RenderContext, wrap = '%s'): string {
+/**
+ * A template pipeline that queries the series with the alert's name and identity. If the name comes from a label, all
+ * alerts of a file with the same identity have the same text, which the file then defines only once.
+ * @param wrap PromQL around them
+ */
+function queryFor(fault: FaultDefinition, series: string, context: AlertContext, wrap = '%s'): string {
+  const { clusterLabel, selectsByName } = context;
   const labels = [clusterLabel, ...(identityOf(fault) ?? [])];
-  const selector = `${series}{alert='${fault.name}'${labels.map((name) => `, ${name}=%q`).join('')}}`;
-  return `printf "${wrap.replace('%s', selector)}" ${labels.map((name) => `$labels.${name}`).join(' ')} | query`;
+  const matchers = [selectsByName ? 'alert=%q' : `alert='${fault.name}'`, ...labels.map((name) => `${name}=%q`)];
+  const values = (selectsByName ? ['alertname', ...labels] : labels).map((name) => `$labels.${name}`);
+  return `printf "${wrap.replace('%s', `${series}{${matchers.join(', ')}}`)}" ${values.join(' ')} | query`;
 }
 
 /** See "Closing messages" in alerts/README.md. `repaired` sorts last, so it needs all replicas that give a reason. */
-function renderEndReason(fault: FaultDefinition, context: RenderContext): string {
+function renderEndReason(fault: FaultDefinition, context: AlertContext): string {
   if (fault === outage) return ofOutage('{{ .Labels.end_reason }}').render(context);
   const query = queryFor(fault, endedAlerts.render(context), context);
   return `{{ with ${query} }}{{ sortByLabel "end_reason" . | first | label "end_reason" }}{{ end }}`;
@@ -81,8 +92,10 @@ function renderDiagnosis(definition: FaultDefinition, context: RenderContext): s
   if (!identityOf(definition)) return '';
   const isCauseInSummary = render(definition.alert.summary, context).includes('.Labels.cause');
   const cause = isCauseInSummary ? '' : '{{ with .Labels.cause }}Cause: {{ . }}. {{ end }}';
+  // A description is never shared, so it can name its alert.
+  const named = { ...context, selectsByName: false };
   return [
-    `{{ range ${queryFor(definition, 'rackwatch_alert_diagnosis_info', context, 'topk(1, %s)')} -}}`,
+    `{{ range ${queryFor(definition, 'rackwatch_alert_diagnosis_info', named, 'topk(1, %s)')} -}}`,
     `${cause}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}`,
     '',
   ].join('\n');
@@ -129,7 +142,7 @@ const periodOfOutage = ofOutage(
 );
 
 /** See "Times in messages" in alerts/README.md. Of several replicas, the one that saw the fault first counts. */
-function renderTimes(fault: FaultDefinition, context: RenderContext): Readonly<Record<string, string>> {
+function renderTimes(fault: FaultDefinition, context: AlertContext): Readonly<Record<string, string>> {
   const times = { last_seen: lastSeen, last_seen_local: lastSeenLocal.render(context) };
   if (fault === outage) return { ...times, fault_period: periodOfOutage.render(context) };
   if (!identityOf(fault) || !hasFindings(fault)) return times;

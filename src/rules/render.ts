@@ -104,24 +104,34 @@ function renderAlert(fault: FaultDefinition, settings: RuleSettings, fileContext
   const context = { ...fileContext, alert: name, delay: delay ?? '' };
   const [keepFiring, keepFiringReason] = keepFiringFor || [];
   const ownLabels = Object.entries(labels ?? {}).map(([label, value]) => [label, render(value, context)]);
+  const ofFindings = hasFindings(fault) ? selectFindings(fault).render(context) : '';
+  const expr = renderCondition(fault, ofFindings, settings, context);
   return {
     comment: comment.map((line) => render(line, context)),
-    notes: { for: alert.for?.[1], keep_firing_for: keepFiringReason, dashboard_panel: alert.dashboard[1] },
+    notes: {
+      for: delay === alert.for?.[0] ? alert.for?.[1] : undefined,
+      keep_firing_for: keepFiringReason,
+      dashboard_panel: alert.dashboard[1],
+    },
     rule: {
       alert: name,
-      expr: renderCondition(fault, settings, context),
+      expr,
       ...(delay && { for: delay }),
       ...(keepFiring && { keep_firing_for: keepFiring }),
       labels: { severity, component, ...Object.fromEntries(ownLabels) },
-      annotations: renderAnnotations(fault, settings, context),
+      annotations: renderAnnotations(fault, settings, { ...context, selectsByName: expr === ofFindings }),
     },
   };
 }
 
 /** Empty if the alert is switched off, unless rackwatch does that itself, and so can switch it on again. */
-function renderCondition(fault: FaultDefinition, settings: RuleSettings, context: RenderContext): string {
+function renderCondition(
+  fault: FaultDefinition,
+  ofFindings: string,
+  settings: RuleSettings,
+  context: RenderContext,
+): string {
   const { alert, name } = fault;
-  const ofFindings = hasFindings(fault) ? selectFindings(fault).render(context) : '';
   const hasPromql = alert.expr && !(isForProbe(fault) && settings.hasFleet === false);
   // Its recording rules remain in any case, because dashboards and users read them.
   const expr = hasPromql ? render(alert.expr, context) : '';

@@ -37,8 +37,13 @@ export interface RuleFile {
   readonly groups: readonly CommentedGroup[];
 }
 
+export const mapRules = (file: RuleFile, change: (rule: CommentedRule) => CommentedRule): RuleFile => ({
+  ...file,
+  groups: file.groups.map((group) => ({ ...group, rules: group.rules.map(change) })),
+});
+
 /** Joins lines as a folded scalar of YAML does: a line break only remains next to an indented line. */
-function fold(text: string): string {
+export function fold(text: string): string {
   const lines = text.split('\n');
   const isIndented = (index: number) => lines[index]?.startsWith(' ');
   return lines.reduce(

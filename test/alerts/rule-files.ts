@@ -14,3 +14,16 @@ export const readShippedRuleFiles = (folder = shippedFolder) =>
 
 export const readShippedRules = (folder?: string): readonly RuleGroup[] =>
   readShippedRuleFiles(folder).flatMap(({ groups }) => groups);
+
+/** The comment above an alert in the text of a rule file, on one line. */
+export function commentOf(text: string, alert: string): string {
+  const lines = text
+    .slice(0, text.indexOf(`- alert: ${alert}\n`))
+    .trimEnd()
+    .split('\n');
+  const start = lines.findLastIndex((line) => !/^ *#/.test(line)) + 1;
+  return lines
+    .slice(start)
+    .map((line) => line.replace(/^ *# */, ''))
+    .join(' ');
+}

@@ -4,6 +4,7 @@ import { parse } from 'yaml';
 import { buildCatalogue } from '../support/catalogue.ts';
 import { labelsOf } from '../support/promql.ts';
 import { labelsOfAlert } from './alert-labels.ts';
+import { commentOf } from './rule-files.ts';
 import {
   type Alert,
   alerts,
@@ -150,14 +151,28 @@ test('the tests use existing series and labels', () => {
   expect([...series].flatMap((name) => labelsOf(name, catalogue).problems)).toEqual([]);
 });
 
-test('the index of the runbooks lists every alert with its severity and `for`', () => {
-  const rows = readShipped('runbooks/README.md').matchAll(/^\| \[(\w+)\]\((\w+)\.md\) \| ([\w ]+) \| ([\w ]+) \|$/gm);
-  const listed = [...rows].map(([, name, file, severity, wait]) => `${name} ${file} ${severity} ${wait}`);
-  const expected = alerts.map(
-    ({ alert, for: wait, labels }) =>
-      `${alert} ${alert} ${alert === OUTAGE ? 'by effect' : labels['severity']} ${wait ?? 'at once'}`,
-  );
-  expect(listed.toSorted()).toEqual(expected.toSorted());
+test('the index of the runbooks lists every alert, and agrees with its rule, its comment and its runbook', () => {
+  const rows = readShipped('runbooks/README.md')
+    .split('\n')
+    .filter((line) => line.startsWith('| ['))
+    .map((line) =>
+      line
+        .replaceAll(/\[([^\]]*)\]\([^)]*\)/g, '$1')
+        .slice(2, -2)
+        .split(' | '),
+    );
+  expect(rows.map(([name]) => name).toSorted()).toEqual(alerts.map(({ alert }) => alert).toSorted());
+  for (const { alert, file, for: wait, labels } of alerts) {
+    const [, condition, severity, delay, limits = ''] = rows.find(([name]) => name === alert) ?? [];
+    const comment = commentOf(readShipped(`rules/${file}`), alert);
+    expect(severity).toBe(alert === OUTAGE ? 'by effect' : labels['severity']);
+    expect(delay).toContain(wait ?? (alert === OUTAGE ? 'in rackwatch' : 'none'));
+    expect(comment).toContain(`Fires when: ${condition} Delay: ${delay}. Key: ${alert}.for`);
+    const thresholds = [...comment.matchAll(/Threshold: ([\d.]*\d).*? Key: (\S+)/g)];
+    expect(thresholds.map(([, value, key]) => `\`${key}: ${value}\``).join(', ')).toBe(limits);
+    const runbook = readShipped(`runbooks/${alert}.md`).replaceAll(/\[([^\]]*)\]\([^)]*\)/g, '$1');
+    expect(runbook.replaceAll(/\s+/g, ' ')).toContain(`# ${alert} ${condition}`);
+  }
 });
 
 test('prometheus.yml loads all rule files except those with older names', () => {

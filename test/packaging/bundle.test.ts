@@ -26,7 +26,7 @@ test.each(['--help', '--version', 'status --url http://127.0.0.1:1'])('%s does n
 test('serve loads the server, but neither the demo nor the setup', () => {
   const loaded = listLoaded(['serve', '--config', configFile(oneSource), '--listen', 'no address']);
   expect(server.filter((part) => !part.test(loaded))).toEqual([]);
-  expect(loaded.match(/^src\/(demo\/|cli\/init\/|cli\/host).*/gm)).toBeNull();
+  expect(loaded.match(/^src\/(demo\/|cli\/init\/|cli\/host|cli\/alerts\/comments|rules\/yaml).*/gm)).toBeNull();
 });
 
 test.each([

@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { faults } from '../../src/checks/index.ts';
+import { limitsNotice, withComments } from '../../src/cli/alerts/comments.ts';
 import { ipmiExporterRecordings } from '../../src/rules/compat-ipmi-exporter.ts';
 import { renderRecordingFile, renderRuleFiles } from '../../src/rules/render.ts';
 import { toYaml } from '../../src/rules/yaml.ts';
@@ -21,7 +22,9 @@ export type FaultName =${faults
   .join('')};
 `;
 
-const files = [...renderRuleFiles({}), renderRecordingFile(ipmiExporterRecordings)];
+const NOTICE = `Generated from src/checks, src/rules and the runbooks by \`${COMMAND}\`.`;
+
+const compatFile = renderRecordingFile(ipmiExporterRecordings);
 updateFiles(
   [
     ['src/engine/fault-names.ts', faultNames],
@@ -30,7 +33,10 @@ updateFiles(
       'alerts/templates/chat.tmpl',
       renderChatTemplates(readFileSync(`${root}alerts/templates/page.tmpl`, 'utf8'), COMMAND),
     ],
-    ...files.map((file) => [`alerts/rules/${file.name}.yml`, toYaml(file)] as const),
+    ...renderRuleFiles().map(
+      (file) => [`alerts/rules/${file.name}.yml`, toYaml([NOTICE, ...limitsNotice], [withComments(file)])] as const,
+    ),
+    [`alerts/rules/${compatFile.name}.yml`, toYaml([NOTICE], [compatFile])],
   ],
   COMMAND,
 );

@@ -1,7 +1,10 @@
-import type { RuleFileName } from '../../src/checks/definition.ts';
+import type { FaultDefinition, RuleFileName } from '../../src/checks/definition.ts';
 import { faults } from '../../src/checks/index.ts';
+import { defaultLimits } from '../../src/checks/limits.ts';
+import { readCondition, thresholdsOf } from '../../src/cli/alerts/conditions.ts';
+import { describeDelay } from '../../src/cli/alerts/delays.ts';
 
-const MARK = '<!-- The rest of this page is generated from src/checks by `npm run rules`. -->';
+const MARK = '<!-- The rest of this page is generated from src/checks and the runbooks by `npm run rules`. -->';
 
 const sections: Readonly<Record<string, readonly RuleFileName[]>> = {
   'rackwatch, silent sources and delivery': ['rackwatch'],
@@ -19,13 +22,28 @@ const sections: Readonly<Record<string, readonly RuleFileName[]>> = {
 /** Replaces the tables of alerts at the end of the index of the runbooks. */
 export function withRunbookTables(page: string): string {
   const tables = Object.entries(sections).flatMap(([title, files]) => [
-    ...['', `## ${title}`, '', '| alert | severity | after |', '|---|---|---|'],
-    ...faults
-      .filter(({ alert }) => files.includes(alert.file))
-      .map(
-        ({ alert, name }) =>
-          `| [${name}](${name}.md) | ${alert.labels?.severity ? 'by effect' : alert.severity} | ${alert.for?.[0] ?? 'at once'} |`,
-      ),
+    ...[
+      '',
+      `## ${title}`,
+      '',
+      '| alert | fires when | severity | delay | `limits` key and default |',
+      '|---|---|---|---|---|',
+    ],
+    ...faults.filter(({ alert }) => files.includes(alert.file)).map(toRow),
   ]);
   return [page.split(MARK)[0] + MARK, ...tables, ''].join('\n');
+}
+
+function toRow(fault: FaultDefinition): string {
+  const { alert, name } = fault;
+  const cells = [
+    `[${name}](${name}.md)`,
+    readCondition(fault).replaceAll('|', '\\|'),
+    alert.labels?.severity ? '[by effect](../README.md#outages)' : alert.severity,
+    describeDelay(fault, alert.for?.[0], defaultLimits),
+    thresholdsOf(fault)
+      .map(([key, { defaultValue }]) => `\`${key}: ${defaultValue}\``)
+      .join(', '),
+  ];
+  return `| ${cells.join(' | ')} |`;
 }

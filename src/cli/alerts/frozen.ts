@@ -24,7 +24,10 @@ export function withFrozenRecordings(files: readonly RuleFile[], settings: RuleS
         .filter(({ record }) => !recorded.has(record))
         .map((rule) => ({ rule: { ...rule, expr: withClusterLabel(rule.expr, clusterLabel) }, comment: [] })),
     }));
-  return [...files, { name: 'recording', comment: [], groups }].toSorted((a, b) => (a.name < b.name ? -1 : 1));
+  const comment = [
+    'Recording rules of release 0.6 that no alert or dashboard reads. They are only for your own queries.',
+  ];
+  return [...files, { name: 'recording', comment, groups }].toSorted((a, b) => (a.name < b.name ? -1 : 1));
 }
 
 /** By alert. `<KEY>` stands for a threshold. */

@@ -1,85 +1,26 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { SUCCESS_RATIO } from '../../checks/recordings.ts';
-import { whileAnyWorks } from '../../checks/watching/delivery.ts';
+import { createLimits } from '../../checks/limits.ts';
 import type { Config } from '../../config/schema.ts';
-import { alertFiles } from '../../rules/files.ts';
-import { renderRuleFiles } from '../../rules/render.ts';
-import { groupsOf, type Rule } from '../../rules/rule.ts';
-import { withMatcher } from '../../rules/scope.ts';
-import { withFrozenRecordings } from '../alerts/frozen.ts';
-import { ruleSettingsOf } from '../alerts/rule-settings.ts';
-import { ownLabel } from './additions.ts';
-import { type Digest, formatDigest } from './digest.ts';
-import { integrationOf, listReceivers } from './receivers.ts';
-import { toYamlFile } from './shipped.ts';
+import { toYaml } from '../../rules/yaml.ts';
+import { limitsNotice, withComments } from '../alerts/comments.ts';
+import { generatedNotice } from './shipped.ts';
 import type { Site } from './site.ts';
+import { listRuleFiles } from './site-rules.ts';
 import type { GeneratedFile } from './written-files.ts';
 
+const FROZEN_FILE = 'rules/recording.yml';
+
 /**
- * The rules for the sources of the configuration, with its limits. Their links are complete, because a webhook gets them
- * as they are.
  * @param folder the one that gets `rules/`. It keeps its frozen recording rules for as long as it has their file.
  * @param isShared whether Prometheus and Alertmanager also serve others
  */
 export function renderRules(config: Config, site: Site, folder: string, isShared = false): readonly GeneratedFile[] {
   const files = listRuleFiles(config, site, { isShared, hasFrozen: existsSync(join(folder, FROZEN_FILE)) });
-  return files.map(({ groups, name }) => ({ path: `rules/${name}.yml`, text: toYamlFile({ groups }) }));
-}
-
-export function listRuleFiles(config: Config, site: Site, { hasFrozen = false, isShared = false } = {}) {
-  const { notify } = config;
-  const { cluster, digests, grafanaUrl, url } = site;
-  // An Alertmanager that only counts per integration has no `receiver_name`.
-  const criticalReceivers = listReceivers(notify)
-    .filter(({ severities }) => severities.includes('critical'))
-    .map(({ kind, name }) => `integration="${integrationOf(kind)}", receiver_name=~"|(rackwatch-)?${name}-critical.*"`);
-  const adapt = (rule: Rule): Rule => ({
-    ...rule,
-    ...(rule.alert === 'Watchdog' && { expr: whileAnyWorks(criticalReceivers) }),
-    ...(rule.alert && isShared && markAsOwn(rule, cluster, notify.length > 0)),
-    ...(rule.annotations && !grafanaUrl && { annotations: { ...rule.annotations, dashboard_url: `${url}/` } }),
+  const limits = createLimits(config.limits);
+  return files.map((file) => {
+    const path = `rules/${file.name}.yml`;
+    const notice = path === FROZEN_FILE ? [generatedNotice] : [generatedNotice, ...limitsNotice];
+    return { path, text: toYaml(notice, [withComments(file, { limits })]) };
   });
-  const settings = { ...ruleSettingsOf(config), pages: url, runbooks: url, dashboards: grafanaUrl };
-  const files = renderRuleFiles(settings);
-  const finish = (rule: Rule) =>
-    withDigest(adapt(isShared ? limitToCluster(rule, cluster) : rule), digests?.prometheus);
-  return (hasFrozen ? withFrozenRecordings(files, settings) : files).map((file) => ({
-    name: file.name,
-    groups: groupsOf(file).map((group) => ({ ...group, rules: group.rules.map(finish) })),
-  }));
-}
-
-const withDigest = (rule: Rule, digest: Digest | undefined): Rule =>
-  digest && rule.alert === 'Watchdog'
-    ? { ...rule, annotations: { ...rule.annotations, digest: formatDigest(digest) } }
-    : rule;
-
-const FROZEN_FILE = 'rules/recording.yml';
-
-const ownGroups = Object.keys(alertFiles)
-  .map((name) => `${name}.yml;${name}`)
-  .join('|');
-
-/** The series about Prometheus and Alertmanager belong to no cluster. */
-function limitToCluster(rule: Rule, cluster: string): Rule {
-  const ofCluster = `cluster=${JSON.stringify(cluster)}`;
-  const expr = withMatcher(rule.expr, (metric) => {
-    if (metric === 'prometheus_rule_evaluation_failures_total') return `rule_group=~".*(${ownGroups})"`;
-    return /(^|:)(prometheus|alertmanager|alerting)_/.test(metric) ? undefined : ofCluster;
-  });
-  // A job without this label would otherwise end all alerts unnoticed.
-  return {
-    ...rule,
-    expr: rule.alert === 'RackwatchDown' ? `${expr} or 0 * absent(${SUCCESS_RATIO}{${ofCluster}})` : expr,
-  };
-}
-
-/** The alerts about delivery must take our route, but read no series of our job, which sets the label `cluster`. */
-function markAsOwn({ alert, expr, labels }: Rule, cluster: string, hasReceivers: boolean): Partial<Rule> {
-  const own = { ...labels, ...ownLabel };
-  if (alert === 'Watchdog') return { labels: { ...own, cluster } };
-  if (alert !== 'AlertmanagerNotificationsFailing' || !hasReceivers) return { labels: own };
-  const foreign = 'alertmanager_notifications_total{receiver_name!~"|rackwatch-.*"}';
-  return { labels: { ...own, cluster }, expr: `max without (cluster) (${expr}) unless on (receiver_name) ${foreign}` };
 }

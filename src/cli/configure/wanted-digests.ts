@@ -3,12 +3,13 @@ import type { Config } from '../../config/schema.ts';
 import type { AlertingProgram } from '../../model/delivery.ts';
 import { WebUrl } from '../../protocols/http/web-url.ts';
 import { Secret } from '../../protocols/secret.ts';
+import { groupsOf } from '../../rules/rule.ts';
 import { renderAlertmanager } from './alertmanager.ts';
 import { type Digest, hashOf, PART_LENGTH } from './digest.ts';
 import { renderPrometheus } from './prometheus.ts';
 import { listReceivers, type Receiver } from './receivers.ts';
-import { listRuleFiles } from './rules.ts';
 import { describeSite } from './site.ts';
+import { listRuleFiles } from './site-rules.ts';
 
 type Digests = Readonly<Record<AlertingProgram, Digest>>;
 
@@ -33,8 +34,9 @@ function digestFiles(config: Config): Digests {
   const receivers = listReceivers(config.notify).map(withPlaceholders);
   const proxy = config.proxy && { ...config.proxy, url_file: config.proxy.url_file && placeholder };
   const { files } = renderAlertmanager(receivers, { ...site, proxy }, { folder: '' });
+  const rules = listRuleFiles(config, site).map((file) => ({ name: file.name, groups: groupsOf(file) }));
   return {
-    prometheus: { cluster, files: hashOf([jobs, listRuleFiles(config, site)]) },
+    prometheus: { cluster, files: hashOf([jobs, rules]) },
     // The exceptions don't match the placeholders, so they would not show in the files.
     alertmanager: { cluster, files: hashOf(proxy ? [files, proxy.no_proxy] : files) },
   };

@@ -3,6 +3,7 @@ import { parser } from '@prometheus-io/lezer-promql';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { withMatcher } from '../../../src/rules/scope.ts';
+import { commentOf } from '../../alerts/rule-files.ts';
 import { readRules, rules } from '../../alerts/shipped.ts';
 import { pathOf } from '../../released/releases.ts';
 import { runCommand } from '../run-command.ts';
@@ -34,6 +35,14 @@ test('a new installation loads the rules of its sources, and no others', async (
   expect(readdirSync(`${folder}/alerts/rules`)).toEqual(names);
   expect(parse(read('alerts/prometheus.yml')).rule_files).toEqual(names.map((name) => `rules/${name}`));
   expect(read('alerts/rules/rackwatch.yml')).not.toMatch(/alert: (Bmc|Ovn)Silent/);
+});
+
+test.each([[[]], [['--for', 'existing']]])('the comments have the limits of the site with %j', async (options) => {
+  const { file, read } = createFolder({ limits: { CephOsdNearlyFull: 0.7, CephQuorumLost: false } });
+  await runCommand('configure', ...options, '--config', file);
+  const text = read('alerts/rules/ceph.yml');
+  expect(commentOf(text, 'CephOsdNearlyFull')).toMatch(/^Fires when: An OSD is more than 70 % full/);
+  expect(commentOf(text, 'CephQuorumLost')).toMatch(/^Switched off/);
 });
 
 test('a guest only reads its cluster, whatever its name, and the series about the delivery', async () => {

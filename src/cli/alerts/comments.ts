@@ -1,0 +1,62 @@
+import { hasFindings } from '../../checks/alert-series.ts';
+import type { FaultDefinition } from '../../checks/definition.ts';
+import { faultsByName } from '../../checks/index.ts';
+import { defaultLimits, delayKey, keyedLimitsOf } from '../../checks/limits.ts';
+import type { Limits } from '../../checks/template.ts';
+import type { RuleSettings } from '../../rules/render.ts';
+import { mapRules, type Rule, type RuleFile } from '../../rules/rule.ts';
+import { readCondition, withThresholds } from './conditions.ts';
+import { describeDelay } from './delays.ts';
+
+interface CommentSettings extends Pick<RuleSettings, 'limits' | 'expressions'> {
+  /** The limits of rackwatch itself, if `rules --set` gives the rules different ones. */
+  readonly ownLimits?: Limits;
+}
+
+/** For the top of a file. A reload of rackwatch changes a threshold without changing the file. */
+export const limitsNotice = [
+  'The comment above each alert says when it fires. "Key" is the key under `limits:` in rackwatch.yaml. The thresholds that',
+  'rackwatch applies are not part of the rules: if you change one later, its comment keeps the old value.',
+];
+
+/** Adds a comment to each alert that says when it fires, with the delay and the thresholds in force. */
+export const withComments = (file: RuleFile, settings: CommentSettings = {}): RuleFile =>
+  mapRules(file, (commented) => {
+    const { comment, rule } = commented;
+    const fault = faultsByName.get(rule.alert ?? '');
+    return fault
+      ? { ...commented, comment: [...describeAlert(fault, rule, settings).flatMap(wrap), ...comment] }
+      : commented;
+  });
+
+function describeAlert(fault: FaultDefinition, rule: Rule, settings: CommentSettings): readonly string[] {
+  const { alert, name } = fault;
+  const { limits: ruleLimits = defaultLimits, ownLimits = ruleLimits } = settings;
+  const isReplaced = settings.expressions?.has(name) === true;
+  const hasPromql = isReplaced || alert.expr !== undefined;
+  const readsFindings = !isReplaced && hasFindings(fault);
+  const limits = hasPromql ? ruleLimits : ownLimits;
+  const lines = [
+    `Fires when: ${withoutLinks(withThresholds(readCondition(fault), fault, limits))}`,
+    `Delay: ${describeDelay(fault, rule.for, isReplaced ? undefined : ownLimits)}. ${describeKey(delayKey(name), rule.for, alert.for?.[0])}`,
+  ];
+  for (const [key, limit] of keyedLimitsOf(fault)) {
+    const value = limits.of(limit);
+    if (limit.kind === 'constant' && value === limit.defaultValue) continue;
+    const own = ownLimits.of(limit);
+    const applied = own === value ? ', applied by rackwatch' : ` in the PromQL, but rackwatch applies ${own}`;
+    lines.push(`Threshold: ${value}${readsFindings ? applied : ''}. ${describeKey(key, value, limit.defaultValue)}`);
+  }
+  if (isReplaced) lines.push('Because of --set, the expression of release 0.6 decides instead of rackwatch.');
+  if (readsFindings && ownLimits.isOff(name)) lines.unshift(`Switched off by \`${name}: false\`, so it does not fire.`);
+  return lines;
+}
+
+const describeKey = (key: string, value?: string | number, defaultValue?: string | number): string =>
+  value === defaultValue ? `Key: ${key}` : `Key: ${key} (default: ${defaultValue ?? 'none'})`;
+
+const withoutLinks = (markdown: string): string => markdown.replaceAll(/\[([^\]]*)\]\([^)]*\)/g, '$1');
+
+/** Breaks a text at spaces, but not before a percent sign. Its later lines are indented. */
+const wrap = (text: string): readonly string[] =>
+  [...text.matchAll(/\S.{0,112}(?= [^%]|$)|\S+/g)].map(([line], index) => (index > 0 ? `  ${line}` : line));

@@ -1,0 +1,33 @@
+import { expect, test } from 'vitest';
+import { faults } from '../../../src/checks/index.ts';
+import { createLimits } from '../../../src/checks/limits.ts';
+import { readCondition, thresholdsOf, withThresholds } from '../../../src/cli/alerts/conditions.ts';
+
+const listFailing = (isWrong: (condition: string, name: string) => boolean) =>
+  faults
+    .filter((fault) => isWrong(readCondition(fault), fault.name))
+    .map((one) => `${one.name}: ${readCondition(one)}`);
+
+test('each runbook starts with a sentence that needs no placeholder', () => {
+  expect(listFailing((condition) => !/^\w.{15,}\.$/.test(condition) || /\b(NAME|MEMBER)\b/.test(condition))).toEqual(
+    [],
+  );
+});
+
+test('that sentence does not repeat the delay, which can be changed', () => {
+  // Their durations are thresholds or belong to the check.
+  const exceptions = ['ImagesNotUpdated', 'OperationHangs'];
+  const duration = /\bfor (?:more than |at least |about |over |half )*\w+ (?:second|minute|hour|day)/i;
+  expect(listFailing((condition, name) => duration.test(condition) && !exceptions.includes(name))).toEqual([]);
+});
+
+test('that sentence has each default threshold once, in digits, and a ratio as a percentage', () => {
+  const wrong: string[] = [];
+  for (const fault of faults)
+    for (const [key, { defaultValue, kind }] of thresholdsOf(fault)) {
+      const changed = withThresholds(readCondition(fault), fault, createLimits({ [key]: 0.4321 }));
+      const count = changed.split(kind === 'ratio' ? '43.21 %' : '0.4321').length - 1;
+      if (count !== 1) wrong.push(`${key} is ${defaultValue}: ${readCondition(fault)}`);
+    }
+  expect(wrong).toEqual([]);
+});
