@@ -9,7 +9,9 @@ export function findWrongStarts({ alerts: all, findings, recording }: Outcome): 
   const wrong: string[] = [];
   for (const firing of all) {
     const rule = alerts.find(({ alert }) => alert === firing['alertname']);
-    const names = rule?.annotations['fault_period']?.match(/\w+(?==%q)/g)?.filter((name) => name !== 'cluster');
+    const names = rule?.annotations['fault_period']
+      ?.match(/\w+(?==%q)/g)
+      ?.filter((name) => name !== 'cluster' && name !== 'alert');
     if (!rule || !names || rule.alert === 'Outage') continue;
     const period = periods
       .filter(({ alert, rule_file }) => alert === rule.alert && `${rule_file}.yml` === rule.file)
