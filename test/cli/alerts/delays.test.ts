@@ -12,7 +12,13 @@ import { secondsOf } from '../../alerts/shipped.ts';
 function findExposure(fields: Partial<DatedFinding>, limits: CheckInput['limits']): number {
   const subject = thingOf('instance', 'default', 'c1');
   const finding = { key: 'a', name: 'c1', subject, thing: subject.id, state: 'broken', sinceMs: 0, ...fields };
-  const input: Partial<CheckInput> = { facts: { of: () => [] }, limits, targets: [], rows: [], missingRoutes: [] };
+  const input: Partial<CheckInput> = {
+    facts: { of: () => [], reachability: () => [] },
+    limits,
+    targets: [],
+    rows: [],
+    missingRoutes: [],
+  };
   const alerts = new FindingAlerts();
   for (let seconds = 0; seconds < 600; seconds += 10) {
     alerts.update([finding as DatedFinding], new Map(), { ...input, nowMs: 1000 * seconds } as CheckInput);
