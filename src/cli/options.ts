@@ -80,8 +80,16 @@ export const options = {
     value: 'NAME=VALUE',
     help: 'limit (CephOsdNearlyFull=0.75) or duration (CephOsdNearlyFull.for=1h) of an alert; can be repeated',
   },
-  prometheus: { type: 'string', value: 'URL', help: 'Prometheus server; http://127.0.0.1:9090 by default' },
-  alertmanager: { type: 'string', value: 'URL', help: 'Alertmanager; http://127.0.0.1:9093 by default' },
+  prometheus: {
+    type: 'string',
+    value: 'URL',
+    help: 'Prometheus server; by default links.prometheus, or else http://127.0.0.1:9090',
+  },
+  alertmanager: {
+    type: 'string',
+    value: 'URL',
+    help: 'Alertmanager; by default links.alertmanager, or else http://127.0.0.1:9093',
+  },
   member: { type: 'string', value: 'NAME', help: 'value of the label member of the test alert' },
   cluster: {
     type: 'string',

@@ -1,11 +1,11 @@
 import { randomUUID } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { suggest } from '../config/messages.ts';
-import { LOCAL_ALERTMANAGER } from '../config/notify.ts';
 import { renderRules } from '../rules/render.ts';
 import type { Rule } from '../rules/rule.ts';
 import { formatLocalTime } from '../telemetry/local-time.ts';
 import { ownLabel, REHEARSAL_CLUSTER } from './configure/additions.ts';
+import { openMonitoringApi, tryLoadConfig } from './monitoring-api.ts';
 import type { CliOptions } from './options.ts';
 import { printable } from './printable.ts';
 import { type Alert, Alertmanager } from './rehearse/alertmanager.ts';
@@ -15,7 +15,11 @@ const POLL_MS = 500;
 
 /** Sends an alert and its recovery through Alertmanager; returns 1 unless each receiver has provably accepted both. */
 export async function rehearse(options: CliOptions, name: string): Promise<number> {
-  const alertmanager = new Alertmanager(options.alertmanager ?? LOCAL_ALERTMANAGER);
+  const alertmanager = new Alertmanager(openMonitoringApi('alertmanager', options, tryLoadConfig()));
+  return sendAndResolve(alertmanager, options, name).finally(() => alertmanager.close());
+}
+
+async function sendAndResolve(alertmanager: Alertmanager, options: CliOptions, name: string): Promise<number> {
   const id = randomUUID();
   const alert = createAlert(findRule(name), options, id);
   const sendWithExpiryIn = (milliseconds: number) =>

@@ -155,5 +155,5 @@ test('names a Prometheus that does not respond', async () => {
     'http://127.0.0.1:1',
   );
   expect(code).toBe(1);
-  expect(stderr).toMatch(/^rackwatch: http:\/\/127\.0\.0\.1:1: /);
+  expect(stderr).toMatch(/^rackwatch: cannot read \S+ from http:\/\/127\.0\.0\.1:1: /);
 });

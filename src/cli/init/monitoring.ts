@@ -6,6 +6,7 @@ import type { Config } from '../../config/schema.ts';
 import { describeError } from '../../engine/errors.ts';
 import { insights } from '../../insights/index.ts';
 import { alertingPrograms } from '../../model/delivery.ts';
+import { JsonApi } from '../../protocols/prometheus/api.ts';
 import { readText } from '../../protocols/text-file.ts';
 import { sources } from '../../sources/index.ts';
 import {
@@ -100,7 +101,9 @@ export async function startMonitoring(file: string, config: Config, host: Host):
   const results: boolean[] = [];
   for (const key of alertingPrograms) results.push(await restartProgram(key, host));
   if (results.includes(false)) return false;
-  if (await testReceivers(listReceivers(config.notify), new Alertmanager(LOCAL_ALERTMANAGER), host)) return true;
+  const alertmanager = new Alertmanager(new JsonApi({ url: LOCAL_ALERTMANAGER }));
+  if (await testReceivers(listReceivers(config.notify), alertmanager, host).finally(() => alertmanager.close()))
+    return true;
   print(
     `  The receivers are in ${file}, which names the files with their URLs and passwords.`,
     `  The whole error: ${logCommand(packages.alertmanager)}`,

@@ -1,8 +1,5 @@
-import type { RequestInit } from 'undici';
-import { describeError } from '../../engine/errors.ts';
-import { fetchUrl } from '../../protocols/http/fetch.ts';
+import type { JsonApi } from '../../protocols/prometheus/api.ts';
 import { parseMatchers } from '../../protocols/prometheus/matchers.ts';
-import { splitUrlCredentials } from '../server-url.ts';
 import { type Integration, listIntegrations } from './integrations.ts';
 
 export interface Alert {
@@ -47,23 +44,21 @@ const parseCounters = (metrics: string): readonly Counter[] =>
 
 const REQUEST_TIMEOUT_MS = 10_000;
 
-export class Alertmanager {
-  readonly #url: string;
-  readonly #headers: Readonly<Record<string, string>>;
+const deadline = () => AbortSignal.timeout(REQUEST_TIMEOUT_MS);
 
-  constructor(address: string) {
-    const { authorization, url } = splitUrlCredentials(address);
-    this.#url = url.replace(/\/+$/, '');
-    this.#headers = authorization ? { authorization } : {};
+export class Alertmanager {
+  readonly #api: JsonApi;
+
+  constructor(api: JsonApi) {
+    this.#api = api;
   }
 
-  async send(alert: Alert): Promise<void> {
-    const body = JSON.stringify([alert]);
-    await this.#request('/api/v2/alerts', { method: 'POST', body });
+  send(alert: Alert): Promise<void> {
+    return this.#api.post('/api/v2/alerts', [alert], deadline());
   }
 
   async integrations(): Promise<readonly Integration[]> {
-    const { cluster, config } = JSON.parse(await this.#request('/api/v2/status')) as {
+    const { cluster, config } = (await this.#api.get('/api/v2/status', deadline())) as {
       cluster?: { peers?: readonly object[] | null };
       config: { original: string };
     };
@@ -72,8 +67,8 @@ export class Alertmanager {
 
   /** @param id the label `rehearsal` of the test alert */
   async read(id: string): Promise<Reading> {
-    const counters = parseCounters(await this.#request('/metrics'));
-    const alerts = JSON.parse(await this.#request('/api/v2/alerts')) as readonly ActiveAlert[];
+    const counters = parseCounters(await this.#api.getText('/metrics', deadline()));
+    const alerts = (await this.#api.get('/api/v2/alerts', deadline())) as readonly ActiveAlert[];
     const own = alerts.find(({ labels }) => labels['rehearsal'] === id);
     const others = alerts.filter((alert) => alert !== own && alert.status.state !== 'suppressed');
     const namesOf = ({ receivers }: ActiveAlert) => receivers.map(({ name }) => name);
@@ -85,16 +80,7 @@ export class Alertmanager {
     };
   }
 
-  async #request(path: string, init: RequestInit = {}): Promise<string> {
-    const url = `${this.#url}${path}`;
-    const headers = { ...this.#headers, 'content-type': 'application/json' };
-    const response = await fetchUrl(url, { ...init, headers, signal: AbortSignal.timeout(REQUEST_TIMEOUT_MS) }).catch(
-      (error: Error) => {
-        throw new Error(`cannot connect to Alertmanager at ${this.#url}: ${describeError(error.cause ?? error)}`);
-      },
-    );
-    const text = await response.text();
-    if (response.ok) return text;
-    throw new Error(`${url} returned HTTP ${response.status}; is it an Alertmanager? ${text.slice(0, 200)}`);
+  close(): Promise<void> {
+    return this.#api.close();
   }
 }

@@ -8,6 +8,7 @@ import { parseJson } from '../json.ts';
 export interface ApiOptions extends Omit<HttpOptions, 'endpoint' | 'maxBodyBytes'> {
   /** Base URL, which can include the path prefix of a reverse proxy: `https://example.net/prometheus`. */
   readonly url: WebUrl | string;
+  readonly maxBodyBytes?: number;
 }
 
 /** Enough for one day of state history of forty clusters, or for a thousand alerts. */
@@ -19,10 +20,10 @@ export class JsonApi {
   readonly #url: WebUrl;
   readonly #prefix: string;
 
-  constructor({ url, ...options }: ApiOptions) {
+  constructor({ url, maxBodyBytes = MAX_BODY_BYTES, ...options }: ApiOptions) {
     this.#url = typeof url === 'string' ? new WebUrl(url) : url;
     this.#prefix = this.#url.path.replace(/\/+$/, '');
-    this.#http = new HttpClient({ ...options, endpoint: this.#url.origin, maxBodyBytes: MAX_BODY_BYTES });
+    this.#http = new HttpClient({ ...options, endpoint: this.#url.origin, maxBodyBytes });
   }
 
   /** @throws SourceError unless the response has status 200 */
