@@ -51,9 +51,11 @@ export function listAdditions(oldText: string, { ceph, links, lxd, nodes, ovn }:
   const ofServers = (...lists: readonly ReturnType<typeof compare>[]) =>
     lists[0]?.names.length && lists.every(({ isSubset }) => isSubset) ? lists : [];
   const monitors = document.hasIn(['sources', 'ceph', 'conf']) ? [] : ceph.monitors;
+  const exporters = compare('ceph', 'exporters', ceph.exporters);
   return [
     compare(lxd.server, 'links', links),
     ...ofServers(compare('ceph', 'managers', ceph.managers), compare('ceph', 'monitors', monitors)),
+    ...(exporters.isSubset ? [exporters] : []),
     ...ofServers(compare('ovn', 'northbound', ovn.northbound), compare('ovn', 'southbound', ovn.southbound)),
     compare(
       'node',

@@ -15,6 +15,8 @@ export interface Machine {
 export interface FoundCeph {
   /** `http://HOST:9283` of every manager. */
   readonly managers: readonly string[];
+  /** `http://HOST:9926` of every ceph-exporter, if the managers lack the counters of the OSDs. */
+  readonly exporters: readonly string[];
   readonly monitors: readonly string[];
   /** Monitors that Ceph lists, if none of them answers from this host. */
   readonly unreachableMonitors: readonly string[];
@@ -24,6 +26,7 @@ export interface FoundCeph {
 
 /** Default port of the manager module `prometheus`. */
 export const MANAGER_PORT = 9283;
+const EXPORTER_PORT = 9926;
 
 export const managerUrl = (host: string): string => `http://${bracketIPv6(host)}:${MANAGER_PORT}`;
 
@@ -51,6 +54,7 @@ export async function discoverCeph(
   const reachable = await lookups.findMonitors(listed.length > 0 ? listed : machines.flatMap(apiHostOf), signal);
   return {
     managers: listManagers(machines, answers, text).map(managerUrl),
+    exporters: await findExporters(machines, text, lookups),
     // Includes a monitor that is down now.
     monitors: listed.length > 0 && reachable.length > 0 ? listed : reachable,
     unreachableMonitors: reachable.length === 0 ? listed : [],
@@ -76,22 +80,42 @@ async function askManagers(
   return (await Promise.all(machines.map(ask))).flat();
 }
 
+/** The machines that match a host name of Ceph, and the addresses of Ceph's daemons there. */
+function locateHost(hostname: string, machines: readonly Machine[], text: string) {
+  const daemons = [...listDaemons(text, 'mon'), ...listDaemons(text, 'osd')];
+  const cephAddresses = daemons.filter((daemon) => daemon.hostname === hostname).flatMap((one) => one.addresses);
+  const candidates = machines.filter(
+    ({ host = '', names, otherAddresses }) =>
+      names.some((name) => shortName(name) === shortName(hostname)) ||
+      [host, ...otherAddresses].some((address) => cephAddresses.includes(address)),
+  );
+  return { apiHost: candidates.find(({ host }) => host !== undefined)?.host, candidates, cephHost: cephAddresses[0] };
+}
+
 /** Since Ceph 18.2, standby managers refuse connections, but the active manager lists their host names. */
 function listManagers(machines: readonly Machine[], answers: readonly Answer[], text: string): readonly string[] {
-  const daemons = [...listDaemons(text, 'mon'), ...listDaemons(text, 'osd')];
   const listensOnApi = answers.some(({ host, machine }) => host === machine.host);
   const listed = listDaemons(text, 'mgr').flatMap(({ hostname }) => {
-    const cephAddresses = daemons.filter((daemon) => daemon.hostname === hostname).flatMap((one) => one.addresses);
-    const candidates = machines.filter(
-      ({ host = '', names, otherAddresses }) =>
-        names.some((name) => shortName(name) === shortName(hostname)) ||
-        [host, ...otherAddresses].some((address) => cephAddresses.includes(address)),
-    );
+    const { apiHost, candidates, cephHost } = locateHost(hostname, machines, text);
     if (answers.some(({ machine }) => candidates.includes(machine))) return [];
-    const apiHost = candidates.find(({ host }) => host !== undefined)?.host;
-    return (listensOnApi ? (apiHost ?? cephAddresses[0]) : (cephAddresses[0] ?? apiHost)) ?? [];
+    return (listensOnApi ? (apiHost ?? cephHost) : (cephHost ?? apiHost)) ?? [];
   });
   return unique([...answers.map(({ host }) => host), ...listed]).toSorted();
+}
+
+const hasOsdCounters = (page = ''): boolean => /^ceph_osd_stat_bytes\{/m.test(page);
+
+/** Since Ceph 18, the managers leave the counters of the OSDs to a ceph-exporter on each host. */
+async function findExporters(machines: readonly Machine[], text: string, lookups: Lookups): Promise<readonly string[]> {
+  if (hasOsdCounters(text)) return [];
+  const found = unique(listDaemons(text, 'osd').map(({ hostname }) => hostname)).map(async (hostname) => {
+    const { apiHost, cephHost } = locateHost(hostname, machines, text);
+    const hosts = unique([apiHost, cephHost].filter((host) => host !== undefined));
+    const urls = hosts.map((host) => `http://${bracketIPv6(host)}:${EXPORTER_PORT}`);
+    const pages = await Promise.all(urls.map((url) => lookups.readMetrics(url)));
+    return urls.find((_, index) => hasOsdCounters(pages[index]));
+  });
+  return (await Promise.all(found)).filter((url) => url !== undefined).toSorted();
 }
 
 /** The daemons in `ceph_TYPE_metadata`. Ceph writes IPv6 addresses in brackets. The public address comes first. */

@@ -96,7 +96,7 @@ export function withoutLayers(discovery: Discovery, notMonitored: readonly strin
   return {
     ...discovery,
     lxd: notMonitored.includes('bgp') ? { ...lxd, routers: [] } : lxd,
-    ceph: notMonitored.includes('ceph') ? { ...ceph, managers: [], monitors: [] } : ceph,
+    ceph: notMonitored.includes('ceph') ? { ...ceph, managers: [], exporters: [], monitors: [] } : ceph,
     ovn: notMonitored.includes('ovn') ? { northbound: [], southbound: [], tls: undefined } : ovn,
   };
 }

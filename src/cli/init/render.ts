@@ -142,10 +142,15 @@ function renderNodes({ nodes: targets }: Discovery): string[] {
   ];
 }
 
-function renderCeph({ ceph: { managers, monitors }, cephKeyring, lxd }: Discovery): string[] {
+function renderCeph({ ceph: { exporters, managers, monitors }, cephKeyring, lxd }: Discovery): string[] {
   const pools = `# Pools used by ${serverTitles[lxd.server]}: ${printable(lxd.cephPools.join(', '))}.`;
   const comments = lxd.cephPools.length > 0 ? ['', pools] : [''];
-  const ceph = { managers, monitors: monitors.length > 0 ? monitors : undefined, monitor_keyring: cephKeyring };
+  const ceph = {
+    managers,
+    exporters: exporters.length > 0 ? exporters : undefined,
+    monitors: monitors.length > 0 ? monitors : undefined,
+    monitor_keyring: cephKeyring,
+  };
   if (managers.length > 0) return [...comments, ...yamlLines({ ceph })];
   return lxd.cephPools.length > 0
     ? [...comments, '# No manager of Ceph answered. Running init again prints what to do.']

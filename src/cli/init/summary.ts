@@ -176,7 +176,10 @@ function describeSmart({ withoutSmart: names = [] }: Input): readonly string[] {
 function describeCeph(input: Input): Row {
   const { ceph } = input.configured;
   if (!ceph)
-    return describeUnread('ceph', input, `no manager answers on port ${MANAGER_PORT}`, enableCephMetrics(input.lxd));
+    return describeUnread('ceph', input, `no manager answers on port ${MANAGER_PORT}`, [
+      ...enableCephMetrics(input.lxd),
+      'A manager with TLS, a password or another port is not found: add it to sources.ceph.',
+    ]);
   const addresses = input.ceph.unreachableMonitors.join(', ');
   const steps = [
     `No monitor answers from this host${addresses && ` (${addresses})`}, so a lost quorum shows only as a silent Ceph.`,

@@ -21,6 +21,8 @@ import { hostWithoutSystemd } from './fake-host.ts';
 export interface Surroundings {
   /** Metrics by URL. */
   readonly managers?: Readonly<Record<string, string>>;
+  /** Metrics of ceph-exporters by URL. */
+  readonly exporters?: Readonly<Record<string, string>>;
   /** URLs of node_exporter. */
   readonly nodes?: readonly string[];
   readonly monitors?: readonly string[];
@@ -56,6 +58,7 @@ const noNetwork: Network = {
 export const fakeLookups = (
   {
     databases = {},
+    exporters = {},
     files = {},
     managers = {},
     monitors = [],
@@ -72,7 +75,7 @@ export const fakeLookups = (
 ): Lookups => ({
   readManager: async (url) => managers[url],
   hasNodeExporter: async (url) => nodes.includes(url),
-  readMetrics: async () => undefined,
+  readMetrics: async (url) => exporters[url],
   findMonitors: async (hosts) => hosts.filter((host) => monitors.includes(host)),
   findDatabase: async (host, port) => databases[`${host}:${port}`],
   isListening: async (host, port) =>

@@ -28,10 +28,10 @@ async function readUnreported(body: string, config: object = {}): Promise<readon
 
 const subjectsOf = (unreported: readonly UnreportedValue[]) => unreported.map(({ subject }) => subject);
 
-test('Reef and later omit the counters of OSDs by default, and one command enables them', async () => {
+test('Reef and later omit the counters of OSDs by default, and the advice names the exporters first', async () => {
   const unreported = await readUnreported(tentacle);
   expect(subjectsOf(unreported)).toEqual(['osd_usage', 'osd_latency', 'rbd_images', 'monitors', 'monitors_word']);
-  expect(unreported[0]?.remedy).toMatch(/^ceph config set mgr mgr\/prometheus\/exclude_perf_counters false \(/);
+  expect(unreported[0]?.remedy).toMatch(/^list every ceph-exporter .* none.* run: ceph config set .* false$/);
 });
 
 test('all exporters together report every OSD; if one does not respond, it is named', async () => {

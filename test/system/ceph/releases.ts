@@ -113,7 +113,7 @@ export function testRelease(release: NewerCeph): void {
 
   test('the command in the report enables the counters', async () => {
     const remedy = watched.facts().unreported?.find(({ subject }) => subject === 'osd_usage')?.remedy ?? '';
-    const [, ...command] = remedy.replace(/ \(.*/, '').split(' ');
+    const [, ...command] = remedy.replace(/.* run: /, '').split(' ');
     await lab.command(...command);
     const page = await scrapeUntil(
       'each OSD reports its usage',

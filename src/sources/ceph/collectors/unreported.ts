@@ -15,13 +15,13 @@ const prefixed = (...names: string[]): readonly string[] => names.map((name) => 
 
 /**
  * Since Reef, managers omit performance counters by default. cephadm starts a ceph-exporter on each host, but
- * MicroCeph has none.
+ * MicroCeph has none. Ceph advises against the counters of the manager where exporters run.
  */
 function perfCounterRemedy({ exporters }: CephSettings, reading: Reading): string {
   const unreachable = [...reading.exporters].flatMap(([url, failure]) => (failure ? [new URL(url).host] : []));
   if (unreachable.length > 0) return `start the ceph-exporter that does not answer: ${unreachable.join(', ')}`;
-  const unlisted = exporters.length > 0 ? 'the other ceph-exporters' : 'every ceph-exporter';
-  return `ceph config set mgr mgr/prometheus/exclude_perf_counters false (or list ${unlisted} under exporters:)`;
+  if (exporters.length > 0) return 'list the other ceph-exporters under exporters:';
+  return 'list every ceph-exporter (port 9926) under exporters:. If there is none, as in MicroCeph, run: ceph config set mgr mgr/prometheus/exclude_perf_counters false';
 }
 
 const optionalData: readonly OptionalData[] = [

@@ -5,6 +5,7 @@ import { createIdentity } from '../../../../src/self-signed.ts';
 import { apiHosts, managerPage, type Platform, startPlatform, withAddresses } from '../../../cli/init/fake-platform.ts';
 import { runInit, type Surroundings } from '../../../cli/init/run-init.ts';
 import { configFile } from '../../../cli/program.ts';
+import { exporterPage } from '../../../sources/ceph/exporters.ts';
 
 const { certificate, key } = createIdentity({ commonName: 'ovn', usage: 'client' });
 
@@ -41,6 +42,7 @@ describe('MicroCloud', () => {
     expect(output.match(/^[✓!] \w+/gm)).toEqual(['✓ lxd', '! ceph', '! ovn']);
     expect(output).toContain('used by the storage pools remote and remote-fs, but no manager answers');
     expect(output).toContain('  sudo microceph.ceph mgr module enable prometheus\n');
+    expect(output).toContain('A manager with TLS, a password or another port is not found: add it to sources.ceph.');
     expect(output).toContain(`  ssh 192.0.2.11 sudo cat ${pki}/client-privkey.pem | install -m 640 /dev/stdin `);
     expect(output).toContain('not_monitored: [ceph, ovn]\n');
     expect(text).toContain('# Pools used by LXD: lxd_remote, lxd_cephfs_data.');
@@ -73,6 +75,16 @@ describe('MicroCloud', () => {
       ceph: { managers: apiHosts.map((host) => `http://${host}:9283`), monitors: Object.values(cephHosts) },
       ovn: { northbound: remotes(6641), southbound: remotes(6642), tls: { key_file: 'ovn.key' } },
     });
+  });
+
+  test('lists the ceph-exporters, also in a file that has the managers already', async () => {
+    const managers = { 'http://192.0.2.12:9283': managerPage(cephHosts) };
+    const urls = apiHosts.map((host) => `http://${host}:9926`);
+    const exporters = Object.fromEntries(urls.map((url, osd) => [url, exporterPage('20.2.4', [osd])]));
+    const { config, file } = await initOn(microcloud, { managers });
+    expect(config.sources.ceph.exporters).toBeUndefined();
+    expect((await runInit({ config: file }, { managers, exporters })).config.sources.ceph.exporters).toEqual(urls);
+    expect((await initOn(microcloud, { managers, exporters })).config.sources.ceph.exporters).toEqual(urls);
   });
 
   test('finds managers that only listen on the network of Ceph', async () => {
