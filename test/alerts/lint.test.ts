@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { buildCatalogue } from '../support/catalogue.ts';
 import { type LintedRule, lint } from './lint.ts';
-import { conditionOf, lacksPromql, listShipped, readShipped } from './shipped.ts';
+import { alerts, conditionOf, lacksPromql, listShipped, readShipped } from './shipped.ts';
 
 const catalogue = buildCatalogue();
 
@@ -95,4 +95,23 @@ test('a recording without the last values during failed scrapes is reported', ()
 test('a comment explains an exception', () => {
   const expr = `max by (cluster, source) (${UP}) == 0`;
   expect(lint(alertOf(expr, { text: `# Aggregated over targets: one is enough.\n${expr}` }), catalogue)).toEqual([]);
+});
+
+/** The snaps, cephadm and compose give all other units different names. These run in instances, from packages. */
+const sameEverywhere = /^(frr|haproxy|lxd-agent)$/;
+
+test('alert texts name daemons, and leave their systemd units to the runbooks', () => {
+  const unit =
+    /(?:systemctl\s+[a-z-]+|journalctl\s+-u)\s+([\w@-]+)|(\S+\.(?:service|target)\b|\bceph-\w+@|\bsnap\.\w+)/g;
+  const named = alerts.flatMap(({ alert, annotations }) =>
+    [
+      ...Object.values(annotations)
+        .join('\n')
+        .replaceAll(/{{.*?}}/gs, '')
+        .matchAll(unit),
+    ]
+      .filter(([, name = '']) => !sameEverywhere.test(name))
+      .map(([text]) => `${alert}: ${text}`),
+  );
+  expect(named).toEqual([]);
 });

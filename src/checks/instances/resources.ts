@@ -49,8 +49,8 @@ const imagesNotUpdated = defineFault({
     summary: template`Images${inProject} have not been updated for {{ $value | humanizeDuration }}`,
     description: template`
       The server searches for new images every few hours, but has stored none for {{ $value | humanizeDuration }}. New
-      instances start with old packages and their vulnerabilities. Check in the log whether the server reaches the image
-      server: journalctl -u snap.lxd.daemon (or incus).
+      instances start with old packages and their vulnerabilities. Check in the log of LXD or Incus whether it reaches
+      the image server.
     `,
     dashboard: ['rackwatch-instances', 'Newest image by project'],
   },

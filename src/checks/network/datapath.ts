@@ -46,7 +46,7 @@ const ovnVswitchDown = defineFault({
     summary: 'Open vSwitch on {{ $labels.member }} does not work',
     description: template`
       ovs-vswitchd on {{ $labels.member }} has crashed, hangs or was stopped. Instances there cannot open connections
-      on OVN networks, although OVN still lists their ports as up. Run systemctl status ovs-vswitchd there.
+      on OVN networks, although OVN still lists their ports as up. Read the log of ovs-vswitchd there, and restart it.
     `,
     dashboard: ['rackwatch-network', 'Faults'],
   },

@@ -64,8 +64,8 @@ const ovnChassisBehind = defineFault({
       'ovn-controller on {{ $labels.member }} {{ if $labels.chassis }}is {{ $value }} changes behind{{ else }}does not bind new ports{{ end }}',
     description: template`
       The ovn-controller on {{ $labels.member }} has not confirmed the newest configuration for ${delay}. Running
-      instances there are not affected, but new or moved ones have no network. Run systemctl status ovn-controller on
-      {{ $labels.member }}.
+      instances there are not affected, but new or moved ones have no network. Check that ovn-controller runs there, and
+      read its log.
     `,
     dashboard: ['rackwatch-network', 'Pending changes'],
   },
@@ -223,7 +223,7 @@ const ovnControllerCutOff = defineFault({
     description: template`
       It has no connection to the southbound database, hangs, is not running, or waits for the version of ovn-northd.
       Traffic on {{ $labels.member }} continues while its chassis exists. Instances that start or move there have no
-      network, and gateways do not move to it. journalctl -u ovn-controller on {{ $labels.member }} has the reason.
+      network, and gateways do not move to it. The log of ovn-controller on {{ $labels.member }} has the reason.
     `,
     dashboard: ['rackwatch-network', 'Faults'],
   },

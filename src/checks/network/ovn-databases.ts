@@ -52,7 +52,8 @@ const ovnDatabaseServerDown = defineFault({
     summary: "OVN's {{ $labels.db }} server {{ $labels.server }} does not answer",
     description: template`
       The server {{ $labels.server }} of OVN's {{ $labels.db }} database has not responded for ${delay}. The others
-      continue, but with three servers the next failure stops the database. Run systemctl status ovn-central there.
+      continue, but with three servers the next failure stops the database. Check that the ovsdb-server of this database
+      runs there.
     `,
     dashboard: ['rackwatch-network', 'Database servers'],
   },

@@ -42,7 +42,7 @@ const ovnGatewayUnbound = defineFault({
     summary: template`Network ${networkName} has no gateway`,
     description: template`
       The gateway of ${networkName} has had no chassis for ${delay}. Its instances have no external connection in either
-      direction. Run ovn-sbctl show, then systemctl status ovn-controller on the members that can have the gateway.
+      direction. Run ovn-sbctl show, then check that ovn-controller runs on the members that can have the gateway.
     `,
     dashboard: ['rackwatch-network', 'Networks'],
   },

@@ -45,7 +45,7 @@ const ovnNorthdStuck = defineFault({
     summary: 'ovn-northd does not process changes',
     description: template`
       ovn-northd has been behind the northbound database for ${delay}. New instances have no
-      network, and moved ones lose theirs. Run systemctl status ovn-northd on each member; one of them must be active.
+      network, and moved ones lose theirs. Check that ovn-northd runs on each member; one of them must be active.
     `,
     dashboard: ['rackwatch-network', 'Pending changes'],
   },
@@ -141,7 +141,7 @@ const ovnNorthdCrashing = defineFault({
     summary: 'ovn-northd restarts repeatedly',
     description: template`
       The ovn-northd on the host of rackwatch has started {{ $value }} times within 15 minutes. Network changes are
-      applied late, so instances may wait for their network. journalctl -u ovn-northd there shows the reason. Possible
+      applied late, so instances may wait for their network. Its log shows the reason. Possible
       causes are too little memory, or an invalid entry in a database, which stops all ovn-northd processes.
     `,
     dashboard: ['rackwatch-network', 'Restarts, recomputations and flaps'],

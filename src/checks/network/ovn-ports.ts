@@ -124,7 +124,7 @@ const ovnPortDown = defineFault({
     summary: template`{{ $labels.name }}${projectSuffix} has no network on {{ $labels.device }}`,
     description: template`
       {{ $labels.name }} runs, but its port {{ $labels.device }} on network {{ $labels.network }} has been down for
-      ${delay}. Run systemctl status ovn-controller and ovs-vsctl show on {{ $labels.member }}.
+      ${delay}. On {{ $labels.member }}, check that ovn-controller runs, and run ovs-vsctl show.
     `,
     dashboard: ['rackwatch-instance', 'Ports'],
   },

@@ -88,7 +88,7 @@ const cephMonitorFlapping = defineFault({
     summary: 'Monitor {{ $labels.name }} keeps leaving the quorum',
     description: template`
       Each time, the monitors elect a leader, and changes wait. The usual causes are a crash, a slow disk, a wrong clock
-      or packet loss. See journalctl -u ceph-mon@{{ $labels.name }} on its server.
+      or packet loss. Read the log of the monitor {{ $labels.name }} on its server.
     `,
     dashboard: ['rackwatch-storage', 'Faults'],
   },

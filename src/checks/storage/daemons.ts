@@ -35,7 +35,7 @@ const cephQuorumLost = defineFault({
     summary: 'Ceph has no quorum',
     description: template`
       No majority of the monitors responds, or they do not agree. Clients hang as soon as they need a monitor, and with
-      them every instance on Ceph. Start the monitors that are down with systemctl start ceph-mon@HOST.
+      them every instance on Ceph. Start the monitors that are down.
     `,
     dashboard: ['rackwatch-storage', 'Quorum'],
   },
@@ -155,7 +155,7 @@ const cephMonitorDown = defineFault({
     summary: 'Monitor {{ $labels.mon }} is down',
     description: template`
       The monitor {{ $labels.mon }} has been out of the quorum or unreachable for ${delay}. With three monitors, the
-      next failure ends the quorum. Check systemctl status ceph-mon@{{ $labels.mon }} and df -h /var/lib/ceph/mon there.
+      next failure ends the quorum. Check that the monitor runs, and that its disk has free space.
     `,
     dashboard: ['rackwatch-storage', 'Monitors'],
   },
@@ -201,7 +201,7 @@ const cephFilesystemDown = defineFault({
     summary: 'No MDS serves the file system {{ $labels.filesystem }}',
     description: template`
       No MDS has a rank of {{ $labels.filesystem }}, and all its clients hang. ceph fs status shows the state of each
-      MDS. Start one on a member with systemctl start ceph-mds@HOST.
+      MDS. Start an MDS daemon on a member.
     `,
     dashboard: ['rackwatch-ceph', 'File systems'],
   },

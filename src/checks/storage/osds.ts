@@ -70,7 +70,7 @@ const cephOsdDown = defineFault({
     summary: template`OSD {{ $labels.osd }}{{ with $labels.device_class }} ({{ . }}){{ end }}{{ with $labels.member }} on {{ . }}{{ end }} is down${eachDrive("daemons=~'(.*,)?osd[.]%s(,.*)?'", '$labels.osd', { count: 3 })}, drive ${serialAndBay()}{{ end }}`,
     description: template`
       OSD {{ $labels.osd }}{{ with $labels.member }} on {{ . }}{{ end }} has been down for ${delay}. After ten minutes,
-      Ceph copies its data to other OSDs. journalctl -u ceph-osd@{{ $labels.osd }} and dmesg on
+      Ceph copies its data to other OSDs. The log of the OSD and dmesg on
       {{ or $labels.member "its host" }} show whether the disk or only the process has failed.
     `,
     dashboard: ['rackwatch-ceph', 'OSDs'],
@@ -136,9 +136,8 @@ const cephOsdFlapping = defineFault({
     summary: 'OSD {{ $labels.osd }} on {{ $labels.member }} repeatedly goes down and returns',
     description: template`
       OSD {{ $labels.osd }} ({{ $labels.device_class }}) on {{ $labels.member }} has gone down or returned {{ $value }}
-      times within half an hour. Possible causes are a hanging disk, a link with packet loss, or too little memory. See
-      journalctl -u ceph-osd@{{ $labels.osd }} and dmesg there. ceph osd out {{ $labels.osd }} removes it from the
-      cluster.
+      times within half an hour. Possible causes are a hanging disk, a link with packet loss, or too little memory. Read
+      the log of the OSD and dmesg there. ceph osd out {{ $labels.osd }} removes it from the cluster.
     `,
     dashboard: ['rackwatch-ceph', 'OSDs'],
   },

@@ -43,8 +43,8 @@ const prometheusAlertsDropped = defineFault({
     summary: 'Prometheus at {{ $labels.instance }} cannot send its alerts to any Alertmanager',
     description: template`
       Prometheus at {{ $labels.instance }} has dropped its alerts for ${delay}, because no Alertmanager accepted them.
-      You received this message because an Alertmanager accepts alerts again, or from another Prometheus. Check
-      systemctl status prometheus-alertmanager, and the section alerting in prometheus.yml.
+      You received this message because an Alertmanager accepts alerts again, or from another Prometheus. Check that
+      Alertmanager runs, and check the section alerting in prometheus.yml.
     `,
     dashboard: ['rackwatch-self', 'Dropped alerts and failed rules'],
   },

@@ -46,9 +46,9 @@ const rackwatchDown = defineFault({
     for: ['1m', 'with the three minutes of the average, this is over twice the duration of a restart'],
     summary: 'No scrape of rackwatch succeeds',
     description: template`
-      For every rackwatch process, less than ${inPercent(minSuccess)} of the scrapes in the last three minutes have succeeded (at most
-      {{ $value | humanizePercentage }}). Its other alerts may neither fire nor end. Start with systemctl
-      status rackwatch, and the page of targets in Prometheus.
+      For every rackwatch process, less than ${inPercent(minSuccess)} of the scrapes in the last three minutes have
+      succeeded (at most {{ $value | humanizePercentage }}). Its other alerts may neither fire nor end. Check that
+      rackwatch runs, and look at the Targets page of Prometheus.
     `,
     dashboard: ['rackwatch-self', 'Successful scrapes'],
   },
@@ -113,7 +113,7 @@ const rackwatchReplicaDown = defineFault({
     summary: 'rackwatch at {{ $labels.instance }} is not scraped',
     description: template`
       One of the rackwatch processes has not responded for ${delay}. Alerts still work as long as another one responds.
-      Start with systemctl status rackwatch there.
+      Check that rackwatch runs there.
     `,
     dashboard: ['rackwatch-self', 'Successful scrapes'],
   },

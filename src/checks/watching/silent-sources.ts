@@ -120,7 +120,7 @@ const clusterSilent = defineFault({
     summary: namingServers('LXD or Incus responds on no server'),
     description: template`
       LXD or Incus has responded on no server for ${delay}. Ping the server from another host. If it does not answer,
-      check its power, its cable and the switch. Otherwise run systemctl status snap.lxd.daemon, or incus, there.
+      check its power, its cable and the switch. Otherwise check that the LXD or Incus daemon runs there.
     `,
     dashboard: ['rackwatch-self', 'Targets'],
   },
@@ -156,7 +156,7 @@ const memberSilent = defineFault({
     summary: 'LXD or Incus on {{ $labels.member }} does not respond',
     description: template`
       LXD or Incus on {{ $labels.member }} has not responded to rackwatch for ${delay}. Metrics of its links, local
-      storage and instances are missing. Run systemctl status snap.lxd.daemon, or incus, there.
+      storage and instances are missing. Check that the LXD or Incus daemon runs there.
     `,
     dashboard: ['rackwatch-self', 'Targets'],
   },
