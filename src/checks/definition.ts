@@ -15,7 +15,8 @@ export interface FaultDefinition {
   readonly action?: string;
   /**
    * The command for `action`: `lxc start NAME`. A word in capitals stands for that label of the finding. `lxc` becomes
-   * the client of the server, and gets the project. A function returns the whole command, quoted for a shell.
+   * the client of the server, and gets the project. `--target MEMBER` is left out where it doesn't apply. Join several
+   * commands with `;` or `&&`. A function returns the whole command, quoted for a shell (see `choosePattern`).
    */
   readonly command?: string | ((finding: Finding, input: CheckInput) => string | undefined);
   /**

@@ -45,7 +45,7 @@ test('a crash becomes a warning at its third scrape, with the words of its card'
   expect(hold(withWeb(crashed), 30)).toMatchObject({ open: [], explained: ['InstanceDown'] });
   const texts = {
     title: 'p/web is down',
-    action: 'Start p/web: `lxc start web --project p`',
+    action: 'Start p/web: `lxc console web --show-log --project p; lxc start web --project p`',
     hint: 'It has stopped by itself',
     affected: '',
   };

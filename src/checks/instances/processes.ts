@@ -13,6 +13,7 @@ import { untilCounted } from '../missing-input.ts';
 import { ifItLasts, type Settling, waitsAtMost } from '../settling.ts';
 import { template } from '../template.ts';
 import { STATE_DELAY_SECONDS } from './addresses.ts';
+import { commandToShowLog } from './commands.ts';
 import { isOfInstanceInUse } from './in-use.ts';
 import { instanceFields } from './stopped.ts';
 
@@ -37,8 +38,8 @@ const restarts: Counter = {
 const instanceRestartLoop = defineFault({
   name: 'InstanceRestartLoop',
   allowsExceptions: true,
-  action: 'Read the console log of NAME',
-  command: 'lxc console NAME --show-log',
+  action: 'Read the log of NAME',
+  command: commandToShowLog,
   stableText: 'NAME restarts again and again',
   collectors: ['instances'],
   limit: loopRestarts,
@@ -58,7 +59,8 @@ const instanceRestartLoop = defineFault({
     summary: '{{ $labels.name }} restarts again and again',
     description: template`
       The instance crashes or reboots soon after each start, and the server starts it again. It is listed as running,
-      but its services are interrupted. lxc (or incus) console --show-log shows its last messages.
+      but its services are interrupted. lxc (or incus) console --show-log shows its messages since the last start. For a
+      virtual machine on LXD, use info instead of console.
     `,
     dashboard: ['rackwatch-instances', 'Faults'],
   },

@@ -24,6 +24,7 @@ import { isAbsence, ofMember } from '../finding.ts';
 import { fromHistory, heldAs, heldLxd } from '../recordings.ts';
 import { afterAChange } from '../settling.ts';
 import { delay, promql, template } from '../template.ts';
+import { commandToMoveBack, commandToStart } from './commands.ts';
 import { findDownInstances, instanceFields, pluralStopHints, whileItMayRestart } from './stopped.ts';
 import { instanceStopUnexplained } from './unexplained-stops.ts';
 
@@ -41,7 +42,7 @@ const instanceDown = defineFault({
   name: 'InstanceDown',
   allowsExceptions: true,
   action: 'Start NAME',
-  command: 'lxc start NAME',
+  command: commandToStart,
   quotesError: true,
   pluralHints: pluralStopHints,
   inputs: ['all-instances'],
@@ -64,8 +65,9 @@ const instanceDown = defineFault({
     firesFor: downInstances,
     summary: template`{{ $labels.name }}${projectSuffix} is down`,
     description: template`
-      {{ $labels.name }}${inProject} on {{ $labels.member }} should run, but does not.
-      Run lxc (or incus) info --show-log {{ $labels.name }}${projectOption}.
+      {{ $labels.name }}${inProject} on {{ $labels.member }} should run, but does not. If it has crashed, read its
+      console log before a start erases it: lxc (or incus) console {{ $labels.name }} --show-log${projectOption}. For a
+      failed start, or a virtual machine on LXD, use info instead of console.
     `,
     dashboard: ['rackwatch-instance', 'Expected state', 57250],
   },
@@ -75,8 +77,8 @@ const instanceDisplaced = defineFault({
   name: 'InstanceDisplaced',
   allowsExceptions: true,
   applies: withSeveralServers,
-  action: 'Move NAME back',
-  command: 'lxc move NAME --target ORIGIN',
+  action: 'Move NAME back when a restart is acceptable',
+  command: commandToMoveBack,
   metrics: ['lxd_instance_state'],
   check: {
     part: 'instances',
@@ -100,7 +102,9 @@ const instanceDisplaced = defineFault({
     summary: template`{{ $labels.name }}${projectSuffix} has not returned to its member`,
     description: template`
       {{ $labels.name }} is still on {{ $labels.member }}, although {{ $labels.origin }}, from which it was evacuated,
-      returned ${delay} ago. To move it back, run lxc (or incus) move {{ $labels.name }} --target {{ $labels.origin }}${projectOption}.
+      returned ${delay} ago. To move it back, stop it, run lxc (or incus) move {{ $labels.name }} --target
+      {{ $labels.origin }}${projectOption}, and start it again. Don't stop an ephemeral instance, because that deletes
+      it.
     `,
     dashboard: ['rackwatch-instances', 'Displaced instances'],
   },
@@ -142,7 +146,7 @@ const instanceEndedByItself = defineFault({
   name: 'InstanceEndedByItself',
   allowsExceptions: true,
   action: 'Read the log, and start NAME',
-  command: 'lxc start NAME',
+  command: commandToStart,
   collectors: ['events'],
   settles: [whileItMayRestart],
   check: {
@@ -171,9 +175,10 @@ const instanceEndedByItself = defineFault({
     otherLabels: ['member'],
     summary: template`{{ $labels.name }}${projectSuffix} has stopped by itself`,
     description: template`
-      {{ $labels.name }}${inProject} on {{ $labels.member }} has stopped without a request: it was
-      shut down from inside, or its first process ended. The server does not start it again. Run lxc (or incus) start
-      {{ $labels.name }}${projectOption}.
+      {{ $labels.name }}${inProject} on {{ $labels.member }} has stopped without a request: it was shut down from
+      inside, or its first process ended. The server does not start it again. Read its console log before a start erases
+      it: lxc (or incus) console {{ $labels.name }} --show-log${projectOption}. For a virtual machine on LXD, use info
+      instead of console.
     `,
     dashboard: ['rackwatch-instance', 'OOM kills and crashes', 54048],
   },

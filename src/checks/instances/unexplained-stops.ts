@@ -5,6 +5,7 @@ import { defineFault, mutedWithMember } from '../definition.ts';
 import type { Fault } from '../finding.ts';
 import { ifItLasts } from '../settling.ts';
 import { template } from '../template.ts';
+import { commandToStart } from './commands.ts';
 import { instanceFields } from './stopped.ts';
 
 const findUnexplainedStops = ({ facts, nowMs }: CheckInput): readonly Fault[] =>
@@ -30,7 +31,7 @@ export const instanceStopUnexplained = defineFault({
   name: 'InstanceStopUnexplained',
   allowsExceptions: true,
   action: 'If the stop was not intended, start NAME',
-  command: 'lxc start NAME',
+  command: commandToStart,
   collectors: ['instances'],
   settles: [ifItLasts(SHORT_STOP_MS / 1000)],
   check: { part: 'instances', find: findUnexplainedStops },
@@ -45,8 +46,8 @@ export const instanceStopUnexplained = defineFault({
       findings.filter(({ check, isOutOfService }) => check === 'InstanceStopUnexplained' && isOutOfService),
     summary: '{{ $labels.name }} has stopped for an unknown reason',
     description: template`
-      The instance stopped on {{ $labels.member }} while rackwatch received no events. If nobody stopped it, start it and
-      read its log. If it stops regularly, set user.rackwatch.may_stop=true on it.
+      The instance stopped on {{ $labels.member }} while rackwatch received no events. If nobody stopped it, read its
+      console log, and then start it. If it stops regularly, set user.rackwatch.may_stop=true on it.
     `,
     dashboard: ['rackwatch-instances', 'Faults'],
   },

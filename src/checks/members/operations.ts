@@ -4,6 +4,7 @@ import { thingOf } from '../../model/things.ts';
 import { type LxdFacts, lxdFacts } from '../../sources/lxd/facts.ts';
 import { servedBy } from '../affected-instances.ts';
 import { type CheckInput, forEachTarget } from '../check.ts';
+import { choosePattern } from '../commands.ts';
 import { defineFault, type FaultDefinition } from '../definition.ts';
 import { enumerate, type Fault, memberSuffix, ofMember } from '../finding.ts';
 import { amountLimit } from '../limit.ts';
@@ -21,7 +22,12 @@ const interactiveOperations = oneOf('Executing command', 'Showing console');
 const operationHangs = defineFault({
   name: 'OperationHangs',
   action: 'Check or cancel the operation',
-  command: 'lxc operation list',
+  // A server that cannot list all projects only shows rackwatch the operations of the default project.
+  command: choosePattern((_, { facts }) =>
+    facts.of(lxdFacts).some((target) => target.facts.listsAllOperations)
+      ? 'lxc operation list --all-projects'
+      : 'lxc operation list',
+  ),
   stableText: 'the operation "NAME" hangs',
   limit: maxOperationHours,
   metrics: ['lxd_operations_oldest_start_timestamp_seconds'],
@@ -38,7 +44,7 @@ const operationHangs = defineFault({
     description: template`
       The operation "{{ $labels.description }}" on {{ $labels.member }} has been running for
       {{ $value | humanizeDuration }}. It blocks other operations on the same instance or volume, such as a stop or a
-      snapshot. lxc (or incus) operation list shows it.
+      snapshot. lxc (or incus) operation list --all-projects shows it. On LXD 5.0.2, leave out --all-projects.
     `,
     dashboard: ['rackwatch-cluster', 'Operations in progress'],
   },

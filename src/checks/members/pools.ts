@@ -1,11 +1,12 @@
 import { percent } from '../../engine/units.ts';
 import { diskOfPool } from '../../model/hosts.ts';
-import { knownList } from '../../model/known-list.ts';
+import { currentList, knownList } from '../../model/known-list.ts';
 import { type PoolUse, withReserve } from '../../model/storage-pools.ts';
 import { thingId, thingOf } from '../../model/things.ts';
 import { cephFacts } from '../../sources/ceph/facts.ts';
 import { driverOf, type LxdFacts, lxdFacts } from '../../sources/lxd/facts.ts';
 import { type FindOnTarget, forEachTarget } from '../check.ts';
+import { choosePattern } from '../commands.ts';
 import { defineFault, type FaultDefinition, mutedWithMember } from '../definition.ts';
 import { dependingOn, type Fault, ofMember } from '../finding.ts';
 import { ratioLimit } from '../limit.ts';
@@ -20,10 +21,16 @@ export const poolFields = ({ member, name }: { readonly name: string; readonly m
   ...ofMember(member),
 });
 
+/** For a directory that is not mounted, `storage info` would show the size of the parent file system, and no error. */
+const commandToShowFailure = choosePattern(({ thing }, { facts }) => {
+  const pool = currentList(facts, lxdFacts, 'failedPools').find((one) => poolFields(one).thing.id === thing);
+  return pool?.isUnavailable ? 'lxc storage show POOL --target MEMBER' : 'lxc storage info POOL --target MEMBER';
+});
+
 const storagePoolUnavailable = defineFault({
   name: 'StoragePoolUnavailable',
   action: 'Repair the storage pool(s) NAME',
-  command: 'lxc storage info POOL',
+  command: commandToShowFailure,
   settles: [afterAChange],
   metrics: ['lxd_storage_pool_up'],
   check: {
@@ -65,7 +72,8 @@ const storagePoolUnavailable = defineFault({
     summary: 'Storage pool {{ $labels.pool }}{{ with $labels.member }} on {{ . }}{{ end }} cannot be used',
     description: template`
       The server has not been able to read pool {{ $labels.pool }} ({{ $labels.driver }}) for ${delay}. Instances on it
-      hang at their next read, or do not start. lxc (or incus) storage info {{ $labels.pool }} shows the reason.
+      hang at their next read, or do not start. Look for the reason in lxc (or incus) warning list, and in the log of
+      the server.
     `,
     dashboard: ['rackwatch-storage', 'Storage pools'],
   },
@@ -74,7 +82,7 @@ const storagePoolUnavailable = defineFault({
 const storagePoolUnmanageable = defineFault({
   name: 'StoragePoolUnmanageable',
   action: 'Check the management API of the storage pool(s) NAME',
-  command: 'lxc storage info POOL',
+  command: commandToShowFailure,
   settles: [afterAChange],
   metrics: ['lxd_storage_pool_up'],
   check: {

@@ -36,7 +36,7 @@ function describeFailure(
 const networkUnavailable = defineFault({
   name: 'NetworkUnavailable',
   action: 'Repair the network(s) NAME',
-  command: 'lxc network show NETWORK',
+  command: 'lxc network show NETWORK --target MEMBER',
   quotesError: true,
   settles: [afterAChange],
   metrics: ['lxd_network_up', 'lxd_network_member_up'],
@@ -79,9 +79,10 @@ const networkUnavailable = defineFault({
     thingLabels: ['project', 'network', 'member'],
     summary: template`Network {{ $labels.network }}${projectSuffix} is not started{{ with $labels.member }} on {{ . }}{{ end }}`,
     description: template`
-      The server has not been able to start network {{ $labels.network }}${inProject} for ${delay},
-      or its creation is incomplete. Its instances start without a network, or not at all. Run lxc (or incus) network
-      show {{ $labels.network }}${projectOption}, and read the log of the server.
+      The server has not been able to start network {{ $labels.network }}${inProject} for ${delay}, or its creation is
+      incomplete. Its instances start without a network, or not at all. Run lxc (or incus) network show
+      {{ $labels.network }}{{ with $labels.member }} --target {{ . }}{{ end }}${projectOption}, and read the log of the
+      server.
     `,
     dashboard: ['rackwatch-network', 'Path to the internet'],
   },

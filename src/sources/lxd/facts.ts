@@ -208,6 +208,8 @@ export interface FailedPoolFacts {
   readonly member?: string;
   /** The error of the server, if it does not show that running instances are affected. */
   readonly managementError?: string;
+  /** Set if its status is `Unavailable`. Otherwise the request for its size has failed. */
+  readonly isUnavailable?: true;
 }
 
 export interface HostFacts {

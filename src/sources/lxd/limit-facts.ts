@@ -11,6 +11,8 @@ export interface LimitFacts {
   readonly certificates: readonly CertificateFacts[];
   /** Oldest running operation of each type. */
   readonly operations: readonly { readonly member: string; readonly description: string; readonly startedAt: number }[];
+  /** Whether the server can list the operations of all projects at once. LXD 5.0.2 cannot. */
+  readonly listsAllOperations: boolean;
   /** The running operations that start or restart an instance. */
   readonly starts: readonly StartFacts[];
   /** Unresolved and unacknowledged warnings of the server by type. */

@@ -36,7 +36,7 @@ test.each([
   'with %s, the card of a crash names the service once, and has the action of the message',
   async (server, client) => {
     const demo = await watchFault('instance-ends', [server, 'probes'], { server });
-    const action = `Read the log, and start games/minecraft: ${client} start minecraft --project games`;
+    const action = `Read the log, and start games/minecraft: ${client} console minecraft --show-log --project games; ${client} start minecraft --project games`;
     const card = cardOf(open(demo, '/'));
     expect(card.replace(/since .*? ·/, '·')).toBe(
       `games/minecraft has stopped by itself Broken · on langara · clients cannot use 203.0.113.65:25565 ${action}`,

@@ -2,6 +2,8 @@ import { spawnSync } from 'node:child_process';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { testCommands } from '../../checks/commands/case.ts';
+import { cephWithKey, clearFlags } from '../../checks/commands/ceph.ts';
 import { Page, type WatchedCeph, watchCeph } from '../../sources/ceph/page.ts';
 import {
   adminSockets,
@@ -263,6 +265,8 @@ describeLab(['ceph', 'promtool'], () => {
     await reef.close();
     server.close();
   });
+
+  testCommands(cephWithKey, [clearFlags]);
 
   // The last test, because the placement groups of its pool remain in the counters of the OSDs.
   test('the layout of each pool is the same as in `ceph osd pool ls detail`', async () => {

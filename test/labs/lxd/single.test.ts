@@ -1,4 +1,8 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { testCommands } from '../../checks/commands/case.ts';
+import { instanceCases } from '../../checks/commands/instances.ts';
+import { failedBoot } from '../../checks/commands/members.ts';
+import { standaloneLxd } from '../../checks/commands/servers.ts';
 import { expectFailedStart } from '../../sources/lxd/failed-start.ts';
 import { describeLab } from '../../support/labs/lab.ts';
 import { ask, lxc, lxdSource, shell, startSingle, stopSingle } from '../../support/labs/lxd.ts';
@@ -170,4 +174,6 @@ describeLab('lxd', () => {
 
   test('ordinary work causes no error, and a failed start is an outage until the next start', () =>
     expectFailedStart(rackwatch, (...args) => lxc('s1', '--project', 'web', ...args), 'app'));
+
+  testCommands(standaloneLxd, [...instanceCases, failedBoot]);
 });

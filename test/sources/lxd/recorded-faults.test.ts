@@ -48,7 +48,7 @@ test.each(releases)('%s: a shared pool is read on a member that warns about it',
     .facts()
     .of(lxdFacts)
     .flatMap(({ facts }) => facts.failedPools ?? []);
-  expect(failedPools).toEqual([{ name: 'extra', member: 'orilla' }]);
+  expect(failedPools).toEqual([{ name: 'extra', member: 'orilla', isUnavailable: true }]);
 });
 
 test('the recorded event of a healing names its member', () => {

@@ -96,7 +96,7 @@ export function testSiteOutages(release: 'lxd' | '6' | '7'): void {
     await repair(mend);
   });
 
-  test('if dnsmasq is dead, the server names it, and its command repairs it', slow, async () => {
+  test('if dnsmasq is dead, the server names it, and the command of DnsServiceDown repairs it', slow, async () => {
     await step('kill_dnsmasq');
     const mails = [[expect.stringMatching(/^critical dns/)], [expect.stringMatching(/^critical probe.*shop/)]];
     expect(await pass(4, 30)).toEqual(mails);

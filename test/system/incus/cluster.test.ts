@@ -3,6 +3,10 @@ import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
 import { codeOf } from '../../../src/engine/errors.ts';
 import { LxdCluster } from '../../../src/protocols/lxd/cluster.ts';
 import { LxdExec } from '../../../src/protocols/lxd/exec.ts';
+import { testCommands } from '../../checks/commands/case.ts';
+import { instanceCases, moveBack } from '../../checks/commands/instances.ts';
+import { failedBoot, pendingPeer, restoreMember } from '../../checks/commands/members.ts';
+import { clusteredIncus, standaloneIncus } from '../../checks/commands/servers.ts';
 import { watch } from '../../sources/lxd/drill.ts';
 import { expectFailedStart } from '../../sources/lxd/failed-start.ts';
 import { expectReadThroughOnePort } from '../../sources/lxd/one-port.ts';
@@ -215,6 +219,8 @@ function describeRelease(release: Release, showsMaintenance: boolean): void {
     DRILL_MS,
   );
 
+  testCommands(clusteredIncus(release), [...instanceCases, moveBack, restoreMember, failedBoot]);
+
   const isComplete = (page: Page) =>
     members.every(
       (member) =>
@@ -354,6 +360,14 @@ function describeRelease(release: Release, showsMaintenance: boolean): void {
       },
       DRILL_MS,
     );
+
+  // Uses the peer of the previous test.
+  if (release === '7') testCommands(clusteredIncus(release), [pendingPeer]);
+
+  describe('a standalone server', () => {
+    beforeAll(async () => void (await lab.startSingle()), DRILL_MS);
+    testCommands(standaloneIncus(release), [failedBoot]);
+  });
 }
 
 describeLab('incus6', () => describe('Incus 6.0.4', () => describeRelease('6', false)));

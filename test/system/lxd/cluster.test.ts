@@ -1,4 +1,8 @@
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
+import { testCommands } from '../../checks/commands/case.ts';
+import { moveBack } from '../../checks/commands/instances.ts';
+import { failedBoot } from '../../checks/commands/members.ts';
+import { clusteredLxd } from '../../checks/commands/servers.ts';
 import {
   expectComplete,
   exposedSeries,
@@ -262,4 +266,6 @@ describeLab('lxd', () => {
     },
     DRILL_MS,
   );
+
+  testCommands(clusteredLxd, [moveBack, failedBoot]);
 });

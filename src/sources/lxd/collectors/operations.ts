@@ -37,6 +37,7 @@ export const operations: ClusterCollector = {
     }
     return {
       operations: facts,
+      listsAllOperations: client.hasExtension('operations_get_query_all_projects'),
       starts: runningOperations.flatMap((operation) => readStarts(operation, client)),
       maintenance: runningOperations.flatMap((operation) => {
         const maintenance = maintenanceOf(operation);

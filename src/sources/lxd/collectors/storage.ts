@@ -179,7 +179,8 @@ async function emitUsage(
       if (!isFaultOfPool(error)) return reportItemError(`storage pool ${pool}`, error, ['failedPools', 'poolUse']);
       emit(up, { pool, driver, member }, 0);
       if (errorStopsInstances(item)) {
-        failedPools.push({ name: pool, ...memberField });
+        const isUnavailable = item.status === 'Unavailable' || undefined;
+        failedPools.push({ name: pool, ...memberField, ...knownFacts({ isUnavailable }) });
         reportItemError(`storage pool ${pool}`, new OutOfServiceError(error));
       } else failedPools.push({ name: pool, ...memberField, managementError: systemMessage(describeError(error)) });
     },
