@@ -80,9 +80,8 @@ const networkUnavailable = defineFault({
     summary: template`Network {{ $labels.network }}${projectSuffix} is not started{{ with $labels.member }} on {{ . }}{{ end }}`,
     description: template`
       The server has not been able to start network {{ $labels.network }}${inProject} for ${delay}, or its creation is
-      incomplete. Its instances start without a network, or not at all. Run lxc (or incus) network show
-      {{ $labels.network }}{{ with $labels.member }} --target {{ . }}{{ end }}${projectOption}, and read the log of the
-      server.
+      incomplete. Its instances start without a network, or not at all. Look for the reason in lxc (or incus) warning
+      list, and in the log of the server.
     `,
     dashboard: ['rackwatch-network', 'Path to the internet'],
   },
