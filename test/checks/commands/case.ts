@@ -55,8 +55,9 @@ export function testCommands<Lab extends CommandLab>(lab: Lab, cases: readonly C
 }
 
 function readCards(app: App, asked: Set<FaultName>): Cards {
-  // Unlike a scrape, this doesn't wait a minute for the cached lists to expire.
-  const refresh = () => app.readForPreflight().then(() => app.update());
+  // Scrapes cache the lists of LXD and Incus for a minute. A preflight doesn't, but waits for Ceph's next collection.
+  const refresh = () =>
+    app.config.sources['ceph'] ? app.scrape(app.deadline()) : app.readForPreflight().then(() => app.update());
   const scrapeUntil = <T>(what: string, read: () => T) =>
     until(() => refresh().then(read), { what, everyMs: 300, timeoutMs: 120_000 });
   return {

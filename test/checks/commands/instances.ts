@@ -100,7 +100,7 @@ const hangingStop: CommandCase<ServerLab> = {
     return withContainer(lab, cards, { project, options: '-c raw.lxc=lxc.signal.halt=SIGCONT' }, async (inProject) => {
       const stopping = inProject('stop card --timeout 120 || true');
       const list = await lab.shell(await cards.commandOf('OperationHangs', 'Stopping instance'));
-      expect(list).toMatch(/Stopping instance *\| RUNNING/);
+      expect(list).toMatch(/Stopping instance\W+RUNNING/);
       await inProject('exec card -- poweroff -f || true');
       await stopping;
     });

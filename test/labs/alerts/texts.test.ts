@@ -109,7 +109,12 @@ describeLab('promtool', () => {
   });
 
   test.each([
-    ['InstanceDown', /"infra"/g, '"default"', /^dns1 is down: dns1 on abydos should run.* --show-log dns1\.$/],
+    [
+      'InstanceDown',
+      /"infra"/g,
+      '"default"',
+      /^dns1 is down: dns1 on abydos should run.* console dns1 --show-log\. For /,
+    ],
     ['InstanceOutsideBridge', /\bname="[^"]*"/g, 'name="default/web eth0"', /its bridge: web eth0: /],
   ])('%s omits the project default', async (name, from, to, text) => {
     const file = testFiles.find(({ tests }) => tests.some((one) => one.name === name)) as TestFile;
