@@ -121,14 +121,14 @@ const definitions = {
     help: 'send a test alert and its recovery to Alertmanager, and list the notified receivers',
     extraHelp: '`rackwatch rehearse Outage` takes the way of a critical outage.',
     failureCondition: 'a notification failed or was not sent',
-    optionNames: ['alertmanager', 'member', 'cluster'],
+    optionNames: ['config', 'alertmanager', 'member', 'cluster'],
     argument: { name: 'ALERT' },
   },
   'upgrade-check': {
     help: 'compare the running Prometheus and Alertmanager with this release, and print the lines to change',
     extraHelp: 'It reads rules, targets, routes, inhibition rules and silences, and changes nothing.',
     failureCondition: 'a line has to be changed, or Prometheus or Alertmanager does not answer',
-    optionNames: ['prometheus', 'alertmanager'],
+    optionNames: ['config', 'prometheus', 'alertmanager'],
   },
   completion: {
     help: 'print the completion script for a shell',

@@ -15,8 +15,12 @@ export interface OptionalConfig {
   readonly problem?: string;
 }
 
-/** For commands that also run on hosts without a configuration, and for users who cannot read it. */
-export function tryLoadConfig(): OptionalConfig {
+/**
+ * For commands that also run on hosts without a configuration, and for users who cannot read it.
+ * @throws if the file that `--config` names cannot be used
+ */
+export function tryLoadConfig(options: CliOptions): OptionalConfig {
+  if (options.config !== undefined) return { config: loadConfig(options.config, sources, insights) };
   const file = findConfig();
   if (file === undefined) return {};
   const { fault } = tryReadText(file);

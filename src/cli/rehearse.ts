@@ -15,7 +15,7 @@ const POLL_MS = 500;
 
 /** Sends an alert and its recovery through Alertmanager; returns 1 unless each receiver has provably accepted both. */
 export async function rehearse(options: CliOptions, name: string): Promise<number> {
-  const alertmanager = new Alertmanager(openMonitoringApi('alertmanager', options, tryLoadConfig()));
+  const alertmanager = new Alertmanager(openMonitoringApi('alertmanager', options, tryLoadConfig(options)));
   return sendAndResolve(alertmanager, options, name).finally(() => alertmanager.close());
 }
 

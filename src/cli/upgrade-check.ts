@@ -22,7 +22,7 @@ const TIMEOUT_MS = 10_000;
 
 /** Prints the changes that this release needs in Prometheus and Alertmanager; returns 1 if there are any. */
 export async function upgradeCheck(options: CliOptions): Promise<number> {
-  const own = tryLoadConfig();
+  const own = tryLoadConfig(options);
   const prometheus = openMonitoringApi('prometheus', options, own);
   const alertmanager = openMonitoringApi('alertmanager', options, own);
   try {

@@ -1,4 +1,4 @@
-import { mkdirSync, writeFileSync } from 'node:fs';
+import { mkdirSync, renameSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:https';
 import { join } from 'node:path';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
@@ -68,6 +68,17 @@ describe.each([
     expect(requests[0]).toEqual({ login, url: expect.stringMatching(/^\/prefix\/api\/.*key=sesame$/) });
     expect([code, stderr]).toEqual([1, expect.stringContaining(`https://${host} returns 500`)]);
     expect(stdout + stderr).not.toContain('sesame');
+  });
+
+  test('reads links from the file of --config, and refuses a missing one', async () => {
+    const { host, requests } = await startServer();
+    const folder = configure(`https://${host}`, { ca_file: 'ca.crt' });
+    const file = join(folder, 'rack2.yaml');
+    renameSync(join(folder, 'rackwatch.yaml'), file);
+    const missing = await runCommand(...command, '--config', 'gone.yaml');
+    expect(missing).toMatchObject({ code: 1, stderr: expect.stringContaining('gone.yaml') });
+    await runCommand(...command, '--config', file);
+    expect(requests).not.toEqual([]);
   });
 
   test('sends nothing to a server that it cannot verify', async () => {
